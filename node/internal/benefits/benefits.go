@@ -135,6 +135,7 @@ type Finding struct {
 	Name     string `json:"name"`
 	Year     string `json:"year" doc:"Of her birth; may be empty."`
 	Hamlet   string `json:"hamlet" doc:"The code of today's hamlet; may be empty."`
+	Head     string `json:"head,omitempty" doc:"The name of her household's head, which tells namesakes apart."`
 
 	Reason Reason `json:"reason"`
 	Detail Reason `json:"detail"`
@@ -152,19 +153,21 @@ type Reason struct {
 
 // Findings is everything that the page shows.
 type Findings struct {
-	Today       string `json:"today"`
-	Source      string `json:"source" doc:"Who made the newest list of residents; empty if none was imported."`
-	ListDate    string `json:"list_date" doc:"The day as of which that list holds."`
-	Households  int    `json:"households" doc:"With a member who lives here."`
-	People      int    `json:"people" doc:"Who live here. Records that were merged count once."`
-	Undated     int    `json:"undated" doc:"Of those, how many have no year of birth, and so can't be checked."`
-	HasList     bool   `json:"has_list"`
-	HasPayments bool   `json:"has_payments" doc:"Without a payment list, nobody knows who is served already."`
-	PaymentDate string `json:"payment_date" doc:"Of the newest payment list; empty if none was imported."`
-	Round       int    `json:"round" doc:"The year of the poverty review that counts; 0 if there is none."`
-	Amount      int64  `json:"amount" doc:"The social pension, in đồng a month."`
-	NextMonth   string `json:"next_month" doc:"The month of the next payment list, as 2027-01."`
-	PaymentsDue string `json:"payments_due" doc:"The day before which that list has to be sent."`
+	Today         string `json:"today"`
+	Source        string `json:"source" doc:"Who made the lists of residents that still hold; empty if none was imported."`
+	ListDate      string `json:"list_date" doc:"The date of the oldest of those lists."`
+	ListLatest    string `json:"list_latest,omitempty" doc:"The date of the newest."`
+	Households    int    `json:"households" doc:"With a member who lives here."`
+	People        int    `json:"people" doc:"Who live here. Records that were merged count once."`
+	Undated       int    `json:"undated" doc:"Of those, how many have no year of birth, and so can't be checked."`
+	HasList       bool   `json:"has_list"`
+	HasPayments   bool   `json:"has_payments" doc:"Without a payment list, nobody knows who is served already."`
+	PaymentDate   string `json:"payment_date" doc:"Of the oldest payment list that holds; empty if there is none."`
+	PaymentLatest string `json:"payment_latest,omitempty" doc:"The date of the newest payment list."`
+	Round         int    `json:"round" doc:"The year of the poverty review that counts; 0 if there is none."`
+	Amount        int64  `json:"amount" doc:"The social pension, in đồng a month."`
+	NextMonth     string `json:"next_month" doc:"The month of the next payment list, as 2027-01."`
+	PaymentsDue   string `json:"payments_due" doc:"The day before which that list has to be sent."`
 
 	Findings []Finding `json:"findings" nullable:"false" doc:"Who has been entitled longest comes first."`
 }
@@ -186,7 +189,7 @@ type version struct {
 }
 
 var surveyed = []string{
-	households.Residents, households.Reviews, households.Payments, households.Copies,
+	households.Households, households.Residents, households.Reviews, households.Payments, households.Copies,
 	pension.Collection, rules.Collection,
 }
 
@@ -229,7 +232,7 @@ func (s *Service) Findings(ctx context.Context) (Findings, error) {
 	all := survey.summary
 	all.Findings = []Finding{}
 	for _, e := range survey.entitled {
-		all.Findings = append(all.Findings, e.findings(requests, all.PaymentDate)...)
+		all.Findings = append(all.Findings, e.findings(requests, &all)...)
 	}
 	for _, row := range survey.rows {
 		all.Findings = append(all.Findings, row.Finding)

@@ -55,6 +55,7 @@ type person struct {
 	names    []string // folded
 	numbers  []string
 	decision decision // the latest in any of her records
+	head     string   // the name of her household's head
 }
 
 func (p *person) isGone() bool { return p.Status != households.Present }
@@ -103,6 +104,7 @@ type commune struct {
 	outlook pension.Outlook
 	people  []*person
 	rows    []*row
+	owned   map[*person][]*row                  // the rows that are each person's for certain
 	reviews map[households.ID]households.Review // by household, the one that counts
 }
 
@@ -121,6 +123,9 @@ func readCommune(
 	if err := c.readPeople(from, pack, merges); err != nil || len(c.people) == 0 {
 		return c, err
 	}
+	if err := c.readHeads(from); err != nil {
+		return nil, err
+	}
 	if err := c.readReviews(from, rule.LatestRound(now)); err != nil {
 		return nil, err
 	}
@@ -128,7 +133,7 @@ func readCommune(
 		return nil, err
 	}
 	c.matchRows()
-	return c, c.summarise(from)
+	return c, c.summarise(from, pack)
 }
 
 func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *duplicates.Groups) error {
@@ -153,6 +158,15 @@ func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *
 	})
 	for p, r := range elsewhere {
 		p.Resident = p.WithWhereabouts(r)
+	}
+	return err
+}
+
+func (c *commune) readHeads(from households.Reader) error {
+	heads := map[households.ID]string{}
+	err := households.EachHousehold(from, func(h households.Household) { heads[h.ID] = h.Head })
+	for _, p := range c.people {
+		p.head = heads[p.Household]
 	}
 	return err
 }
@@ -183,7 +197,7 @@ func (c *commune) readRows(from households.Reader, pack *schema.Pack) error {
 	})
 }
 
-func (c *commune) summarise(from households.Reader) error {
+func (c *commune) summarise(from households.Reader, pack *schema.Pack) error {
 	s := &c.summary
 	s.HasList, s.HasPayments = true, len(c.rows) > 0
 	homes := map[households.ID]bool{}
@@ -199,12 +213,17 @@ func (c *commune) summarise(from households.Reader) error {
 	}
 	delete(homes, households.ID{})
 	s.Households = len(homes)
-	residents, err := households.NewestCopy(from, households.ResidentList)
+	residents, err := households.SourceOf(from, pack, households.ResidentList, "")
 	if err != nil {
 		return err
 	}
-	payments, err := households.NewestCopy(from, households.PaymentList)
-	s.Source, s.ListDate, s.PaymentDate = residents.Source, residents.Date, payments.Date
+	s.Source, s.ListDate, s.ListLatest = residents.Names, residents.Oldest, residents.Latest
+	payments, err := households.SourceOf(from, pack, households.PaymentList, "")
+	if err != nil {
+		return err
+	}
+	newest, err := households.NewestCopy(from, households.PaymentList)
+	s.PaymentDate, s.PaymentLatest = payments.Oldest, newest.Date
 	return err
 }
 

@@ -55,7 +55,7 @@ type CommunePensions struct {
 	Code     string           `json:"code" doc:"Empty in the office itself."`
 	Name     string           `json:"name"`
 	State    string           `json:"state" enum:"counted,no_list,no_payments" doc:"Unless it is counted, the numbers are unknown."`
-	ListDate string           `json:"list_date" doc:"Of its list of residents; may be empty."`
+	ListDate string           `json:"list_date" doc:"Of its oldest list of residents that holds; may be empty."`
 	Total    *PensionCount    `json:"total,omitempty" doc:"Absent if it is unknown."`
 	Hamlets  []HamletPensions `json:"hamlets" nullable:"false" doc:"Those with anybody, the most unserved first."`
 }

@@ -64,3 +64,14 @@ func TestHamletsThatDoNotFitAreSummed(t *testing.T) {
 	enginetest.Equal(t, "the first", decoded[0], hamlets[0])
 	enginetest.Equal(t, "the total", CommunePensions{State: counted}.with(decoded).Total.Unserved, 500)
 }
+
+func TestCountsAreAsOldAsTheOldestListThatHolds(t *testing.T) {
+	m := newOffice(t)
+	m.add(resident{Name: "An", Born: "1940", Hamlet: "Đông"})
+	for date, hamlets := range map[string]string{"2026-06-01": "Đông\nTây", "2026-11-01": "Tây"} {
+		list := households.Create("", households.Copy{Kind: households.ResidentList, Source: "a", Date: date, ImportedMS: 1})
+		list.Values[households.FieldCoveredHamlets] = hamlets
+		enginetest.Must(households.Save(t.Context(), m.Node, m.cfg.Pack(), officer, list))
+	}
+	enginetest.Equal(t, "the date", enginetest.Must(m.Counts(t.Context())).Communes[0].ListDate, "2026-06-01")
+}

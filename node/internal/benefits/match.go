@@ -20,12 +20,16 @@ func (c *commune) matchRows() {
 			byText[text] = append(byText[text], p)
 		}
 	}
+	c.owned = map[*person][]*row{}
 	for _, r := range c.rows {
 		// A confirmation lapses if a newer list gives the row an identity number that isn't hers.
 		if p := byID[r.Resident]; p != nil && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
 			r.owners = []*person{p}
 		} else {
 			r.match(byText[schema.Number(r.Number)], byText[schema.Fold(r.Name)])
+		}
+		for _, p := range r.owners {
+			c.owned[p] = append(c.owned[p], r)
 		}
 	}
 }

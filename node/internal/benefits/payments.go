@@ -50,13 +50,18 @@ func (c *commune) rowFindings() (all []rowFinding) {
 	return all
 }
 
-// benefitKey is the same for rows that pay one person the same thing. It is empty if that can't be known. Of the
-// social pension and a social allowance only the higher is paid, so the two count as one thing.
-func (r *row) benefitKey() string {
-	kind := r.Kind
-	if kind == households.SocialAllowance {
-		kind = households.SocialPension
+// benefit is what the row pays. Of the social pension and a social allowance only the higher is paid, so the two count
+// as one thing.
+func (r *row) benefit() households.PaymentKind {
+	if r.Kind == households.SocialAllowance {
+		return households.SocialPension
 	}
+	return r.Kind
+}
+
+// benefitKey is the same for rows that pay one person the same thing. It is empty if that can't be known.
+func (r *row) benefitKey() string {
+	kind := r.benefit()
 	switch number := schema.Number(r.Number); {
 	case kind == households.OtherPayment:
 		return ""
@@ -88,7 +93,7 @@ func (r *row) finding(kind Kind, reason, detail Reason) rowFinding {
 }
 
 func (f *rowFinding) about(p *person) {
-	f.Resident, f.Name = p.ID.String(), p.Name
+	f.Resident, f.Name, f.Head = p.ID.String(), p.Name, p.head
 	f.Year, f.Hamlet = cmp.Or(p.Born.Year(), f.Year), cmp.Or(p.Hamlet, f.Hamlet)
 }
 
@@ -107,7 +112,7 @@ func (c *commune) checkRunning(r *row, alike []*row) []rowFinding {
 		}
 		return []rowFinding{f.unlessKept(r.decision)}
 	}
-	questions := r.questions()
+	questions := c.questions(r)
 	if len(alike) < 2 {
 		return questions
 	}
@@ -132,18 +137,32 @@ func (f rowFinding) unlessKept(d decision) rowFinding {
 }
 
 // questions asks about each person who is gone, and whom the row may be about.
-func (r *row) questions() (all []rowFinding) {
+func (c *commune) questions(r *row) (all []rowFinding) {
 	possible := slices.Concat(r.candidates, r.owners)
 	living := len(slices.DeleteFunc(slices.Clone(possible), (*person).isGone))
 	for _, p := range possible {
 		// One identity number that has left a household and is present in another has only moved within the commune.
-		if p.isGone() && (len(r.owners) == 0 || p.Status == households.Died) {
+		if p.isGone() && (len(r.owners) == 0 || p.Status == households.Died) && !c.isLeftToANamesake(r, p) {
 			f := r.finding(MaybeGone, maybeGoneReason(p), candidateReason(r.Payment, living))
 			f.about(p)
 			all = append(all, f)
 		}
 	}
 	return all
+}
+
+// isLeftToANamesake reports whether a row needn't be asked about for somebody who is gone: he had his own row of that
+// kind when he went, and this one fits a living namesake who has none. A row with his number is always asked about.
+func (c *commune) isLeftToANamesake(r *row, gone *person) bool {
+	hasOwn := func(p *person, month string) bool {
+		isAlike := func(own *row) bool { return own.benefit() == r.benefit() && own.runsIn(month) }
+		return slices.ContainsFunc(c.owned[p], isAlike)
+	}
+	if r.Kind == households.OtherPayment || slices.Contains(gone.numbers, schema.Number(r.Number)) {
+		return false
+	}
+	return hasOwn(gone, monthOf(gone.Since)) &&
+		slices.ContainsFunc(r.candidates, func(p *person) bool { return !p.isGone() && !hasOwn(p, c.summary.NextMonth) })
 }
 
 // stopOf returns the first month without payment, and the row's last day before it was stopped. ok is false unless the

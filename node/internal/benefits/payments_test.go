@@ -126,3 +126,36 @@ func TestAConfirmationLapsesWhenTheRowGetsANamesakesNumber(t *testing.T) {
 	m.Edit(households.Payments, row, map[string]any{"SoDinhDanh": "099138000002"})
 	m.expect("answered Nhì")
 }
+
+func TestADeadManWithHisOwnRowIsNotAskedAboutHisNamesakes(t *testing.T) {
+	m := newOffice(t)
+	m.add(resident{Name: "Nhì", Born: "1938", Number: number, Status: households.Died, Since: "2026-09-06"})
+	his := m.add(payment{Name: "Nhì", Number: number, Kind: households.SocialPension})
+	m.add(payment{Name: "Nhì", Born: "1938", Kind: households.SocialPension})
+	m.expect("gone Nhì", "maybe_gone Nhì") // Nobody else fits the second row.
+	m.add(resident{Name: "Nhì", Born: "1938"})
+	m.expect("gone Nhì", "maybe_paid Nhì")
+	enginetest.Check(t, m.payment(his, stopFrom("2026-10")))
+	m.expect("stopped Nhì", "maybe_paid Nhì")
+	m.add(payment{Name: "Nhì", Born: "1938", Kind: households.Merit})
+	m.expect("stopped Nhì", "maybe_paid Nhì", "maybe_gone Nhì")
+}
+
+func TestFindingsNameTheHouseholdsHead(t *testing.T) {
+	m := newOffice(t)
+	home := m.add(households.Household{Head: "Pảo"})
+	m.add(resident{Name: "An", Born: "1940", Household: home})
+	m.add(resident{Name: "Bình", Number: number, Household: home, Status: households.Died})
+	m.add(payment{Name: "Bình", Number: number, Kind: households.Pension})
+	enginetest.Equal(t, "of a pension", m.expectWords(Due, "").Head, "Pảo")
+	m.Edit(households.Households, home, map[string]any{"ChuHo": "Mỷ"})
+	enginetest.Equal(t, "of a row", m.expectWords(Gone, "").Head, "Mỷ")
+}
+
+func TestNobodyIsMissingFromAPaymentListThatDoesNotExist(t *testing.T) {
+	m := newOffice(t)
+	m.add(resident{Name: "An", Born: "1940-01-09"})
+	enginetest.Equal(t, "the detail", m.expectWords(Due, "").Detail.VI, "chưa có danh sách chi trả để đối chiếu")
+	m.add(payment{Name: "Bình", Kind: households.Pension})
+	m.expectWords(Due, "không thấy trong danh sách chi trả")
+}

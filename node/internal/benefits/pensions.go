@@ -24,11 +24,8 @@ type entitled struct {
 
 // entitled returns those people, with who reached the age first at the top.
 func (c *commune) entitled() (all []entitled) {
-	owned, possible := map[*person][]*row{}, map[*person][]*row{}
+	possible := map[*person][]*row{}
 	for _, r := range c.rows {
-		for _, p := range r.owners {
-			owned[p] = append(owned[p], r)
-		}
 		for _, p := range r.candidates {
 			possible[p] = append(possible[p], r)
 		}
@@ -41,7 +38,7 @@ func (c *commune) entitled() (all []entitled) {
 			continue
 		}
 		var excluding []households.Payment
-		if excluding, e.smaller = e.weigh(owned[p]); len(excluding) == 0 {
+		if excluding, e.smaller = e.weigh(c.owned[p]); len(excluding) == 0 {
 			e.maybe, _ = e.weigh(possible[p])
 			all = append(all, e)
 		}
@@ -85,10 +82,10 @@ func (e entitled) hasLapsed() bool {
 }
 
 // findings returns how her case stands. That is one finding, except that each row which may be hers is a question.
-func (e entitled) findings(requests []request, paymentDate string) (all []Finding) {
+func (e entitled) findings(requests []request, summary *Findings) (all []Finding) {
 	f := Finding{
 		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
-		Reason: e.ageReason(),
+		Head: e.head, Reason: e.ageReason(),
 	}
 	hers := requestsOf(e.person, requests)
 	switch decided := Kind(e.decision.kind); {
@@ -96,8 +93,9 @@ func (e entitled) findings(requests []request, paymentDate string) (all []Findin
 		f.Kind, f.Detail, f.Dossiers = DoubleRequest, openReason(hers.open), dossiersOf(hers.open)
 	case len(hers.open) == 1:
 		f.Kind, f.Detail, f.Dossiers = InHand, openReason(hers.open), dossiersOf(hers.open)
-	case len(hers.finished) > 0 && !hers.finished[0].isMissedBy(paymentDate):
-		f.Kind, f.Detail, f.Dossiers = Granted, grantedReason(hers.finished[0]), dossiersOf(hers.finished[:1])
+	case len(hers.finished) > 0 && !hers.finished[0].isMissedBy(summary.PaymentLatest):
+		f.Kind, f.Dossiers = Granted, dossiersOf(hers.finished[:1])
+		f.Detail = grantedReason(hers.finished[0], summary.HasPayments)
 	case decided == Declined || decided == Ineligible && !e.hasLapsed():
 		f.Kind, f.Detail = decided, e.decision.reason()
 	case len(e.maybe) > 0:
@@ -107,7 +105,8 @@ func (e entitled) findings(requests []request, paymentDate string) (all []Findin
 		}
 		return all
 	default:
-		f.Detail, f.Dossiers = e.dueReason(hers), dossiersOf(append(hers.finished, hers.namesakes...))
+		f.Detail = e.dueReason(hers, summary.HasPayments)
+		f.Dossiers = dossiersOf(append(hers.finished, hers.namesakes...))
 	}
 	return []Finding{f}
 }

@@ -93,9 +93,12 @@ func (e entitled) ageReason() Reason {
 	return r
 }
 
-func (e entitled) dueReason(hers personsRequests) (r Reason) {
+func (e entitled) dueReason(hers personsRequests, hasPayments bool) (r Reason) {
 	for _, p := range e.smaller {
 		r = r.and(say("%s thấp hơn mức trợ cấp", "the %s is less than the benefit", paid(p)))
+	}
+	if !hasPayments {
+		r = Reason{"chưa có danh sách chi trả để đối chiếu", "there is no payment list to compare with yet"}
 	}
 	r = cmp.Or(r, Reason{"không thấy trong danh sách chi trả", "not found on the payment list"})
 	if !e.Born.IsDay() {
@@ -125,7 +128,10 @@ func openReason(open []request) Reason {
 	return say("đã tiếp nhận ngày %s, đang giải quyết", "received on %s, and in progress", showDay(open[0].received))
 }
 
-func grantedReason(r request) Reason {
+func grantedReason(r request, hasPayments bool) Reason {
+	if !hasPayments {
+		return say("hồ sơ đã xong ngày %s", "the dossier was finished on %s", showDay(r.finished))
+	}
 	return say("hồ sơ đã xong ngày %s, chưa thấy trong danh sách chi trả",
 		"the dossier was finished on %s; not yet on the payment list", showDay(r.finished))
 }

@@ -60,8 +60,8 @@ type LifeEvents struct {
 // Events returns the open proposals and the recent decisions, or only what belongs to one dossier.
 func (s *Service) Events(ctx context.Context, records route.Records, dossier string) (LifeEvents, error) {
 	all := LifeEvents{Events: []LifeEvent{}}
-	list, err := households.NewestCopy(s.cfg.Engine, households.ResidentList)
-	if err != nil || list.Date == "" {
+	list, err := households.SourceOf(s.cfg.Engine, s.cfg.Pack(), households.ResidentList, "")
+	if err != nil || list.Oldest == "" {
 		return all, err
 	}
 	r, err := s.reader(ctx, records)
@@ -74,7 +74,7 @@ func (s *Service) Events(ctx context.Context, records route.Records, dossier str
 	}
 	var found []*engine.View
 	if dossier == "" {
-		found, err = r.recentDossiers(list.Date, decided, s.cfg.Now())
+		found, err = r.recentDossiers(list.Oldest, decided, s.cfg.Now())
 	} else {
 		found = make([]*engine.View, 1)
 		found[0], err = r.open(dossiers, dossier)
@@ -88,7 +88,7 @@ func (s *Service) Events(ctx context.Context, records route.Records, dossier str
 		if isDecided {
 			err = r.describeDecision(&event, v.ID, d)
 		} else {
-			proposes, err = r.propose(&event, v, list.Date)
+			proposes, err = r.propose(&event, v, list.Oldest)
 		}
 		if err != nil {
 			return all, err

@@ -14,12 +14,13 @@ import (
 
 // HouseholdView is a household as a page shows it.
 type HouseholdView struct {
-	ID      string            `json:"id" doc:"Empty if no household was found."`
-	Head    string            `json:"head"`
-	Hamlet  string            `json:"hamlet" doc:"Its name today."`
-	Person  *ResidentCard     `json:"person,omitempty" doc:"The resident whom the record is about."`
-	Members []ResidentCard    `json:"members" nullable:"false" doc:"The head first, and those who are gone last."`
-	Reviews []HouseholdReview `json:"reviews" nullable:"false" doc:"The newest year first."`
+	ID         string            `json:"id" doc:"Empty if no household was found."`
+	Head       string            `json:"head"`
+	Hamlet     string            `json:"hamlet" doc:"Its name today."`
+	HamletCode string            `json:"hamlet_code,omitempty" doc:"As the household's record has it."`
+	Person     *ResidentCard     `json:"person,omitempty" doc:"The resident whom the record is about."`
+	Members    []ResidentCard    `json:"members" nullable:"false" doc:"The head first, and those who are gone last."`
+	Reviews    []HouseholdReview `json:"reviews" nullable:"false" doc:"The newest year first."`
 }
 
 // HouseholdReview is a household's poverty class in one year's round.
@@ -62,6 +63,7 @@ func (s *Service) Household(
 		return view, err
 	}
 	view.ID, view.Head, view.Hamlet = home.String(), household.Head, r.hamletName(household.Hamlet)
+	view.HamletCode = household.Hamlet
 	if view.Members, err = r.members(household); err != nil {
 		return view, err
 	}

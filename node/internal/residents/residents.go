@@ -62,27 +62,28 @@ func (s *Service) Part() part.Part {
 	return p
 }
 
-// ListSource names an imported list.
+// ListSource names the imported lists of one kind that still hold.
 type ListSource struct {
 	Kind   string `json:"kind" enum:"residents,poverty,payments"`
-	Source string `json:"source"`
-	Date   string `json:"date"`
+	Source string `json:"source" doc:"Who made them."`
+	Date   string `json:"date" doc:"Of the oldest."`
+	Latest string `json:"latest,omitempty" doc:"The date of the newest."`
 }
 
-// ListSources are the newest lists, at most one of each kind.
+// ListSources has at most one entry for each kind of list.
 type ListSources struct {
 	Lists []ListSource `json:"lists" nullable:"false"`
 }
 
-func (s *Service) sources() (ListSources, error) {
+func (s *Service) sources(hamlet string) (ListSources, error) {
 	all := ListSources{Lists: []ListSource{}}
 	for _, kind := range []households.CopyKind{households.ResidentList, households.PovertyList, households.PaymentList} {
-		newest, err := households.NewestCopy(s.cfg.Engine, kind)
+		source, err := households.SourceOf(s.cfg.Engine, s.cfg.Pack(), kind, hamlet)
 		if err != nil {
 			return all, err
 		}
-		if newest.Date != "" {
-			all.Lists = append(all.Lists, ListSource{string(kind), newest.Source, newest.Date})
+		if source.Oldest != "" {
+			all.Lists = append(all.Lists, ListSource{string(kind), source.Names, source.Oldest, source.Latest})
 		}
 	}
 	return all, nil
@@ -111,6 +112,9 @@ type (
 		ID   string `path:"id" maxLength:"64"`
 		Body HouseholdSearch
 	}
+	sourcesInput struct {
+		Hamlet string `query:"hamlet" maxLength:"200" doc:"Only the lists that hold for the hamlet with this code."`
+	}
 	eventsInput struct {
 		Dossier string `query:"dossier" maxLength:"64" doc:"Only this dossier's, however old it is."`
 	}
@@ -127,8 +131,10 @@ func Routes(s *Service) []route.Route {
 	}
 	return []route.Route{
 		route.New(reading(http.MethodGet, "/residents/sources", "resident-sources",
-			"The source and date of the newest imported lists."),
-			func(context.Context, route.Caller, *struct{}) (ListSources, error) { return s.sources() }),
+			"The sources and dates of the imported lists that still hold."),
+			func(_ context.Context, _ route.Caller, in *sourcesInput) (ListSources, error) {
+				return s.sources(in.Hamlet)
+			}),
 		route.New(reading(http.MethodPost, "/residents/search", "resident-search",
 			"Living residents, with what reception fills in."),
 			func(ctx context.Context, caller route.Caller, in *searchInput) (FoundResidents, error) {

@@ -9,7 +9,7 @@ export type LifeEventDecision = Schemas['LifeEventDecision']
 export type ListSource = Schemas['ListSource']
 
 export const residentCalls = (client: Http, run: Run) => ({
-  residentSources: () => run(client.GET('/api/v0/residents/sources')),
+  residentSources: (hamlet: string) => run(client.GET('/api/v0/residents/sources', { params: { query: { hamlet } } })),
   findResidents: (text: string, signal: AbortSignal) =>
     run(client.POST('/api/v0/residents/search', { body: { text }, signal })),
   household: (c: string, id: string, number = '') =>

@@ -4040,7 +4040,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The source and date of the newest imported lists.
+         * The sources and dates of the imported lists that still hold.
          * @description Needs the right residents.
          */
         get: operations["resident-sources"];
@@ -5390,7 +5390,7 @@ export interface components {
             code: string;
             /** @description Those with anybody, the most unserved first. */
             hamlets: components["schemas"]["HamletPensions"][];
-            /** @description Of its list of residents; may be empty. */
+            /** @description Of its oldest list of residents that holds; may be empty. */
             list_date: string;
             name: string;
             /**
@@ -6303,6 +6303,8 @@ export interface components {
             from?: string;
             /** @description The code of today's hamlet; may be empty. */
             hamlet: string;
+            /** @description The name of her household's head, which tells namesakes apart. */
+            head?: string;
             /** @enum {string} */
             kind: "due" | "in_hand" | "granted" | "declined" | "ineligible" | "maybe_paid" | "double_request" | "gone" | "maybe_gone" | "twice" | "stopped" | "unfounded" | "kept" | "answered";
             name: string;
@@ -6332,12 +6334,16 @@ export interface components {
              * @description With a member who lives here.
              */
             households: number;
-            /** @description The day as of which that list holds. */
+            /** @description The date of the oldest of those lists. */
             list_date: string;
+            /** @description The date of the newest. */
+            list_latest?: string;
             /** @description The month of the next payment list, as 2027-01. */
             next_month: string;
-            /** @description Of the newest payment list; empty if none was imported. */
+            /** @description Of the oldest payment list that holds; empty if there is none. */
             payment_date: string;
+            /** @description The date of the newest payment list. */
+            payment_latest?: string;
             /** @description The day before which that list has to be sent. */
             payments_due: string;
             /**
@@ -6350,7 +6356,7 @@ export interface components {
              * @description The year of the poverty review that counts; 0 if there is none.
              */
             round: number;
-            /** @description Who made the newest list of residents; empty if none was imported. */
+            /** @description Who made the lists of residents that still hold; empty if none was imported. */
             source: string;
             today: string;
             /**
@@ -6538,6 +6544,8 @@ export interface components {
         HouseholdView: {
             /** @description Its name today. */
             hamlet: string;
+            /** @description As the household's record has it. */
+            hamlet_code?: string;
             head: string;
             /** @description Empty if no household was found. */
             id: string;
@@ -7160,9 +7168,13 @@ export interface components {
             used: boolean;
         };
         ListSource: {
+            /** @description Of the oldest. */
             date: string;
             /** @enum {string} */
             kind: "residents" | "poverty" | "payments";
+            /** @description The date of the newest. */
+            latest?: string;
+            /** @description Who made them. */
             source: string;
         };
         ListSources: {
@@ -18751,7 +18763,10 @@ export interface operations {
     };
     "resident-sources": {
         parameters: {
-            query?: never;
+            query?: {
+                /** @description Only the lists that hold for the hamlet with this code. */
+                hamlet?: string;
+            };
             header?: never;
             path?: never;
             cookie?: never;

@@ -16,6 +16,8 @@ export type SheetRow = {
   name: string
   /** The year of birth, which tells namesakes apart. */
   born: string
+  /** The name of her household's head, which tells apart those of one year. */
+  head?: string | undefined
   /** What to ask or to tell her, in Vietnamese. */
   note: string
 }
@@ -94,7 +96,10 @@ export function PrintedSheets(props: Props & { purpose: Purpose; onPrinted: () =
                   {hamlet.rows.map((row, index) => (
                     <tr key={index}>
                       <td>{index + 1}</td>
-                      <td>{row.name}</td>
+                      <td>
+                        {row.name}
+                        {row.head !== undefined && <div>(hộ {row.head})</div>}
+                      </td>
                       <td>{row.born}</td>
                       <td>{row.note}</td>
                       <td />

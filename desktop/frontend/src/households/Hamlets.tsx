@@ -13,16 +13,18 @@ import css from './households.module.css'
 
 type ChoiceProps = {
   schema: Schema
-  /** One for each thing that waits for an officer. */
-  rows: { hamlet: string }[]
+  /** What waits for an officer. A row that doesn't count only lets its hamlet be chosen. */
+  rows: { hamlet: string; counts: boolean }[]
   /** Null for the whole commune. */
   chosen: string | null
   choose: (hamlet: string | null) => void
 }
 
+const countOf = (rows: ChoiceProps['rows']) => rows.filter(({ counts }) => counts).length
+
 export function HamletChoice({ schema, rows, chosen, choose }: ChoiceProps) {
   const { t } = useWords()
-  const hamlets = byHamlet(schema, rows).sort((a, b) => b.rows.length - a.rows.length)
+  const hamlets = byHamlet(schema, rows).sort((a, b) => countOf(b.rows) - countOf(a.rows))
   const choice = (code: string | null, name: string, count: number) => (
     <li key={code ?? 0}>
       <button type="button" aria-pressed={code === chosen} onClick={() => choose(code)}>
@@ -33,8 +35,8 @@ export function HamletChoice({ schema, rows, chosen, choose }: ChoiceProps) {
   return (
     <Card flush title={t('benefits.byHamlet')} aside={t('benefits.tasks')}>
       <ul className={css.hamlets}>
-        {choice(null, t('benefits.commune'), rows.length)}
-        {hamlets.map(({ code, name, rows: own }) => choice(code, name || t('benefits.noHamlet'), own.length))}
+        {choice(null, t('benefits.commune'), countOf(rows))}
+        {hamlets.map(({ code, name, rows: own }) => choice(code, name || t('benefits.noHamlet'), countOf(own)))}
       </ul>
     </Card>
   )
@@ -58,13 +60,14 @@ export function AskTheHeads({ schema, found, findings }: SheetsProps) {
   const { t } = useWords()
   const [list, setList] = useState<List | ''>('')
   const chosen = list === '' ? inLists(findings, 'due', 'gone', 'twice') : inLists(findings, list)
+  const dates = [...new Set([found.list_date, found.list_latest ?? found.list_date])].map((day) => showDate(day))
   // A person with two rows is printed once.
   const rows = new Map(
     chosen
       .filter(({ kind }) => kind in questions)
-      .map(({ kind, resident, name, year, hamlet, reason }) => [
+      .map(({ kind, resident, name, year, hamlet, head, reason }) => [
         `${kind} ${resident ?? `${name} ${year}`}`,
-        { hamlet, name, born: year, note: `${reason.vi.replace(/[^?]$/, '$&.')} ${questions[kind] ?? ''}` },
+        { hamlet, name, head, born: year, note: `${reason.vi.replace(/[^?]$/, '$&.')} ${questions[kind] ?? ''}` },
       ]),
   )
   return (
@@ -82,7 +85,7 @@ export function AskTheHeads({ schema, found, findings }: SheetsProps) {
       <HamletSheets
         schema={schema}
         title="Danh sách nhờ trưởng thôn hỏi giúp"
-        remark={found.list_date === '' ? '' : `Theo danh sách hộ ngày ${showDate(found.list_date)}.`}
+        remark={found.list_date === '' ? '' : `Theo danh sách hộ ngày ${dates.join(' đến ')}.`}
         rows={[...rows.values()]}
       />
     </Card>

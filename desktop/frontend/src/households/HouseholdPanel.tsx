@@ -38,7 +38,7 @@ export function PersonsHousehold({ collection, id, number }: { collection: strin
   return (
     <>
       <HerHousehold household={data} />
-      <SourceLine collection="residents" />
+      <SourceLine collection="residents" hamlet={data.hamlet_code} />
     </>
   )
 }
@@ -69,7 +69,7 @@ export function HouseholdPanel(props: Props) {
       <Card flush title={t('residents.reviews')} aside={add('poverty_reviews')}>
         <Reviews reviews={data.reviews} />
       </Card>
-      <SourceLine collection="poverty_reviews" />
+      <SourceLine collection="poverty_reviews" hamlet={data.hamlet_code} />
     </>
   )
 }

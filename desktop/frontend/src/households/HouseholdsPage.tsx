@@ -19,6 +19,7 @@ import { FindingsCard } from './FindingsCard'
 import { AskTheHeads, HamletChoice } from './Hamlets'
 import css from './households.module.css'
 import { LifeEvents } from './LifeEvents'
+import { showListDates } from './residents'
 import { useSeesResidents } from './rights'
 import { useFindingRows } from './useFindingRows'
 
@@ -82,10 +83,12 @@ function FindingsPage() {
 
 function Source({ found }: { found: Findings }) {
   const { t, language } = useWords()
-  const { source, list_date, payment_date } = found
+  const { source } = found
+  const listDates = showListDates(t, found.list_date, found.list_latest)
+  const paymentDates = showListDates(t, found.payment_date, found.payment_latest)
   return (
     <>
-      {source === '' ? t('benefits.typedList') : t('benefits.source', { source, date: showDate(list_date) })}{' '}
+      {source === '' ? t('benefits.typedList') : t('benefits.source', { source, date: listDates })}{' '}
       <Link to={paths.list('households')}>
         {t('benefits.households', { n: showCount(found.households, language) })}
       </Link>
@@ -94,7 +97,7 @@ function Source({ found }: { found: Findings }) {
       {found.has_payments && (
         <>
           {' · '}
-          <Link to={paths.list('payments')}>{t('benefits.paymentList', { date: showDate(payment_date) })}</Link>
+          <Link to={paths.list('payments')}>{t('benefits.paymentList', { date: paymentDates })}</Link>
         </>
       )}
     </>
@@ -105,10 +108,11 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
   const { t, language } = useWords()
   const { rowOf, dialogs } = useFindingRows(schema, found)
   const [chosen, choose] = useState<string | null>(null)
-  const pairs = Object.entries(useDuplicates('residents').data?.by_hamlet ?? {})
+  // The hamlets count what the menu counts. It leaves out duplicates, which cost too much to look for on every page.
+  const withPairs = Object.keys(useDuplicates('residents').data?.by_hamlet ?? {})
   const todo = [
-    ...inLists(found.findings, ...waiting),
-    ...pairs.flatMap(([code, count]) => Array.from({ length: count }, () => ({ hamlet: code }))),
+    ...inLists(found.findings, ...waiting).map(({ hamlet: code }) => ({ hamlet: code, counts: true })),
+    ...withPairs.map((code) => ({ hamlet: code, counts: false })),
   ]
   // Once a hamlet's last row is done, the whole commune is shown again.
   const hamlet = todo.some((row) => row.hamlet === chosen) ? chosen : null

@@ -2,9 +2,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { ListSource } from '../api/residents'
-import { showDate } from '../format/time'
 import { useWords } from '../i18n'
 import css from './households.module.css'
+import { showListDates } from './residents'
 import { useSeesResidents } from './rights'
 
 const listKinds: Record<string, ListSource['kind']> = {
@@ -14,23 +14,23 @@ const listKinds: Record<string, ListSource['kind']> = {
   payments: 'payments',
 }
 
-/** The sentence for a register. It is empty for other registers, and while no list was imported. */
-export function useSource(collection: string): string {
+/** The sentence for a register, or for one hamlet's part. It is empty for other registers, and without a list. */
+export function useSource(collection: string, hamlet = ''): string {
   const { t } = useWords()
   const api = useApi()
   const kind = listKinds[collection]
   const sources = useQuery({
-    queryKey: ['records', 'resident sources'],
-    queryFn: api.residentSources,
+    queryKey: ['records', 'resident sources', hamlet],
+    queryFn: () => api.residentSources(hamlet),
     enabled: useSeesResidents() && kind !== undefined,
   })
   const list = sources.data?.lists.find((known) => known.kind === kind)
   return list === undefined
     ? ''
-    : t(`residents.source.${list.kind}`, { source: list.source, date: showDate(list.date) })
+    : t(`residents.source.${list.kind}`, { source: list.source, date: showListDates(t, list.date, list.latest) })
 }
 
-export function SourceLine({ collection }: { collection: string }) {
-  const source = useSource(collection)
+export function SourceLine({ collection, hamlet }: { collection: string; hamlet?: string | undefined }) {
+  const source = useSource(collection, hamlet)
   return source === '' ? null : <p className={css.quiet}>{source}</p>
 }

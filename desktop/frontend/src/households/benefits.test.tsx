@@ -1,12 +1,14 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import type { CommunePensions, Finding, Findings } from '../api/benefits'
 import type { Api } from '../api/client'
 import type { Right } from '../api/types'
-import { nodeState } from '../testing/pack'
+import { nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { HouseholdsPage } from './HouseholdsPage'
+import { ListImportPage } from './lists/ListImportPage'
+import { SourceLine } from './SourceLine'
 import { Unserved } from './Unserved'
 
 const words = (text: string) => ({ vi: text, en: text })
@@ -119,5 +121,39 @@ it('shows a province a commune without a list as unknown, and never as zero', as
   await userEvent.click(screen.getByRole('button', { name: 'Xã B' }))
   const dialog = within(screen.getByRole('dialog'))
   expect(dialog.getByRole('row', { name: /Đông/ }).textContent).toBe('Đông7201')
-  expect(dialog.getByText('Theo danh sách hộ ngày 01/12/2026')).toBeDefined()
+  expect(dialog.getByText('Theo danh sách hộ ngày 01/12/2026 hoặc mới hơn')).toBeDefined()
+})
+
+it('gives the dates of all lists that hold, and for a hamlet its own', async () => {
+  await open({ list_latest: '2026-12-15' })
+  expect(await screen.findByText(/ngày 01\/12\/2026 đến 15\/12\/2026/)).toBeDefined()
+  const residentSources: Api['residentSources'] = (hamlet) =>
+    Promise.resolve({ lists: [{ kind: 'residents', source: `thôn ${hamlet}`, date: '2026-12-15' }] })
+  await draw(<SourceLine collection="residents" hamlet="Đông" />, { api: apiOf(['residents'], { residentSources }) })
+  expect(await screen.findByText(/của thôn Đông, ngày 15\/12\/2026\./)).toBeDefined()
+})
+
+it('names the household on the page and on the sheet', async () => {
+  let printed = ''
+  const print = vi.spyOn(window, 'print').mockImplementation(() => {
+    printed = document.querySelector('[data-hamlet]')?.textContent ?? ''
+  })
+  onTestFinished(() => print.mockRestore())
+  await open({ findings: [finding('due', 'Pảo', { head: 'Mỷ' })] })
+  expect(await screen.findByText('1941 · Nà Mẫu · hộ Mỷ')).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: /^In cho/ }))
+  await userEvent.click(await screen.findByText(/trưởng thôn/, { selector: '[role=menuitem] *' }))
+  await waitFor(() => expect(printed).toContain('Pảo(hộ Mỷ)'))
+})
+
+it('counts what the menu counts, and still offers a hamlet that has only duplicates', async () => {
+  await open({}, { duplicates: () => Promise.resolve({ pairs: [], total: 2, by_hamlet: { Tây: 2 } }) })
+  expect(await screen.findByRole('button', { name: 'Tây 0' })).toBeDefined()
+  expect(screen.getByRole('button', { name: 'Cả xã 3' })).toBeDefined()
+})
+
+it.each<Right>(['write', 'residents'])('says whom to ask for an import if the only right is %s', async (right) => {
+  await draw(<ListImportPage schema={schema} />, { api: apiOf(['read', right], {}) })
+  expect(await screen.findByText(/hãy nhờ quản trị viên/)).toBeDefined()
+  expect(document.querySelector('input[type=file]')).toBeNull()
 })

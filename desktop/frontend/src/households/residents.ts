@@ -5,6 +5,11 @@ import type { Translate } from '../i18n'
 
 export const joined = (...parts: (string | false)[]) => parts.filter(Boolean).join(' · ')
 
+/** A copy that was made from lists of several dates is never shown with only the newest of them. */
+export function showListDates(t: Translate, oldest: string, latest = oldest): string {
+  return latest === oldest ? showDate(oldest) : t('residents.dates', { from: showDate(oldest), to: showDate(latest) })
+}
+
 /** Empty for somebody who lives here. */
 export function statusOf({ status, since }: ResidentCard, t: Translate): string {
   return status === 'present' ? '' : `${t(`residents.status.${status}`)} ${showDate(since)}`.trim()

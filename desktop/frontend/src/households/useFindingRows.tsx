@@ -14,6 +14,7 @@ import { WordDialog } from '../word/WordDialog'
 import { ReasonDialog, StopDialog } from './DecisionDialogs'
 import { useDecide, type Decision } from './findings'
 import type { FindingRow } from './FindingsCard'
+import { joined } from './residents'
 
 type Asked = { dialog: 'reason' | 'stop'; finding: Finding } | { dialog: 'declaration'; dossier: string }
 
@@ -89,14 +90,18 @@ export function useFindingRows(schema: Schema, found: Findings) {
   }
 
   const rowOf = (finding: Finding): FindingRow => {
-    const { kind, resident, payment, name, year, hamlet } = finding
+    const { kind, resident, payment, name, year, hamlet, head } = finding
     const links = (finding.dossiers ?? []).map(({ id, code }) => ({ to: paths.record('dossiers', id), text: code }))
     if (payment !== undefined) links.push({ to: paths.record('payments', payment), text: t('benefits.row') })
     return {
       key: `${kind} ${resident ?? ''} ${payment ?? ''}`,
       name,
       href: resident === undefined ? paths.record('payments', payment ?? '') : paths.record('residents', resident),
-      about: [year, codeText(schema.code_lists['Thon'] ?? null, hamlet, language)].filter(Boolean).join(' · '),
+      about: joined(
+        year,
+        codeText(schema.code_lists['Thon'] ?? null, hamlet, language),
+        head !== undefined && t('residents.ofHead', { head }),
+      ),
       reason: label(finding.reason),
       detail: (
         <>

@@ -1,5 +1,5 @@
 // Whether a province's public side is on, the address that slips name, and which communes know it.
-import { Anchor, TextInput } from '@mantine/core'
+import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useApi, useWrite } from '../api/queries'
 import type { components } from '../api/schema'
@@ -84,9 +84,9 @@ function AddressForm({ address }: { address: string }) {
           <Note tone="wait">{t('publicSide.keepOld', { address })}</Note>
         )}
         {address !== '' && (
-          <Anchor href={address} target="_blank" rel="noreferrer">
+          <a href={address} target="_blank" rel="noreferrer">
             {t('publicSide.open')}
-          </Anchor>
+          </a>
         )}
       </Form>
     </Card>

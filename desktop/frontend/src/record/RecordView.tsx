@@ -9,6 +9,7 @@ import { ResidentNote } from '../duplicates/ResidentNote'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { HouseholdPanel, showsHousehold } from '../households/HouseholdPanel'
+import { textOf } from '../dossier/dossier'
 import { SourceLine } from '../households/SourceLine'
 import { useWords } from '../i18n'
 import { NumberNote } from '../numbering/Notes'
@@ -76,7 +77,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           <NumberNote collection={collection} record={record} readOnly={readOnly || locked} />
         )}
         {record.secret === true && <RestrictedNote record={record} />}
-        <SourceLine collection={collection.id} />
+        <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
         {!deleted && !locked && <Related schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
         {sections.map((section, i) => (

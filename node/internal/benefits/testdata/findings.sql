@@ -2,7 +2,8 @@
 
 create table person as
 select id, folded_name as name, v->>'SoDinhDanh' as number, v->>'GioiTinh' as sex, v->>'Thon' as hamlet,
-  v->>'Ho' as household, v->>'TinhTrang' as status, coalesce(v->>'NgaySinh', (v->>'NamSinh') || '-01-01') as born
+  v->>'Ho' as household, v->>'TinhTrang' as status, coalesce(v->>'NgaySinh', (v->>'NamSinh') || '-01-01') as born,
+  coalesce(substr(v->>'TuNgay', 1, 7), '') as went
 from record where collection = 'residents' and id not in merged;
 create index person_by_name on person (name);
 
@@ -52,10 +53,23 @@ from unserved where since = '2026-12-26' group by hamlet;
 create table running as
 select id, iif(kind = 'social_allowance', 'social_pension', kind) as benefit from payment where until >= '2027-01-01';
 
+create table own as
+select s.person, iif(kind = 'social_allowance', 'social_pension', kind) as benefit, until
+from sure s join payment y on y.id = s.payment where kind != 'other';
+
 select finding, m.person, m.payment
 from (select 'gone' as finding, * from sure union all select 'maybe_gone', * from likely) m
 join person p on p.id = m.person join running r on r.id = m.payment
-where p.status != 'present';
+where p.status != 'present' and not (
+  finding = 'maybe_gone'
+  and exists (select 1 from own o where o.person = p.id and o.benefit = r.benefit and o.until >= p.went)
+  and exists (
+    select 1 from likely l join person living on living.id = l.person
+    where l.payment = r.id and living.status = 'present' and not exists (
+      select 1 from own o where o.person = living.id and o.benefit = r.benefit and o.until >= '2027-01'
+    )
+  )
+);
 
 select 'twice', person, payment from (
   select s.*, count(*) over (partition by s.person, r.benefit) as copies

@@ -17,12 +17,6 @@ import (
 // in one year. A row without a hamlet or a group counts as answerNone.
 type coverage struct{ hamlets, groups []string }
 
-// The fields of a copy that hold its coverage. Hamlets are lines of a text, since a list has only 64 items.
-const (
-	fieldHamlets = "CacThon"
-	fieldGroups  = "CacNhom"
-)
-
 // storedCopy is a list that was imported before.
 type storedCopy struct {
 	households.Copy
@@ -52,9 +46,9 @@ func (p *planner) compareWithCopies() error {
 	c, _ := p.pack.Collection(households.Copies)
 	err := p.engine.EachHeld(c, p.scope, func(held engine.Held) {
 		stored := &storedCopy{Copy: households.CopyOf(held.ID, held.Values)}
-		hamlets, _ := held.Values[fieldHamlets].(string)
+		hamlets, _ := held.Values[households.FieldCoveredHamlets].(string)
 		stored.hamlets = strings.Split(hamlets, "\n")
-		stored.groups, _ = held.Values[fieldGroups].([]string)
+		stored.groups, _ = held.Values[households.FieldCoveredGroups].([]string)
 		if held.ID == p.copyID() && !held.Deleted {
 			p.earlier, p.preview.Source, p.preview.Date = stored, stored.Source, stored.Date
 			p.date = cmp.Or(p.choices.Date, stored.Date)
@@ -143,7 +137,8 @@ func (p *planner) copyChange(source string) engine.Change {
 	}
 	change := households.Create(p.listKey, list)
 	if len(p.covers.hamlets) > 0 {
-		change.Values[fieldHamlets], change.Values[fieldGroups] = strings.Join(p.covers.hamlets, "\n"), p.covers.groups
+		change.Values[households.FieldCoveredHamlets] = strings.Join(p.covers.hamlets, "\n")
+		change.Values[households.FieldCoveredGroups] = p.covers.groups
 	}
 	return change
 }

@@ -17,8 +17,8 @@ const (
 
 // The answers that are no code.
 const (
-	answerAdd  = "+" // the word is a new hamlet
-	answerNone = "-" // its rows are left out, or have no hamlet where they need none
+	answerAdd  = "+"                 // the word is a new hamlet
+	answerNone = households.NoHamlet // its rows are left out, or have no hamlet where they need none
 )
 
 // maxWords bounds the questions about one list. A column with more distinct values has the wrong role.

@@ -2,6 +2,7 @@
 import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState, type DragEvent } from 'react'
 import type { ListPreview } from '../../api/householdLists'
+import { useRights } from '../../api/queries'
 import type { Schema } from '../../api/types'
 import { Link, paths, useLeaveGuard } from '../../app/router'
 import { showCount } from '../../format/number'
@@ -18,12 +19,25 @@ import { Note } from '../../ui/Note'
 import { Card, Page } from '../../ui/Page'
 import { ProblemNote } from '../../ui/ProblemNote'
 import { Reading } from '../../ui/Reading'
+import { useSeesResidents } from '../rights'
 import { ListColumns, ListWords } from './ListColumns'
 import { ListLines } from './ListLines'
 import css from './lists.module.css'
 import { useListImport, type ListImport } from './useListImport'
 
 export function ListImportPage({ schema }: { schema: Schema }) {
+  const { t } = useWords()
+  const { may, known } = useRights()
+  const seesResidents = useSeesResidents()
+  if (seesResidents && may('write')) return <Steps schema={schema} />
+  return (
+    <Page title={t('lists.title')} back={{ to: paths.households, label: t('benefits.menu') }}>
+      {known ? <Note tone="plain">{t('lists.noRight')}</Note> : <Reading />}
+    </Page>
+  )
+}
+
+function Steps({ schema }: { schema: Schema }) {
   const { t, label } = useWords()
   const steps = useListImport()
   const { file, preview, work, error } = steps
