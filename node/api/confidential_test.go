@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 )
 
@@ -49,4 +51,22 @@ func TestResidentsAreSeenOnlyWithTheRightThatAnAdministratorGives(t *testing.T) 
 	change["sees_residents"] = false
 	lan.ask("PUT", hoasRoute, change).is(200)
 	b.ask("GET", resident.path(), nil).is(403)
+}
+
+func TestTheInboxCountsOnlyConflictsThatTheOfficerCanOpen(t *testing.T) {
+	o := newOffice(t)
+	lan, laptop := o.signIn("lan"), o.laptop()
+	b := lan.specialist(fieldValues{"sees_residents": true})
+	for collection, field := range map[string]string{"residents": "HoTen", "petitions": "NoiDung"} {
+		record := b.put(collection, fieldValues{field: "An"})
+		o.carry(o.engine, laptop)
+		b.edit(record, fieldValues{field: "Bình"}).is(200)
+		id := enginetest.Must(crdt.ParseRecordID(record.ID))
+		change := engine.Change{Collection: collection, Record: &id, Values: map[string]any{field: "Cúc"}}
+		enginetest.Must(laptop.Save(t.Context(), engine.Save{Officer: "Vàng A Páo", Changes: []engine.Change{change}}))
+		o.carry(laptop, o.engine)
+	}
+	conflicts := func(b *tab) any { return b.ask("GET", "/api/v0/inbox/counts", nil).is(200).json["conflicts"] }
+	enginetest.Equal(t, "with the right", conflicts(b), any(2.0))
+	enginetest.Equal(t, "without it", conflicts(lan), any(1.0))
 }

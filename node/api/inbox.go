@@ -82,8 +82,11 @@ func (s *server) registerInbox(api huma.API) {
 	add(s, api, op, s.dismiss)
 }
 
-func (s *server) inboxCounts(context.Context, *struct{}) (*inboxCountsOutput, error) {
+func (s *server) inboxCounts(ctx context.Context, _ *struct{}) (*inboxCountsOutput, error) {
 	w, err := s.Engine.Waiting(countTo)
+	if err == nil && w.Conflicts > 0 {
+		w.Conflicts, err = s.conflictsInSight(ctx, w.Conflicts)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -94,6 +97,29 @@ func (s *server) inboxCounts(context.Context, *struct{}) (*inboxCountsOutput, er
 	stuck, _ := s.stuck()
 	refused, err := s.Engine.WaitingRefused(stuck, countTo)
 	return &inboxCountsOutput{inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}}, err
+}
+
+// conflictsInSight takes the number of all conflicts, and leaves out those in registers that the caller can't open.
+// The other registers are counted anew only if there are such, because all stops at countTo.
+func (s *server) conflictsInSight(ctx context.Context, all int) (int, error) {
+	count := func(hidden bool) (n int, err error) {
+		for _, c := range s.Pack().Collections {
+			if isKeptOut(ctx, c) != hidden {
+				continue
+			}
+			// Only the total is used, so the access log has nothing to note.
+			page, err := s.sight.Engine.Search(ctx, engine.Query{Collection: c.ID, Conflicted: true, Limit: 1})
+			if err != nil {
+				return 0, err
+			}
+			n += page.Total
+		}
+		return min(n, countTo), nil
+	}
+	if hidden, err := count(true); err != nil || hidden == 0 {
+		return all, err
+	}
+	return count(false)
 }
 
 func (s *server) dismiss(_ context.Context, in *dismissInput) (*struct{}, error) {
