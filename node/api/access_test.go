@@ -45,8 +45,8 @@ func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 	o.must(o.auth.Follow(o.staff("tinh-xem")))
 	viewer := o.signIn("thu")
 	fill := strings.NewReplacer("{c}", "petitions", "{", "", "}", "")
-	// Packages backups and restricted declare these.
-	known := map[string]bool{"add-daily-backup": true, "record-encryption": true}
+	// Packages backups, restricted and residents declare these.
+	known := map[string]bool{"add-daily-backup": true, "record-encryption": true, "resident-sources": true}
 	for _, item := range o.doc.Paths {
 		for _, op := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
 			if op != nil {
