@@ -47,7 +47,7 @@ export function MorningPage() {
         <div className={css.stack}>
           <DirectiveList limit={3} aside={<Link to={paths.directives}>{t('directives.all')}</Link>} />
           {!province && <Approvals limit={3} />}
-          {!province && <Unserved quiet />}
+          <div className={css.screenOnly}>{!province && <Unserved quiet />}</div>
         </div>
       </div>
     </Sheet>
