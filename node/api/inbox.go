@@ -100,7 +100,7 @@ func (s *server) inboxCounts(ctx context.Context, _ *struct{}) (*inboxCountsOutp
 }
 
 // conflictsInSight takes the number of all conflicts, and leaves out those in registers that the caller can't open.
-// The other registers are counted anew only if there are such, because all stops at countTo.
+// The other registers are counted again only if there are any, because the total stops at countTo.
 func (s *server) conflictsInSight(ctx context.Context, all int) (int, error) {
 	count := func(hidden bool) (n int, err error) {
 		for _, c := range s.Pack().Collections {

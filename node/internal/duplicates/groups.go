@@ -58,7 +58,7 @@ func (g *Groups) Kept(ref Ref) Ref {
 // statusOrder says which status counts if merged records disagree. She has left only if no record has her here.
 var statusOrder = []households.Status{households.Died, households.Present, households.Left, households.Unlisted}
 
-// Whereabouts returns the record that says whether and where a resident lives. It is the kept one, unless the status
+// Whereabouts returns the record that has a resident's status and her household. It is the kept one, unless the status
 // of another counts for more, as it does after she has moved from one household to the next.
 func (g *Groups) Whereabouts(resident crdt.RecordID) crdt.RecordID {
 	best := len(statusOrder)

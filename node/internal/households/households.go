@@ -77,7 +77,7 @@ const (
 // RelationHead is the [Resident.Relation] of a household's head.
 const RelationHead = "Chủ hộ"
 
-// Status says whether a resident still lives in the commune.
+// Status is whether a resident lives in the commune, has left or has died.
 type Status string
 
 // The statuses.

@@ -50,7 +50,7 @@ type PublicSide struct {
 	Communes []PublicLearner   `json:"communes" nullable:"false" doc:"Empty until an address has been set."`
 }
 
-// PublicLearner tells whether a commune's slips follow the setting yet.
+// PublicLearner is a commune, with whether its slips follow the setting yet.
 type PublicLearner struct {
 	Code  string          `json:"code"`
 	Name  string          `json:"name"`
