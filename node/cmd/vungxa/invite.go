@@ -201,7 +201,7 @@ func (c *console) promptYesOrNo() { c.warn("Gõ “có” hoặc “không”:",
 func (c *console) yes(answers *bufio.Reader) (bool, error) {
 	for {
 		c.promptYesOrNo()
-		line, err := answers.ReadString('\n')
+		line, err := c.readUnlessStopped(answers)
 		said := strings.Join(schema.Words(line), " ")
 		switch {
 		case slices.Contains([]string{"co", "c", "yes", "y"}, said):

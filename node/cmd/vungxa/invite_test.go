@@ -4,6 +4,7 @@ import (
 	"bufio"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"os"
 	"slices"
@@ -77,4 +78,15 @@ func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
 		close(states)
 		synctest.Wait()
 	})
+}
+
+func TestStoppingEndsAQuestionThatNobodyAnswers(t *testing.T) {
+	silent, keyboard := io.Pipe()
+	defer keyboard.Close()
+	stopped := make(chan struct{})
+	close(stopped)
+	c := &console{out: io.Discard, stopped: stopped}
+	if agreed, err := c.yes(bufio.NewReader(silent)); agreed || !errors.Is(err, errStopped) {
+		t.Errorf("got %v, %v; want %v", agreed, err, errStopped)
+	}
 }

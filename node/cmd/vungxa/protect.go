@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"context"
 	"crypto/rand"
 	"encoding/json"
@@ -119,24 +120,33 @@ func (c *console) typeSheetBack(asJSON bool) (keyring.Secret, error) {
 	return keyring.Secret{}, err
 }
 
-// readLine reads a line, unless the command is stopped first.
+// readLine reads the recovery code that is typed back.
 func (c *console) readLine() (string, error) {
+	line, err := c.readUnlessStopped(c.input())
+	switch {
+	case !errors.Is(err, io.EOF):
+		return line, err
+	case line == "":
+		return "", node.Errorf(node.Invalid, "Mã khôi phục chưa được gõ lại, nên chưa có gì thay đổi.",
+			"the recovery code wasn't typed back, so nothing was changed")
+	}
+	return line, nil
+}
+
+// readUnlessStopped reads a line, or returns errStopped if the command is stopped first.
+func (c *console) readUnlessStopped(from *bufio.Reader) (string, error) {
 	var line string
 	done := make(chan error, 1)
 	go func() {
 		var err error
-		line, err = c.input().ReadString('\n')
+		line, err = from.ReadString('\n')
 		done <- err
 	}()
 	select {
 	case <-c.stopped:
 		return "", errStopped
 	case err := <-done:
-		if errors.Is(err, io.EOF) && line == "" {
-			return "", node.Errorf(node.Invalid, "Mã khôi phục chưa được gõ lại, nên chưa có gì thay đổi.",
-				"the recovery code wasn't typed back, so nothing was changed")
-		}
-		return line, nil
+		return line, err
 	}
 }
 

@@ -183,7 +183,8 @@ func (a *asker) line(vi, en string) (string, error) {
 }
 
 // errStopped is someone's Ctrl-C at a question.
-var errStopped = node.Errorf(node.Unavailable, "Đã dừng khi đang hỏi mật khẩu; chưa có gì thay đổi.", "stopped while asking for a password; nothing was changed")
+var errStopped = node.Errorf(node.Unavailable, "Đã dừng khi đang chờ trả lời; bước này chưa được làm.",
+	"stopped while asking; this step wasn't taken")
 
 // readSecretly reads a line without an echo, until it is told to stop: then the
 // terminal is as it was, and the read is left to the end of the process.
