@@ -23,7 +23,7 @@ func TestAStopRecordsItsMonthAndIsUndoneExactly(t *testing.T) {
 	m.add(resident{Name: "Khìn", Born: "1941", Number: number, Status: households.Died, Since: "2026-09-06"})
 	row := m.add(payment{Name: "KHIN", Number: number, Kind: households.SocialPension, Until: "2030-01-15"})
 	before := m.values(households.Payments, row)
-	f := m.expectWords(Gone, "Mất ngày 6/9/2026, vẫn có tên trong danh sách chi tháng 12/2026")
+	f := m.expectWords(Gone, "Mất ngày 06/09/2026, vẫn có tên trong danh sách chi tháng 12/2026")
 	enginetest.Equal(t, "the proposed month", f.StopFrom, "2026-10")
 	for _, month := range []string{"2026-09", "2027-01", "", "tháng 10"} {
 		enginetest.Refused(t, "from "+month, m.payment(row, stopFrom(month)), node.Invalid)

@@ -86,7 +86,7 @@ func TestAHouseholdsNewestFinishedRoundCounts(t *testing.T) {
 	m.expect("due Was Poor")
 	m.world.Advance(8 * day)
 	m.expect("due Is Poor")
-	m.expectWords(Due, "Đã đủ 70 tuổi từ ngày 4/3/2025, thuộc hộ cận nghèo theo đợt rà soát 2026")
+	m.expectWords(Due, "Đã đủ 70 tuổi từ ngày 04/03/2025, thuộc hộ cận nghèo theo đợt rà soát 2026")
 }
 
 func TestARoundsFirstResultLeavesOtherHouseholdsTheirLastClass(t *testing.T) {
@@ -115,7 +115,7 @@ func TestAProvincesRuleIsForeseenFromItsFirstDay(t *testing.T) {
 		Kind: pension.Collection, From: "2026-12-15", Basis: "NQ 1", Values: map[string]any{"Tuoi": int64(72)},
 	}))
 	m.world.Sync(hub, m.Node)
-	m.expectWords(Due, "Đã đủ 72 tuổi từ ngày 6/5/2025; được hưởng theo quy định mới từ 15/12/2026")
+	m.expectWords(Due, "Đã đủ 72 tuổi từ ngày 06/05/2025; được hưởng theo quy định mới từ 15/12/2026")
 }
 
 func TestMergedRecordsCountOnce(t *testing.T) {
@@ -124,7 +124,7 @@ func TestMergedRecordsCountOnce(t *testing.T) {
 	second := m.add(resident{Name: "Vàng Thị Mi", Born: "1940-02-03", Number: "099140000001"})
 	m.merge(first, second)
 	m.expect("due Vàng Thị Mỷ")
-	m.expectWords(Due, "từ ngày 3/2/2015")
+	m.expectWords(Due, "từ ngày 03/02/2015")
 	m.add(payment{Name: "Vàng Thị Mi", Number: "099140000001", Kind: households.SocialPension})
 	m.expect()
 }

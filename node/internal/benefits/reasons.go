@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/node/internal/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/households"
@@ -38,16 +37,12 @@ func (r Reason) join(separator string, more Reason) Reason {
 
 func verbatim(text string) Reason { return Reason{text, text} }
 
-// showDay turns "2027-01-09" into "9/1/2027", and returns anything else as it is.
-func showDay(day string) string {
-	if t, err := time.Parse(time.DateOnly, day); err == nil {
-		return t.Format("2/1/2006")
-	}
-	return day
-}
+func showDay(day string) string { return households.ShowDay(day) }
 
-// showMonth turns "2027-01" into "1/2027".
-func showMonth(month string) string { return strings.TrimPrefix(showDay(month+"-01"), "1/") }
+// showMonth turns "2027-01" into "01/2027".
+func showMonth(month string) string {
+	return strings.TrimPrefix(showDay(month+"-01"), "01/")
+}
 
 var classNames = map[pension.Class]Reason{
 	pension.Poor: {"hộ nghèo", "poor household"}, pension.NearPoor: {"hộ cận nghèo", "near-poor household"},

@@ -193,3 +193,12 @@ type Copy struct {
 	Households, People int // in the list
 	New, Changed, Gone int // compared with what was here before
 }
+
+// ShowDay writes a text that begins with a stored date as the page does, such as 09/01/2027. A year alone stays as it
+// is.
+func ShowDay(date string) string {
+	if len(date) < len("2006-01-02") {
+		return date
+	}
+	return date[8:10] + "/" + date[5:7] + "/" + date[:4]
+}

@@ -62,7 +62,7 @@ func (p *planner) compareWithCopies() error {
 		for _, newer := range copies {
 			if p.includes(newer.coverage, r.hamlet, r.group) {
 				older = new(say("Đã nhập danh sách mới hơn, ngày %s. Danh sách cũ không thay được danh sách mới.",
-					"A newer list was imported, of %s. An older list can't replace it.", showDay(newer.Date)))
+					"A newer list was imported, of %s. An older list can't replace it.", households.ShowDay(newer.Date)))
 				r.refuse(older)
 			}
 		}

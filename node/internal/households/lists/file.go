@@ -125,7 +125,7 @@ func addSamples(columns []*ListFileColumn, row sheet.Row) {
 	for i, c := range columns {
 		if cell := row.At(i); cell.Text != "" && len(c.Samples) < maxSamples {
 			if cell.Kind == sheet.Date {
-				cell.Text = showDay(cell.Text)
+				cell.Text = households.ShowDay(cell.Text)
 			}
 			c.Samples = append(c.Samples, short(cell.Text))
 		}
@@ -208,12 +208,4 @@ func (f *file) year() int {
 	}
 	year, _ := strconv.Atoi(m[1]) // It has four digits.
 	return year
-}
-
-// showDay writes a text that begins with a stored date as offices do. A year alone stays as it is.
-func showDay(date string) string {
-	if len(date) < len("2006-01-02") {
-		return date
-	}
-	return date[8:10] + "/" + date[5:7] + "/" + date[:4]
 }

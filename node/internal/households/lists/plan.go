@@ -189,7 +189,7 @@ func (p *planner) show(f *schema.Field, value any) node.Text {
 	}
 	switch {
 	case f.Type == schema.Date:
-		text = showDay(text)
+		text = households.ShowDay(text)
 	case f.Type == schema.Code:
 		if item, ok := p.pack.CodeLists[f.List].Item(text); ok {
 			return item.Label
