@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
@@ -77,7 +78,9 @@ func (s *Service) Events(ctx context.Context, records route.Records, dossier str
 		found, err = r.recentDossiers(list.Oldest, decided, s.cfg.Now())
 	} else {
 		found = make([]*engine.View, 1)
-		found[0], err = r.open(dossiers, dossier)
+		if found[0], err = r.open(dossiers, dossier); node.CodeOf(err) == node.NotFound {
+			return all, nil // The page of a deleted dossier asks too.
+		}
 	}
 	if err != nil {
 		return all, err

@@ -182,6 +182,8 @@ func TestADeathIsSureOnlyByNumberAndName(t *testing.T) {
 		event := enginetest.Must(o.Events(t.Context(), o.Node, o.finished(deathProcedure, answers))).Events[0]
 		equal(t, what, []any{event.Sure, len(event.Candidates)}, []any{c.sure, c.candidates})
 	}
+	unknown := enginetest.Must(o.Events(t.Context(), o.Node, households.ID{1}.String()))
+	equal(t, "the proposals of a dossier that isn't here", len(unknown.Events), 0)
 	equal(t, "his status before any decision", o.resident(o.pao).Status, households.Present)
 }
 
