@@ -35,7 +35,12 @@ it.each([
     as(['lanh-dao'], 'read', 'write', 'figures'),
     'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác',
   ],
-  ['an officer who sees residents', may('read', 'write', 'figures', 'residents'), 'Hôm nay, A, Hộ dân, B, C, Sổ khác'],
+  ['an officer who sees residents', may('read', 'write', 'figures', 'residents'), 'Hôm nay, A, B, C, Báo cáo, Sổ khác'],
+  [
+    'a specialist who sees residents',
+    as(['chuyen-mon'], 'read', 'write', 'figures', 'residents'),
+    'Hôm nay, A, B, Hộ dân, Báo cáo, Sổ khác',
+  ],
   ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác'],
   [
     'a province',

@@ -36,7 +36,7 @@ const entries = 6
 
 /** The rows that each seat wants in its menu, as far as there is room. Further registers fill what is left. */
 const menus: Record<Seat, string[]> = {
-  officer: ['today', 'c/dossiers', 'households', 'c/copies', 'c/petitions', 'reports', 'overview'],
+  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'reports', 'overview', 'households'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'provinces', 'sent'],
 }
@@ -308,6 +308,13 @@ function withDocuments(menu: Row[], rows: Row[], label: string): Row[] {
   return menu.filter(({ id }) => id !== 'c/copies').flatMap((row) => (row.id === 'c/petitions' ? [row, entry] : [row]))
 }
 
+/** A specialist who sees households works on them more than on petitions, which reach her through today's work. */
+function withHouseholds(menu: Row[]): Row[] {
+  const households = menu.find(({ id }) => id === 'households')
+  if (households === undefined || !menu.some(({ id }) => id === 'c/petitions')) return menu
+  return menu.filter((row) => row !== households).map((row) => (row.id === 'c/petitions' ? households : row))
+}
+
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
   const { t } = useWords()
   const all = useRows(route)
@@ -320,7 +327,7 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const ids = menus[seat].filter((id) => id !== 'households' || seesResidents)
   const usual = ids.flatMap((id) => rows.filter((row) => row.id === id))
   const isSpecialist = seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
-  const wanted = isSpecialist ? withDocuments(usual, rows, t('outgoing.documents')) : usual
+  const wanted = isSpecialist ? withHouseholds(withDocuments(usual, rows, t('outgoing.documents'))) : usual
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
   const room = entries - 1 // The last entry is "other registers".
   const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
