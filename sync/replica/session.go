@@ -222,7 +222,8 @@ func (d *drive) loop(ctx context.Context) error {
 				d.unread <- err
 				break
 			}
-			return fmt.Errorf("read: %w", err)
+			// The peer may hang up at our refusal before we have noticed that it was written.
+			return errors.Join(d.own, fmt.Errorf("read: %w", err))
 		case <-d.wrote:
 			d.s.Written()
 		case err := <-d.unwritten: // perhaps a refusal is waiting to be read
