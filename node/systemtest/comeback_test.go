@@ -121,7 +121,7 @@ func comeBack(t *testing.T, province *place, offices []*place) (most int64) {
 	for look := time.Tick(100 * time.Millisecond); ; {
 		select {
 		case <-look:
-			most = max(most, province.anonymous())
+			most = max(most, province.process.anonymous())
 		case err := <-done:
 			if err != nil {
 				t.Fatal(err)

@@ -134,7 +134,7 @@ func (p *place) watchMemory() (stop func() int64) {
 			case peak <- most:
 				return
 			case <-look.C:
-				most = max(most, p.anonymous())
+				most = max(most, p.process.anonymous())
 			}
 		}
 	}()
@@ -145,12 +145,12 @@ func (p *place) watchMemory() (stop func() int64) {
 func (p *place) restingMemory() int64 {
 	look := time.NewTicker(time.Second)
 	defer look.Stop()
-	low := p.anonymous()
+	low := p.process.anonymous()
 	for calm := 0; calm < 20; calm++ {
 		<-look.C
-		if now := p.anonymous(); now < low*99/100 {
+		if now := p.process.anonymous(); now < low*99/100 {
 			low, calm = now, 0
 		}
 	}
-	return p.anonymous()
+	return p.process.anonymous()
 }

@@ -123,6 +123,7 @@ func (c *commune) holds(p *place, want int) {
 }
 
 // most is what an import may take in memory, in bytes, however long the file.
+// Reading the pack alone takes up to 55 MiB.
 const most = 80 << 20
 
 // huge imports 50 MB: into a node that runs, with a wrong byte at the very end, and into
@@ -143,8 +144,8 @@ func (d *desk) huge(runs, rests *place) {
 	} {
 		file := d.long(x.name, row, "9999999,"+x.last+",01/03/2025 08:00\n")
 		in := spawn(d.T, d.args(x.into, file, "--dry-run")...)
-		took := in.memory(d.T)
 		in.says(d.T, x.code, x.says)
+		took := in.peak.Load()
 		d.Logf("%s into %s: %d MB in memory at most", x.name, x.into.name, took>>20)
 		if took == 0 || took > most {
 			d.Errorf("%s took %d bytes of memory; want at most %d", x.name, took, most)

@@ -33,7 +33,7 @@ func TestMemoryOfTheBoxWhileItImports(t *testing.T) {
 			case <-over:
 				return
 			case <-look.C:
-				most.Store(max(most.Load(), c.box.anonymous()))
+				most.Store(max(most.Load(), c.box.process.anonymous()))
 			}
 		}
 	}()
@@ -46,17 +46,16 @@ func TestMemoryOfTheBoxWhileItImports(t *testing.T) {
 		t.Errorf("the box held %d MiB of its own memory while it imported; want at most %d", most.Load()>>20, loading>>20)
 	}
 	eventually(t, "the box to rest", func() error {
-		if held := c.box.anonymous(); held == 0 || held > atRest {
+		if held := c.box.process.anonymous(); held == 0 || held > atRest {
 			return fmt.Errorf("it holds %d MiB; want at most %d", held>>20, atRest>>20)
 		}
 		return nil
 	})
 }
 
-// anonymous is how much memory of its own the node's process holds, in bytes; 0 if
-// it has ended.
-func (p *place) anonymous() int64 {
-	b, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.process.Process.Pid)) // it may be gone
+// anonymous is how much memory of its own the process holds, in bytes; 0 if it has ended.
+func (p *process) anonymous() int64 {
+	b, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.Process.Pid)) // it may be gone
 	_, rest, _ := strings.Cut(string(b), "RssAnon:")
 	var kib int64
 	if _, err := fmt.Sscan(rest, &kib); err != nil {

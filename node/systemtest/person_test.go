@@ -107,7 +107,8 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 				_ = cmd.Process.Kill()
 				t.Fatalf("%s: %v goes on", name, args)
 			}
-			if code := cmd.ProcessState.ExitCode(); code != 1 || !strings.Contains(said.String(), "chưa có gì thay đổi") || !echoes(t, theirs) {
+			code, explained := cmd.ProcessState.ExitCode(), strings.Contains(said.String(), "bước này chưa được làm")
+			if code != 1 || !explained || !echoes(t, theirs) {
 				t.Errorf("%s: %v: exit code %d, echo %v, %q", name, args, code, echoes(t, theirs), said.String())
 			}
 		}

@@ -83,9 +83,8 @@ func start(cmd *exec.Cmd, input string) (*process, error) {
 	return p, nil
 }
 
-// watch follows how much memory the process has had at most, by what the kernel
-// says of it now and then. Its rusage won't do: that begins with what the test
-// itself had when it forked.
+// watch samples the memory of its own that the process holds. The kernel's peak figures would include pages of the
+// program's file, whose number depends on the page cache.
 func (p *process) watch() {
 	now := time.NewTicker(20 * time.Millisecond)
 	defer now.Stop()
@@ -95,13 +94,7 @@ func (p *process) watch() {
 			return
 		case <-now.C:
 		}
-		status, _ := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.Process.Pid)) // it may be gone
-		var kib int64
-		if _, rest, ok := strings.Cut(string(status), "VmHWM:"); ok {
-			if _, err := fmt.Sscan(rest, &kib); err == nil {
-				p.peak.Store(max(p.peak.Load(), kib<<10))
-			}
-		}
+		p.peak.Store(max(p.peak.Load(), p.anonymous()))
 	}
 }
 
@@ -156,29 +149,6 @@ func (p *process) code(t *testing.T) int {
 		return nil
 	})
 	return p.ProcessState.ExitCode()
-}
-
-// memory waits for the end and gives the most that the process had in memory, in
-// bytes. The kernel's own figure, maxrss, would count what the test had when it
-// started the process.
-func (p *process) memory(t *testing.T) (most int64) {
-	t.Helper()
-	eventually(t, "the end of "+strings.Join(p.Args[1:], " "), func() error {
-		if p.running() != nil {
-			return nil
-		}
-		b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", p.Process.Pid))
-		if err != nil {
-			return nil // it has just ended
-		}
-		_, peak, _ := strings.Cut(string(b), "VmHWM:")
-		var kib int64
-		if _, err := fmt.Sscan(peak, &kib); err == nil {
-			most = max(most, kib<<10)
-		}
-		return errors.New("it runs")
-	})
-	return most
 }
 
 // command runs the program to its end.
