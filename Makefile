@@ -68,7 +68,7 @@ clean: ## remove what was built, not var/ (that is data)
 # ---- tests: each step is a target of its own; quick ones first
 
 QUICK_STEPS := format tidy ui-install ui-check vet ui-test ui-build unit api story
-SLOW_STEPS := staticcheck compat system campaigns race cross windows
+SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
 .PHONY: test test-slow test-all fresh $(QUICK_STEPS) $(SLOW_STEPS)
 
 test test-slow: export WHOLE := 1
@@ -76,7 +76,7 @@ test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in about 9 
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so after `test` this summary covers the steps of both.
-test-slow: tools fresh $(SLOW_STEPS) ## run the slower checks: staticcheck, compatibility, processes, campaigns, races, cross builds
+test-slow: tools fresh $(SLOW_STEPS) ## run the slower checks: staticcheck, compatibility, scenes, whole nodes, campaigns, races, cross builds
 	@$(WORKSHOP)/step.sh --sum
 
 test-all: test test-slow ## run both
@@ -107,7 +107,9 @@ staticcheck: ## staticcheck, in the version that go.mod pins
 PACKAGES := $$(go list ./... | grep -v /deploy/)
 # A campaign repeats many random histories, kills or damaged files.
 CAMPAIGNS := Test(Histories|AllHistoriesOfFour|Killed[A-Za-z]+|PowerCuts|FlippedBits|SpoiledFiles|ManyRecords)
-SYSTEM := node/systemtest
+# The packages whose tests start whole nodes.
+SYSTEM := node/daemon node/systemtest
+NOT_SYSTEM := grep -v $(SYSTEM:%=-e /%$$)
 # Many tests wait for timers or sockets, so more packages than cores run at once.
 JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
@@ -115,15 +117,15 @@ unit: bin/testsum ## the Go tests, except for `system`, `campaigns` and the Go n
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3 swtpm" || true # without them, the tests that need them are skipped
 	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
 	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -skip "^($(CAMPAIGNS)|TestReleasedGoNames)$$" \
-	  $$(go list ./... | grep -v -e /deploy/ -e /$(SYSTEM)) | bin/testsum -o bin/test/unit)
+	  $$(go list ./... | grep -v /deploy/ | $(NOT_SYSTEM)) | bin/testsum -o bin/test/unit)
 
-system: bin/testsum ## the Go tests that run the program as processes, kill them, fill their disks and cut their power
-	$(call step,system,$(WORKSHOP)/in-memory.sh $(gotest) ./$(SYSTEM) | bin/testsum -o bin/test/system)
+system: bin/testsum ## the Go tests that start whole nodes, kill them, fill their disks and cut their power
+	$(call step,system,$(WORKSHOP)/in-memory.sh $(gotest) -p 1 $(SYSTEM:%=./%) | bin/testsum -o bin/test/system)
 
 campaigns: bin/testsum ## the campaigns of the other packages, in their short forms
 	$(call step,campaigns,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -run "^$(CAMPAIGNS)$$" \
 	  $$(grep -rlE --include=*_test.go "^func $(CAMPAIGNS)\b" ./crdt ./firmware ./kpi ./node ./sync | \
-	     xargs dirname | sort -u | grep -v /$(SYSTEM)) | bin/testsum -o bin/test/campaigns)
+	     xargs dirname | sort -u | $(NOT_SYSTEM)) | bin/testsum -o bin/test/campaigns)
 
 race: bin/testsum ## the Go tests in which goroutines meet, with the race detector
 	$(call step,race,CGO_ENABLED=1 $(WORKSHOP)/in-memory.sh $(gotest) -race $$($(WORKSHOP)/race.sh) | bin/testsum -o bin/test/race)
@@ -155,6 +157,10 @@ api: build ## the UI's types are those of the node's API
 
 story: build bin/testsum ## the whole loop in a real browser
 	$(call step,story,$(WORKSHOP)/story.sh)
+
+SCENES ?= all
+scenes: build bin/testsum ## each feature's scenes in a real browser, or only those of SCENES
+	$(call step,scenes,SCENES=$(SCENES) $(WORKSHOP)/story.sh scenes)
 
 # ---- beyond `make test-all`
 

@@ -7,8 +7,7 @@
 // and with PICTURES=DIR every step does.
 //
 // Each file in scenes/ exports more steps as `scenes`. They need nothing but the first sign-in and leave all links up.
-// They run at the same time as the steps of this file, on a demo of their own, because one demo with its browser
-// keeps only one core busy. SCENES=NAME runs scenes/NAME.mjs alone, and SCENES=NAME,NAME several.
+// SCENES=all runs them instead of the steps of this file, SCENES=NAME runs scenes/NAME.mjs, and NAME,NAME several.
 import { Buffer } from 'node:buffer'
 import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -35,12 +34,14 @@ const values = { laptop: 'Sửa Trên Máy Xách Tay', box: 'Sửa Trên Hộp C
 /** What one step leaves for the next. */
 const known = {}
 
-const only = process.env.SCENES
-const scenes = []
-for (const file of only
-  ? only.split(',').map((name) => `${name}.mjs`)
-  : (await readdir(join(import.meta.dirname, 'scenes'))).sort()) {
-  scenes.push(...(await import(`./scenes/${file}`)).scenes)
+async function readScenes(names) {
+  const files =
+    names === 'all'
+      ? (await readdir(join(import.meta.dirname, 'scenes'))).sort()
+      : names.split(',').map((name) => `${name}.mjs`)
+  const scenes = []
+  for (const file of files) scenes.push(...(await import(`./scenes/${file}`)).scenes)
+  return scenes
 }
 
 const story = [
@@ -686,8 +687,7 @@ const story = [
     },
   ],
 ]
-const framedScenes = [story[0], ...scenes, story.at(-1)]
-const runs = only ? [framedScenes] : [story, framedScenes]
+const steps = process.env.SCENES ? [story[0], ...(await readScenes(process.env.SCENES)), story.at(-1)] : story
 
 /** Without accents, as people search. */
 const plain = (text) =>
@@ -729,10 +729,10 @@ async function takePictures(offices, number, folder) {
 
 const count = { passed: 0, failed: 0 }
 
-/** Runs the steps in order, numbered from `first`. A step that fails ends the run. */
-async function play(offices, steps, first) {
+/** Runs the steps in order. A step that fails ends the run. */
+async function play(offices) {
   for (const [i, [name, run]] of steps.entries()) {
-    const number = first + i
+    const number = i + 1
     const begin = performance.now()
     try {
       await run(offices)
@@ -749,25 +749,17 @@ async function play(offices, steps, first) {
   }
 }
 
-async function playOnNewDemo(steps, first) {
-  const demo = await startDemo(binary)
-  let browser
-  try {
-    browser = await launch()
-    const offices = {}
-    for (const role of ['box', 'laptop', 'province']) offices[role] = await as.openOffice(browser, demo.nodes[role])
-    await play(offices, steps, first)
-  } finally {
-    await browser?.close()
-    await demo.stop()
-  }
+console.log(`1..${steps.length}`)
+const demo = await startDemo(binary)
+let browser
+try {
+  browser = await launch()
+  const offices = {}
+  for (const role of ['box', 'laptop', 'province']) offices[role] = await as.openOffice(browser, demo.nodes[role])
+  await play(offices)
+} finally {
+  await browser?.close()
+  await demo.stop()
 }
-
-console.log(`1..${runs.flat().length}`)
-// Every run gets to stop its demo, even when another could not start.
-const results = await Promise.allSettled(
-  runs.map((steps, i) => playOnNewDemo(steps, runs.slice(0, i).flat().length + 1)),
-)
-for (const { status, reason } of results) if (status === 'rejected') throw reason
 console.log(`${count.passed} passed, ${count.failed} failed`)
 process.exitCode = count.failed === 0 ? 0 : 1
