@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/join"
@@ -38,7 +39,7 @@ const clockSlack = 24 * time.Hour
 
 // admit says why an office can't join by the invitation; nil: it can.
 func (i *Invitation) admit(o office, now time.Time) error {
-	day := func(ms int64) string { return time.UnixMilli(ms).In(vietnam).Format("02/01/2006") }
+	day := func(ms int64) string { return time.UnixMilli(ms).In(due.Vietnam).Format("02/01/2006") }
 	if i.Used != nil && string(i.Used.Key) == string(o.Key) && !i.Cancelled {
 		return nil // it comes back for the answer, however late
 	}
@@ -85,9 +86,6 @@ func nameOf(code string) string {
 	}
 	return code
 }
-
-// vietnam is the country's one time zone.
-var vietnam = time.FixedZone("", 7*60*60)
 
 func (i *Invitation) code() (join.Code, error) { return join.ParseCode(i.Code) }
 

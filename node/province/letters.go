@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/slips"
 )
@@ -35,7 +36,7 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		if err != nil {
 			return nil, err
 		}
-		until := time.UnixMilli(i.UntilMS).In(vietnam).Format("02/01/2006")
+		until := time.UnixMilli(i.UntilMS).In(due.Vietnam).Format("02/01/2006")
 		letter := printed{Commune: d.presentName(i.Commune), Address: address, Code: i.Code, Until: until, QR: qr}
 		if !strings.HasPrefix(i.By, "console:") { // an account on the server means nothing to the commune
 			letter.By = i.By

@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -51,7 +52,7 @@ type world struct {
 
 func newWorld(t *testing.T, code string) *world {
 	t.Helper()
-	w := &world{key: must(newKey()), now: time.Date(2026, 3, 2, 8, 0, 0, 0, vietnam)}
+	w := &world{key: must(newKey()), now: time.Date(2026, 3, 2, 8, 0, 0, 0, due.Vietnam)}
 	p, communes, _ := places.FindProvince(code)
 	scopes := []crdt.Scope{crdt.Scope("p/" + code)}
 	for _, c := range communes {

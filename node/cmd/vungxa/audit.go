@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/due"
 )
 
 type auditCmd struct {
@@ -27,7 +28,7 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 		if a.JSON {
 			return json.NewEncoder(c.out).Encode(n)
 		}
-		words := []string{time.UnixMilli(n.AtMS).In(vietnam).Format("2006-01-02 15:04"), c.text(n.Words)}
+		words := []string{time.UnixMilli(n.AtMS).In(due.Vietnam).Format("2006-01-02 15:04"), c.text(n.Words)}
 		for _, more := range []string{n.About, n.Why, c.who(n.By), n.Where} {
 			if more != "" {
 				words = append(words, more)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/accesslog"
 )
 
@@ -58,7 +59,7 @@ func (a auditCmd) runAccess(ctx context.Context, c *console) error {
 
 func accessText(c *console, line accesslog.AccessLine) string {
 	words := []string{
-		time.UnixMilli(line.AtMS).In(vietnam).Format(time.DateTime), cmp.Or(c.who(line.Officer), "?"),
+		time.UnixMilli(line.AtMS).In(due.Vietnam).Format(time.DateTime), cmp.Or(c.who(line.Officer), "?"),
 		c.text(node.Text(line.What)), c.text(node.Text(line.About)), line.Record, line.Operation,
 	}
 	if line.Restricted {

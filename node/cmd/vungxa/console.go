@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/level"
 )
@@ -94,16 +95,13 @@ func (c *console) bytes(n uint64) string {
 	return strings.Replace(s, ".", ",", 1)
 }
 
-// vietnam is the country's one time zone: a box may run by another.
-var vietnam = time.FixedZone("", 7*60*60)
-
 // when is a time as people in the office read it.
 func (c *console) when(ms int64) string {
 	layout := "02/01/2006 15:04"
 	if c.english {
 		layout = "2006-01-02 15:04"
 	}
-	return time.UnixMilli(ms).In(vietnam).Format(layout)
+	return time.UnixMilli(ms).In(due.Vietnam).Format(layout)
 }
 
 // tongue says which language to speak: what --lang asks for, wherever it stands, or

@@ -167,7 +167,7 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", shell.Quote(m.Dir))
 	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
 	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
-		m.explainReverseProxy(c, ports.Of(config.Sync))
+		m.explainReverseProxy(c, ports.Number(config.Sync))
 	}
 	if province.HasKey(m.Dir) {
 		c.say("Khóa của tỉnh, niêm phong bằng câu mật khẩu, nay cũng nằm ở đây.", "The province's key, sealed by its passphrase, lies here too now.")
@@ -176,7 +176,7 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 }
 
 // explainReverseProxy names the step without which offices that can use only port 443 never reach the new member.
-func (m memberJoin) explainReverseProxy(c *console, syncPort uint16) {
+func (m memberJoin) explainReverseProxy(c *console, syncPort int) {
 	address := m.Address
 	if !ports.IsWeb(address) {
 		address = ports.HTTPS + cmp.Or(address, "DNS-NAME")

@@ -58,7 +58,7 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 			return err
 		}
 		host := cmp.Or(member.Address, ports.OwnHost(syncAddress))
-		request := joinRequest{Address: net.JoinHostPort(host, fmt.Sprint(ports.Of(syncAddress)))}
+		request := joinRequest{Address: net.JoinHostPort(host, fmt.Sprint(ports.Number(syncAddress)))}
 		if request.Machine, err = join.NewMachineRequest(keys, member.Machine); err != nil {
 			return err
 		}

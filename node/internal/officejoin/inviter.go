@@ -164,7 +164,7 @@ func (v *Inviter) listen() (net.Listener, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(int(ports.Of(address))+1)))
+	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(ports.Number(address)+1)))
 	if err != nil {
 		return net.Listen("tcp", net.JoinHostPort(host, "0"))
 	}
@@ -274,7 +274,7 @@ func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Cla
 	entries, err := countEntries(v.cfg.Records)
 	return &join.MachineAnswer{
 		Office: v.describeOffice(), Certificate: cert, Others: [][]byte{self.Certificate},
-		Port: uint64(ports.Of(v.cfg.SyncAddress())), Entries: entries,
+		Port: uint64(ports.Number(v.cfg.SyncAddress())), Entries: entries,
 	}, err
 }
 

@@ -253,7 +253,7 @@ func TestFirstInvitationReopensTheNodeOnAnOfficePort(t *testing.T) {
 	v.cfg.Self.Config.Sync = ports.LocalOnly
 	v.cfg.Reopen = func(_ context.Context, change func(string) error) error { return change(v.cfg.Dir) }
 	state := must(v.Invite(t.Context(), officer))
-	if address := must(home.ReadConfig(v.cfg.Dir)).Sync; state.State != stateOpening || ports.Of(address) == 0 {
+	if address := must(home.ReadConfig(v.cfg.Dir)).Sync; state.State != stateOpening || ports.Number(address) == 0 {
 		t.Errorf("the state is %q, and node.json says %q", state.State, address)
 	}
 	v.cfg.Self.Keys.Office = nil

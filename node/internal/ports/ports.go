@@ -126,7 +126,7 @@ func ProvinceAddresses(listen string) (sync, join string, err error) {
 			return "", "", Taken(wanted, "--listen", err)
 		}
 		defer l.Close() // Both stay open until the end, so that two free ports differ.
-		addresses[i] = hostPort(host, int(Of(l.Addr().String())))
+		addresses[i] = hostPort(host, Number(l.Addr().String()))
 	}
 	return addresses[0], addresses[1], nil
 }
@@ -142,7 +142,7 @@ func lastingPort(host string) int {
 	}
 	defer l.Close()
 	for i := range tries {
-		if port := first + (int(Of(l.Addr().String()))+i)%count; isFree(host, port) {
+		if port := first + (Number(l.Addr().String())+i)%count; isFree(host, port) {
 			return port
 		}
 	}
@@ -202,15 +202,6 @@ func WithDefault(address string, port int) string {
 		return address
 	}
 	return hostPort(strings.Trim(address, "[]"), port)
-}
-
-// Of returns the port of an IP address with a port, or zero.
-func Of(address string) uint16 {
-	at, err := netip.ParseAddrPort(address)
-	if err != nil {
-		return 0
-	}
-	return at.Port()
 }
 
 func isFree(host string, port int) bool {

@@ -33,7 +33,7 @@ func TestTakenPortIsReported(t *testing.T) {
 
 func TestProvinceGetsTwoDifferentPorts(t *testing.T) {
 	sync, join, err := ports.ProvinceAddresses("127.0.0.1:0")
-	if err != nil || ports.Of(sync) == 0 || ports.Of(join) == 0 || sync == join {
+	if err != nil || ports.Number(sync) == 0 || ports.Number(join) == 0 || sync == join {
 		t.Errorf("got %q and %q, %v", sync, join, err)
 	}
 	for _, listen := range []string{"127.0.0.1", "localhost:0", "127.0.0.1:65535", "127.0.0.1:-1"} {

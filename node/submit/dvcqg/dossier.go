@@ -3,14 +3,13 @@ package dvcqg
 import (
 	"regexp"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
 var (
-	vietnam  = time.FixedZone("+07", 7*60*60)
 	national = regexp.MustCompile(`^[0-9]\.[0-9]{6}(\.|$)`)
 
 	// Fields that go under their own names, as they stand.
@@ -30,7 +29,7 @@ func encode(d submit.Dossier) object {
 	for _, name := range dates {
 		o[name] = ""
 		if at, known := d.Time(name); known {
-			o[name] = at.In(vietnam).Format("20060102150405")
+			o[name] = at.In(due.Vietnam).Format("20060102150405")
 		}
 	}
 	if day, hourless := strings.CutSuffix(o["NgayHenTra"].(string), "000000"); hourless {
