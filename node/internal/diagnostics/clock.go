@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/vungxa/vungxa/node"
 )
 
 // clockTolerance is far more than a slow connection adds to a reading.
@@ -72,9 +74,9 @@ func compareClock(d *Diagnosis, other clockReading) []HealthCheck {
 	if !other.differs() {
 		return []HealthCheck{check("clock", OK, "Đồng hồ khớp với %s.", "The clock agrees with %s.", other.name)}
 	}
-	direction, now := Sentence{"nhanh", "ahead of"}, time.UnixMilli(d.NowMS)
+	direction, now := node.Text{VI: "nhanh", EN: "ahead of"}, time.UnixMilli(d.NowMS)
 	if other.ahead < 0 {
-		direction = Sentence{"chậm", "behind"}
+		direction = node.Text{VI: "chậm", EN: "behind"}
 	}
 	return adviseOnClock(check("clock", Failed,
 		"Đồng hồ máy này %[2]s %[1]s so với %[3]s: ở đây là %[4]s, ở đó là %[5]s.",

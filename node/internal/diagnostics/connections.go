@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -30,13 +31,13 @@ const (
 
 // PeerStatus is another machine, as this one sees it.
 type PeerStatus struct {
-	Device        string    `json:"device"`
-	Name          string    `json:"name"`
-	Kind          string    `json:"kind" enum:"box,laptop,province,centre"`
-	State         string    `json:"state" enum:"connected,down,refuses,revoked,paused,unknown"`
-	Address       string    `json:"address,omitempty" doc:"Where this machine calls it."`
-	LastContactMS int64     `json:"last_contact_ms,omitempty"`
-	Why           *Sentence `json:"why,omitempty" doc:"Why there is no connection, or what the peer doesn't take."`
+	Device        string     `json:"device"`
+	Name          string     `json:"name"`
+	Kind          string     `json:"kind" enum:"box,laptop,province,centre"`
+	State         string     `json:"state" enum:"connected,down,refuses,revoked,paused,unknown"`
+	Address       string     `json:"address,omitempty" doc:"Where this machine calls it."`
+	LastContactMS int64      `json:"last_contact_ms,omitempty"`
+	Why           *node.Text `json:"why,omitempty" doc:"Why there is no connection, or what the peer doesn't take."`
 
 	err error // of the latest call or session
 }
@@ -53,19 +54,19 @@ type Standing struct {
 }
 
 var (
-	whySelfRevoked = Sentence{
-		"Tỉnh đã cắt máy này, nên nó sẽ không nối lại nữa.",
-		"The province has revoked this machine, so it won't connect again.",
+	whySelfRevoked = node.Text{
+		VI: "Tỉnh đã cắt máy này, nên nó sẽ không nối lại nữa.",
+		EN: "The province has revoked this machine, so it won't connect again.",
 	}
-	whyRefused = Sentence{
-		"Máy kia từ chối máy này. Có thể máy này đã bị cắt vì được báo mất: " +
+	whyRefused = node.Text{
+		VI: "Máy kia từ chối máy này. Có thể máy này đã bị cắt vì được báo mất: " +
 			"khi đó không gì lưu ở đây tới được máy khác. Hãy gọi ngay cho quản trị viên.",
-		"The other machine refuses this one. It may have been revoked as lost: then nothing that is saved here " +
+		EN: "The other machine refuses this one. It may have been revoked as lost: then nothing that is saved here " +
 			"reaches another machine. Call the administrator at once.",
 	}
-	whyNoAnswer = Sentence{
-		"Máy kia không trả lời: nó đang tắt, mất mạng, hoặc không nhận máy này.",
-		"The other machine doesn't answer: it is off, or out of reach, or doesn't accept this one.",
+	whyNoAnswer = node.Text{
+		VI: "Máy kia không trả lời: nó đang tắt, mất mạng, hoặc không nhận máy này.",
+		EN: "The other machine doesn't answer: it is off, or out of reach, or doesn't accept this one.",
 	}
 )
 
@@ -75,14 +76,14 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 	if s.LastContactMS != nil {
 		p.LastContactMS = *s.LastContactMS
 	}
-	why := Sentence(s.Why)
+	why := s.Why
 	switch {
 	case standing.Revoked:
-		p.State, why = Revoked, Sentence(checkpoints.RevokedReason)
+		p.State, why = Revoked, checkpoints.RevokedReason
 	case standing.Blocked:
-		p.State, why = Revoked, Sentence(blocklist.Reason)
+		p.State, why = Revoked, blocklist.Reason
 	case s.Connected:
-		p.State, why = Connected, Sentence{}
+		p.State, why = Connected, node.Text{}
 	case standing.SelfRevoked:
 		p.State, why = Refuses, whySelfRevoked
 	case s.Cut:
@@ -94,10 +95,10 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 	}
 	if p.State == Connected || p.State == Down { // A peer that refuses a log still syncs the others.
 		for _, log := range order.Sorted(maps.Keys(s.Held), crdt.LogID.Compare) {
-			why = Sentence(s.Held[log].Reason)
+			why = s.Held[log].Reason
 		}
 	}
-	if why != (Sentence{}) {
+	if why != (node.Text{}) {
 		p.Why = &why
 	}
 	return p

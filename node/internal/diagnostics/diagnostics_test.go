@@ -281,7 +281,7 @@ func TestConnectionLogTellsOfChangesOnly(t *testing.T) {
 		text.Reset()
 		now, peer.State, peer.Why, peer.err = now.Add(time.Minute), step.state, nil, step.err
 		if step.why != "" {
-			peer.Why = &Sentence{EN: step.why}
+			peer.Why = &node.Text{EN: step.why}
 		}
 		err := pass(t.Context())
 		got := text.String()

@@ -51,7 +51,7 @@ func (s *Service) checkNode() (checks []HealthCheck) {
 			"Hãy chạy nút, hoặc thêm --password-stdin hay --key-file.",
 			"Start the node, or add --password-stdin or --key-file."))
 	case err != nil:
-		checks = append(checks, check("store", Failed, "%s", "%s", Sentence(node.Reason(err))))
+		checks = append(checks, check("store", Failed, "%s", "%s", node.Reason(err)))
 	}
 	return checks
 }
@@ -88,7 +88,7 @@ func (s *Service) checkCertificate(d *Diagnosis) (checks []HealthCheck) {
 			"Hãy đồng ý trong Cài đặt, hoặc bằng vungxa join.", "Agree in the settings, or with vungxa join."))
 	case joining.SinceMS != nil && waits:
 		return append(checks, check(id, Warning, "Đang xin tham gia từ %s. %s", "It has asked to join since %s. %s",
-			moment(time.UnixMilli(*joining.SinceMS)), Sentence(why.Text())))
+			moment(time.UnixMilli(*joining.SinceMS)), why.Text()))
 	case d.Province == "" && !d.IsServer() && !slices.ContainsFunc(d.Peers, PeerStatus.IsServer):
 		return append(checks, check(id, Note, "Văn phòng chưa tham gia tỉnh nào, nên không gửi gì lên tỉnh.",
 			"The office has joined no province, so nothing is sent to one."))
@@ -219,7 +219,7 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 	for _, to := range daily.Destinations {
 		if to.Problem != nil {
 			checks = append(checks, check(id, Warning, "Lần tự sao lưu gần nhất không thành: %s",
-				"The latest daily backup has failed: %s", Sentence(*to.Problem)))
+				"The latest daily backup has failed: %s", *to.Problem))
 		}
 	}
 	isRecent := func(made time.Time) bool { return s.cfg.Now().Sub(made) < officestatus.BackupOldAfter }
@@ -292,7 +292,7 @@ func (s *Service) checkLoops() (checks []HealthCheck) {
 }
 
 // someOf joins a few names, so that a finding about many machines stays one line.
-func someOf(names []string) Sentence {
+func someOf(names []string) node.Text {
 	const most = 5
 	slices.Sort(names)
 	if len(names) <= most {

@@ -65,28 +65,22 @@ const (
 
 // HealthCheck is one finding.
 type HealthCheck struct {
-	ID      string    `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock"`
-	Result  string    `json:"result" enum:"ok,note,warning,failed"`
-	Finding Sentence  `json:"finding"`
-	Advice  *Sentence `json:"advice,omitempty" doc:"What to do."`
-	Detail  string    `json:"detail,omitempty" doc:"The underlying error, in English. Only administrators get it."`
+	ID      string     `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock"`
+	Result  string     `json:"result" enum:"ok,note,warning,failed"`
+	Finding node.Text  `json:"finding"`
+	Advice  *node.Text `json:"advice,omitempty" doc:"What to do."`
+	Detail  string     `json:"detail,omitempty" doc:"The underlying error, in English. Only administrators get it."`
 }
 
-// Sentence is a text in both languages.
-type Sentence struct {
-	VI string `json:"vi"`
-	EN string `json:"en"`
-}
-
-// sentence formats both languages. An argument that is a Sentence gives each its own.
-func sentence(vi, en string, args ...any) Sentence {
+// sentence formats both languages. An argument that is a node.Text gives each its own.
+func sentence(vi, en string, args ...any) node.Text {
 	viArgs, enArgs := slices.Clone(args), slices.Clone(args)
 	for i, arg := range args {
-		if both, ok := arg.(Sentence); ok {
+		if both, ok := arg.(node.Text); ok {
 			viArgs[i], enArgs[i] = both.VI, both.EN
 		}
 	}
-	return Sentence{fmt.Sprintf(vi, viArgs...), fmt.Sprintf(en, enArgs...)}
+	return node.Text{VI: fmt.Sprintf(vi, viArgs...), EN: fmt.Sprintf(en, enArgs...)}
 }
 
 func check(id, result, vi, en string, args ...any) HealthCheck {
@@ -107,15 +101,15 @@ func (c HealthCheck) because(err error) HealthCheck {
 
 // unreadable is the check of something whose state can't be read.
 func unreadable(id string, err error) []HealthCheck {
-	return []HealthCheck{check(id, Warning, "Không đọc được: %s", "It can't be read: %s", Sentence(node.Reason(err)))}
+	return []HealthCheck{check(id, Warning, "Không đọc được: %s", "It can't be read: %s", node.Reason(err))}
 }
 
-func moment(t time.Time) Sentence {
+func moment(t time.Time) node.Text {
 	t = t.In(due.Vietnam)
-	return Sentence{t.Format("15:04 02/01/2006"), t.Format("2006-01-02 15:04")}
+	return node.Text{VI: t.Format("15:04 02/01/2006"), EN: t.Format("2006-01-02 15:04")}
 }
 
-func span(d time.Duration) Sentence {
+func span(d time.Duration) node.Text {
 	switch d = d.Abs().Round(time.Minute); {
 	case d >= 48*time.Hour:
 		return sentence("%d ngày", "%d days", int(d.Round(24*time.Hour).Hours()/24))

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/firewall"
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/ways"
@@ -103,7 +104,7 @@ func (s *Service) checkWays(d *Diagnosis, seen survey) (checks []HealthCheck) {
 
 // excuse returns why a way's failure isn't the fault to mend, or nil. An office behind a strict firewall has ways that
 // fail by design, and advice about them would send its administrator after the wrong cause.
-func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *Sentence {
+func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *node.Text {
 	peerHasWay := func(match func(*probe) bool) bool {
 		return slices.ContainsFunc(all, func(other *probe) bool { return other.Server == p.Server && match(other) })
 	}
@@ -152,7 +153,7 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 		return adviseOnPort(found, p)
 	}
 	if advice, ok := ways.Explain(p.err); ok {
-		found.Advice = new(Sentence(advice))
+		found.Advice = new(advice)
 	}
 	return found
 }

@@ -46,7 +46,7 @@ func (s *Service) offered(register *schema.Collection) ([]WordTemplate, error) {
 	all = slices.DeleteFunc(all, func(t WordTemplate) bool { return t.Register != register.ID })
 	for _, t := range stock.All {
 		if fits(t.ID, register) {
-			all = append(all, WordTemplate{ID: t.ID, Name: nameOf(t.Name), Register: register.ID, Owner: ownerStock})
+			all = append(all, WordTemplate{ID: t.ID, Name: t.Name, Register: register.ID, Owner: ownerStock})
 		}
 	}
 	return all, err

@@ -57,7 +57,7 @@ type WordFile struct {
 	Skipped  int      `json:"skipped" doc:"Records that are left out, because this machine can't read them."`
 	Unknown  []string `json:"unknown" nullable:"false" doc:"Placeholders that stay as they were typed."`
 
-	Changed []WordText `json:"changed,omitempty" nullable:"false" doc:"Left out: it changed after the signing."`
+	Changed []node.Text `json:"changed,omitempty" nullable:"false" doc:"Left out: it changed after the signing."`
 }
 
 // fileOrder is a request with what its route adds.

@@ -14,15 +14,15 @@ import (
 
 // WordFindings says what is wrong with a template, or worth knowing.
 type WordFindings struct {
-	Unknown []string   `json:"unknown" nullable:"false" doc:"Placeholders that the register doesn't have."`
-	Broken  []string   `json:"broken" nullable:"false" doc:"Braces that form no placeholder."`
-	Notes   []WordText `json:"notes" nullable:"false"`
+	Unknown []string    `json:"unknown" nullable:"false" doc:"Placeholders that the register doesn't have."`
+	Broken  []string    `json:"broken" nullable:"false" doc:"Braces that form no placeholder."`
+	Notes   []node.Text `json:"notes" nullable:"false"`
 }
 
 func findingsOf(file *docx.Template, c *catalogue) WordFindings {
-	findings := WordFindings{c.unknown(file.Placeholders), append([]string{}, file.Broken...), []WordText{}}
+	findings := WordFindings{c.unknown(file.Placeholders), append([]string{}, file.Broken...), []node.Text{}}
 	for _, note := range file.Notes {
-		findings.Notes = append(findings.Notes, nameOf(note))
+		findings.Notes = append(findings.Notes, note)
 	}
 	return findings
 }
@@ -31,7 +31,7 @@ func findingsOf(file *docx.Template, c *catalogue) WordFindings {
 type WordUploaded struct {
 	Template WordTemplate  `json:"template"`
 	Findings *WordFindings `json:"findings,omitempty" doc:"Absent if it can't be used."`
-	Problem  *WordText     `json:"problem,omitempty" doc:"Why it can't be used."`
+	Problem  *node.Text    `json:"problem,omitempty" doc:"Why it can't be used."`
 	Holders  []WordHolder  `json:"holders,omitempty" nullable:"false" doc:"At a province: who has it."`
 }
 
@@ -52,8 +52,7 @@ func (s *Service) Uploaded(ctx context.Context) ([]WordUploaded, error) {
 	for i, t := range all {
 		listed[i] = WordUploaded{Template: t, Holders: holders[t.ID]}
 		if listed[i].Findings, err = s.inspect(ctx, t); err != nil {
-			problem := nameOf(node.Reason(err))
-			listed[i].Problem = &problem
+			listed[i].Problem = new(node.Reason(err))
 		}
 	}
 	return listed, nil
@@ -136,10 +135,10 @@ func (s *Service) Download(ctx context.Context, registerID, id string) (WordFile
 
 // WordPlaceholder is one of a register's placeholders.
 type WordPlaceholder struct {
-	Name    string   `json:"name" doc:"What is typed between the double braces."`
-	Label   WordText `json:"label"`
-	Group   WordText `json:"group"`
-	Repeats bool     `json:"repeats" doc:"Its table row or paragraph is repeated for each item of a list."`
+	Name    string    `json:"name" doc:"What is typed between the double braces."`
+	Label   node.Text `json:"label"`
+	Group   node.Text `json:"group"`
+	Repeats bool      `json:"repeats" doc:"Its table row or paragraph is repeated for each item of a list."`
 }
 
 // Placeholders returns all that a register's templates may use.
@@ -152,7 +151,7 @@ func (s *Service) Placeholders(registerID string) (all []WordPlaceholder, err er
 	for _, g := range c.groups {
 		for _, e := range g.entries {
 			if name := g.qualified(e.name); c.byKey[key(name)] == e {
-				all = append(all, WordPlaceholder{name, nameOf(e.label), nameOf(g.label), g.items != nil})
+				all = append(all, WordPlaceholder{name, e.label, g.label, g.items != nil})
 			}
 		}
 	}

@@ -61,26 +61,18 @@ var (
 
 // WordTemplate is a template that a register's records can be written with.
 type WordTemplate struct {
-	ID       string   `json:"id"`
-	Name     WordText `json:"name"`
-	Register string   `json:"register"`
-	Owner    string   `json:"owner" enum:"office,province,stock"`
-	Replaces string   `json:"replaces,omitempty" doc:"The stock template in whose place it is chosen."`
-	SavedBy  string   `json:"saved_by,omitempty"`
-	SavedMS  int64    `json:"saved_ms,omitempty"`
+	ID       string    `json:"id"`
+	Name     node.Text `json:"name"`
+	Register string    `json:"register"`
+	Owner    string    `json:"owner" enum:"office,province,stock"`
+	Replaces string    `json:"replaces,omitempty" doc:"The stock template in whose place it is chosen."`
+	SavedBy  string    `json:"saved_by,omitempty"`
+	SavedMS  int64     `json:"saved_ms,omitempty"`
 
 	shelf  *shelf
 	scope  crdt.Scope
 	digest string
 }
-
-// WordText is a text in both languages.
-type WordText struct {
-	VI string `json:"vi"`
-	EN string `json:"en"`
-}
-
-func nameOf(t node.Text) WordText { return WordText{t.VI, t.EN} }
 
 // ownShelf returns the shelf that this node writes.
 func (s *Service) ownShelf() *shelf {
@@ -105,7 +97,7 @@ func (s *Service) uploaded() (all []WordTemplate, err error) {
 		for _, r := range standing {
 			name := shelf.Name.Get(r.Values)
 			all = append(all, WordTemplate{
-				ID: shelf.ID.Get(r.Values), Name: WordText{name, name}, Register: shelf.Register.Get(r.Values),
+				ID: shelf.ID.Get(r.Values), Name: node.Text{VI: name, EN: name}, Register: shelf.Register.Get(r.Values),
 				Owner: shelf.owner, Replaces: shelf.Replaces.Get(r.Values),
 				SavedBy: shelf.SavedBy.Get(r.Values), SavedMS: shelf.SavedMS.Get(r.Values),
 				shelf: shelf, scope: r.Scope, digest: shelf.Digest.Get(r.Values),
@@ -217,7 +209,7 @@ func (s *Service) newTemplate(upload WordUpload, digest string) (WordTemplate, e
 		err = invalid("Đã có %d mẫu. Hãy xóa bớt mẫu không dùng.", "there are %d templates; remove some", len(all))
 	}
 	return WordTemplate{
-		ID: id, Name: WordText{name, name}, Register: upload.Register, Owner: shelf.owner, shelf: shelf, scope: s.Scope,
+		ID: id, Name: node.Text{VI: name, EN: name}, Register: upload.Register, Owner: shelf.owner, shelf: shelf, scope: s.Scope,
 	}, err
 }
 

@@ -134,7 +134,7 @@ func TestATemplateThatOnlyClaimsToBeTheProvincesIsIgnored(t *testing.T) {
 	box, impostor := serve(t, world, world.Box("01279"), "c/01279"), world.Impostor("01279")
 	content := docxtest.File(t, "{{NoiDung}}")
 	forged := WordTemplate{
-		ID: "a", Name: WordText{VI: "a"}, Register: "tasks", shelf: provinceShelf, digest: downlink.Digest(content),
+		ID: "a", Name: node.Text{VI: "a"}, Register: "tasks", shelf: provinceShelf, digest: downlink.Digest(content),
 	}
 	save := provinceShelf.NewSave("x", append(provinceShelf.files.Pieces(content), forged.change())...)
 	save.Scope = "c/01279"
@@ -162,7 +162,7 @@ func TestAProvincesTemplateThatIsUnsafeHereIsNamedAndGivesWayToTheStockOne(t *te
 	province, box := newProvince(t, world), serve(t, world, world.Box("01279"), "c/01279")
 	content := docxtest.Zip(t, docxtest.Parts(`<w:p><w:fldSimple w:instr="INCLUDETEXT a"/></w:p>`))
 	unsafe := WordTemplate{
-		ID: "a", Name: WordText{VI: "a"}, Register: "tasks", Replaces: stock.Letter, shelf: provinceShelf,
+		ID: "a", Name: node.Text{VI: "a"}, Register: "tasks", Replaces: stock.Letter, shelf: provinceShelf,
 		digest: downlink.Digest(content),
 	}
 	out := provinceShelf.Outbox("x")

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -56,11 +57,11 @@ func (j *job) asSigned(record *engine.View, signedMS int64) *engine.View {
 }
 
 // changedLabels names the values that some placeholders lack because of asSigned.
-func (j *job) changedLabels(placeholders []string) (labels []WordText) {
+func (j *job) changedLabels(placeholders []string) (labels []node.Text) {
 	for _, placeholder := range placeholders {
 		e, _ := j.catalogue.find(placeholder)
-		if e != nil && j.changed[e.field] && !slices.Contains(labels, nameOf(e.label)) {
-			labels = append(labels, nameOf(e.label))
+		if e != nil && j.changed[e.field] && !slices.Contains(labels, e.label) {
+			labels = append(labels, e.label)
 		}
 	}
 	return labels
