@@ -12,7 +12,7 @@ func (d *Desk) ProceduresByField() (map[string][]string, error) {
 		return nil, err
 	}
 	fields := list.Fields()
-	own, err := d.own(d.day(d.Now().UnixMilli()))
+	own, err := d.OwnProcedures()
 	for _, o := range own {
 		if o.Field != "" {
 			fields[o.Code] = o.Field

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/places"
@@ -92,7 +93,7 @@ func (s *Service) Counts(ctx context.Context) (all PensionCounts, err error) {
 		}
 		// One person's questions follow each other.
 		if count, ok := countOf[f.Kind]; ok && f.From == found.Today && f.Resident != last {
-			hamlets, last = append(hamlets, HamletPensions{hamletName(pack, f.Hamlet), count}), f.Resident
+			hamlets, last = append(hamlets, HamletPensions{households.HamletName(pack, f.Hamlet), count}), f.Resident
 		}
 	}
 	own := CommunePensions{Name: cmp.Or(pack.Successors.OfficeName, s.cfg.Commune), ListDate: found.ListDate}

@@ -15,7 +15,7 @@ type entitled struct {
 	*person
 	pension.Entitlement
 	today string
-	class pension.Class
+	class households.Class
 	round int
 
 	smaller []households.Payment // hers, and too small to exclude her
@@ -32,7 +32,7 @@ func (c *commune) entitled() (all []entitled) {
 	}
 	for _, p := range c.people {
 		review := c.reviews[p.Household]
-		e := entitled{person: p, today: c.summary.Today, class: pension.Class(review.Class), round: review.Year}
+		e := entitled{person: p, today: c.summary.Today, class: review.Class, round: review.Year}
 		var ok bool
 		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() {
 			continue

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/internal/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/reception"
 )
@@ -44,8 +43,8 @@ func showMonth(month string) string {
 	return strings.TrimPrefix(showDay(month+"-01"), "01/")
 }
 
-var classNames = map[pension.Class]Reason{
-	pension.Poor: {"hộ nghèo", "poor household"}, pension.NearPoor: {"hộ cận nghèo", "near-poor household"},
+var classNames = map[households.Class]Reason{
+	households.Poor: {"hộ nghèo", "poor household"}, households.NearPoor: {"hộ cận nghèo", "near-poor household"},
 }
 
 var kindNames = map[households.PaymentKind]Reason{

@@ -242,7 +242,8 @@ func (s *Service) newRequest(ctx context.Context, e entitled) (engine.Change, er
 // addressOf returns the address of a person's household, or else her hamlet and the commune.
 func (s *Service) addressOf(ctx context.Context, p *person) (string, error) {
 	pack := s.cfg.Pack()
-	address := verbatim(hamletName(pack, p.Hamlet)).join(", ", verbatim(cmp.Or(pack.Successors.OfficeName, s.cfg.Commune)))
+	commune := cmp.Or(pack.Successors.OfficeName, s.cfg.Commune)
+	address := verbatim(households.HamletName(pack, p.Hamlet)).join(", ", verbatim(commune))
 	v, err := s.cfg.Engine.Get(ctx, households.Households, p.Household)
 	if node.CodeOf(err) == node.NotFound {
 		return address.VI, nil
@@ -251,9 +252,4 @@ func (s *Service) addressOf(ctx context.Context, p *person) (string, error) {
 		return "", err
 	}
 	return cmp.Or(households.HouseholdOf(v.ID, v.Values).Address, address.VI), nil
-}
-
-func hamletName(pack *schema.Pack, code string) string {
-	item, _ := pack.CodeLists[schema.HamletList].Item(code)
-	return cmp.Or(item.Label.VI, code)
 }

@@ -16,9 +16,11 @@
 package households
 
 import (
+	"cmp"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // The collections.
@@ -201,4 +203,10 @@ func ShowDay(date string) string {
 		return date
 	}
 	return date[8:10] + "/" + date[5:7] + "/" + date[:4]
+}
+
+// HamletName returns the name of the hamlet with a code, or the code if the office has no such hamlet.
+func HamletName(pack *schema.Pack, code string) string {
+	item, _ := pack.CodeLists[schema.HamletList].Item(code)
+	return cmp.Or(item.Label.VI, code)
 }

@@ -54,16 +54,6 @@ func EachReview(from Reader, f func(Review)) error {
 	})
 }
 
-// EachPayment calls f with every row of the payment lists, including those that have ended. It leaves out those of
-// people who were erased.
-func EachPayment(from Reader, f func(Payment)) error {
-	return each(from, Payments, func(id ID, values map[string]any) {
-		if p := PaymentOf(id, values); p.Name != "" {
-			f(p)
-		}
-	})
-}
-
 // EachCopy calls f with every imported list.
 func EachCopy(from Reader, f func(Copy)) error {
 	return each(from, Copies, func(id ID, values map[string]any) { f(CopyOf(id, values)) })

@@ -52,7 +52,7 @@ func TestEveryFieldIsReadAsItWasWritten(t *testing.T) {
 	enginetest.Check(t, EachHousehold(box, func(r Household) { got = append(got, r) }))
 	enginetest.Check(t, EachResident(box, func(r Resident) { got = append(got, r) }))
 	enginetest.Check(t, EachReview(box, func(r Review) { got = append(got, r) }))
-	enginetest.Check(t, EachPayment(box, func(r Payment) { got = append(got, r) }))
+	enginetest.Check(t, each(box, Payments, func(id ID, v map[string]any) { got = append(got, PaymentOf(id, v)) }))
 	enginetest.Equal(t, "the records", got, []Record{list, home, person, review, payment})
 }
 

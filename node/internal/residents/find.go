@@ -139,9 +139,5 @@ func (r reader) card(p households.Resident, home households.Household) ResidentC
 
 // hamletName returns today's name of a hamlet, or of the one that it was merged into.
 func (r reader) hamletName(code string) string {
-	code = r.pack.Successors.Hamlets.Successor(code)
-	if item, listed := r.pack.CodeLists[schema.HamletList].Item(code); listed {
-		return item.Label.VI
-	}
-	return code
+	return households.HamletName(r.pack, r.pack.Successors.Hamlets.Successor(code))
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -31,15 +32,6 @@ var stored = downlink.Declare[struct {
 	ListDay     downlink.Number `field:"NgayGuiDanhSach"`
 }](Collection, "")
 
-// Class is a household's poverty class, by its code in the list PhanLoaiHo.
-type Class string
-
-// The classes that may lower the age.
-const (
-	Poor     Class = "poor"
-	NearPoor Class = "near_poor"
-)
-
 // Rule is what holds on one day.
 type Rule struct {
 	Age         int
@@ -54,8 +46,9 @@ type Rule struct {
 }
 
 // AgeFor returns the age from which a member of a household of a class is entitled.
-func (r Rule) AgeFor(class Class) int {
-	if class == Poor && r.Classes != "none" || class == NearPoor && r.Classes == "poor-and-near-poor" {
+func (r Rule) AgeFor(class households.Class) int {
+	if class == households.Poor && r.Classes != "none" ||
+		class == households.NearPoor && r.Classes == "poor-and-near-poor" {
 		return min(r.Age, r.LowerAge)
 	}
 	return r.Age
@@ -149,7 +142,7 @@ type Entitlement struct {
 }
 
 // Entitlement returns a person's first entitlement within the outlook, if she has one.
-func (o Outlook) Entitlement(born Birth, class Class) (Entitlement, bool) {
+func (o Outlook) Entitlement(born Birth, class households.Class) (Entitlement, bool) {
 	i := slices.IndexFunc(o, func(p Period) bool {
 		birthday := p.Reaches(born, p.AgeFor(class))
 		return birthday != "" && birthday <= p.Until

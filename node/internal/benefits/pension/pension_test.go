@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/households"
 )
 
 func outlookOn(t *testing.T, box *enginetest.Node, day string) Outlook {
@@ -26,18 +27,18 @@ func TestEntitlement(t *testing.T) {
 	outlook := outlookOn(t, enginetest.New(t).Box("03646"), "2027-01-31")
 	for _, c := range []struct {
 		born  Birth
-		class Class
+		class households.Class
 		want  string // the age, the birthday and the first day; empty if she isn't entitled
 	}{
 		{Birth{Day: "1940-05-06"}, "", "75 2015-05-06 2027-01-31"},
 		{Birth{Day: "1952-02-28"}, "", "75 2027-02-28 2027-02-28"},
 		{Birth{Day: "1952-02-29"}, "", ""},
 		{Birth{Year: 1952}, "", "75 2027-01-01 2027-01-31"},
-		{Birth{Day: "1957-02-10"}, NearPoor, "70 2027-02-10 2027-02-10"},
+		{Birth{Day: "1957-02-10"}, households.NearPoor, "70 2027-02-10 2027-02-10"},
 		{Birth{Day: "1957-02-10"}, "not_poor", ""},
-		{Birth{Day: "1952-02-10"}, Poor, "70 2022-02-10 2027-01-31"},
-		{Birth{Day: "1950-02-10"}, Poor, "75 2025-02-10 2027-01-31"},
-		{Birth{}, Poor, ""},
+		{Birth{Day: "1952-02-10"}, households.Poor, "70 2022-02-10 2027-01-31"},
+		{Birth{Day: "1950-02-10"}, households.Poor, "75 2025-02-10 2027-01-31"},
+		{Birth{}, households.Poor, ""},
 	} {
 		got := ""
 		if e, ok := outlook.Entitlement(c.born, c.class); ok {
@@ -54,7 +55,7 @@ func TestARowChangesOnlyWhatItFillsIn(t *testing.T) {
 	})
 	outlook := outlookOn(t, box, "2027-01-15")
 	rule := outlook.Today()
-	enginetest.Equal(t, "the ages", []int{rule.AgeFor(Poor), rule.AgeFor(NearPoor)}, []int{70, 75})
+	enginetest.Equal(t, "the ages", []int{rule.AgeFor(households.Poor), rule.AgeFor(households.NearPoor)}, []int{70, 75})
 	enginetest.Equal(t, "a year alone", rule.Reaches(Birth{Year: 1952}, rule.Age), "2027-12-31")
 	enginetest.Equal(t, "the last day", outlook[len(outlook)-1].Until, "2027-01-31")
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
@@ -268,10 +267,7 @@ func (v *view) shownFacts(s side) []shownFact {
 		count = strconv.Itoa(len(s.records))
 		source = s.text(s.c.CodeField)
 	}
-	born := s.facts.born
-	if day, err := time.Parse(time.DateOnly, born); err == nil {
-		born = day.Format("02/01/2006")
-	}
+	born := households.ShowDay(s.facts.born)
 	hamlet := v.brief(s.record)
 	if hamlet.Hamlet == "" {
 		hamlet.Place = ""

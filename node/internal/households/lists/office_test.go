@@ -104,7 +104,12 @@ func (o *office) resident(name string) households.Resident {
 }
 
 func (o *office) payments() (all []households.Payment) {
-	enginetest.Check(o.t, households.EachPayment(o.Node, func(p households.Payment) { all = append(all, p) }))
+	enginetest.Check(o.t, o.Node.EachRecord(households.Payments, func(id households.ID, _ int64, v map[string]any) error {
+		if p := households.PaymentOf(id, v); p.Name != "" {
+			all = append(all, p)
+		}
+		return nil
+	}))
 	return all
 }
 

@@ -73,12 +73,7 @@ func (p *planner) create(in *register, r *row, value households.Record) househol
 	return households.IDOf(p.scope, in.collection, key)
 }
 
-func (p *planner) hamletName(code string) string {
-	if item, ok := p.pack.CodeLists[schema.HamletList].Item(code); ok {
-		return item.Label.VI
-	}
-	return code
-}
+func (p *planner) hamletName(code string) string { return households.HamletName(p.pack, code) }
 
 func (p *planner) lineOf(r *row) ComparedLine {
 	line := ComparedLine{
