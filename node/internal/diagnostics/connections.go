@@ -76,7 +76,7 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 	if s.LastContactMS != nil {
 		p.LastContactMS = *s.LastContactMS
 	}
-	why := s.Why
+	why := node.Text(s.Why)
 	switch {
 	case standing.Revoked:
 		p.State, why = Revoked, checkpoints.RevokedReason
@@ -95,7 +95,7 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 	}
 	if p.State == Connected || p.State == Down { // A peer that refuses a log still syncs the others.
 		for _, log := range order.Sorted(maps.Keys(s.Held), crdt.LogID.Compare) {
-			why = s.Held[log].Reason
+			why = node.Text(s.Held[log].Reason)
 		}
 	}
 	if why != (node.Text{}) {

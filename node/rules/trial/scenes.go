@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/benefits/pension"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -148,8 +149,8 @@ func (v *visit) socialPension() error {
 	number := func(n int) node.Text { return plain(fmt.Sprint(n)) }
 	day := func(iso string) node.Text { return plain(iso[8:] + "/" + iso[5:7] + "/" + iso[:4]) }
 	v.tell("Tuổi được hưởng", "Age", number(rule.Age))
-	v.tell("Tuổi, nếu thuộc hộ nghèo", "Age in a poor household", number(rule.AgeFor(pension.Poor)))
-	v.tell("Tuổi, nếu thuộc hộ cận nghèo", "Age in a near-poor household", number(rule.AgeFor(pension.NearPoor)))
+	v.tell("Tuổi, nếu thuộc hộ nghèo", "Age in a poor household", number(rule.AgeFor(households.Poor)))
+	v.tell("Tuổi, nếu thuộc hộ cận nghèo", "Age in a near-poor household", number(rule.AgeFor(households.NearPoor)))
 	v.tell("Mỗi tháng", "A month", plain(reception.Money(rule.Amount)))
 	if from := rule.Reaches(pension.Birth{Year: 1955}, rule.Age); from != "" {
 		v.tell("Người chỉ biết sinh năm 1955 được hưởng từ", "Born in 1955, day unknown: entitled from", day(from))

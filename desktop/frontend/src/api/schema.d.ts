@@ -6454,10 +6454,10 @@ export interface components {
         };
         HealthCheck: {
             /** @description What to do. */
-            advice?: components["schemas"]["Sentence"];
+            advice?: components["schemas"]["Text"];
             /** @description The underlying error, in English. Only administrators get it. */
             detail?: string;
-            finding: components["schemas"]["Sentence"];
+            finding: components["schemas"]["Text"];
             /** @enum {string} */
             id: "node" | "certificate" | "connection" | "unsent" | "members" | "disk" | "store" | "backup" | "update" | "loops" | "dns" | "proxy" | "port" | "tls" | "listen" | "clock";
             /** @enum {string} */
@@ -8251,7 +8251,7 @@ export interface components {
             /** @enum {string} */
             state: "connected" | "down" | "refuses" | "revoked" | "paused" | "unknown";
             /** @description Why there is no connection, or what the peer doesn't take. */
-            why?: components["schemas"]["Sentence"];
+            why?: components["schemas"]["Text"];
         };
         PendingRequest: {
             /** @description What is asked for, and why. */
@@ -10087,10 +10087,6 @@ export interface components {
             /** Format: int64 */
             sent: number;
         };
-        Sentence: {
-            en: string;
-            vi: string;
-        };
         ServerAddresses: {
             /** @description The first is printed on invitations. */
             addresses: string[];
@@ -10930,7 +10926,7 @@ export interface components {
         };
         WordFile: {
             /** @description Left out: it changed after the signing. */
-            changed?: components["schemas"]["WordText"][];
+            changed?: components["schemas"]["Text"][];
             content: string;
             /** @description A name for the file. It has no personal data. */
             name: string;
@@ -10956,7 +10952,7 @@ export interface components {
         WordFindings: {
             /** @description Braces that form no placeholder. */
             broken: string[];
-            notes: components["schemas"]["WordText"][];
+            notes: components["schemas"]["Text"][];
             /** @description Placeholders that the register doesn't have. */
             unknown: string[];
         };
@@ -10967,8 +10963,8 @@ export interface components {
             state: "none" | "older" | "queued" | "arrived";
         };
         WordPlaceholder: {
-            group: components["schemas"]["WordText"];
-            label: components["schemas"]["WordText"];
+            group: components["schemas"]["Text"];
+            label: components["schemas"]["Text"];
             /** @description What is typed between the double braces. */
             name: string;
             /** @description Its table row or paragraph is repeated for each item of a list. */
@@ -10997,7 +10993,7 @@ export interface components {
         };
         WordTemplate: {
             id: string;
-            name: components["schemas"]["WordText"];
+            name: components["schemas"]["Text"];
             /** @enum {string} */
             owner: "office" | "province" | "stock";
             register: string;
@@ -11006,10 +11002,6 @@ export interface components {
             saved_by?: string;
             /** Format: int64 */
             saved_ms?: number;
-        };
-        WordText: {
-            en: string;
-            vi: string;
         };
         WordTrial: {
             content?: string;
@@ -11037,7 +11029,7 @@ export interface components {
             /** @description At a province: who has it. */
             holders?: components["schemas"]["WordHolder"][];
             /** @description Why it can't be used. */
-            problem?: components["schemas"]["WordText"];
+            problem?: components["schemas"]["Text"];
             template: components["schemas"]["WordTemplate"];
         };
         WorkField: {
