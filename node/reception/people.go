@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -179,7 +180,8 @@ func withoutYears(words string) string {
 
 func personOf(c *schema.Collection, v *engine.View) Person {
 	p := Person{
-		Name: text(v.Values, c.Person.Name), Number: text(v.Values, c.Person.Number), Phone: text(v.Values, c.Person.Phone),
+		Name: text(v.Values, c.Person.Name), Phone: text(v.Values, c.Person.Phone),
+		Number:  households.WithoutFiller(text(v.Values, c.Person.Number)),
 		Address: text(v.Values, c.Person.Address), Email: text(v.Values, c.Person.Email), Born: text(v.Values, c.Person.Born),
 		Times: 1, Last: v,
 	}

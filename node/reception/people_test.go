@@ -1,6 +1,11 @@
 package reception
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/packs"
+)
 
 func TestWhoIsOnePerson(t *testing.T) {
 	hung := Person{Name: "Nguyễn Văn Hùng"}
@@ -18,5 +23,27 @@ func TestWhoIsOnePerson(t *testing.T) {
 		if c.a.same(c.b) != c.want || c.b.same(c.a) != c.want {
 			t.Errorf("%s: one person: %v; want %v", name, !c.want, c.want)
 		}
+	}
+}
+
+func TestAFillerForANumberSaysNothingAboutAVisitor(t *testing.T) {
+	pack, err := packs.Commune()
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, _ := pack.Collection("dossiers")
+	visitor := func(number, phone string) Person {
+		values := map[string]any{"ChuHoSo": "Giàng A Sử", "MaDoiTuong": number, "SoDienThoai": phone}
+		return personOf(c, &engine.View{Values: values})
+	}
+	p := visitor("000000000000", "0912000771")
+	if p.same(visitor("000000000000", "0912000772")) {
+		t.Error("a filler makes one person of two namesakes")
+	}
+	if !p.same(visitor("004196000123", "0912000771")) {
+		t.Error("a filler keeps a visitor apart from her record with a number")
+	}
+	if p.Born != "" {
+		t.Errorf("a filler gives the year of birth %s", p.Born)
 	}
 }

@@ -64,7 +64,7 @@ func (p *person) isGone() bool { return p.Status != households.Present }
 func (p *person) add(r households.Resident, d decision, kept bool) {
 	first := len(p.records) == 0
 	p.records = append(p.records, r.ID)
-	if name := schema.Fold(r.Name); !slices.Contains(p.names, name) {
+	if name := households.FoldName(r.Name); !slices.Contains(p.names, name) {
 		p.names = append(p.names, name)
 	}
 	if number := schema.Number(r.Number); number != "" && !slices.Contains(p.numbers, number) {

@@ -3,7 +3,6 @@ package benefits
 import (
 	"slices"
 
-	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -20,13 +19,14 @@ func (c *commune) matchRows() {
 			byText[text] = append(byText[text], p)
 		}
 	}
+	delete(byText, "") // A name without a letter must not match every row without a number.
 	c.owned = map[*person][]*row{}
 	for _, r := range c.rows {
 		// A confirmation lapses if a newer list gives the row an identity number that isn't hers.
 		if p := byID[r.Resident]; p != nil && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
 			r.owners = []*person{p}
 		} else {
-			r.match(byText[schema.Number(r.Number)], byText[schema.Fold(r.Name)])
+			r.match(byText[schema.Number(r.Number)], byText[households.FoldName(r.Name)])
 		}
 		for _, p := range r.owners {
 			c.owned[p] = append(c.owned[p], r)
@@ -68,7 +68,7 @@ func (r *row) couldBe(p *person) bool {
 }
 
 func (r *row) hasOtherNumberThan(p *person) bool {
-	return slices.ContainsFunc(p.numbers, func(number string) bool { return duplicates.NumbersDiffer(r.Number, number) })
+	return slices.ContainsFunc(p.numbers, func(number string) bool { return households.NumbersDiffer(r.Number, number) })
 }
 
 // runsIn reports whether the row is paid for a month, or for a later one.

@@ -68,7 +68,7 @@ func (r *row) benefitKey() string {
 	case len(r.owners) > 0:
 		return string(kind) + " " + r.owners[0].ID.String()
 	case number != "":
-		return string(kind) + " " + number + " " + schema.Fold(r.Name)
+		return string(kind) + " " + number + " " + households.FoldName(r.Name)
 	}
 	return ""
 }

@@ -70,6 +70,13 @@ func TestAFillerIsNoIdentityNumber(t *testing.T) {
 	enginetest.Refused(t, "a stop without proof", m.payment(row, stopFrom("2026-12")), node.Conflict)
 }
 
+func TestARowIsHersHoweverTheApostropheInHerNameIsTyped(t *testing.T) {
+	m := newOffice(t)
+	m.add(resident{Name: "H'Bia", Born: "1938", Number: number, Status: households.Died})
+	m.add(payment{Name: "H’Bia", Born: "1938", Number: number, Kind: households.SocialPension})
+	m.expect("gone H'Bia")
+}
+
 func TestANumberIsNoProofUnderAnotherNameOrForTwoPeople(t *testing.T) {
 	m := newOffice(t)
 	m.add(resident{Name: "An", Number: number, Status: households.Died})

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
-	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -91,7 +90,7 @@ func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request
 	r = request{
 		PensionDossier: PensionDossier{ID: id.String(), Code: dossiers.Code.Get(v)},
 		preparedFor:    dossiers.PreparedFor.Get(v),
-		name:           schema.Fold(name.Get(v)), number: schema.Number(number.Get(v)),
+		name:           households.FoldName(name.Get(v)), number: schema.Number(number.Get(v)),
 		year:     households.Born(born.Get(v)).Year(),
 		received: day(received), finished: day(cmp.Or(resolved, received)), open: !c.Closed(v),
 	}
@@ -184,7 +183,7 @@ func requestsOf(p *person, all []request) (hers personsRequests) {
 		sameName := slices.Contains(p.names, r.name)
 		sure := slices.Contains(ids, r.preparedFor) || sameName && slices.Contains(p.numbers, r.number)
 		likely := slices.Contains(p.numbers, r.number) ||
-			sameName && (r.year == "" || r.year == p.Born.Year()) && !duplicates.NumbersDiffer(r.number, p.Number)
+			sameName && (r.year == "" || r.year == p.Born.Year()) && !households.NumbersDiffer(r.number, p.Number)
 		switch {
 		case sure && r.open:
 			hers.open = append(hers.open, r)

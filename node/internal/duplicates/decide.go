@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/households"
 )
 
 // Why a decision is refused.
@@ -73,7 +74,7 @@ func (g *Groups) Refusal(a, b Person) error {
 	}
 	for _, one := range append([]Person{a}, g.MembersOf(a)...) {
 		for _, other := range append([]Person{b}, g.MembersOf(b)...) {
-			if NumbersDiffer(one.Number, other.Number) {
+			if households.NumbersDiffer(one.Number, other.Number) {
 				return ErrNumbers
 			}
 		}

@@ -116,8 +116,8 @@ func PersonIn(c *schema.Collection, id crdt.RecordID, values map[string]any) (Pe
 	fields := c.People()[0]
 	text := func(field string) string { s, _ := values[field].(string); return s }
 	p := Person{
-		Ref: Ref{c.ID, id}, Name: text(fields.Name), Number: text(fields.Number), Phone: text(fields.Phone),
-		Address: text(fields.Address), Born: text(fields.Born),
+		Ref: Ref{c.ID, id}, Name: text(fields.Name), Number: households.WithoutFiller(text(fields.Number)),
+		Phone: text(fields.Phone), Address: text(fields.Address), Born: text(fields.Born),
 	}
 	if p.IsResident() {
 		p.status = households.Status(cmp.Or(text(households.FieldStatus), string(households.Present)))
@@ -128,13 +128,6 @@ func PersonIn(c *schema.Collection, id crdt.RecordID, values map[string]any) (Pe
 		}
 	}
 	return p, p.Name != ""
-}
-
-// NumbersDiffer reports whether two identity numbers belong to different people. Numbers of different lengths can't be
-// compared: one person may have had an old card of 9 digits and a new one of 12.
-func NumbersDiffer(a, b string) bool {
-	a, b = schema.Number(a), schema.Number(b)
-	return len(a) == len(b) && a != b
 }
 
 // Index keeps an office's [Groups] up to date, and saves decisions. It holds only the records that decisions name.
@@ -262,11 +255,9 @@ func (p Person) party() party {
 	if p.IsResident() {
 		return party(p.Ref.String())
 	}
-	name := foldName(p.Name)
+	name := households.FoldName(p.Name)
 	if number := cmp.Or(schema.Number(p.Number), schema.Fold(p.Number)); number != "" {
 		return party(name + "\n" + number)
 	}
 	return party(strings.Join([]string{name, p.Born, schema.Fold(p.Phone), schema.Fold(p.Address)}, "\n"))
 }
-
-func foldName(name string) string { return strings.Join(schema.Words(name), " ") }

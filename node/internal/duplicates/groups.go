@@ -92,7 +92,7 @@ func (g *Groups) WithName(name string) [][]Person {
 	if len(g.byName) == 0 {
 		return nil
 	}
-	return g.byName[foldName(name)]
+	return g.byName[households.FoldName(name)]
 }
 
 // IsNamed reports whether any decision names a record.
@@ -132,8 +132,8 @@ func resolve(decisions []Decision, people map[Ref]Person) *Groups {
 		g.merged = append(g.merged, members)
 		for i, m := range members {
 			g.members[m.party()] = members
-			name := foldName(m.Name)
-			if !slices.ContainsFunc(members[:i], func(p Person) bool { return foldName(p.Name) == name }) {
+			name := households.FoldName(m.Name)
+			if !slices.ContainsFunc(members[:i], func(p Person) bool { return households.FoldName(p.Name) == name }) {
 				g.byName[name] = append(g.byName[name], members)
 			}
 		}
@@ -168,7 +168,7 @@ func (g *Groups) suspendContradictions() (found bool) {
 	g.eachGroup(func(members []Person) {
 		for i, a := range members {
 			for _, b := range members[:i] {
-				if NumbersDiffer(a.Number, b.Number) {
+				if households.NumbersDiffer(a.Number, b.Number) {
 					suspend(a.party(), b.party(), DoubtNumbers)
 				}
 			}

@@ -2,10 +2,8 @@ package households
 
 import (
 	"strconv"
-	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Record is a [Household], a [Resident], a [Review], a [Payment] or a [Copy].
@@ -140,20 +138,7 @@ func (v stored) number(field string) int64 {
 	return n
 }
 
-// identity returns the identity number, unless it is a filler.
-func (v stored) identity() string {
-	if number := v.text("SoDinhDanh"); !IsFiller(number) {
-		return number
-	}
-	return ""
-}
-
-// IsFiller reports whether an identity number is one digit repeated, such as 000000000. Lists have those for people
-// without a number, so it must not make one person of two namesakes.
-func IsFiller(number string) bool {
-	digits := schema.Number(number)
-	return digits != "" && strings.Trim(digits, digits[:1]) == ""
-}
+func (v stored) identity() string { return WithoutFiller(v.text("SoDinhDanh")) }
 
 func (v stored) id(field string) ID { return parseID(v.text(field)) }
 

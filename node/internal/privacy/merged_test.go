@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
 )
 
 func TestFileAndErasureFindBothOfAMergedPerson(t *testing.T) {
@@ -36,4 +37,18 @@ func TestFileAndErasureFindBothOfAMergedPerson(t *testing.T) {
 	check(t, err)
 	check(t, o.cfg.Merges.Undo(t.Context(), admin, groups.Decisions()[0].ID))
 	equal(t, "after undoing it", counts(), []int{1, 2, 1})
+}
+
+func TestNamesakesWithAFillerForANumberAreNotSurelyOnePerson(t *testing.T) {
+	const filler = "111111111"
+	o := newOffice(t)
+	own := o.dossier("Giàng A Sử", "MaDoiTuong", filler)
+	namesake := o.dossier("Giàng A Sử", "MaDoiTuong", filler)
+	o.dossier("Lò Thị Mai", "MaDoiTuong", filler)
+	sure := map[string]bool{}
+	for _, c := range enginetest.Must(o.Holdings(own, seesAll)) {
+		sure[c.Ref] = c.Sure
+	}
+	equal(t, "what is offered, and how surely", sure, map[string]bool{own: true, namesake: false})
+	equal(t, "what the filler finds", len(enginetest.Must(o.Find(filler))), 0)
 }

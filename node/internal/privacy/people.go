@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -15,7 +16,7 @@ type person struct{ name, number, phone, born string }
 
 func (r record) person(fields schema.PersonFields) person {
 	return person{
-		name: schema.Fold(r.text(fields.Name)), number: compact(r.text(fields.Number)),
+		name: schema.Fold(r.text(fields.Name)), number: compact(households.WithoutFiller(r.text(fields.Number))),
 		phone: compact(r.text(fields.Phone)), born: r.text(fields.Born),
 	}
 }

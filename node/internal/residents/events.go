@@ -9,7 +9,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -202,7 +201,7 @@ func (r reader) match(name, number string) (people []households.Resident, sure b
 		return people, err == nil, err
 	}
 	namesakes, err := r.search(name, engine.MaxPage, func(p households.Resident) bool {
-		return sameName(p.Name, name) && !duplicates.NumbersDiffer(schema.Number(number), p.Number)
+		return sameName(p.Name, name) && !households.NumbersDiffer(schema.Number(number), p.Number)
 	})
 	for _, p := range namesakes {
 		if !slices.Contains(people, p) {

@@ -115,7 +115,7 @@ func (r reader) withNumber(number string) ([]households.Resident, error) {
 	return r.search(number, engine.MaxPage, func(p households.Resident) bool { return schema.Number(p.Number) == number })
 }
 
-func sameName(a, b string) bool { return slices.Equal(schema.Words(a), schema.Words(b)) }
+func sameName(a, b string) bool { return households.FoldName(a) == households.FoldName(b) }
 
 func (r reader) cards(people []households.Resident) ([]ResidentCard, error) {
 	cards := []ResidentCard{}

@@ -46,10 +46,12 @@ it('lists a person once, but never joins namesakes without a number, or a dossie
     dossier('c', { ...same, KhongBaoQuaThon: true }),
     dossier('d', namesake),
     dossier('e', namesake),
+    dossier('f', { ...namesake, MaDoiTuong: '111111111' }),
+    dossier('g', { ...namesake, MaDoiTuong: '111111111' }),
     dossier('erased', { ChuHoSo: null }),
     dossier('collected', { TrangThaiHoSo: '10' }),
   ])
-  expect(notices.map(({ dossiers }) => dossiers.map(({ id }) => id).join())).toEqual(['a,b', 'c', 'd', 'e'])
+  expect(notices.map(({ dossiers }) => dossiers.map(({ id }) => id).join())).toEqual(['a,b', 'c', 'd', 'e', 'f', 'g'])
 })
 
 it('proposes no day on which the office is closed', () => {

@@ -54,7 +54,8 @@ export function noticesOf(dossiers: readonly Rec[]): Notice[] {
     const name = textOf(dossier, 'ChuHoSo')
     if (message === undefined || name === '') continue // an erased dossier has no name
     const [hamlet, state] = [textOf(dossier, 'Thon'), stateOf(dossier)]
-    const key = JSON.stringify([textOf(dossier, 'MaDoiTuong') || dossier.id, name, hamlet, message, state])
+    const number = textOf(dossier, 'MaDoiTuong').replace(/^(\d)\1+$/, '') // a filler such as 000000000 is none
+    const key = JSON.stringify([number || dossier.id, name, hamlet, message, state])
     const born = yearOfBirth(dossier)
     const known = notices.get(key)
     if (known !== undefined) known.dossiers.push(dossier)

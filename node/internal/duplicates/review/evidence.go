@@ -24,8 +24,6 @@ type facts struct {
 	sex, household                     string // of a resident
 }
 
-func (f facts) foldedName() string { return strings.Join(schema.Words(f.name), " ") }
-
 // year returns the year of birth, or 0.
 func (f facts) year() int {
 	year, _ := strconv.Atoi(f.born[:min(4, len(f.born))]) // 0 for an empty text
@@ -42,12 +40,7 @@ func (f facts) day() string {
 }
 
 // identity returns the digits of the identity number, or "" if there is none or it is a filler such as 000000000.
-func (f facts) identity() string {
-	if households.IsFiller(f.number) {
-		return ""
-	}
-	return schema.Number(f.number)
-}
+func (f facts) identity() string { return schema.Number(households.WithoutFiller(f.number)) }
 
 // likeness says how two names compare.
 type likeness int
@@ -134,7 +127,7 @@ func weigh(a, b facts) evidence {
 	differ := func(x, y string) bool { return x != "" && y != "" && x != y }
 	e := evidence{
 		name: compareNames(a, b), birth: compareBirths(a, b),
-		number: share(a.identity(), b.identity()), otherNumber: duplicates.NumbersDiffer(a.number, b.number),
+		number: share(a.identity(), b.identity()), otherNumber: households.NumbersDiffer(a.number, b.number),
 		household: share(a.household, b.household), otherHousehold: differ(a.household, b.household),
 		phone: share(schema.Number(a.phone), schema.Number(b.phone)), otherSex: differ(a.sex, b.sex),
 		numbers: min(1, len(a.identity())) + min(1, len(b.identity())),
@@ -267,7 +260,7 @@ func (f facts) blocks() (keys []string) {
 	add("household "+strconv.Itoa(f.year()), f.household)
 	add("phone ", schema.Number(f.phone))
 	if f.day() != "" {
-		add("birth "+f.day(), cmp.Or(f.foldedName(), f.name))
+		add("birth "+f.day(), cmp.Or(households.FoldName(f.name), f.name))
 	}
 	return keys
 }

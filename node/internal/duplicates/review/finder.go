@@ -242,7 +242,7 @@ func (f facts) isFullerThan(other facts) bool {
 
 func numbersDiffer(a, b []string) bool {
 	return slices.ContainsFunc(a, func(x string) bool {
-		return slices.ContainsFunc(b, func(y string) bool { return duplicates.NumbersDiffer(x, y) })
+		return slices.ContainsFunc(b, func(y string) bool { return households.NumbersDiffer(x, y) })
 	})
 }
 
@@ -299,7 +299,7 @@ func (f facts) asVisitor() reception.Person {
 
 // visitorKeys returns the blocks in which reception may take two descriptions for one person.
 func visitorKeys(f facts) (keys []string) {
-	name := f.foldedName()
+	name := households.FoldName(f.name)
 	for _, value := range []string{f.number, f.phone, f.address} {
 		if value != "" {
 			keys = append(keys, name+separator+cmp.Or(schema.Number(value), strings.Join(schema.Words(value), " ")))

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/order"
-	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
 )
 
@@ -34,7 +33,7 @@ func evidence(a, b *person) int {
 	switch {
 	case a.number != "" && a.number == b.number && (a.key == b.key || sameYear):
 		return byNumber
-	case a.key != b.key, !sameYear, duplicates.NumbersDiffer(a.number, b.number), differ(a.sex, b.sex),
+	case a.key != b.key, !sameYear, households.NumbersDiffer(a.number, b.number), differ(a.sex, b.sex),
 		differ(a.hamletToday, b.hamletToday), a.born.IsDay() && b.born.IsDay() && a.born != b.born:
 		return 0
 	case a.born == b.born && a.born.IsDay() && !strings.HasSuffix(string(a.born), "-01-01"): // That stands for a year.
@@ -175,7 +174,7 @@ func (p *planner) matchFamilies(index candidates) {
 func scoreAtHome(r *row, s *record) (score int) {
 	sameName, sameBirth := r.key == s.key, r.born != "" && r.born == s.born
 	sameNumber := evidence(&r.person, &s.person) == byNumber
-	otherNumber := duplicates.NumbersDiffer(r.number, s.number) && !s.isByHand("SoDinhDanh")
+	otherNumber := households.NumbersDiffer(r.number, s.number) && !s.isByHand("SoDinhDanh")
 	year, _ := strconv.Atoi(r.born.Year()) // Without a birth, these are 0.
 	storedYear, _ := strconv.Atoi(s.born.Year())
 	nearYear := year == 0 || storedYear == 0 || max(year-storedYear, storedYear-year) <= 5 || s.isByHand("NgaySinh")

@@ -118,7 +118,7 @@ func readNumber(text string, born households.Born) (string, *node.Text) {
 		return "", nil
 	}
 	digits := grouping.Replace(strings.TrimSuffix(strings.TrimSuffix(text, ".0"), ",0"))
-	if strings.Trim(digits, "0123456789") == "" && !households.IsFiller(digits) {
+	if strings.Trim(digits, "0123456789") == "" && households.WithoutFiller(digits) != "" {
 		switch padded := strings.Repeat("0", max(0, 12-len(digits))) + digits; len(digits) {
 		case 9, 12:
 			return digits, nil

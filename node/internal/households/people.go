@@ -1,0 +1,30 @@
+package households
+
+import (
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file has the rules that every comparison of two people shares. How much evidence is enough differs with what
+// is at stake, so each feature weighs that itself.
+
+// FoldName returns the form in which names are compared: without accents, letter case and signs. H'Bia and H’Bia are
+// one name.
+func FoldName(name string) string { return strings.Join(schema.Words(name), " ") }
+
+// WithoutFiller returns an identity number as it is, or "" if it is one digit repeated, such as 000000000. Lists and
+// forms have those for people without a number, so they neither make one person of two nor tell two apart.
+func WithoutFiller(number string) string {
+	if digits := schema.Number(number); digits != "" && strings.Trim(digits, digits[:1]) == "" {
+		return ""
+	}
+	return number
+}
+
+// NumbersDiffer reports whether two identity numbers belong to different people. Numbers of different lengths can't be
+// compared: one person may have had an old card of 9 digits and a new one of 12.
+func NumbersDiffer(a, b string) bool {
+	a, b = schema.Number(WithoutFiller(a)), schema.Number(WithoutFiller(b))
+	return len(a) == len(b) && a != b
+}
