@@ -73,10 +73,6 @@ export function useStick(path: string, enabled = true) {
   })
 }
 
-export function useSwapStick() {
-  return useWrite([], useApi().swapStick)
-}
-
 /** What the signed-in officer may do; nothing until the node has said it. */
 export function useRights(): { may: (right: Right) => boolean; roles: string[]; known: boolean } {
   const api = useApi()

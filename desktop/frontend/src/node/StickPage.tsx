@@ -1,7 +1,7 @@
 // Carrying by USB: which USB drive, what lies on it, for whom, and one button for both ways.
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
-import { useStick, useSticks, useSwapStick } from '../api/queries'
+import { useApi, useStick, useSticks, useWrite } from '../api/queries'
 import { Link, paths } from '../app/router'
 import type { StickFile, StickPlace, StickReader, StickSwapped } from '../api/types'
 import { showBytes, showCount } from '../format/number'
@@ -21,7 +21,7 @@ export function StickPage() {
   const [typed, setTyped] = useState('')
   const [marked, setMarked] = useState<Record<string, boolean>>({})
   const [goOn, setGoOn] = useState(false)
-  const swap = useSwapStick()
+  const swap = useWrite([], useApi().swapStick)
   const sticks = places.data?.sticks ?? []
   // A USB drive that is plugged in alone needs no choosing; one that was pulled is chosen no more.
   const plugged = sticks.some((stick) => stick.path === chosen) ? chosen : null

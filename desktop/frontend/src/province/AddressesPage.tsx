@@ -8,20 +8,19 @@ import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import { useSetting } from '../settings/queries'
-import { Chip } from '../ui/Chip'
 import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
-import { Table, type Column } from '../ui/Table'
+import { LearnersTable } from './LearnersTable'
 
 type Addresses = components['schemas']['ServerAddresses']
 type Learner = components['schemas']['AddressLearner']
 
 const lookMs = 5_000
-const states = ['queued', 'arrived', 'learned', 'reached']
-const hasLearned = ({ state }: Learner) => state === 'learned' || state === 'reached'
+const states = ['queued', 'arrived', 'learned', 'reached'] as const
+const hasLearned = (state: Learner['state']) => state === 'learned' || state === 'reached'
 
 export function AddressesPage() {
   const { t } = useWords()
@@ -76,26 +75,8 @@ function AddressForm({ status }: { status: Addresses }) {
 
 function Learners({ status: { communes, announced_ms } }: { status: Addresses }) {
   const { t } = useWords()
-  const learned = communes.filter(hasLearned).length
+  const learned = communes.filter(({ state }) => hasLearned(state)).length
   const reached = communes.filter(({ state }) => state === 'reached').length
-  const columns: Column<Learner>[] = [
-    {
-      id: 'name',
-      header: t('addresses.commune'),
-      sortable: 'asc',
-      value: ({ name }) => name,
-      detail: ({ state }) => state === 'arrived' && t('addresses.older'),
-    },
-    {
-      id: 'state',
-      header: t('addresses.state'),
-      kind: 'badge',
-      sortable: 'asc',
-      value: ({ state }) => t(`addresses.states.${state}`),
-      sortValue: ({ state }) => states.indexOf(state),
-      cell: (row) => <Chip tone={hasLearned(row) ? 'ok' : 'wait'}>{t(`addresses.states.${row.state}`)}</Chip>,
-    },
-  ]
   return (
     <>
       <Note
@@ -104,13 +85,13 @@ function Learners({ status: { communes, announced_ms } }: { status: Addresses })
       >
         {learned < communes.length && t('addresses.behind')}
       </Note>
-      <Table
-        exportable
+      <LearnersTable
         label={t('addresses.communes')}
-        columns={columns}
-        rows={communes}
-        rowKey={({ code }) => code}
-        sort={{ column: 'state', desc: false }}
+        communes={communes}
+        states={states}
+        nameOf={(state) => t(`addresses.states.${state}`)}
+        hasLearned={hasLearned}
+        unanswered={t('addresses.older')}
       />
     </>
   )

@@ -6,19 +6,17 @@ import type { components } from '../api/schema'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import { useSetting } from '../settings/queries'
-import { Chip } from '../ui/Chip'
 import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
-import { Table, type Column } from '../ui/Table'
+import { LearnersTable } from './LearnersTable'
 
 type Side = components['schemas']['PublicSide']
-type Learner = components['schemas']['PublicLearner']
 
 const lookMs = 5_000
-const states = ['queued', 'arrived', 'answered']
+const states = ['queued', 'arrived', 'answered'] as const
 
 export function PublicPage() {
   const { t } = useWords()
@@ -96,37 +94,19 @@ function AddressForm({ address }: { address: string }) {
 function Learners({ side: { communes, address } }: { side: Side }) {
   const { t } = useWords()
   const learned = communes.filter(({ state }) => state === 'answered').length
-  const columns: Column<Learner>[] = [
-    {
-      id: 'name',
-      header: t('addresses.commune'),
-      sortable: 'asc',
-      value: ({ name }) => name,
-      detail: ({ state }) => state === 'arrived' && t('publicSide.older'),
-    },
-    {
-      id: 'state',
-      header: t('addresses.state'),
-      kind: 'badge',
-      sortable: 'asc',
-      value: ({ state }) => t(`publicSide.states.${state}`),
-      sortValue: ({ state }) => states.indexOf(state),
-      cell: ({ state }) => <Chip tone={state === 'answered' ? 'ok' : 'wait'}>{t(`publicSide.states.${state}`)}</Chip>,
-    },
-  ]
   const title = t(address === '' ? 'publicSide.ended' : 'publicSide.learned', { learned, all: communes.length })
   return (
     <>
       <Note tone={learned < communes.length ? 'wait' : 'plain'} title={title}>
         {learned < communes.length && t('publicSide.behind')}
       </Note>
-      <Table
-        exportable
+      <LearnersTable
         label={t('publicSide.communes')}
-        columns={columns}
-        rows={communes}
-        rowKey={({ code }) => code}
-        sort={{ column: 'state', desc: false }}
+        communes={communes}
+        states={states}
+        nameOf={(state) => t(`publicSide.states.${state}`)}
+        hasLearned={(state) => state === 'answered'}
+        unanswered={t('publicSide.older')}
       />
     </>
   )

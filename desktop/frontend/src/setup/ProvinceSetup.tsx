@@ -1,23 +1,17 @@
 // The first start of a province's server.
 import { PasswordInput, Select, TextInput } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import type { Api } from '../api/client'
-import type { RecoverySheet } from '../api/protection'
-import type { SignedIn } from '../api/types'
 import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
-import { SheetForm, useSheet } from '../protection/Sheet'
 import { countCharacters } from '../schema/fields'
 import { wideButton } from '../signin/Entrance'
 import { shortestPassword } from '../signin/PasswordDialog'
 import { Form } from '../ui/Form'
 import { ProblemNote } from '../ui/ProblemNote'
-import { usePasswordCheck } from './usePasswordCheck'
+import { useFounding, type FoundingProps } from './useFounding'
 
-type Props = { api: Api; secret: string; opened: (api: Api) => Promise<void>; onFounded: (signedIn: SignedIn) => void }
-
-export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
+export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords()
   const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.provinces(secret) })
   const [province, setProvince] = useState<string | null>(null)
@@ -25,48 +19,26 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
   const [password, setPassword] = useState('')
   const [passphrase, setPassphrase] = useState('')
   const [tried, setTried] = useState(false)
-  const [filledIn, setFilledIn] = useState(false)
-  const sheet = useSheet(api)
   const short = (secretText: string) => countCharacters(secretText) < shortestPassword
-  const found = useMutation({
-    mutationFn: async (typedBack: RecoverySheet) => {
-      const { officer } = await api.foundProvince(secret, {
-        province: province ?? '',
-        officer: { name: name.trim(), password },
-        passphrase,
-        sheet: typedBack,
-      })
-      await opened(api)
-      return api.signIn({ officer, password })
-    },
-    onSuccess: (signedIn) => onFounded(signedIn),
-  })
-  const check = usePasswordCheck(api, secret, { name: name.trim(), password }, () => {
-    found.reset()
-    setFilledIn(true)
+  const officer = { name: name.trim(), password }
+  const { check, refusal, sheetForm } = useFounding({
+    api,
+    secret,
+    onFounded,
+    officer,
+    machine: provinces.data?.find(({ code }) => code === province)?.name ?? '',
+    submitLabel: t('foundProvince.submit'),
+    send: (sheet) => api.foundProvince(secret, { province: province ?? '', officer, passphrase, sheet }),
   })
   const submit = () => {
     setTried(true)
-    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) check.run()
+    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) check.mutate(officer)
   }
-  if (filledIn)
-    return (
-      <SheetForm
-        sheet={sheet}
-        machine={provinces.data?.find(({ code }) => code === province)?.name ?? ''}
-        onSubmit={found.mutate}
-        mutation={found}
-        submitLabel={t('foundProvince.submit')}
-        busyLabel={t('setup.working')}
-        submitProps={{ size: 'sm' }}
-        onCancel={() => setFilledIn(false)}
-        cancelLabel={t('protect.sheet.back')}
-      />
-    )
+  if (sheetForm !== null) return sheetForm
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   const tooShort = t('password.short', { min: shortestPassword })
   return (
-    <Form onSubmit={submit} mutation={check.mutation} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
+    <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
       <Select
@@ -94,7 +66,7 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
         autoComplete="new-password"
         value={password}
         onChange={(e) => setPassword(e.currentTarget.value)}
-        error={say(short(password), tooShort) ?? check.refusal}
+        error={say(short(password), tooShort) ?? refusal}
       />
       <PasswordInput
         label={t('foundProvince.passphrase')}

@@ -1,13 +1,10 @@
 // The first start: which commune this is, what the machine is called, and who works here.
 // Nothing is written before the last button; after it she is signed in.
 import { PasswordInput, TextInput } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Api } from '../api/client'
-import type { RecoverySheet } from '../api/protection'
 import type { Place, SignedIn } from '../api/types'
 import { useWords } from '../i18n'
-import { SheetForm, useSheet } from '../protection/Sheet'
 import { countCharacters } from '../schema/fields'
 import { Entrance, wideButton } from '../signin/Entrance'
 import css from '../signin/signin.module.css'
@@ -16,9 +13,8 @@ import { Finder } from '../ui/Finder'
 import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { JoinForm } from './JoinForm'
-import { opened } from './opened'
 import { ProvinceSetup } from './ProvinceSetup'
-import { usePasswordCheck } from './usePasswordCheck'
+import { useFounding, type FoundingProps } from './useFounding'
 
 type Props = { api: Api; secret: string | null; onFounded: (signedIn: SignedIn) => void; onJoined: () => void }
 
@@ -40,9 +36,7 @@ export function SetupPage({ api, secret, onFounded, onJoined }: Props) {
     <Entrance title={title} wide>
       {secret === null && <Note tone="wait">{t('setup.byLink')}</Note>}
       {secret !== null && what === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
-      {secret !== null && what === 'foundProvince' && (
-        <ProvinceSetup api={api} secret={secret} opened={opened} onFounded={onFounded} />
-      )}
+      {secret !== null && what === 'foundProvince' && <ProvinceSetup api={api} secret={secret} onFounded={onFounded} />}
       {secret !== null && what === 'setup' && <SetupForm api={api} secret={secret} onFounded={onFounded} />}
       {secret !== null &&
         others[what].map((other) => (
@@ -54,7 +48,7 @@ export function SetupPage({ api, secret, onFounded, onJoined }: Props) {
   )
 }
 
-function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secret: string }) {
+function SetupForm({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords()
   const [typed, setTyped] = useState('')
   const [place, setPlace] = useState<Place | null>(null)
@@ -63,8 +57,6 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
   const [password, setPassword] = useState('')
   const [again, setAgain] = useState('')
   const [tried, setTried] = useState(false)
-  const [filledIn, setFilledIn] = useState(false)
-  const sheet = useSheet(api)
   const faults = {
     place: place === null,
     machine: machine.trim() === '',
@@ -72,46 +64,26 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
     short: countCharacters(password) < shortestPassword,
     different: password !== again,
   }
-  const found = useMutation({
-    mutationFn: async (typedBack: RecoverySheet) => {
-      const { officer } = await api.found(secret, {
-        commune: place?.code ?? '',
-        machine: machine.trim(),
-        officer: { name: name.trim(), password },
-        sheet: typedBack,
-      })
-      await opened(api)
-      return api.signIn({ officer, password })
-    },
-    onSuccess: (signedIn) => onFounded(signedIn),
-  })
-  const check = usePasswordCheck(api, secret, { name: name.trim(), password }, () => {
-    found.reset()
-    setFilledIn(true)
+  const officer = { name: name.trim(), password }
+  const { check, refusal, sheetForm } = useFounding({
+    api,
+    secret,
+    onFounded,
+    officer,
+    machine: `${place?.name ?? ''} · ${machine}`,
+    submitLabel: t('setup.submit'),
+    send: (sheet) => api.found(secret, { commune: place?.code ?? '', machine: machine.trim(), officer, sheet }),
   })
   const submit = () => {
     setTried(true)
-    if (!Object.values(faults).some(Boolean)) check.run()
+    if (!Object.values(faults).some(Boolean)) check.mutate(officer)
   }
-  if (filledIn)
-    return (
-      <SheetForm
-        sheet={sheet}
-        machine={`${place?.name ?? ''} · ${machine}`}
-        onSubmit={found.mutate}
-        mutation={found}
-        submitLabel={t('setup.submit')}
-        busyLabel={t('setup.working')}
-        submitProps={{ size: 'sm' }}
-        onCancel={() => setFilledIn(false)}
-        cancelLabel={t('protect.sheet.back')}
-      />
-    )
+  if (sheetForm !== null) return sheetForm
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   return (
     <Form
       onSubmit={submit}
-      mutation={check.mutation}
+      mutation={check}
       submitLabel={t('protect.sheet.next')}
       submitProps={wideButton}
       actions={<p className={css.hint}>{t('setup.later')}</p>}
@@ -167,7 +139,7 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
           onChange={(e) => setPassword(e.currentTarget.value)}
           name="password"
           autoComplete="new-password"
-          error={say(faults.short, t('password.short', { min: shortestPassword })) ?? check.refusal}
+          error={say(faults.short, t('password.short', { min: shortestPassword })) ?? refusal}
         />
         <PasswordInput
           label={t('setup.again')}
