@@ -71,6 +71,9 @@ func show(value any, formats []string) (text string, missing bool) {
 	}
 	if text == "" {
 		text, missing = gap, true
+		if has(formatHour) {
+			text = noDay{}.show(has)
+		}
 	}
 	if has(formatInline) && !missing {
 		text = inline(text)

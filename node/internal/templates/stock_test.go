@@ -85,9 +85,17 @@ func TestMinutesAndTheirNoticeListTheConclusionsInOrder(t *testing.T) {
 	meeting := o.meeting()
 	conclusions := "\n1. Dọn đường vào thôn Nà Mẫu.\n2. Rà soát hộ thiếu nước.\n"
 	contains(t, o.text(ofRecord("meetings", meeting, "")), "BIÊN BẢN\nCuộc họp giao ban tháng 11\n",
-		"…… giờ ……, ngày 02 tháng 11 năm 2026", "Bàn Thị Mai, Vi Văn Lợi", conclusions, "THƯ KÝ\nLý Văn Sơn")
+		"…… giờ …… phút, ngày 02 tháng 11 năm 2026", "Bàn Thị Mai, Vi Văn Lợi", conclusions, "THƯ KÝ\nLý Văn Sơn")
 	notice := ofValues("outgoing", values{"Loai": "TB", "TuCuocHop": meeting.String()})
 	contains(t, o.text(notice), "THÔNG BÁO\n", conclusions+"Đề nghị")
+}
+
+func TestInvitationAndMinutesHaveTheMeetingsHour(t *testing.T) {
+	o := newOffice(t)
+	meeting := o.Create("meetings", values{"Ten": "Giao ban", "Ngay": "2026-12-25", "Gio": "8 giờ 30"})
+	const when = ": 8 giờ 30, ngày 25 tháng 12 năm 2026.\n"
+	contains(t, o.text(ofValues("outgoing", values{"Loai": "GM", "TuCuocHop": meeting.String()})), "GIẤY MỜI", when)
+	contains(t, o.text(ofRecord("meetings", meeting, "")), "BIÊN BẢN", when)
 }
 
 func TestADecisionHasGroundsAndArticles(t *testing.T) {

@@ -8,7 +8,7 @@ collections:
     code_prefix: BB
     assigned: ChuTri
     columns: [So, Ten, Ngay, ChuTri]
-    asks: [Ten, Ngay, DiaDiem, ChuTri, PhoiHop, BienBan]
+    asks: [Ten, Ngay, Gio, DiaDiem, ChuTri, PhoiHop, BienBan]
     sort: {field: Ngay, desc: true}
     work: {by: ThuKy, with: PhoiHop}
     printed:
@@ -34,10 +34,11 @@ collections:
       - {id: 7, name: PhoiHop, label: {vi: Thành phần dự, en: Present}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 8, name: BienBan, label: {vi: Biên bản, en: Minutes}, type: multiline, max: 8000, search: true, policy: review,
          hint: {vi: Các kết luận được ghi sau khi lưu, en: Conclusions are added after saving}}
+      - {id: 9, name: Gio, label: {vi: Giờ họp, en: Hour}, type: text, max: 40, policy: review}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Cuộc họp, en: Meeting}
-        fields: [Ten, Ngay, DiaDiem, ChuTri, ThuKy, So, PhoiHop, BienBan]
+        fields: [Ten, Ngay, Gio, DiaDiem, ChuTri, ThuKy, So, PhoiHop, BienBan]
 
   - id: conclusions
     label: {vi: Kết luận họp, en: Conclusions}

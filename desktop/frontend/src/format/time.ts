@@ -163,6 +163,13 @@ export function inFull(typed: string, moment: boolean, nowMs: number): string {
   return hour === undefined ? showDate(iso) : `${showDate(iso)} ${hour.padStart(2, '0')}:${minute}`
 }
 
+/** The hour at the end of a typed date, as a document writes it: "8 giờ 30" for "mai 8h30". Null if there is none. */
+export function hourIn(typed: string): string | null {
+  const dotted = parseDateTime(typed) === null ? null : /(\d{1,2})\.(\d{2})$/.exec(typed.trim())
+  const [, hour, minute = '00'] = dotted ?? /(?:^|[\sT])(\d{1,2})\s*(?:[hg:]|giờ)\s*(\d{2})?$/i.exec(typed.trim()) ?? []
+  return hour === undefined || Number(hour) > 23 || Number(minute) > 59 ? null : `${Number(hour)} giờ ${minute}`
+}
+
 /**
  * What a date field keeps of a day that is typed with or without an hour. A `day` drops the hour. A `deadline` without
  * an hour ends with its day. A `moment` without an hour is now if the day is today, and else the start of that day.

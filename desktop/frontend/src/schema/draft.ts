@@ -1,6 +1,6 @@
 // A form's state: what was typed per field, against the record that it was opened on.
 import type { Collection, Rec, Schema, Values } from '../api/types'
-import { completeDate } from '../format/time'
+import { completeDate, hourIn } from '../format/time'
 import { dateKind, findField, fromTyped, listOf, toTyped, type Complaint } from './fields'
 
 /** Field name to typed text. Lives in memory only: a draft is never put into browser storage. */
@@ -27,9 +27,12 @@ export function typeField(schema: Schema, collection: Collection, draft: Draft, 
   const followers = collection.fields.filter(
     ({ name: other, label_of }) => label_of === name && ['', labelOf(draft[name])].includes(draft[other] ?? ''),
   )
+  // A meeting's day keeps no hour, so one that is typed there goes to the field beside it.
+  const hour = collection.id === 'meetings' && name === 'Ngay' && findField(collection, 'Gio') ? hourIn(typed) : null
   return {
     ...draft,
     [name]: typed,
+    ...(hour === null ? {} : { Gio: hour }),
     ...Object.fromEntries(followers.map((follower) => [follower.name, labelOf(typed)])),
   }
 }
