@@ -239,6 +239,7 @@ func TestFeeFollowsFromProcedureAndAnswers(t *testing.T) {
 	want(14000, "2.000815", values{"SoTrang": int64(5), "SoBan": int64(2)})
 	want(200000, "2.000815", values{"SoTrang": int64(500)})
 	want(unknown, "KHAC", nil)
+	want(unknown, "1.013978", nil) // The province sets the fee for a first land title, whatever the portal says.
 
 	box.Create("own_procedures", values{"Ma": birth, "Ten": "Khai sinh", "Phi": "5.000 đồng"})
 	box.Create("own_procedures", values{"Ma": "2.000635", "Ten": "Trích lục", "Phi": "4000"})
@@ -255,6 +256,14 @@ func TestHouseholdsAreAskedTheSameAsOrganizationsForAFirstLandTitle(t *testing.T
 	enginetest.Equal(t, "the number of questions", len(household.Asks), 8)
 	enginetest.Equal(t, "the questions", household.Asks, enginetest.Must(desk.Procedure("1.012753")).Asks)
 	enginetest.Equal(t, "the short name", household.Short, "Cấp sổ đỏ lần đầu")
+}
+
+func TestFirstLandTitleInFullWordsIsTheHouseholds(t *testing.T) {
+	desk, _ := deskOf(t)
+	const words = "cấp giấy chứng nhận quyền sử dụng đất lần đầu"
+	for text, want := range map[string]string{words: "1.013978", words + " tổ chức": "1.012753"} {
+		enginetest.Equal(t, text, enginetest.Must(desk.Procedures(text, 5))[0].Code, want)
+	}
 }
 
 func TestFirstLandTitleIsFoundByItsShortNameAndNeedsNoSurvey(t *testing.T) {
