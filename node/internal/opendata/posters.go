@@ -164,7 +164,8 @@ func (b procedureBook) post(code string) (posted PostedProcedure, offered bool, 
 	}
 	procedure := own.Over(shipped)
 	posted = PostedProcedure{Code: code, Name: procedure.Name, Term: termLines(procedure.Term)}
-	if own.Unit == "" && procedure.Term != nil && isUnverified(shipped, "term") {
+	// A term of the office's own replaces only the usual one, and leaves those of other cases as unverified as before.
+	if term := procedure.Term; term != nil && (own.Unit == "" || len(term.If) > 0) && isUnverified(shipped, "term") {
 		posted.Term = append(posted.Term, unverified)
 	}
 	var feeKnown bool
@@ -176,6 +177,9 @@ func (b procedureBook) post(code string) (posted PostedProcedure, offered bool, 
 func isUnverified(p *procedures.Procedure, part string) bool {
 	return cmp.Or(p.Certainty[part], p.Certainty["default"], "primary") != "primary"
 }
+
+// forCitizens rewords what the terms' conditions note for officers. The sheet says once that a term is unverified.
+var forCitizens = strings.NewReplacer(" (suy ra)", "", "Cổng còn ghi mức này, không nói khi nào", "Một số trường hợp")
 
 func termLines(term *procedures.Term) []string {
 	if term == nil {
@@ -194,7 +198,8 @@ func termLines(term *procedures.Term) []string {
 		if strings.Contains(other.When, separator) { // It already leads up to the term, as in "Phải xác minh: tối đa".
 			separator = " "
 		}
-		lines = append(lines, other.When+separator+due.Term{Amount: other.Amount, Unit: other.Unit}.Text().VI)
+		when := forCitizens.Replace(other.When)
+		lines = append(lines, when+separator+due.Term{Amount: other.Amount, Unit: other.Unit}.Text().VI)
 	}
 	return lines
 }

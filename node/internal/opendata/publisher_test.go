@@ -107,6 +107,7 @@ func TestPreviewedBytesAreServedUntilTheyAreWithdrawn(t *testing.T) {
 	preview := Must(p.Preview(ctx, f.choice))
 	previewed := Must(p.File(ctx, preview.Digest, "")).Content
 	Equal(t, "before publishing", get("").Code, http.StatusNotFound)
+	contains(t, "the way back", get("").Body.String(), `href="../"`)
 
 	Must(p.Publish(ctx, "Lan", f.choice, preview.Digest))
 	status := Must(p.Publish(ctx, "Lan", f.choice, preview.Digest)) // a double click
@@ -334,5 +335,14 @@ func TestPostedProceduresSayWhatIsUnknown(t *testing.T) {
 	for _, code := range []string{marriage, "nothing"} {
 		_, err := f.posters().Procedure(code)
 		Refused(t, code, err, node.NotFound)
+	}
+}
+
+func TestPostedProceduresHaveNoNotesForOfficers(t *testing.T) {
+	t.Parallel()
+	offered := fmt.Sprint(Must(newFixture(t).posters().Offer()).Procedures)
+	contains(t, "the offer", offered, "vùng khó khăn: ", unverified)
+	for _, note := range []string{"suy ra", "Cổng còn ghi"} {
+		Equal(t, note, strings.Contains(offered, note), false)
 	}
 }

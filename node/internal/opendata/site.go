@@ -65,12 +65,18 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	case out.failed:
 		unavailable.Serve(w, http.StatusServiceUnavailable)
 	case out.digest == "":
-		public.Page{Title: "Tỉnh chưa công bố số liệu ở đây", NoIndex: true}.Serve(w, http.StatusNotFound)
+		unpublished.Serve(w, http.StatusNotFound)
 	case out.files[name] == nil:
 		public.NotFound(w, r)
 	default:
 		out.serveFile(w, r, name)
 	}
+}
+
+// The link is relative, since a proxy may serve the public site under a folder.
+var unpublished = public.Page{
+	Title: "Hiện không có số liệu nào được công bố ở đây", NoIndex: true,
+	Body: `<a class="button" href="../">Về trang tra cứu hồ sơ</a>`,
 }
 
 var unavailable = public.Page{Title: "Tạm thời chưa xem được số liệu", Subtitle: "Xin thử lại sau.", NoIndex: true}
