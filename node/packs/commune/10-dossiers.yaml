@@ -355,7 +355,7 @@ collections:
       - {id: 46, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true}
       - {id: 39, name: NoiDungKhai, label: {vi: Nội dung khai, en: What was asked}, type: list, max: 500, search: true, policy: lww,
          hint: {vi: "Thông tin người dân khai cho thủ tục này", en: "What the procedure has to know, and what the citizen said"}}
-      - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã in, en: Slips printed}, type: list, max: 8000, kept_by: slips}
+      - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã lập, en: Slips prepared}, type: list, max: 8000, kept_by: slips}
       - {id: 61, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       # A submission to the authority; DESIGN.md beside package node/submit explains them.

@@ -53,14 +53,20 @@ figures:
   - {id: quality.complete, label: {vi: Dữ liệu đủ, en: Complete data}, value: "100 - share(quality.lacking, all.records)", rows: quality.lacking, unit: percent, better: high, target: 90, bands: [75, 90]}
   - {id: quality.clean, label: {vi: Dữ liệu sạch, en: Clean data}, value: "max(0, 100 - share(quality.unclean, all.records))", rows: quality.unclean, unit: percent, better: high, target: 90, bands: [75, 90]}
   - {id: quality.live, label: {vi: Dữ liệu sống, en: Live data}, value: "100 - share(all.stale, all.open)", rows: all.stale, unit: percent, better: high, target: 90, bands: [75, 90]}
-  - {id: quality.score, label: {vi: "Dữ liệu đúng, đủ, sạch, sống", en: Data quality}, value: "mean(quality.right, quality.complete, quality.clean, quality.live)", rows: quality.failing, unit: percent, better: high, target: 90, bands: [75, 90]}
+  - {id: quality.score, label: {vi: Điểm tự kiểm tra dữ liệu, en: Score of data checks}, value: "mean(quality.right, quality.complete, quality.clean, quality.live)", rows: quality.failing, unit: percent, better: high, target: 90, bands: [75, 90]}
 
 figure_sets:
   - id: quality
     label: {vi: Chất lượng dữ liệu, en: Data quality}
     note:
-      vi: Xét mọi dòng nhận đến cuối kỳ, theo nội dung hôm nay. Bấm vào một số để sửa các dòng chưa đạt.
-      en: Of all records received by the period's end, as they read today. Open a figure to mend the records that fail.
+      vi: >-
+        Xét mọi dòng nhận đến cuối kỳ, theo nội dung hôm nay, và chỉ tính các lỗi nêu ở mục Chỗ cần sửa. 100% chưa có
+        nghĩa là mọi thông tin đều đúng: điểm không xét một số định danh mang hai tên, hay câu hỏi chưa trả lời.
+        Bấm vào một số để sửa các dòng chưa đạt.
+      en: >-
+        Of all records received by the period's end, as they read today. Only the faults under Things to correct count.
+        100% doesn't mean that everything is right: the score doesn't look for one identity number under two names, or
+        for unanswered questions. Open a figure to mend the records that fail.
     source: Cách chấm và các ngưỡng 75, 90 theo nguồn thứ cấp; các quy tắc là của chương trình
     confidence: S
     figures: [quality.score, quality.right, quality.complete, quality.clean, quality.live]

@@ -53,7 +53,9 @@ collections:
       - {id: 1, name: TenCoQuan, label: {vi: Tên cơ quan trên giấy tờ, en: Name on paper}, type: text, max: 200, required: true, sortable: true,
          hint: {vi: "Như in trên phiếu và báo cáo, ví dụ ỦY BAN NHÂN DÂN XÃ …", en: "As printed on slips and reports"}}
       - {id: 2, name: DiaChi, label: {vi: Địa chỉ, en: Address}, type: text, max: 300}
-      - {id: 3, name: DienThoai, label: {vi: Điện thoại, en: Telephone}, type: text, max: 40}
+      - {id: 3, name: DienThoai, label: {vi: Điện thoại, en: Telephone}, type: text, max: 40,
+         hint: {vi: "Nếu để trống, phiếu và trang tra cứu không có số nào để người dân gọi",
+           en: "If it is empty, slips and the look-up page give citizens no number to call"}}
       - {id: 4, name: Email, label: {vi: Thư điện tử, en: E-mail}, type: text, max: 120}
       - {id: 5, name: NguoiKy, label: {vi: Người ký, en: Who signs}, type: text, max: 100, person: true}
       - {id: 6, name: ChucVuNguoiKy, label: {vi: Chức vụ người ký, en: Their position}, type: text, max: 100}

@@ -256,7 +256,7 @@ export const en: typeof vi = {
     kept: 'The record stays deleted.',
   },
   history: {
-    printed: 'Printed:',
+    printed: 'Prepared for printing:',
     title: 'History of saves',
     total: 'Saves of this record held here: {{total}}. The newest comes first, by the clock of the device that saved.',
     created: 'Record created',

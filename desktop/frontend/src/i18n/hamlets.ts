@@ -9,6 +9,9 @@ export const hamletsVi = {
     lead: 'Nhờ trưởng thôn báo ai đã có kết quả, ai cần đến xã. Tờ in và tin nhắn không nêu thủ tục hay giấy tờ.',
     by: 'Mời đến chậm nhất ngày',
     badDay: 'Hãy ghi một ngày từ hôm nay trở đi.',
+    closed: 'Cơ quan nghỉ vào ngày này. Nên chọn một ngày làm việc.',
+    noPhone:
+      'Cơ quan chưa ghi số điện thoại, nên người dân không thấy số nào để gọi. Người quản trị ghi số trong Cài đặt.',
     again: 'Nhắc lại cả người đã báo',
     nobody: 'Không có ai cần báo.',
     cut: 'Có quá nhiều hồ sơ đang chờ người dân, nên trang này chỉ hiện những hồ sơ mới nhất.',
@@ -46,6 +49,8 @@ export const hamletsEn = {
     lead: "Ask each hamlet's head to say whose result is ready and who should come. No procedure or paper is named.",
     by: 'Ask them to come by',
     badDay: 'Give a day from today on.',
+    closed: 'The office is closed on that day. A working day is better.',
+    noPhone: 'The office has no telephone number yet, so citizens see none. An administrator enters it in Settings.',
     again: 'Include those who were told before',
     nobody: 'Nobody needs to be told.',
     cut: 'Too many dossiers are waiting for citizens, so this page shows only the newest.',

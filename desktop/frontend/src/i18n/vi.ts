@@ -251,7 +251,7 @@ export const vi = {
     kept: 'Đã xác nhận xóa.',
   },
   history: {
-    printed: 'Đã in:',
+    printed: 'Đã lập để in:',
     title: 'Lịch sử các lần lưu',
     total: 'Máy này có {{total}} lần lưu, mới nhất ở trên. Giờ ghi theo đồng hồ của máy đã lưu.',
     created: 'Thêm mới',
