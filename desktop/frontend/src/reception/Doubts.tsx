@@ -69,7 +69,8 @@ export function DoubtsNote({ doubts }: { doubts: Doubts }) {
     sentences.push(t('answers.stillOpen', { n: doubts.open.length }))
   if (sentences.length === 0) return null
   return (
-    <div ref={bringIntoView}>
+    // With its key, the note comes into view again when it has something new to say.
+    <div ref={bringIntoView} key={keysOf(doubts).join()}>
       <Note tone="wait" title={t('reception.look')} alert>
         <ul className={css.odd}>
           {sentences.map((sentence) => (
@@ -80,6 +81,13 @@ export function DoubtsNote({ doubts }: { doubts: Doubts }) {
       </Note>
     </div>
   )
+}
+
+/** Stands beside the buttons that save, from where the note is out of sight. */
+export function DoubtsHint({ doubts: { slips, warnings, unreadable } }: { doubts: Doubts }) {
+  const { t } = useWords()
+  if (slips.length + warnings.length + unreadable.length === 0) return null
+  return <p className={css.later}>{`${t('reception.lookAbove')} ${t('reception.lookAgain')}`}</p>
 }
 
 type MissingProps = { papers: string[]; supplement: () => void; tickAll: () => void; waive: () => void }

@@ -80,7 +80,7 @@ export function FeeInputs({ collection, draft, set, preview, recorded = false, f
 }
 
 /** The fee at reception. What is free takes one line, and no key. */
-export function FeeCard({ rules, ...inputs }: Props & { rules: string }) {
+export function FeeCard({ rules, loading, ...inputs }: Props & { rules: string; loading: boolean }) {
   const { t } = useWords()
   const { money } = useMoney()
   const [unfolded, setUnfolded] = useState(false)
@@ -89,6 +89,7 @@ export function FeeCard({ rules, ...inputs }: Props & { rules: string }) {
   const typed = draft.amount !== '' || draft.exemption !== '' || draft.paid
   const shown = unfolded || typed || (amount ?? 0) > 0
   const basis = draft.exemption || (preview === undefined || preview.fee === null ? rules : preview.fee_basis)
+  const waits = loading && draft.amount === '' && draft.exemption === ''
   const unfold = !shown && (
     <button type="button" className={css.why} onClick={() => setUnfolded(true)}>
       {t(amount === null ? 'fee.enter' : 'fee.edit')}
@@ -96,10 +97,14 @@ export function FeeCard({ rules, ...inputs }: Props & { rules: string }) {
   )
   return (
     <Card title={t('fee.title')} aside={unfold}>
-      <p data-fee={amount ?? ''}>
-        <b>{amount === null ? t('fee.unknown') : amount === 0 ? t('fee.free') : money(amount)}</b>
-        {draft.amount === '' && basis !== '' && <span className={css.small}> · {basis}</span>}
-      </p>
+      {waits ? (
+        <p className={css.small}>{t('app.reading')}</p>
+      ) : (
+        <p data-fee={amount ?? ''}>
+          <b>{amount === null ? t('fee.unknown') : amount === 0 ? t('fee.free') : money(amount)}</b>
+          {draft.amount === '' && basis !== '' && <span className={css.small}> · {basis}</span>}
+        </p>
+      )}
       {shown && (
         <div className={css.column} onFocus={() => setUnfolded(true)}>
           <FeeInputs {...inputs} focused={unfolded} />

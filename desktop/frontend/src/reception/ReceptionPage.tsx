@@ -24,7 +24,7 @@ import { questionInput } from './AnswerInputs'
 import { questionsOf, unanswered } from './answers'
 import { roleOf, rolesOf } from './applicant'
 import { AsksCard } from './AsksCard'
-import { bringIntoView, doubtsAbout, DoubtsNote, hasNew, MissingNote, noDoubts } from './Doubts'
+import { bringIntoView, doubtsAbout, DoubtsHint, DoubtsNote, hasNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
 import { FeeCard } from './FeeInputs'
 import { feeText } from './fees'
@@ -38,6 +38,7 @@ import css from './reception.module.css'
 import {
   declinedField,
   emptyDraft,
+  fields,
   isTyped,
   knownIn,
   missingPapers,
@@ -48,7 +49,7 @@ import {
   type Draft,
 } from './state'
 import { useKeptDraft } from './useKeptDraft'
-import { usePreview } from './usePreview'
+import { usePreviewState } from './usePreview'
 import { askOf, useSaveReception } from './useSaveReception'
 
 type PageProps = { collection: Collection; openWhole: (values: Values) => void }
@@ -118,11 +119,12 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   const missing = missingPapers(procedure, draft)
   const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
   const minute = Math.floor((now ?? 0) / 60_000) * 60_000
-  const preview = usePreview(
+  const { preview, answeredFor, failed } = usePreviewState(
     collection.id,
     toValues(collection, draft, undefined, undefined, minute),
     draft.code !== '' && now !== null,
   )
+  const feeLoading = draft.code !== '' && !failed && answeredFor?.[fields.code] !== draft.code
   const tickAll = async () => {
     if (draft.code === '') return
     set(withRequiredPapers(procedure ?? (await api.procedure(draft.code)), draft))
@@ -267,6 +269,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
               draft={draft.fee}
               set={(fee) => set({ fee })}
               preview={preview}
+              loading={feeLoading}
               rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
             />
           )}
@@ -278,6 +281,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
                 onChange={() => set({ declined: !draft.declined })}
               />
             )}
+            <DoubtsHint doubts={doubts} />
             <div className={css.buttons}>
               {/* The second half of a double click must not answer the warning that the first half raised. */}
               <Button

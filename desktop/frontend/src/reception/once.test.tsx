@@ -2,7 +2,7 @@ import { fireEvent, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../api/problem'
-import type { Collection, Person, Values } from '../api/types'
+import type { Collection, Person, Preview, Values } from '../api/types'
 import { boat, boats, field } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { ReceptionPage } from './ReceptionPage'
@@ -52,7 +52,20 @@ it('stops once for a number that is recorded under another name', async () => {
   await screen.findByRole('link', { name: 'Lò Thị Hòa' })
   await userEvent.dblClick(save)
   await screen.findByText('Số căn cước này đã được ghi cho một người có tên khác.')
+  expect(save.closest('form')?.textContent).toContain('ở đầu trang. Nếu vẫn muốn lưu, bấm lưu lần nữa.')
   expect(create).not.toHaveBeenCalled()
   await userEvent.click(save)
   await vi.waitFor(() => expect(create).toHaveBeenCalledTimes(1))
+})
+
+it("doesn't call a fee unknown before the node has answered", async () => {
+  let answer: (preview: Preview) => void = () => undefined
+  const answered = new Promise<Preview>((resolve) => (answer = resolve))
+  const api = fakeApi({ draft: () => Promise.resolve({ ...kept, code: '1.001193' }), preview: () => answered })
+  const collection = { ...dossiers, fee: { amount: 'Phi', exemption: 'Mien' } } as Collection
+  await draw(<ReceptionPage collection={collection} openWhole={() => undefined} />, { api })
+  await screen.findByText('Phí, lệ phí')
+  expect(screen.queryByText('Chưa rõ mức phí')).toBeNull()
+  answer({ warnings: [], fee: null, fee_basis: '' })
+  await screen.findByText('Chưa rõ mức phí')
 })

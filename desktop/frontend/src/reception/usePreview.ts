@@ -8,14 +8,22 @@ import type { Preview, Values } from '../api/types'
 const pauseMs = 400
 
 export function usePreview(collection: string, values: Values, enabled = true): Preview | undefined {
+  return usePreviewState(collection, values, enabled).preview
+}
+
+/** While values change, the last answer stays. `answeredFor` has the values that it is about. */
+export function usePreviewState(collection: string, values: Values, enabled: boolean) {
   const api = useApi()
   const [settled] = useDebouncedValue(JSON.stringify(values), pauseMs)
-  const { data } = useQuery({
+  const { data, isError } = useQuery({
     queryKey: ['preview', collection, settled],
-    queryFn: () => api.preview(collection, JSON.parse(settled) as Values),
+    queryFn: async () => {
+      const asked = JSON.parse(settled) as Values
+      return { asked, preview: await api.preview(collection, asked) }
+    },
     enabled,
     placeholderData: keepPreviousData,
     gcTime: 0,
   })
-  return enabled ? data : undefined
+  return { preview: enabled ? data?.preview : undefined, answeredFor: data?.asked, failed: isError }
 }
