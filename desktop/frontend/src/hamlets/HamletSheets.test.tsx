@@ -1,8 +1,11 @@
 import { fireEvent, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import { ListMenu } from '../list/ListMenu'
+import { firstState } from '../schema/search'
 import { withHamlets } from '../testing/hamlets'
-import { draw } from '../testing/render'
+import { boat, boats, field, nodeState } from '../testing/pack'
+import { draw, fakeApi } from '../testing/render'
 import { byHamlet } from './byHamlet'
 import { HamletSheets } from './HamletSheets'
 
@@ -30,4 +33,23 @@ it('prints one sheet for each hamlet, in Vietnamese, with the column that was ch
   expect(sheets[1]).toContain('Ký tên hoặc điểm chỉ1B1950Hỏi <b>giúp</b>2D1950')
   fireEvent(window, new Event('afterprint'))
   expect(document.querySelector('[data-hamlet]')).toBeNull()
+})
+
+it("prints a register's list by hamlet, without identity numbers", async () => {
+  const print = vi.spyOn(window, 'print').mockImplementation(() => undefined)
+  const collection = { ...boats, id: 'residents', fields: [field('QuanHe', 'text'), field('SoDinhDanh', 'text')] }
+  const items = ['dong', 'na-ca'].map((Thon, n) => ({
+    ...boat({ Thon, QuanHe: 'Chủ hộ', SoDinhDanh: '000000000001' }),
+    title: `Lò Thị ${n}`,
+  }))
+  const api = fakeApi({ search: () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms }) })
+  await draw(<ListMenu schema={withHamlets} collection={collection} state={firstState()} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'In, Excel' }))
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'In theo thôn, để ký nhận' }))
+  await vi.waitFor(() => expect(print).toHaveBeenCalled())
+  const sheets = [...document.querySelectorAll('[data-hamlet]')].map((sheet) => sheet.textContent)
+  expect(sheets).toHaveLength(2)
+  expect(sheets[0]).toMatch(/Đông.*Lò Thị 0.*Chủ hộ/)
+  expect(sheets[1]).toMatch(/Nà Mẫu.*Lò Thị 1/)
+  expect(sheets.join()).not.toContain('000000000001')
 })

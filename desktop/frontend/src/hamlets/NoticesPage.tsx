@@ -13,6 +13,7 @@ import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { copyText } from '../portal/clipboard'
 import { declinedField } from '../reception/state'
+import { textIn } from '../schema/fields'
 import { useCalendar } from '../settings/queries'
 import { gather } from '../sheets/gather'
 import { DateField } from '../ui/DateField'
@@ -27,6 +28,7 @@ import { PrintedSheets } from './HamletSheets'
 import {
   firstOpenDay,
   invitation,
+  isOpenOn,
   messageByStatus,
   messageText,
   noticesOf,
@@ -42,7 +44,8 @@ export function NoticesPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
   const now = useNow()
   const node = useNode().data
-  const phone = useSearchPage('office', { limit: 1 }).data?.items[0]?.values['DienThoai']
+  const office = useSearchPage('office', { limit: 1 }).data
+  const phone = textIn(office?.items[0]?.values, 'DienThoai')
   const waiting = useWaitingDossiers()
   const [typed, setTyped] = useState<string | null>(null)
   const [again, setAgain] = useState(false)
@@ -52,7 +55,9 @@ export function NoticesPage({ schema }: { schema: Schema }) {
   const typedDay = typed ?? (inAWeek === null ? '' : showDay(calendar ? firstOpenDay(inAWeek, calendar) : inAWeek))
   const day = now === null ? null : readDay(typedDay, now)
   const valid = day !== null && now !== null && day >= officeDay(now)
-  const closing = valid ? invitation(day, typeof phone === 'string' ? phone : '') : ''
+  const closing = valid ? invitation(day, phone) : ''
+  const ofThatYear = useCalendar(valid ? Number(day.slice(0, 4)) : 0).data
+  const closed = valid && ofThatYear !== undefined && !isOpenOn(day, ofThatYear)
   const hamlets = byHamlet(schema, noticesOf(waiting.data?.items ?? []))
   const toSend = ({ code, rows }: Hamlet<Notice>) =>
     code === '' || !valid ? [] : rows.filter(({ state }) => state === 'waiting' || (again && state === 'told'))
@@ -101,6 +106,8 @@ export function NoticesPage({ schema }: { schema: Schema }) {
               onChange={() => setAgain(!again)}
             />
           </div>
+          {closed && <Note tone="wait" title={t('hamlets.notices.closed')} alert />}
+          {office !== undefined && phone === '' && <Note tone="plain" title={t('hamlets.notices.noPhone')} />}
           {hamlets.length === 0 && <Note tone="plain" title={t('hamlets.notices.nobody')} />}
           {hamlets.map((hamlet) => (
             <Card

@@ -61,7 +61,7 @@ it('proposes no day on which the office is closed', () => {
   expect(officeDay(firstOpenDay(saturday, { year: 2027, known: true, days: [holiday], weeks }))).toBe('2027-01-05')
 })
 
-async function open() {
+async function open(answers: Partial<Api> = {}) {
   const dossiers = [
     dossier('Ready'),
     dossier('Papers', { TrangThaiHoSo: '5', NgaySinh: '1988-02-03' }),
@@ -76,7 +76,7 @@ async function open() {
     return Promise.resolve({ items, total: items.length, next: null, as_of_ms: nodeState.now_ms })
   }
   const change = vi.fn<Api['change']>(() => Promise.resolve(boat()))
-  await draw(<NoticesPage schema={withHamlets} />, { api: fakeApi({ search, change }) })
+  await draw(<NoticesPage schema={withHamlets} />, { api: fakeApi({ search, change, ...answers }) })
   await screen.findByText('Lò Thị Ready')
   return change
 }
@@ -121,4 +121,15 @@ it('sends nothing while the day is past', async () => {
   await open()
   fireEvent.change(screen.getByRole('textbox', { name: 'Mời đến chậm nhất ngày' }), { target: { value: '1/1/2020' } })
   expect(screen.getByRole<HTMLButtonElement>('button', { name: 'In cho các thôn' }).disabled).toBe(true)
+})
+
+it('warns of a day off, and of a missing telephone number', async () => {
+  const weeks = [{ since: '', hours: [{ weekdays: [1, 2, 3, 4, 5], spans: [] }] }]
+  await open({ calendar: (year) => Promise.resolve({ year, known: true, days: [], weeks }) })
+  await screen.findByText(/chưa ghi số điện thoại/)
+  const day = screen.getByRole('textbox', { name: 'Mời đến chậm nhất ngày' })
+  fireEvent.change(day, { target: { value: '2/1/2027' } })
+  await screen.findByText(/Cơ quan nghỉ vào ngày này/)
+  fireEvent.change(day, { target: { value: '4/1/2027' } })
+  expect(screen.queryByText(/Cơ quan nghỉ vào ngày này/)).toBeNull()
 })

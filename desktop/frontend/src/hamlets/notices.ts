@@ -74,15 +74,17 @@ export const sentences: Record<Message, string> = {
   'moi-den': 'Mời đến để làm tiếp hồ sơ',
 }
 
+/** Whether the office works on a day such as 2026-11-23. */
+export function isOpenOn(day: string, { days, weeks }: Calendar): boolean {
+  const weekday = new Date(day).getUTCDay() || 7
+  const hours = weeks.findLast(({ since }) => since <= day)?.hours ?? []
+  return days.find((one) => one.day === day)?.work ?? hours.some(({ weekdays }) => weekdays.includes(weekday))
+}
+
 /** A moment of the first day, from `fromMs` on, on which the office is open. */
-export function firstOpenDay(fromMs: number, { days, weeks }: Calendar): number {
-  const isOpen = (ms: number) => {
-    const day = officeDay(ms)
-    const weekday = new Date(day).getUTCDay() || 7
-    const week = weeks.findLast(({ since }) => since <= day)
-    return days.find((one) => one.day === day)?.work ?? week?.hours.some(({ weekdays }) => weekdays.includes(weekday))
-  }
-  return Array.from({ length: 21 }, (_, n) => fromMs + n * dayMs).find(isOpen) ?? fromMs
+export function firstOpenDay(fromMs: number, calendar: Calendar): number {
+  const days = Array.from({ length: 21 }, (_, n) => fromMs + n * dayMs)
+  return days.find((ms) => isOpenOn(officeDay(ms), calendar)) ?? fromMs
 }
 
 /** `day` is written as 2026-11-23. */
