@@ -9,7 +9,7 @@ import { Link, paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
-import { findField } from '../schema/fields'
+import { findField, listOf } from '../schema/fields'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './ai.module.css'
@@ -39,7 +39,13 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
   const [refused, setRefused] = useState(false)
   const sorting = useSorting(id, typed)
   if (sorting === undefined) return null
-  const open = sorting.fields.filter(({ field }) => typed(field) === '')
+  // The model knows the usual departments, which this office may not have.
+  const exists = (name: string, value: unknown) => {
+    const field = findField(collection, name)
+    const list = field && listOf(schema, field)
+    return list?.records === undefined || list.items.some(({ code }) => code === value)
+  }
+  const open = sorting.fields.filter(({ field, value }) => typed(field) === '' && exists(field, value))
   const worthAsking = open.some(({ value }) => value !== false)
   return (
     <div className={css.stack}>

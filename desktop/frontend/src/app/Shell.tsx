@@ -7,7 +7,7 @@ import { useWords } from '../i18n'
 import { Alerts } from './Alerts'
 import { HelpDialog } from './HelpDialog'
 import { useLiveUpdates } from './live'
-import { useSeat } from './menu'
+import { useSeat, useSupervises } from './menu'
 import { Nav } from './Nav'
 import { navigate, paths, RouteContext, type Route } from './router'
 import { useMatchedRoute } from './routes'
@@ -19,7 +19,8 @@ export function Shell() {
   const [help, setHelp] = useState(false)
   const { route, page } = useMatchedRoute()
   const pathname = usePathname()
-  const bar = useSeat() === 'leader' ? paths.today : paths.home
+  const supervises = useSupervises()
+  const bar = useSeat() === 'leader' || supervises ? paths.today : paths.home
   const live = useLiveUpdates()
   useCentreWords()
   useShortcuts({

@@ -1,10 +1,12 @@
 import { screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
 import type { Right } from '../api/types'
 import { boats, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { useMenu } from './menu'
+import { paths } from './router'
+import { useMatchedRoute } from './routes'
 
 function Menu() {
   const { menu, others } = useMenu({ page: 'kpi' })
@@ -100,4 +102,15 @@ it("has the documents in a specialist's menu, in place of certification", async 
   const api = fakeApi({ schema: () => Promise.resolve(all), ...as(['chuyen-mon'], 'read', 'write', 'figures') })
   await draw(<Menu />, { api })
   expect((await screen.findByText('Hôm nay, A, C, Văn bản, Báo cáo, Sổ khác')).title).toContain('/c/copies')
+})
+
+it("starts a province's supervisor on the first entry of her menu", async () => {
+  function Start() {
+    const { route, page } = useMatchedRoute()
+    return route.page === 'home' ? page : null
+  }
+  history.replaceState(null, '', paths.home)
+  const node = () => Promise.resolve({ ...nodeState, role: 'province' as const, province: '04' })
+  await draw(<Start />, { api: fakeApi({ ...may('read', 'figures'), node }) })
+  await vi.waitFor(() => expect(location.pathname).toBe(paths.reports))
 })

@@ -58,6 +58,13 @@ export function useHasOffices(): boolean {
   return !useAtCentre() && node?.role === 'province' && node.province !== '' && may('manage')
 }
 
+/** A province's supervisor reads the communes' records, and has neither the offices' page nor work of her own. */
+export function useSupervises(): boolean {
+  const { may } = useRights()
+  const node = useNode().data
+  return !useAtCentre() && node?.role === 'province' && node.province !== '' && may('read') && !may('manage')
+}
+
 /** A province's viewer of figures is told nothing about machines. */
 export function useSeesOnlyFigures(): boolean {
   const { may, known } = useRights()

@@ -1,5 +1,5 @@
 // Every page and its address. To add a page, add a row to `routes`; the first row that matches is taken.
-import type { ReactNode } from 'react'
+import { useEffect, type ReactNode } from 'react'
 import { matchRoute, useRouter, type StringRouteParams } from 'wouter'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccessPage } from '../access/AccessPage'
@@ -49,9 +49,9 @@ import { RemindersPage } from '../today/Reminders'
 import { TodayPage } from '../today/TodayPage'
 import { Loaded, Page } from '../ui/Page'
 import { Reading } from '../ui/Reading'
-import { useHasOffices, useHasToday, useSeat, useSeesOnlyFigures } from './menu'
+import { useHasOffices, useHasToday, useMenu, useSeat, useSeesOnlyFigures, useSupervises } from './menu'
 import { OtherPage } from './OtherPage'
-import { paths, type Route } from './router'
+import { navigate, paths, type Route } from './router'
 
 const routes = [
   route('home', '/', () => <Home />),
@@ -172,10 +172,12 @@ function Home({ heap }: { heap?: string | undefined }) {
   const atCentre = useAtCentre()
   const hasOffices = useHasOffices()
   const hasToday = useHasToday()
+  const supervises = useSupervises()
   const { may } = useRights()
   const known = heaps.find((name) => name === heap) ?? null
   if (heap !== undefined && known === null) return <NotFound />
   if (seat === 'leader' && atRoot) return <ToMorning />
+  if (supervises && atRoot) return <ToFirstEntry />
   if (atCentre) return <KpiPage />
   if (hasOffices) return <OfficesPage />
   if (hasToday === null) return <Reading />
@@ -185,6 +187,12 @@ function Home({ heap }: { heap?: string | undefined }) {
     const [first] = schema.collections
     return first === undefined ? <KpiPage /> : <Register name={first.id} show="list" />
   })
+}
+
+function ToFirstEntry() {
+  const to = useMenu({ page: 'home' }).menu[0]?.to ?? paths.other
+  useEffect(() => navigate(to, { replace: true }), [to])
+  return null
 }
 
 type RegisterProps = { name: string; show: 'list' | 'new' | 'import' | 'view' | 'edit'; id?: string }

@@ -1,9 +1,8 @@
 // The conflicts of a record: every surviving value with who wrote it, where and when, and the choice.
 import { Button } from '@mantine/core'
 import { useSaveValues } from '../api/queries'
-import type { Field, Rec, Schema, Sibling, Value } from '../api/types'
+import type { Field, Rec, Sibling, Value } from '../api/types'
 import { useNotice } from '../app/notices'
-import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import { isConflicted } from '../schema/fields'
 import { focusHeading } from '../ui/focus'
@@ -14,6 +13,7 @@ import { Table, type Column } from '../ui/Table'
 import { TickMark } from '../ui/Tick'
 import css from './record.module.css'
 import type { CollectionProps } from './RecordPage'
+import { fieldText } from './said'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
@@ -40,6 +40,7 @@ export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
         <Siblings
           key={field.name}
           schema={schema}
+          collection={collection}
           field={field}
           siblings={record.cells?.[field.name]?.siblings ?? []}
           keep={readOnly ? null : (value) => !settle.isPending && settle.mutate({ [field.name]: value })}
@@ -49,11 +50,11 @@ export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
   )
 }
 
-type SiblingsProps = { schema: Schema; field: Field; siblings: Sibling[]; keep: ((value: Value) => void) | null }
+type SiblingsProps = CollectionProps & { field: Field; siblings: Sibling[]; keep: ((value: Value) => void) | null }
 
-function Siblings({ schema, field, siblings, keep }: SiblingsProps) {
+function Siblings({ schema, collection, field, siblings, keep }: SiblingsProps) {
   const { t, label, language } = useWords()
-  const text = (value: Value) => valueText(schema, field, value, language, t) ?? t('conflict.emptyValue')
+  const text = (value: Value) => fieldText(schema, collection, field, value, language, t) ?? t('conflict.emptyValue')
   const name = label(field.label)
   const columns: Column<Sibling>[] = [
     {

@@ -1,5 +1,5 @@
 // What an operation says, as text.
-import type { Collection, Said, Schema, TakenStep } from '../api/types'
+import type { Collection, Field, Said, Schema, TakenStep, Value } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { pick, type Language, type Translate } from '../i18n'
 import { outgoing } from '../outgoing/proposals'
@@ -14,11 +14,22 @@ export function saidText(
   t: Translate,
 ): string | null {
   if (said.what === 'erased' || said.what === 'unread') return t(`history.${said.what}`)
-  // A document keeps only the id of its template, which means nothing to a reader.
-  if (collection.id === outgoing && said.field === 'Mau')
-    return t(typeof said.value === 'string' ? 'outgoing.ownTemplate' : 'outgoing.byKind')
   const field = said.field === undefined ? undefined : findField(collection, said.field)
-  return field === undefined ? null : valueText(schema, field, said.value, language, t)
+  return field === undefined ? null : fieldText(schema, collection, field, said.value, language, t)
+}
+
+/** Like valueText, but without the id of a document's template, which means nothing to a reader. */
+export function fieldText(
+  schema: Schema,
+  collection: Collection,
+  field: Field,
+  value: Value | undefined,
+  language: Language,
+  t: Translate,
+): string | null {
+  if (collection.id === outgoing && field.name === 'Mau')
+    return t(typeof value === 'string' ? 'outgoing.ownTemplate' : 'outgoing.byKind')
+  return valueText(schema, field, value, language, t)
 }
 
 /** A step in one sentence, with whom it gave the record to and why it was taken, or taken back. */
