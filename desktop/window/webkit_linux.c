@@ -2,7 +2,8 @@
 
 // What WebKitGTK leaves to the program around it: it writes downloads to the home folder
 // and says nothing, prints no page that still reads something, as ours always does (live
-// events), and leaves an empty window when a page's process dies.
+// events), leaves an empty window when a page's process dies, and asks in English whether
+// to leave a form.
 #include <webkit2/webkit2.h>
 #include "_cgo_export.h"
 
@@ -46,6 +47,30 @@ static void died(WebKitWebView *view, WebKitWebProcessTerminationReason reason, 
     webkit_web_view_load_uri(view, "wails://wails/");
 }
 
+static void answered(GtkDialog *dialog, int response, gpointer question)
+{
+    webkit_script_dialog_confirm_set_confirmed(question, response == GTK_RESPONSE_ACCEPT);
+    webkit_script_dialog_close(question);
+    webkit_script_dialog_unref(question);
+    gtk_widget_destroy(GTK_WIDGET(dialog));
+}
+
+// ask_to_leave asks in both languages, since the page's own isn't known here. Enter and Escape stay.
+static gboolean ask_to_leave(GtkWidget *view, WebKitScriptDialog *question, gpointer data)
+{
+    if (webkit_script_dialog_get_dialog_type(question) != WEBKIT_SCRIPT_DIALOG_BEFORE_UNLOAD_CONFIRM)
+        return FALSE;
+    GtkWidget *dialog = gtk_message_dialog_new(GTK_WINDOW(gtk_widget_get_toplevel(view)), GTK_DIALOG_MODAL,
+        GTK_MESSAGE_QUESTION, GTK_BUTTONS_NONE,
+        "Có nội dung chưa lưu. Bạn vẫn muốn rời đi?\nSomething isn't saved. Leave anyway?");
+    gtk_dialog_add_buttons(GTK_DIALOG(dialog),
+        "Ở lại (Stay)", GTK_RESPONSE_REJECT, "Rời đi (Leave)", GTK_RESPONSE_ACCEPT, NULL);
+    gtk_dialog_set_default_response(GTK_DIALOG(dialog), GTK_RESPONSE_REJECT);
+    g_signal_connect(dialog, "response", G_CALLBACK(answered), webkit_script_dialog_ref(question));
+    gtk_widget_show(dialog);
+    return TRUE;
+}
+
 // find_view looks for the one web view among a widget and what it contains.
 static void find_view(GtkWidget *widget, gpointer found)
 {
@@ -72,6 +97,7 @@ static gboolean set_up(gpointer language)
         g_signal_connect(manager, "script-message-received::print", G_CALLBACK(print_page), view);
         webkit_user_content_manager_register_script_message_handler(manager, "print");
         g_signal_connect(view, "web-process-terminated", G_CALLBACK(died), NULL);
+        g_signal_connect(view, "script-dialog", G_CALLBACK(ask_to_leave), NULL);
     }
     return G_SOURCE_REMOVE;
 }
