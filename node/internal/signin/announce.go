@@ -30,10 +30,14 @@ func (s *Service) IsLeader(handle string) bool {
 }
 
 // announceCode reports that a one-time code is about to open an officer's account. She is always told. The leaders are
-// told too if it replaces her password, or if she is one of them.
+// told too if it replaces her password, if she is one of them, or if this machine is marked, because her account opens
+// the restricted records that she works on there. It refuses a code whose issuer has left since.
 func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer) error {
 	if source == SourceFounding {
 		return nil
+	}
+	if err := s.checkIssuer(issuer); err != nil {
+		return err
 	}
 	text := sentence(
 		"Tài khoản của %[1]s đã được mở bằng mã đăng nhập tại %[2]s. Nếu không phải %[1]s làm, hãy báo ngay.",
@@ -47,11 +51,24 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	}
 	origin := s.describeIssuer(issuer)
 	text.VI, text.EN = text.VI+origin.VI, text.EN+origin.EN
-	notice := notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: o.PasswordSet || s.IsLeader(o.ID)}
+	toLeaders := o.PasswordSet || s.IsLeader(o.ID) || s.cfg.IsMarked(s.cfg.Self.Claims.Device)
+	notice := notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: toLeaders}
 	if err := s.cfg.Notices.Post(context.Background(), notice); err != nil {
 		return err
 	}
 	return s.cfg.Notices.ForgetRead(o.ID)
+}
+
+// checkIssuer refuses the code of an administrator who has left, since she may have kept it for herself. A code from
+// another machine doesn't name its issuer, and passes.
+func (s *Service) checkIssuer(issuer auth.Issuer) error {
+	left, err := s.MakerDisabled(tokens.Token{By: issuer.Name})
+	if err != nil || !left {
+		return err
+	}
+	return node.Errorf(node.Unauthenticated,
+		"Người cấp mã này đã thôi làm việc ở đây, nên mã không dùng được nữa. Hãy xin người quản trị mã mới.",
+		"whoever issued this code has left, so it is no longer valid; ask an administrator for a new one")
 }
 
 // describeIssuer returns a further sentence about where a code came from, or nothing if that isn't known.

@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
@@ -23,6 +25,7 @@ func newOffice(t *testing.T, protected bool) (s *Service) {
 	s = New(Config{
 		Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return nodetest.Pack(t) }, OrLater: now,
 		Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
+		IsMarked: func(crdt.Device) bool { return false },
 		Notices: notices.New(notices.Config{
 			Store: e.Store, Engine: e.Engine, Scope: nodetest.CommuneScope, Now: nodetest.Now,
 			IsLeader: func(officer string) bool { return officer == "observer" },
@@ -85,6 +88,32 @@ func TestAFirstCodeIsReportedToItsOfficerAndForALeaderToAllLeaders(t *testing.T)
 			t.Errorf("%s is told %q, and the leaders %q", officer, hers, leaders)
 		}
 	}
+}
+
+func TestLeadersAreToldOfAFirstCodeOnAMarkedMachine(t *testing.T) {
+	s := newOffice(t, true)
+	s.cfg.IsMarked = func(device crdt.Device) bool { return device == s.cfg.Self.Claims.Device }
+	code, err := s.Office.NewCode(t.Context(), "Lan", "hoa", "")
+	nodetest.Must(t, err)
+	_, _, err = s.Auth.SignInByCode("here", code.Code)
+	nodetest.Must(t, err)
+	if told := takeNotices(t, s, "observer"); !strings.Contains(told, "account of Hoa") || !strings.Contains(told, "Lan") {
+		t.Errorf("the leaders are told %q", told)
+	}
+}
+
+func TestACodeEndsWhenItsIssuerLeaves(t *testing.T) {
+	s := newOffice(t, true)
+	kept, err := s.Office.NewCode(t.Context(), "Hoa", "thang", "")
+	nodetest.Must(t, err)
+	other, err := s.Office.NewCode(t.Context(), "Lan", "thang", "")
+	nodetest.Must(t, err)
+	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
+	if _, _, err = s.Auth.SignInByCode("here", kept.Code); node.CodeOf(err) != node.Unauthenticated {
+		t.Errorf("the code of someone who has left: %v", err)
+	}
+	_, _, err = s.Auth.SignInByCode("here", other.Code)
+	nodetest.Must(t, err)
 }
 
 func TestTheNoticeOfACodeNamesItsIssuerOrElseItsMachine(t *testing.T) {
