@@ -120,6 +120,10 @@ restarted() { [ "$(pid)" != "$before" ] && is '.locked | not'; }
 eventually restarted
 say "with its sealed credential it starts by itself, also after a crash"
 
+logged() { journalctl --no-pager --unit vungxa | grep "$1" >/dev/null; }
+eventually logged 'the node has started'
+say "its log is in the journal"
+
 dpkg --purge vungxa-server | grep "data are still in: $data" >/dev/null
 dpkg --install /test/after/*.deb >/dev/null
 eventually is '.locked | not'
