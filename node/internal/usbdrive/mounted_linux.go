@@ -2,6 +2,7 @@ package usbdrive
 
 import (
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/api"
@@ -22,14 +23,22 @@ func Mounted() (drives []api.StickPlace) {
 }
 
 // removableMounts returns those mount points of the kernel's table where a removable drive is expected.
+//
+// The service's sandbox mounts /media and /mnt on themselves to make them writable. So the table can have a drive
+// twice, and can have /mnt although that is only a directory of the system's disk.
 func removableMounts(table string) (paths []string) {
 	unescape := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
+	var systemDisk string
 	for line := range strings.Lines(table) {
 		fields := strings.Fields(line)
 		if len(fields) < 2 {
 			continue
 		}
-		if path := unescape.Replace(fields[1]); isRemovableMount(path) {
+		switch disk, path := fields[0], unescape.Replace(fields[1]); {
+		case path == "/":
+			systemDisk = disk
+		case path == "/mnt" && disk == systemDisk:
+		case isRemovableMount(path) && !slices.Contains(paths, path):
 			paths = append(paths, path)
 		}
 	}

@@ -19,3 +19,15 @@ truncated
 		t.Errorf("got %q, want %q", got, want)
 	}
 }
+
+func TestTheServicesSandboxAddsNoDrives(t *testing.T) {
+	got := removableMounts(`/dev/sda1 / ext4 ro 0 0
+/dev/sdb1 /media/usb vfat rw 0 0
+/dev/sda1 /media ext4 rw 0 0
+/dev/sdb1 /media/usb vfat rw 0 0
+/dev/sda1 /mnt ext4 rw 0 0
+`)
+	if want := []string{"/media/usb"}; !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
