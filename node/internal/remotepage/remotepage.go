@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -126,9 +127,13 @@ func (s *Service) close() error {
 func hostOf(device string) string { return device + ".vungxa" }
 
 // IsNamed reports whether a text names a machine, by its own name, its office's, or both. Accents and case are ignored.
+// After the machine's name, the office's may lack its kind, such as "Xã".
 func IsNamed(text string, c identity.Claims) bool {
 	text = schema.Fold(strings.TrimSpace(text))
-	return text == schema.Fold(c.Name) || text == schema.Fold(c.Issuer) || text == schema.Fold(c.Name+", "+c.Issuer)
+	if office, ok := strings.CutPrefix(text, schema.Fold(c.Name)+","); ok && places.IsCalled(c.Issuer, office) {
+		return true
+	}
+	return text == schema.Fold(c.Name) || text == schema.Fold(c.Issuer)
 }
 
 // routesToPeers returns the peers that a tunnel may go to or through, the connected ones first.
