@@ -159,7 +159,7 @@ func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, err
 	if err != nil {
 		return leaderRow{}, err
 	}
-	row := s.leaderRow(c, v)
+	row := s.leaderRow(ctx, c, v)
 	row.Why, row.DateMS = list[label]{labelOf(hit.In.Name)}, c.Moment(hit.In.Date.Name, v.Values)
 	if slices.Contains(hit.In.Mend, "flagged") {
 		row.Why = nil

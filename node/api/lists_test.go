@@ -66,3 +66,18 @@ func TestProvinceListsAndExportsByCommune(t *testing.T) {
 		}
 	}
 }
+
+func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	b := o.signIn("lan")
+	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
+	b.put("petitions", fieldValues{"NoiDung": "Cống tràn", "Khan": true, "CanBoXuLy": "nong-thi-hoa"})
+
+	var urgent struct {
+		Rows []struct{ Task struct{ Holder string } }
+	}
+	b.ask("GET", "/api/v0/overview/urgent", nil).is(200).read(&urgent)
+	if len(urgent.Rows) != 1 || urgent.Rows[0].Task.Holder != "Nông Thị Hoa" {
+		t.Errorf("got %+v; want one row, with the officer's name", urgent.Rows)
+	}
+}

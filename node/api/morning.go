@@ -6,7 +6,9 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -30,12 +32,33 @@ type leaderInput struct {
 	Limit int `query:"limit" minimum:"1" maximum:"200" default:"6"`
 }
 
-func (s *server) leaderRow(c *schema.Collection, v *engine.View) leaderRow {
+func (s *server) leaderRow(ctx context.Context, c *schema.Collection, v *engine.View) leaderRow {
 	row := leaderRow{Task: s.taskWords(c, v)}
 	if s.Communes != nil {
 		row.Commune = s.communeOf(v)
+		row.Task.Holder = s.communeOfficer(ctx, v.Scope, row.Task.Holder)
 	}
 	return row
+}
+
+// communeOfficer returns the name of a commune's officer, or her sign-in name if that can't be found. A province's code
+// list of officers is empty, because two communes can use the same sign-in name.
+func (s *server) communeOfficer(ctx context.Context, commune crdt.Scope, signInName string) string {
+	c, known := s.Pack().Collection(officers.Collection)
+	if !known || signInName == "" {
+		return signInName
+	}
+	// The guarded engine would log this as the viewer's reading of the list of officers.
+	page, err := s.sight.Engine.Search(ctx, engine.Query{Collection: c.ID, Scope: commune, Limit: engine.MaxPage})
+	if err != nil {
+		s.Log.Warn("a commune's officers can't be read", "error", err)
+	}
+	for _, officer := range page.Items {
+		if item := registers.ItemOf(c, officer.Values); item.Code == signInName {
+			return item.Label.VI
+		}
+	}
+	return signInName
 }
 
 // firstDeadline explains why a record that has been extended is in a list of late ones.
@@ -81,7 +104,7 @@ func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[le
 	out := leaderRows{Total: page.Total, More: page.Total > len(page.Items)}
 	for _, v := range page.Items {
 		c, _ := s.Pack().Collection(v.Collection)
-		row := s.leaderRow(c, v)
+		row := s.leaderRow(ctx, c, v)
 		row.Why = s.firstDeadline(c, v)
 		if work.Heap == engine.HeapFirstDue {
 			s.markLateness(&row.Task, c, v)
@@ -121,7 +144,7 @@ func (s *server) approvals(ctx context.Context, in *leaderInput) (*answered[lead
 func (s *server) approvalRow(
 	ctx context.Context, c *schema.Collection, v *engine.View, queue registers.ApprovalQueue,
 ) (leaderRow, error) {
-	row := s.leaderRow(c, v)
+	row := s.leaderRow(ctx, c, v)
 	for _, said := range queue.Says(v.Values) {
 		row.Why = append(row.Why, label{beginning(said.VI), beginning(said.EN)})
 	}
