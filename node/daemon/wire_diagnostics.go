@@ -136,13 +136,22 @@ func (d *Daemon) lastContacts() (map[crdt.Device]int64, error) {
 }
 
 func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
-	direct, err := d.lastContacts()
+	devices, err := d.engine.Devices()
+	heard := map[crdt.Device]int64{}
+	for _, device := range devices {
+		if device.LastHeardMS != nil {
+			heard[device.Device] = *device.LastHeardMS
+		}
+		if device.NewestEntryMS != nil { // A USB drive can bring saves without a heartbeat.
+			heard[device.Device] = max(heard[device.Device], min(*device.NewestEntryMS, d.opts.Now().UnixMilli()))
+		}
+	}
 	heartbeats, relayed := d.health.Machines(), d.health.LastContacts() // by USB drive and through other machines too
 	for _, c := range d.self.Directory.All() {
 		all = append(all, diagnostics.MachineFacts{
 			Claims: c, Office: d.officeOf(c),
 			RevokedMS: d.checkpoints.RevokedAtMS(c), BlockedMS: d.blocks.BlockedAtMS(c.Device),
-			LastContactMS: max(direct[c.Device], relayed[c.Device]), Version: heartbeats[c.Device].Last.Version,
+			LastContactMS: max(heard[c.Device], relayed[c.Device]), Version: heartbeats[c.Device].Last.Version,
 		})
 	}
 	return all, err

@@ -96,5 +96,6 @@ func (j joinCmd) enter(ctx context.Context, c *console, state api.JoiningState) 
 			return state, err
 		}
 	}
+	j.again = true
 	return j.order(ctx, c, daemon.JoinOrder{Into: state.Offer})
 }

@@ -7,11 +7,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"os"
 	"slices"
 	"strings"
 	"text/tabwriter"
 	"time"
 	"unicode/utf8"
+
+	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
@@ -50,6 +53,9 @@ type doctorCmd struct{ inspectFlags }
 
 // Run prints every check, and fails if one has.
 func (r doctorCmd) Run(ctx context.Context, c *console) error {
+	if !r.JSON && term.IsTerminal(int(os.Stderr.Fd())) {
+		c.warn("Đang kiểm tra; có thể mất 20 giây…", "Checking; this can take 20 seconds…")
+	}
 	d, err := r.diagnose(ctx, c, diagnostics.DoctorJob, (*diagnostics.Service).Doctor)
 	if err != nil {
 		return err
@@ -117,7 +123,7 @@ func (f inspectFlags) version(c *console) string {
 
 // machineWords are the kinds and states of nodes and their peers.
 var machineWords = map[string]node.Text{
-	"box":                 {VI: "hộp cơ quan", EN: "office's box"},
+	"box":                 {VI: "máy chính", EN: "main machine"},
 	"laptop":              {VI: "máy cán bộ", EN: "officer's PC"},
 	"province":            {VI: "máy chủ", EN: "server"},
 	"centre":              {VI: "máy chủ trung ương", EN: "centre's server"},

@@ -74,7 +74,7 @@ export const en: typeof vi = {
       'What was saved is not affected. Reload the page to go on; if it happens again, tell your administrator this line:',
     reload: 'Reload the page',
   },
-  role: { box: 'Office box', laptop: 'Officer’s machine', province: 'Province' },
+  role: { box: 'Office’s main machine', laptop: 'Officer’s machine', province: 'Province' },
   header: {
     unsent: 'Not yet at the province',
     unsentNoneHint: 'No save held on this device waits: each has a receipt that the province signed after its commit.',

@@ -1,0 +1,46 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/nodetest"
+)
+
+// TestAStoppedProtectedOfficeJoinsByDrive gives each command the password once. The office never runs, so its drive has
+// saves but no heartbeat, and the province must still count that as a contact.
+func TestAStoppedProtectedOfficeJoinsByDrive(t *testing.T) {
+	t.Parallel()
+	province, drive := &place{name: "province", dir: filepath.Join(t.TempDir(), "province")}, t.TempDir()
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	province.begun(t)
+	office := foundProtected(t)
+	office.process.stop(t, syscall.SIGTERM)
+	atOffice := func(args ...string) {
+		t.Helper()
+		told(t, hoasPassword+"\n", append(args, "--dir", office.dir, "--password-stdin")...)
+	}
+
+	atOffice("join", province.invited(t, "01290"), "--stick", drive)
+	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--stick", drive, "--password-stdin")
+	atOffice("join", "--stick", drive)
+	atOffice("join", "--yes")
+	atOffice("bundle", "export", "--to", drive)
+	told(t, "", "bundle", "import", "--dir", province.dir, "--from", drive)
+
+	var machines []diagnostics.Machine
+	said := command(t, "machines", "--dir", province.dir, "--json")
+	said.says(t, 0, "")
+	listed := said.out.String()
+	nodetest.Must(t, json.Unmarshal([]byte(listed), &machines))
+	if !slices.ContainsFunc(machines, func(m diagnostics.Machine) bool { return m.Kind == "box" && m.LastContactMS > 0 }) {
+		t.Errorf("the office has no last contact: %s", listed)
+	}
+}
