@@ -52,6 +52,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }, [onSignedOut])
 
   const [pending, setPending] = usePending()
+  const [pendingAtLoad] = useState(pending)
   const enter = ({ signedIn }: Entry) => {
     forgetCode()
     if (signedIn.next_step !== undefined) setPending(signedIn)
@@ -139,7 +140,12 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   return (
     <>
       {phase.kind !== 'in' && pending !== null && code === null && (
-        <Steps pending={pending} onStep={(signedIn) => enter({ signedIn })} onCancel={() => abandon(pending)} />
+        <Steps
+          pending={pending}
+          reloaded={pending === pendingAtLoad}
+          onStep={(signedIn) => enter({ signedIn })}
+          onCancel={() => abandon(pending)}
+        />
       )}
       {phase.kind !== 'in' && (pending === null || code !== null) && (
         <LockGate api={api} officer={known?.officer.id ?? null} onEnter={enter}>

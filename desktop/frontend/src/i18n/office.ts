@@ -239,6 +239,7 @@ export const officeVi = {
     codeLink: 'Hoặc gửi riêng liên kết này, để mở trên máy tính của người đó',
     codeHow:
       'Đọc mã này cho {{name}}. Trên “{{machine}}”, chọn “Dùng mã” khi đăng nhập rồi đặt mật khẩu mới. Mã dùng được một lần, đến {{until}}.',
+    codeRestart: 'Nếu chương trình trên máy này khởi động lại trước khi mã được dùng, hãy cấp mã mới.',
     here: 'máy này',
   },
   setup: {
@@ -500,6 +501,7 @@ export const officeEn = {
     codeLink: 'Or send this link privately, to be opened on their own PC',
     codeHow:
       'Read this code to {{name}}. At {{machine}}, they choose “Use code” when signing in and set a new password. It is good for one sign-in, until {{until}}.',
+    codeRestart: 'If the program on this machine restarts before the code is used, make a new one.',
     here: 'this machine',
   },
   setup: {

@@ -60,9 +60,9 @@ export function Needs({ province }: { province: ProvinceOffices }) {
   )
   return (
     <Card flush title={t('offices.needs')} aside={all.length > 0 && t('offices.needsCount', { n: all.length })}>
-      {own.length > 0 && <ProvinceRows needs={own} />}
+      {own !== null && own.length > 0 && <ProvinceRows needs={own} />}
       <HelpRows helps={helps} />
-      {(all.length > 0 || helps.length + own.length === 0) && (
+      {(all.length > 0 || (helps.length === 0 && own?.length === 0)) && (
         <Table
           plain
           hideHeader

@@ -86,3 +86,16 @@ it('never says that nothing needs a hand while nobody is reachable or the server
   await screen.findByRole('row', { name: /Máy chủ chưa có bản sao lưu nào/ })
   expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
 })
+
+it('does not say that nothing needs a hand before all answers have come', async () => {
+  let answerBackup: (age: { warning: '' }) => void = () => {}
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs: [] }),
+    backupAge: () => new Promise((resolve) => (answerBackup = resolve)),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('heading', { name: 'Cần xử lý' })
+  expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
+  answerBackup({ warning: '' })
+  await screen.findByText('Không có việc gì cần xử lý.')
+})

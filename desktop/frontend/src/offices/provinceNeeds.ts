@@ -11,13 +11,16 @@ export type ProvinceNeed = { id: string; who: string; text: string; detail?: str
 
 const refetchInterval = 30_000
 
-export function useProvinceNeeds({ offices, needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] {
+/** Returns what the province itself needs, or null while no need is known and some answers are still to come. */
+export function useProvinceNeeds({ offices, needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
   const { t } = useWords()
   const api = useApi()
   const enabled = useRights().may('manage')
-  const members = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval }).data
-  const communes = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled }).data?.communes
-  const backup = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval }).data
+  const ofMembers = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval })
+  const ofProvince = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled })
+  const ofBackup = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval })
+  const [members, communes, backup] = [ofMembers.data, ofProvince.data?.communes, ofBackup.data]
+  const loading = ofMembers.isLoading || ofProvince.isLoading || ofBackup.isLoading
   const [who, whole] = [t('attention.server'), t('attention.whole')]
   const rows: ProvinceNeed[] = []
 
@@ -50,5 +53,5 @@ export function useProvinceNeeds({ offices, needs, now_ms: now }: ProvinceOffice
     const text = t(`daily.warning.server.${backup.warning}`, { day: showDay(backup.last_ms ?? 0) })
     rows.push({ id: 'backup', who, text, to: paths.setting('backup'), action: t('daily.setUp') })
   }
-  return rows
+  return loading && rows.length === 0 ? null : rows
 }

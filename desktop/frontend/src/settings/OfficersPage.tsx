@@ -289,6 +289,7 @@ function Code({
       <p>
         {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
       </p>
+      {device === '' && <p>{t('officers.codeRestart')}</p>}
       {code.link !== undefined && (
         <TextInput
           label={t('officers.codeLink')}

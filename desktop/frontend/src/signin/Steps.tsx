@@ -1,7 +1,7 @@
 // What a protected machine asks for between a code or a password and the first page.
 import { TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { useApi } from '../api/queries'
 import type { SignedIn } from '../api/types'
 import { useWords } from '../i18n'
@@ -14,12 +14,14 @@ import css from './signin.module.css'
 
 type Props = {
   pending: SignedIn
+  /** The session is from before the page was loaded again, so the node may have seen its step completed. */
+  reloaded: boolean
   /** Gets the session after each step. It may owe another one. */
   onStep: (signedIn: SignedIn) => void
   onCancel: () => void
 }
 
-export function Steps({ pending, onStep, onCancel }: Props) {
+export function Steps({ pending, reloaded, onStep, onCancel }: Props) {
   const { t } = useWords()
   const api = useApi()
   const { secret, next_step: step = 'password' } = pending
@@ -27,7 +29,11 @@ export function Steps({ pending, onStep, onCancel }: Props) {
     mutationFn: () => api.sessionOf(secret),
     onSuccess: (session) => onStep({ ...session, secret }),
   })
-  const done = () => next.mutate()
+  const { mutate: askForStep } = next
+  const done = () => askForStep()
+  useEffect(() => {
+    if (reloaded) askForStep()
+  }, [reloaded, askForStep])
   return (
     <Entrance title={t(`steps.${step}`)} wide={step === 'enrol'}>
       <b>{pending.officer.name}</b>

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { useEffect, type ReactNode } from 'react'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
-import { readSession, writeSession, type StoredSession } from '../api/session'
+import { readSession, writePending, writeSession, type StoredSession } from '../api/session'
 import type { Session } from '../api/types'
 import { SessionGate, type Phase } from '../app/SessionGate'
 import { draw, fakeApi } from '../testing/render'
@@ -50,6 +50,13 @@ it('takes a typed name, and shows no page until the second factor is given', asy
   await screen.findByText('Trang')
   expect(api.signIn).toHaveBeenCalledWith({ officer: 'hoa', password: 'x' })
   expect(api.verifySecondFactor).toHaveBeenCalledWith('s2', '123456')
+})
+
+it('does not set up the second factor again after a reload at the printed codes', async () => {
+  writePending({ ...session, secret: 's2', next_step: 'enrol' })
+  const api = await gate({ kind: 'out', reason: 'none' }, { sessionOf: answer(session) })
+  await screen.findByText('Trang')
+  expect(api.sessionOf).toHaveBeenCalledWith('s2')
 })
 
 it('reports real actions sparingly, and locks after the time that the node sets', async () => {
