@@ -13,10 +13,12 @@ import (
 // one name.
 func FoldName(name string) string { return strings.Join(schema.Words(name), " ") }
 
-// WithoutFiller returns an identity number as it is, or "" if it is one digit repeated, such as 000000000. Lists and
-// forms have those for people without a number, so they neither make one person of two nor tell two apart.
+// WithoutFiller returns an identity number as it is, or "" for what lists and forms have in the place of one: a digit
+// repeated, such as 111111111, or "0", or words such as "không có". Those neither make one person of two nor tell two
+// apart.
 func WithoutFiller(number string) string {
-	if digits := schema.Number(number); digits != "" && strings.Trim(digits, digits[:1]) == "" {
+	digits := schema.Number(number)
+	if !strings.ContainsAny(number, "123456789") || digits != "" && strings.Trim(digits, digits[:1]) == "" {
 		return ""
 	}
 	return number

@@ -11,3 +11,14 @@ func TestOnlyRealNumbersOfOneLengthDiffer(t *testing.T) {
 		}
 	}
 }
+
+func TestFillersAreDroppedAndOtherNumbersStayAsWritten(t *testing.T) {
+	for typed, want := range map[string]string{
+		"111 111 111": "", "000000000000": "", "0": "", "không có": "", "-": "",
+		"004 052 000 001": "004 052 000 001", "B1111111": "B1111111",
+	} {
+		if got := WithoutFiller(typed); got != want {
+			t.Errorf("%q counts as %q; want %q", typed, got, want)
+		}
+	}
+}

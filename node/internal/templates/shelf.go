@@ -209,7 +209,8 @@ func (s *Service) newTemplate(upload WordUpload, digest string) (WordTemplate, e
 		err = invalid("Đã có %d mẫu. Hãy xóa bớt mẫu không dùng.", "there are %d templates; remove some", len(all))
 	}
 	return WordTemplate{
-		ID: id, Name: node.Text{VI: name, EN: name}, Register: upload.Register, Owner: shelf.owner, shelf: shelf, scope: s.Scope,
+		ID: id, Name: node.Text{VI: name, EN: name}, Register: upload.Register,
+		Owner: shelf.owner, shelf: shelf, scope: s.Scope,
 	}, err
 }
 

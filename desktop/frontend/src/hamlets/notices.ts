@@ -54,7 +54,7 @@ export function noticesOf(dossiers: readonly Rec[]): Notice[] {
     const name = textOf(dossier, 'ChuHoSo')
     if (message === undefined || name === '') continue // an erased dossier has no name
     const [hamlet, state] = [textOf(dossier, 'Thon'), stateOf(dossier)]
-    const number = textOf(dossier, 'MaDoiTuong').replace(/^(\d)\1+$/, '') // a filler such as 000000000 is none
+    const number = textOf(dossier, 'MaDoiTuong').replace(/^(\d)\1{8,}$|^[^1-9]*$/, '') // a filler is no number
     const key = JSON.stringify([number || dossier.id, name, hamlet, message, state])
     const born = yearOfBirth(dossier)
     const known = notices.get(key)

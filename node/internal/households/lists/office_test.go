@@ -104,12 +104,13 @@ func (o *office) resident(name string) households.Resident {
 }
 
 func (o *office) payments() (all []households.Payment) {
-	enginetest.Check(o.t, o.Node.EachRecord(households.Payments, func(id households.ID, _ int64, v map[string]any) error {
+	err := o.Node.EachRecord(households.Payments, func(id households.ID, _ int64, v map[string]any) error {
 		if p := households.PaymentOf(id, v); p.Name != "" {
 			all = append(all, p)
 		}
 		return nil
-	}))
+	})
+	enginetest.Check(o.t, err)
 	return all
 }
 
