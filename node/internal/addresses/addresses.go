@@ -16,6 +16,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
@@ -80,10 +81,11 @@ type Office struct {
 	Connected <-chan struct{}
 }
 
-// Part returns what announcements add to an office.
+// Part returns what announcements add to an office. The loop has a timer too, because a new member's announcement can
+// arrive before the office knows that member, and learning of one neither changes a record nor makes a connection.
 func (o Office) Part() part.Part {
 	return part.Part{Name: "addresses", Loops: []loop.Loop{{
-		Name: "addresses.confirm", Run: o.Confirm, Watch: []string{Collection}, Wake: o.Connected,
+		Name: "addresses.confirm", Run: o.Confirm, Watch: []string{Collection}, Wake: o.Connected, Every: time.Minute,
 	}}}
 }
 

@@ -97,6 +97,27 @@ func TestProvinceSeesAnAnnouncementArriveAndBeUsed(t *testing.T) {
 	equal(t, "probes for two announcements", f.probes, 2)
 }
 
+func TestOfficeConfirmsAMemberThatItLearnsOfAfterTheAnnouncement(t *testing.T) {
+	f := newFixture(t)
+	f.announce("member.example")
+	f.Sync(f.hub, f.box)
+	servers := map[string]string{}
+	confirming := Office{
+		Engine:  f.box,
+		Servers: func() (map[string]string, error) { return servers, nil },
+		Reaches: func(context.Context, string, []string) bool { return true },
+	}.Part().Loops[0]
+	check(t, confirming.Run(t.Context()))
+	f.Sync(f.hub, f.box)
+	equal(t, "while the member is unknown", f.states(), []string{Arrived})
+
+	servers[f.hub.ID.String()] = ""
+	equal(t, "a pass comes without a change or a connection", confirming.Every > 0, true)
+	check(t, confirming.Run(t.Context()))
+	f.Sync(f.hub, f.box)
+	equal(t, "after that pass", f.states(), []string{Reached})
+}
+
 func TestOfficeKeepsTheLatestAnnouncementsEvenIfTheClockGoesBack(t *testing.T) {
 	f := newFixture(t)
 	for _, host := range []string{"a", "b", "c", "c", "d"} {
