@@ -1,12 +1,15 @@
 package main
 
 import (
+	"encoding/json"
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
@@ -85,5 +88,38 @@ func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
 	if !strings.Contains(said, "Revocations since the backup come back") || strings.Contains(said, "ask the province") ||
 		strings.Count(said, "--dir "+shell.Quote(dir)) != 2 {
 		t.Errorf("restore said:\n%s", said)
+	}
+
+	config, err := home.ReadConfig(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	config.Protected = true
+	encoded, err := json.Marshal(config)
+	p.output(errors.Join(err, os.WriteFile(filepath.Join(dir, "node.json"), encoded, 0o600)))
+	adviseAfterRestore(p.console, dir)
+	if said := p.output(nil); !strings.Contains(said, "vungxa keys add environment --dir "+shell.Quote(dir)) {
+		t.Errorf("a protected server isn't told how to unlock itself:\n%s", said)
+	}
+}
+
+func TestRestoreAndVerifyNameTheBackupsBelowAFolder(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	drive := filepath.Join(t.TempDir(), "USB [1]")
+	to := filepath.Join(drive, "vungxa-daily", "server")
+	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
+		t.Fatal(err)
+	}
+	p.output(backupCmd{Dir: p.dir, To: to, NewRecovery: filepath.Join(t.TempDir(), "key")}.Run(t.Context(), p.console))
+	for _, from := range []string{drive, filepath.Dir(to)} {
+		for _, err := range []error{
+			restoreCmd{From: from, Dir: p.dir + " 2"}.Run(t.Context(), p.console),
+			verifyCmd{Backup: from}.Run(t.Context(), p.console),
+		} {
+			if err == nil || !strings.Contains(explain(p.console, err), shell.Quote(to)) {
+				t.Errorf("from %s: got %v, want an error that names %s", from, err, to)
+			}
+		}
 	}
 }

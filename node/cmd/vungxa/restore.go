@@ -4,7 +4,9 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"io/fs"
 	"os"
+	"path/filepath"
 	"strings"
 	"syscall"
 
@@ -35,6 +37,9 @@ type restoreCmd struct {
 
 // Run makes a node anew from its backup.
 func (r restoreCmd) Run(ctx context.Context, c *console) error {
+	if err := refuseFolderAbove(r.From); err != nil {
+		return err
+	}
 	asker := newAsker(c, r.PasswordStdin)
 	order := daemon.RestoreOrder{From: r.From, Number: r.Number, Secret: keyring.BesideSecret(), Authority: r.Authority}
 	protected, err := keyring.Exists(r.From)
@@ -88,6 +93,30 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	return nil
 }
 
+// refuseFolderAbove names the directories of backups below dir, if dir isn't one itself. People give the drive that
+// they chose for daily backups, but those lie two levels further down.
+func refuseFolderAbove(dir string) error {
+	if backup.Exists(dir) {
+		return nil
+	}
+	var found []string
+	for _, pattern := range []string{"*", "*/*"} {
+		names, _ := fs.Glob(os.DirFS(dir), pattern) // Only a malformed pattern is an error.
+		for _, name := range names {
+			if below := filepath.Join(dir, name); backup.Exists(below) {
+				found = append(found, shell.Quote(below))
+			}
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return node.Errorf(node.Invalid,
+		"Bản sao lưu không nằm ngay trong %s. Hãy gõ lại lệnh với thư mục của đúng máy cần dùng: %s",
+		"the backups don't lie directly in %s; repeat the command with the folder of the machine that you mean: %s",
+		dir, strings.Join(found, ", "))
+}
+
 // adviseAfterRestore says what is left to do, which differs between a server and an office.
 func adviseAfterRestore(c *console, dir string) {
 	c.say("Máy này thay cho máy cũ. Đừng bao giờ chạy lại máy cũ.",
@@ -96,6 +125,11 @@ func adviseAfterRestore(c *console, dir string) {
 	if !protection.MayBeLocked(dir) {
 		c.say("Từ nay hãy sao lưu vào một thư mục mới, với khóa khôi phục mới.",
 			"From now on, back up into a new directory, with a new recovery key.")
+	} else if serverIn(dir) != "" {
+		c.say("Máy chủ sẽ khởi động ở trạng thái khóa, và chưa nhận gì từ các xã. Để nó tự mở, hãy tạo khóa mới: "+
+			"vungxa keys add environment --dir %s",
+			"The server will start locked, and take nothing from the offices. To let it unlock itself, make a new "+
+				"key: vungxa keys add environment --dir %s", shell.Quote(dir))
 	}
 	if serverIn(dir) != "" {
 		c.say("Máy chủ này phải dùng địa chỉ cũ. Các lệnh cắt máy sau bản sao lưu tự về khi từng xã kết nối lại; "+

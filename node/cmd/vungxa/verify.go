@@ -159,6 +159,9 @@ func openToVerify(tell func(daemon.Finding) error) func(string, daemon.Options) 
 
 // backups verifies a set.
 func (v verifyCmd) backups(ctx context.Context, c *console) (done daemon.Verified, err error) {
+	if err := refuseFolderAbove(v.Backup); err != nil {
+		return done, err
+	}
 	who, err := v.who(c)
 	if err != nil {
 		return done, err
