@@ -49,13 +49,19 @@ func Create(dir string, write func() error) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := home.Begin(dir, home.FileFounding); err != nil {
+	if err := Begin(dir); err != nil {
 		return err
 	}
 	if err := write(); err != nil {
 		return errors.Join(err, home.ClearAway(dir, ""))
 	}
 	return home.Finish(dir)
+}
+
+// Begin empties a locked directory of what an earlier attempt has left, and marks it as unfinished. A machine that has
+// asked to join keeps its own keys there under a key in the clear, which must not stay in the disk's free blocks.
+func Begin(dir string) error {
+	return protection.OverwriteKeysAfter(dir, func() error { return home.Begin(dir, home.FileFounding) })
 }
 
 // CheckMachineName returns an error if a certificate can't carry the name.

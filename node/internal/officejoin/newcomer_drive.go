@@ -120,7 +120,7 @@ func (n *Newcomer) saveKeys(sent sentRequest) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := home.Begin(n.Dir, home.FileFounding); err != nil {
+	if err := founding.Begin(n.Dir); err != nil {
 		return err
 	}
 	ring, err := keyring.Create(n.Dir, keyring.BesideSecret(), "", n.cfg.Rand)

@@ -18,6 +18,13 @@ type keyFiles struct {
 	held []*os.File
 }
 
+// OverwriteKeysAfter calls remove, and then fills with zeros the key file that it has removed from a directory, if any.
+func OverwriteKeysAfter(dir string, remove func() error) error {
+	former := keyFiles{dir: dir}
+	former.hold()
+	return errors.Join(remove(), former.overwrite())
+}
+
 // hold opens the current version. Windows can't replace a file that is open, so there it does nothing.
 func (k *keyFiles) hold() {
 	if runtime.GOOS == "windows" {
