@@ -262,7 +262,7 @@ func (s *server) newCode(ctx context.Context, officer, device string) (CodeAnswe
 	if device == here.Device {
 		device = ""
 	}
-	c, err := s.Office.NewCode(ctx, sessionOf(ctx).Officer.Name, officer, device)
+	c, err := s.Office.NewCodeAs(ctx, sessionOf(ctx).Officer, officer, device)
 	if err != nil {
 		return CodeAnswer{}, err
 	}

@@ -29,20 +29,21 @@ type digest [sha256.Size]byte
 type code struct {
 	officer string
 	made    time.Time
-	issuer  string
+	issuer  Issuer
 }
 
 // Issuer is what a machine knows of who made a code. A code from another machine carries no name.
 type Issuer struct {
+	ID      string      // her sign-in name; empty if no officer is known to have made the code
 	Name    string      // as the audit log names her; empty if it isn't known
 	Machine crdt.Device // zero for this machine
 }
 
 // NewCode makes a one-time code for an officer: three groups of four symbols.
-func (a *Auth) NewCode(officer string) (string, error) { return a.NewCodeBy("", officer) }
+func (a *Auth) NewCode(officer string) (string, error) { return a.NewCodeBy(Issuer{}, officer) }
 
-// NewCodeBy is like NewCode, and remembers the name of whoever issues the code.
-func (a *Auth) NewCodeBy(issuer, officer string) (string, error) {
+// NewCodeBy is like NewCode, and remembers who issues the code.
+func (a *Auth) NewCodeBy(issuer Issuer, officer string) (string, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if _, ok := a.find(officer); !ok {
@@ -113,7 +114,7 @@ func (a *Auth) redeem(source, symbols string) (account, Issuer, error) {
 	c, ok := a.codes[d]
 	delete(a.codes, d)
 	if i, known := a.find(c.officer); ok && known && elapsed(a.now(), c.made) <= CodeLifetime {
-		return a.accounts[i], Issuer{Name: c.issuer}, nil
+		return a.accounts[i], c.issuer, nil
 	}
 	from := mark{byCode, source}
 	if wait := a.pace.enter(a.now(), from); wait > 0 {

@@ -163,6 +163,11 @@ type Code struct {
 // NewCode makes a one-time code for an officer to sign in with, here or at another
 // machine of the office, and notes in the officer's record that there was one.
 func (o *Office) NewCode(ctx context.Context, by, id, device string) (c Code, err error) {
+	return o.NewCodeAs(ctx, auth.Officer{Name: by}, id, device)
+}
+
+// NewCodeAs is like NewCode, but knows which officer issues the code, even if she has a namesake or is renamed later.
+func (o *Office) NewCodeAs(ctx context.Context, by auth.Officer, id, device string) (c Code, err error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	all, err := o.List()
@@ -175,7 +180,7 @@ func (o *Office) NewCode(ctx context.Context, by, id, device string) (c Code, er
 	}
 	if device == "" {
 		c.Until = o.Now().Add(auth.CodeLifetime)
-		c.Code, err = o.Auth.NewCodeBy(by, id)
+		c.Code, err = o.Auth.NewCodeBy(auth.Issuer{ID: by.ID, Name: by.Name}, id)
 	} else {
 		var pair auth.Pair
 		if pair, err = o.Pair(device); err == nil {
@@ -183,7 +188,7 @@ func (o *Office) NewCode(ctx context.Context, by, id, device string) (c Code, er
 		}
 	}
 	if err == nil && all[i].record != nil {
-		_, err = o.write(ctx, by, all[i], map[string]any{fieldCode: o.Now().UnixMilli()})
+		_, err = o.write(ctx, by.Name, all[i], map[string]any{fieldCode: o.Now().UnixMilli()})
 	}
 	return c, err
 }

@@ -5,6 +5,7 @@ import (
 	"net/http"
 
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -52,7 +53,7 @@ func (s *Service) recover(ctx context.Context, _ route.Caller, in *struct{ Body 
 	if err := s.cfg.Audit.Note(ctx, event); err != nil {
 		return Recovered{}, err
 	}
-	code, err := s.cfg.Auth().NewCodeBy(event.Why, administrator.ID)
+	code, err := s.cfg.Auth().NewCodeBy(auth.Issuer{Name: event.Why}, administrator.ID)
 	if province := s.keeper.cfg.Province(); err == nil && notSheet != nil && province != nil {
 		err = s.keeper.escrow(province, true)
 	}

@@ -62,7 +62,7 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 // checkIssuer refuses the code of an administrator who has left, since she may have kept it for herself. A code from
 // another machine doesn't name its issuer, and passes.
 func (s *Service) checkIssuer(issuer auth.Issuer) error {
-	left, err := s.MakerDisabled(tokens.Token{By: issuer.Name})
+	left, err := s.MakerDisabled(tokens.Token{By: issuer.Name, ByID: issuer.ID})
 	if err != nil || !left {
 		return err
 	}

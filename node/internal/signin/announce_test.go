@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/officers"
@@ -25,7 +26,7 @@ func newOffice(t *testing.T, protected bool) (s *Service) {
 	s = New(Config{
 		Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return nodetest.Pack(t) }, OrLater: now,
 		Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
-		IsMarked: func(crdt.Device) bool { return false },
+		IsMarked: func(crdt.Device) bool { return false }, PageURL: func() string { return "http://127.0.0.1/" },
 		Notices: notices.New(notices.Config{
 			Store: e.Store, Engine: e.Engine, Scope: nodetest.CommuneScope, Now: nodetest.Now,
 			IsLeader: func(officer string) bool { return officer == "observer" },
@@ -111,6 +112,28 @@ func TestACodeEndsWhenItsIssuerLeaves(t *testing.T) {
 	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
 	if _, _, err = s.Auth.SignInByCode("here", kept.Code); node.CodeOf(err) != node.Unauthenticated {
 		t.Errorf("the code of someone who has left: %v", err)
+	}
+	_, _, err = s.Auth.SignInByCode("here", other.Code)
+	nodetest.Must(t, err)
+}
+
+func TestACodeFollowsItsIssuerAndNotHerName(t *testing.T) {
+	s := newOffice(t, true)
+	namesake, err := s.Office.Add(t.Context(), "Lan", officers.Officer{Name: "Hoa", Roles: []string{"quan-tri"}})
+	nodetest.Must(t, err)
+	fromPage, err := s.Office.NewCodeAs(t.Context(), auth.Officer{ID: "hoa", Name: "Hoa"}, "thang", "")
+	nodetest.Must(t, err)
+	link, err := s.NewLink(cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "hoa", Name: "Hoa"}), "thang")
+	nodetest.Must(t, err)
+	_, fromCommand, _ := strings.Cut(link.URL, "#code=")
+	other, err := s.Office.NewCodeAs(t.Context(), auth.Officer{ID: namesake.ID, Name: "Hoa"}, "thang", "")
+	nodetest.Must(t, err)
+
+	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
+	for _, code := range []string{fromPage.Code, fromCommand} {
+		if _, _, err = s.Auth.SignInByCode("here", code); err == nil || !strings.Contains(err.Error(), "has left") {
+			t.Errorf("the code of someone who has left, and whose namesake stays: %v", err)
+		}
 	}
 	_, _, err = s.Auth.SignInByCode("here", other.Code)
 	nodetest.Must(t, err)

@@ -174,7 +174,8 @@ func (s *Service) NewLink(ctx context.Context, officer string) (Link, error) {
 	if err != nil {
 		return Link{}, err
 	}
-	code, err := s.Auth.NewCodeBy(cmdguard.OperatorOf(ctx).Name, who.ID)
+	operator := cmdguard.OperatorOf(ctx)
+	code, err := s.Auth.NewCodeBy(auth.Issuer{ID: operator.ID, Name: operator.Name}, who.ID)
 	return Link{URL: s.cfg.PageURL() + "#code=" + code, Officer: who.Name}, err
 }
 
