@@ -8,7 +8,7 @@ import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { FormDialog } from '../ui/Form'
 import { Note } from '../ui/Note'
-import { cellsOf, tally, useReportChange } from './queries'
+import { answeredInWords, cellsOf, tally, useReportChange } from './queries'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
   const { t } = useWords()
@@ -18,6 +18,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   const [opened, setOpened] = useState(false)
   const [final, setFinal] = useState(false)
   const { last, empty, register } = tally(page)
+  const inWords = answeredInWords(page)
   const { disaster, to } = page.report
   const close = () => {
     setOpened(false)
@@ -38,6 +39,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
         <Warnings page={page} />
+        {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
         {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
         {empty > 0 && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
         {!disaster && register > 0 && now !== null && officeDay(now) <= to && (

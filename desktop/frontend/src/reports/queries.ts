@@ -45,6 +45,14 @@ export function tally(page: ReportPage) {
   return { all: figures.length, register: count('register'), last: count('last'), empty: count('empty') }
 }
 
+/** The names of the number cells that the officer has answered in words, which no sum includes. */
+export const answeredInWords = (page: ReportPage) =>
+  cellsOf(page).flatMap(({ input }) =>
+    input?.kind === 'number' && input.origin === 'typed' && !input.fault && !/^-?\d+(,\d+)?$/.test(input.value)
+      ? [input.name]
+      : [],
+  )
+
 const maxBytes = 512 << 10
 
 /** A workbook as JSON carries it. */
