@@ -75,6 +75,19 @@ it('counts the reports that are owed among what waits for a leader', async () =>
   expect(await screen.findByText('3')).toBeDefined()
 })
 
+it('counts the reports that are owed on the last entry while a USB drive has their place', async () => {
+  function Count() {
+    return <p>{useMenu({ page: 'kpi' }).menu.map(({ label, count }) => `${label}${count ?? ''};`)}</p>
+  }
+  const answers = {
+    schema: () => Promise.resolve({ ...schema, collections }),
+    sticks: () => Promise.resolve(stick),
+    reports: () => Promise.resolve([{ missing: 1 }, { missing: 1 }, { missing: 0 }]),
+  } as unknown as Partial<Api>
+  await draw(<Count />, { api: fakeApi({ ...may('read', 'write', 'figures'), ...answers }) })
+  expect(await screen.findByText('Hôm nay;A;B;C;Mang bằng USB;Sổ khác2;')).toBeDefined()
+})
+
 it('leaves out the pages that a later phase brings', async () => {
   const roadmap = {
     phases: [],

@@ -339,7 +339,9 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const room = entries - 1 // The last entry is "other registers".
   const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
-  const count = others.find(({ id }) => id === 'inbox')?.count
+  const countOf = (id: string) => others.find((row) => row.id === id)?.count
+  // A USB drive takes the place of the reports in an officer's menu. A leader finds them among her approvals.
+  const count = countOf('inbox') ?? (seat === 'officer' ? countOf('reports') : undefined)
   const current =
     !menu.some((row) => row.id === 'documents' && row.current) &&
     (route.page === 'other' || others.some((row) => row.current && row.id !== 'settings'))
