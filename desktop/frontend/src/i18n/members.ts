@@ -43,7 +43,7 @@ export const membersVi = {
       code: 'Trên máy này, lấy mã. Lệnh hỏi câu mật khẩu của khóa tỉnh.',
       join: 'Trên máy mới, gõ mã đó.',
       run: 'Chạy máy mới. Nó tự lấy dữ liệu, và các xã tự biết địa chỉ của nó. Hãy thêm cho đủ ba máy: hai máy không an toàn hơn một.',
-      password: 'Mở đường dẫn mà nó in ra và đặt mật khẩu ở đó: mỗi máy giữ mật khẩu riêng.',
+      password: 'Ở Cài đặt › Cán bộ, cấp mã đăng nhập cho máy mới rồi đặt mật khẩu ở đó: mỗi máy giữ mật khẩu riêng.',
     },
     replace: {
       title: 'Nếu một máy chủ không làm việc',
@@ -109,7 +109,8 @@ export const membersEn: typeof membersVi = {
       code: 'On this machine, get a code. The command asks for the passphrase of the province’s key.',
       join: 'On the new machine, type that code.',
       run: 'Run the new machine. It fills itself, and offices learn its address. Go on to three: two are no safer than one.',
-      password: 'Open the link that it prints, and set your password there: each member keeps its own.',
+      password:
+        'Make a sign-in code for it under Settings › Officers, and set your password there: each keeps its own.',
     },
     replace: {
       title: 'If a member isn’t at work',

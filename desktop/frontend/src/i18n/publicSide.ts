@@ -13,7 +13,7 @@ export const publicSideVi = {
     fieldHint: 'Nên ngắn, và hãy mở thử bằng điện thoại trước khi gửi. Để trống thì phiếu không in mã tra cứu.',
     keepOld: 'Các phiếu đã phát vẫn ghi {{address}}. Hãy giữ địa chỉ đó hoạt động tới khi trả xong các hồ sơ ấy.',
     open: 'Mở trang tra cứu',
-    learned: '{{learned}}/{{all}} xã đã in địa chỉ này lên phiếu',
+    learned: '{{learned}}/{{all}} xã đã nhận địa chỉ này để in lên phiếu',
     ended: '{{learned}}/{{all}} xã đã ngừng in mã tra cứu',
     behind: 'Các xã còn lại sẽ nhận ở lần kết nối tới, hoặc qua USB.',
     older: 'Nếu lâu không xác nhận, xã cần cập nhật chương trình.',

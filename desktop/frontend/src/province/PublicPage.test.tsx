@@ -18,7 +18,7 @@ it('warns of an address that nothing serves, and of changing one that slips name
   await draw(<PublicPage />, { api: fakeApi({ publicSide: () => Promise.resolve(side), setPublicAddress }) })
   expect(await screen.findByText('Đang tắt trên máy chủ này')).toBeDefined()
   expect(screen.getByText(/Các xã vẫn in địa chỉ/)).toBeDefined()
-  expect(screen.getByText('1/2 xã đã in địa chỉ này lên phiếu')).toBeDefined()
+  expect(screen.getByText('1/2 xã đã nhận địa chỉ này để in lên phiếu')).toBeDefined()
   expect(screen.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
   await userEvent.clear(screen.getByLabelText('Địa chỉ in trên phiếu hẹn'))
   expect(screen.getByText(/Các phiếu đã phát vẫn ghi/)).toBeDefined()
