@@ -114,8 +114,10 @@ func (s *server) fromCommandLine(r *http.Request) error {
 	given, want := sha256.Sum256([]byte(token)), sha256.Sum256([]byte(s.Control.Secret))
 	if !bearer || s.Control.Secret == "" || subtle.ConstantTimeCompare(given[:], want[:]) != 1 {
 		return node.Errorf(node.Unauthenticated,
-			"Lệnh không có chìa khóa của chương trình đang chạy. Hãy chạy lệnh bằng người dùng đã khởi động chương trình.",
-			"the command lacks the running program's key; run it as the user who started the program")
+			"Lệnh không có chìa khóa của chương trình đang chạy. Nếu chương trình vừa khởi động lại, "+
+				"hãy chạy lại lệnh. Nếu không, hãy chạy lệnh bằng người dùng đã khởi động chương trình.",
+			"the command lacks the running program's key; repeat it if the program has just restarted, "+
+				"and otherwise run it as the user who started the program")
 	}
 	return nil
 }

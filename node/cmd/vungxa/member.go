@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"strconv"
 	"strings"
 	"time"
 
@@ -181,9 +182,9 @@ func (m memberJoin) explainReverseProxy(c *console, syncPort int) {
 	if !ports.IsWeb(address) {
 		address = ports.HTTPS + cmp.Or(address, "DNS-NAME")
 	}
-	c.say("Nếu dùng proxy ngược, chỉ cần mở tcp/443, và tcp/%d giữa các máy chủ. Khi máy đã chạy, hãy báo cho các xã:",
-		"Behind a reverse proxy, open only tcp/443, and tcp/%d between the members. Once it runs, tell the offices:",
-		syncPort)
+	c.say("Nếu dùng proxy ngược, chỉ cần mở tcp/443, và tcp/%s giữa các máy chủ. Khi máy đã chạy, hãy báo cho các xã:",
+		"Behind a reverse proxy, open only tcp/443, and tcp/%s between the members. Once it runs, tell the offices:",
+		strconv.Itoa(syncPort)) // As a number, its digits would be grouped.
 	command := "    vungxa province address --dir " + shell.Quote(m.Dir) + " " + address
 	c.say("%s", "%s", command)
 }

@@ -44,7 +44,7 @@ func (k updateKey) Run(c *console) (err error) {
 	var key ed25519.PrivateKey
 	if updates.HasKey(k.Key) {
 		key, err = k.open(c)
-	} else if passphrase, unsaid := newAsker(c, k.PasswordStdin).newLine(); unsaid != nil {
+	} else if passphrase, unsaid := newAsker(c, k.PasswordStdin).newReleasePassphrase(); unsaid != nil {
 		err = unsaid
 	} else {
 		key, err = updates.NewKey(k.Key, passphrase, rand.Reader)

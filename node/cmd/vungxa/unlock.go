@@ -239,6 +239,11 @@ func (a *asker) newPassphrase() (string, error) {
 	return a.twice("Câu mật khẩu mới của khóa {tỉnh}", "New passphrase of the {province}'s key")
 }
 
+// newReleasePassphrase is like newLine, for the passphrase of a release key.
+func (a *asker) newReleasePassphrase() (string, error) {
+	return a.twice("Câu mật khẩu mới của khóa phát hành", "New passphrase of the release key")
+}
+
 func (a *asker) twice(vi, en string) (string, error) {
 	first, err := a.line(vi+": ", en+": ")
 	if err != nil || a.lines != nil {
