@@ -190,6 +190,17 @@ func TestOfficePrintsItsNewNameFromThatDay(t *testing.T) {
 	enginetest.Equal(t, "after the withdrawal", printed(), strings.ToUpper("UBND "+a.Name))
 }
 
+func TestWithdrawnDecisionKeepsItsWordsWhenItIsMadeAgain(t *testing.T) {
+	w := enginetest.New(t)
+	province := newProvince(t, w)
+	first := province.decide(today, b.Code, "Xã Mới", a.Code)
+	withdrawn := enginetest.Must(province.Withdraw(t.Context(), "hoa", first)).Decisions[0]
+	w.Advance(time.Minute)
+	draft := MergerDraft{From: today, Merged: []string{a.Code}, Into: b.Code, Name: "Xã Mới"}
+	decisions := enginetest.Must(province.Add(t.Context(), "hoa", draft)).Decisions
+	enginetest.Equal(t, "the withdrawn decision", decisions[1], withdrawn)
+}
+
 func TestPublishFinishesAnInterruptedAttempt(t *testing.T) {
 	province := newProvince(t, enginetest.New(t))
 	province.decide(today, b.Code, "", a.Code)

@@ -183,7 +183,13 @@ func (s *Service) decisions(st state, undelivered []engine.Placed) (all []Merger
 	for _, record := range st.records {
 		basis[record.ID.String()] = s.log.Basis.Get(record.Values)
 		if s.log.Withdrawn.Get(record.Values) {
-			withdrawn = append(withdrawn, st.stepOf(s.log.changeOf(record)))
+			// Only the decisions seen so far name its units, since a later one may have been made in its place.
+			earlier := st
+			earlier.changes = slices.DeleteFunc(slices.Clone(st.changes), func(change succession.Change) bool {
+				_, seen := basis[change.ID]
+				return !seen
+			})
+			withdrawn = append(withdrawn, earlier.stepOf(s.log.changeOf(record)))
 		}
 	}
 	final := st.on(succession.Forever)
