@@ -17,7 +17,8 @@ export const replaceVi = {
     },
     step: {
       revoke: 'Ngăn máy cũ ngay, để người đang giữ nó không lấy thêm và không sửa được gì.',
-      passwords: 'Đổi mật khẩu của những người từng đăng nhập ở máy đó.',
+      passwords:
+        'Đổi mật khẩu của những người từng đăng nhập ở máy đó. Mỗi máy giữ mật khẩu riêng, nên từng người phải bấm vào tên mình và chọn “Đổi mật khẩu” ở mọi máy mình dùng.',
       keep: 'Đừng cắt máy cũ và đừng bật lại nó. Máy khôi phục mang danh tính của máy cũ, nên sẽ bị cắt theo.',
       restore:
         'Cài Vùng Xa lên máy mới, không lập văn phòng. Khôi phục bằng lệnh sau, rồi khởi động Vùng Xa. Nếu máy cũ chưa được bảo vệ, thêm --identity và tệp khóa khôi phục. Ở hộp có bảng chọn, chọn “Khôi phục từ bản sao lưu”.',
@@ -81,7 +82,8 @@ export const replaceEn: typeof replaceVi = {
     },
     step: {
       revoke: 'Shut the old machine out now, so that whoever has it can neither get nor change anything.',
-      passwords: 'Change the passwords of everyone who has signed in on it.',
+      passwords:
+        'Change the passwords of everyone who has signed in on it. Each machine keeps its own, so each of them has to click her name and choose “Change password” on every machine that she uses.',
       keep: 'Don’t revoke the old machine, and never start it again. The restored one has its identity, and would be revoked with it.',
       restore:
         'Install Vùng Xa on the new machine, but don’t found an office. Restore with this command, and start Vùng Xa. If the old machine wasn’t protected, add --identity with the recovery key’s file. On a box with a menu, choose “Restore a backup”.',

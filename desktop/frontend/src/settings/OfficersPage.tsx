@@ -258,7 +258,7 @@ function Code({
   }).data
   const others = atServer
     ? cluster?.members.filter(({ here }) => !here)
-    : node?.peers.filter(({ role }) => role !== 'province')
+    : node?.peers.filter(({ role, lost }) => role !== 'province' && lost !== true)
   const machines = [
     { value: '', label: `${node?.name ?? ''} (${t('officers.here')})` },
     ...(others ?? []).map((other) => ({ value: other.device, label: other.name })),
