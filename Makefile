@@ -226,7 +226,7 @@ submissions: ## kill a province around each request of a submission, and N times
 .PHONY: members bench-members
 FAULTS ?= 25
 members: build ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; OLDER=PROGRAM tries one from before members, EARLIER=PROGRAM one as a member; needs root
-	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) -older-member '$(if $(filter-out .,$(OLDER)),$(abspath $(OLDER)))' -earlier-member '$(abspath $(EARLIER))'
+	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) -older-member '$(abspath $(OLDER))' -earlier-member '$(abspath $(EARLIER))'
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 SAVES ?= 500
@@ -299,9 +299,8 @@ cuts: ## cut the line between two devices CUTS times (10000) at random
 update-cuts: ## cut the power under a machine that changes its program, CUTS times (10000) from SEED
 	@go test -count=1 -timeout 0 -run '^TestPowerCuts$$' -v ./firmware/update -cuts $(CUTS) -seed $(SEED)
 
-OLDER ?= .
 updates: $(UI)/dist/index.html ## update real nodes from a build of the checkout OLDER to this one: by line, by stick, and as root at 40 kbit/s
-	@cd $(OLDER) && go build -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN)
+	@cd $(or $(OLDER),.) && go build -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN)
 	@go build -ldflags "-s -w -X main.version=1.1.0" -o bin/vungxa-1.1.0 $(MAIN)
 	@go test -count=1 -timeout 0 -run '^TestUpdates$$' -v ./node/systemtest -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
