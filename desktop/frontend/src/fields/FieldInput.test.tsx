@@ -20,3 +20,29 @@ it.each([
   await userEvent.type(screen.getByRole('combobox'), `${letters}{Tab}`)
   expect(onType.mock.calls).toEqual(chosen)
 })
+
+async function drawOfficers(type: 'code' | 'list') {
+  const items = ['Hoa', 'Lan', 'Mai'].map((name) => ({ code: name, label: { vi: name, en: name } }))
+  const list = { ...schema.code_lists.Ben, items, records: 'officers' } as CodeList
+  const onType = vi.fn()
+  const props = { collection: boats, field: field('CanBo', type), list, onType }
+  await draw(<FieldInput {...props} typed="" error={undefined} />)
+  return onType
+}
+
+it.each([
+  ['code', 'l'],
+  ['code', 'lan'],
+  ['list', 'l'],
+  ['list', 'lan'],
+] as const)('takes the marked officer of a %s on Enter after %j', async (type, letters) => {
+  const onType = await drawOfficers(type)
+  await userEvent.keyboard(`{Tab}${letters}{Enter}`)
+  expect(onType.mock.calls).toEqual([['CanBo', 'Lan']])
+})
+
+it('adds nobody else to a list on a second Enter', async () => {
+  const onType = await drawOfficers('list')
+  await userEvent.keyboard('{Tab}lan{Enter}{Enter}')
+  expect(onType.mock.calls).toEqual([['CanBo', 'Lan']])
+})

@@ -1,6 +1,6 @@
 // The input of any field of any pack, chosen by the field's type and list alone.
 import { Autocomplete, MultiSelect, Select, TagsInput, Textarea, TextInput } from '@mantine/core'
-import { memo, type KeyboardEvent } from 'react'
+import { memo, useState, type KeyboardEvent } from 'react'
 import { useWithheld } from '../api/queries'
 import type { CodeList, Collection, Field } from '../api/types'
 import { folded } from '../format/fold'
@@ -179,10 +179,18 @@ function ChoiceInput(props: WithList) {
     const [only, another] = data.filter(({ label }) => folded(label).includes(search))
     if (only !== undefined && another === undefined && only.value !== props.typed) props.onType(only.value)
   }
+  // A list that opens moves Enter back to the stored item, although it marks the first match. So a key that opens it
+  // has to select that match.
+  const [typing, setTyping] = useState(false)
   const select = (
     <Select
       {...common}
-      onKeyDown={takeOnTab}
+      onKeyDown={(event) => {
+        setTyping(event.key !== 'Tab')
+        takeOnTab(event)
+      }}
+      onKeyUp={() => setTyping(false)}
+      selectFirstOptionOnDropdownOpen={typing && props.list.records !== undefined}
       data={data}
       searchable={data.length > 8 || props.list.records !== undefined}
       selectFirstOptionOnChange={props.list.records !== undefined}
@@ -232,9 +240,22 @@ function CodesInput(props: WithList) {
   const codes = splitLines(props.typed)
   const data = useChoices(props.list, codes)
   const onChange = (chosen: string[]) => props.onType(chosen.join('\n'))
+  const [search, setSearch] = useState('')
   if (!props.list.open || props.list.records !== undefined)
     return (
-      <MultiSelect {...common} openOnFocus={false} data={data} value={codes} onChange={onChange} searchable clearable />
+      <MultiSelect
+        {...common}
+        openOnFocus={false}
+        data={data}
+        value={codes}
+        onChange={onChange}
+        searchable
+        searchValue={search}
+        onSearchChange={setSearch}
+        // Enter takes the first match of what was typed, and adds nothing if nothing was.
+        selectFirstOptionOnChange={search !== ''}
+        clearable
+      />
     )
   return (
     <TagsInput
