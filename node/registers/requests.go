@@ -3,6 +3,7 @@ package registers
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -61,6 +62,7 @@ func RequestDetails(c *schema.Collection, request string, values map[string]any)
 	for _, f := range c.Fields {
 		if ms := c.Moment(f.Name, held); ms != nil {
 			at := time.UnixMilli(*ms).In(c.Zone()).Format("15:04 02/01/2006")
+			at = strings.TrimPrefix(at, "23:59 ") // a deadline without an hour ends with its day
 			details = append(details, node.Text{VI: "đến " + at, EN: "until " + at})
 		} else if said := text(held, f.Name); said != "" {
 			details = append(details, node.Text{VI: said, EN: said})
