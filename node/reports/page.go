@@ -207,7 +207,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	return page, nil
 }
 
-// doubts are the rows of a commune's latest answer that fail a check, which a total can hide.
+// doubts are the rows of a commune's latest answer that fail a check or hold words, which a total can hide.
 func (d *Desk) doubts(ctx context.Context, r *report, p *part) ([]string, error) {
 	return cached(&d.kept, "doubts "+r.id+string(p.scope), p.latest().id.String(), func() ([]string, error) {
 		page, err := d.sentPage(ctx, r, p, p.latest(), nil)
@@ -217,7 +217,7 @@ func (d *Desk) doubts(ctx context.Context, r *report, p *part) ([]string, error)
 		for _, found := range page.Findings {
 			page.Doubts = append(page.Doubts, found.Name)
 		}
-		return page.Doubts, nil
+		return append(page.Doubts, page.book.Uncounted()...), nil
 	})
 }
 

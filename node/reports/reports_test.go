@@ -6,6 +6,7 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -169,6 +170,13 @@ func TestAReportGoesThereAndBackByStick(t *testing.T) {
 	check(w.send(id, "H10=5000", false))
 	w.carry(w.office, w.province)
 	w.same("doubts", w.open(w.province, id).Doubts, []string{"Căn cước", c.Name + " (Căn cước)"})
+
+	// Words that no sum includes are named, unless they already mark the sum with ≥.
+	check(w.send(id, "H10=0|D7=vài hồ sơ|D8=Đang thống kê", false))
+	w.carry(w.office, w.province)
+	doubts := strings.Join(w.open(w.province, id).Doubts, "; ")
+	named := []bool{strings.Contains(doubts, ": vài hồ sơ"), strings.Contains(doubts, "Đang thống kê")}
+	w.same("words among "+doubts, named, []bool{true, false})
 }
 
 func TestALargeTemplateByHamlet(t *testing.T) {

@@ -35,6 +35,7 @@ type relation struct {
 var (
 	wholeHead   = regexp.MustCompile(`^tong( so| cong)?$`)
 	ofWhich     = regexp.MustCompile(`^(trong do|chia ra)\b`)
+	changeName  = regexp.MustCompile(`\b(tang\W+(hoac )?giam|chenh lech|bien dong|thay doi|so (voi|sanh))\b`)
 	sumOfMarks  = regexp.MustCompile(`^\d+(=\d+(\+\d+)+)+$`)
 	markPadding = strings.NewReplacer("(", "", ")", "", " ", "", "\n", "", "\r", "")
 )
@@ -134,8 +135,8 @@ func (b *block) equations() map[int][]equation {
 	return found
 }
 
-// Findings returns the cells that are outside the limits of their validation, larger than the whole of which they are
-// a part, or not the sum that their column's number states.
+// Findings returns the cells that are outside the limits of their validation, counts below zero, larger than the whole
+// of which they are a part, or not the sum that their column's number states.
 func (b *Book) Findings() (all []Finding) {
 	cells := map[Ref]*Input{}
 	for _, in := range append(b.form.expand(b.form.sums, b.values), b.form.Inputs(b.values)...) {
@@ -154,6 +155,8 @@ func (b *Book) Findings() (all []Finding) {
 		} else if is && l != nil && n > l.most {
 			most := b.form.cell(in.Ref).value(l.most)
 			point(in.Ref, "biểu chỉ nhận số đến "+most, "the form takes only numbers up to "+most)
+		} else if n < 0 && l == nil && in.Type == TypeCount && !changeName.MatchString(Plain(in.Name())) {
+			point(in.Ref, "số đếm đang nhỏ hơn 0", "the count is below zero")
 		}
 	}
 	for _, rel := range b.form.relations {
@@ -166,6 +169,19 @@ func (b *Book) Findings() (all []Finding) {
 		}
 	}
 	return all
+}
+
+// Uncounted names the number cells that hold words, each with its words, as in "Trâu: vài con". A sum leaves them out.
+// Words that stand for a number still to come aren't among them, since they mark the sum with ≥.
+func (b *Book) Uncounted() (cells []string) {
+	for _, in := range b.form.Inputs(b.values) {
+		value := b.values[in.Ref]
+		_, number := ParseNumber(value)
+		if in.Kind == Number && !number && value != "" && value != in.Preset && !unknown(value) {
+			cells = append(cells, b.nameOf(in)+": "+value)
+		}
+	}
+	return cells
 }
 
 func (b *Book) test(rel relation, whole *Input, point func(r Ref, vi, en string)) {
