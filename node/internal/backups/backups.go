@@ -21,6 +21,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/boxkey"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/node/schema"
@@ -54,6 +55,9 @@ func (s Service) Part() part.Part {
 
 // Make makes a backup and remembers it.
 func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.BackupReport, error) {
+	if err := boxkey.At(s.Node.Dir).CheckBackupPlace(request.To); err != nil {
+		return care.BackupReport{}, err
+	}
 	report, err := s.Node.Backup(ctx, request)
 	if err != nil {
 		return report, err

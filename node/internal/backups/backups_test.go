@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/boxkey"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
@@ -267,4 +268,23 @@ func TestTheChecklistIsDoneOnlyWhileBackupsAreRecent(t *testing.T) {
 	want(true, "Backups are made daily")
 	p.now = p.now.Add(4 * day)
 	want(false, "Check the drive for backups")
+}
+
+func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
+	p, keyDrive, other := newPC(t), t.TempDir(), t.TempDir()
+	box := boxkey.Box{Dir: p.cfg.Node.Dir, Drives: func() []string { return []string{keyDrive} }, Rand: rand.Reader}
+	check(t, must(box.WriteToDrive(keyDrive)).AddTo(p.cfg.Node.Ring))
+
+	_, daily := p.choose(keyDrive)
+	_, once := p.cfg.BackUp(t.Context(), api.BackupOrder{To: p.cfg.FolderOn(keyDrive)})
+	for _, err := range []error{daily, once} {
+		if err == nil || !strings.Contains(node.Reason(err).EN, "holds this machine's key") {
+			t.Errorf("a backup to the key's drive answered %v", err)
+		}
+	}
+	equal(t, "the files on the key's drive", len(must(os.ReadDir(keyDrive))), "1")
+
+	must(p.choose(other))
+	p.after(0)
+	p.wantBackups(other, "[1]")
 }

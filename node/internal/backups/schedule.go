@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/boxkey"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/store"
@@ -183,7 +184,7 @@ func (s *Scheduler) checkPlace(path string) error {
 			"%s nằm cùng ổ đĩa với dữ liệu, nên ổ hỏng thì mất cả hai. Hãy chọn một USB hoặc ổ đĩa khác.",
 			"%s is on the same disk as the data, and would be lost with it; choose a USB drive or another disk", path)
 	}
-	return nil
+	return boxkey.At(s.cfg.Node.Dir).CheckBackupPlace(path)
 }
 
 // remove forgets the destinations that match. Their backups stay where they are.

@@ -107,6 +107,25 @@ func (b Box) opens(secret keyring.Secret) bool {
 	return err == nil && slot != 0
 }
 
+// CheckBackupPlace refuses a directory on the drive that holds the box's key. Backups come with a copy of the key file,
+// so whoever found that drive could read them.
+func (b Box) CheckBackupPlace(place string) error {
+	slots, _ := keyring.Read(b.Dir) // The backup itself reports a missing or damaged key file.
+	if !slices.ContainsFunc(slots.Slots, isDrive) {
+		return nil
+	}
+	for dir := filepath.Clean(place); ; dir = filepath.Dir(dir) {
+		if secret, err := readKey(filepath.Join(dir, driveFile(slots))); err == nil && b.opens(secret) {
+			return node.Errorf(node.Invalid,
+				"%s giữ khóa của máy này, nên ai nhặt được sẽ đọc được bản sao lưu trên đó. Hãy chọn một USB khác.",
+				"%s holds this machine's key, so whoever finds it could read a backup on it; choose another drive", dir)
+		}
+		if dir == filepath.Dir(dir) {
+			return nil
+		}
+	}
+}
+
 // Await waits until the box's key is at hand, as when its drive is plugged in. It returns nil if ctx ends first, or if
 // the node has no such key.
 func (b Box) Await(ctx context.Context) []keyring.Secret {
