@@ -217,7 +217,9 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 		return all[i], nil
 	}
 	if len(all) == 0 {
-		return Officer{}, node.Errorf(node.Invalid, "Văn phòng chưa có cán bộ nào.", "the office has no officers")
+		return Officer{}, node.Errorf(node.Invalid,
+			"Máy này chưa biết cán bộ nào. Nếu máy vừa được thêm vào, hãy chạy nó cho tới khi nhận được dữ liệu.",
+			"this machine knows no officers; if it has just been added, run it until it has received the records")
 	}
 	first := all[max(0, slices.IndexFunc(all, func(f Officer) bool { return f.works(today) }))]
 	promoted := first

@@ -47,10 +47,11 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 			"line or stick.", done.Machine, done.Office)
 	if done.OfficeKey {
 		c.warn(
-			"Máy đó giữ khóa của {văn phòng}, nên khóa ấy cũng không chứng nhận thêm máy nào nữa. Hãy gửi "+
-				"{văn phòng} một thư mời mới (vungxa {province} invite) để lập máy đầu tiên mới.",
-			"That machine held the {office}'s key, which certifies no further machines either. Send the {office} a "+
-				"new invitation (vungxa {province} invite), to found a new first machine.")
+			"Máy đó giữ khóa của {văn phòng}, nên khóa ấy cũng không chứng nhận thêm máy nào nữa. Nếu chưa có máy "+
+				"thay thế, hãy gửi {văn phòng} một thư mời mới (vungxa {province} invite) để lập máy đầu tiên mới.",
+			"That machine held the {office}'s key, which certifies no further machines either. Unless it has been "+
+				"replaced already, send the {office} a new invitation (vungxa {province} invite), to found a new "+
+				"first machine.")
 	}
 	return nil
 }
