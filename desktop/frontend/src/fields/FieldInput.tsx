@@ -1,5 +1,5 @@
 // The input of any field of any pack, chosen by the field's type and list alone.
-import { Autocomplete, MultiSelect, Select, TagsInput, Textarea, TextInput } from '@mantine/core'
+import { Autocomplete, Select, TagsInput, Textarea, TextInput } from '@mantine/core'
 import { memo, useState, type KeyboardEvent } from 'react'
 import { useWithheld } from '../api/queries'
 import type { CodeList, Collection, Field } from '../api/types'
@@ -8,6 +8,7 @@ import { pick, useWords } from '../i18n'
 import { dateKind, isDayKind, splitLines } from '../schema/fields'
 import { isNumber, unitOf } from '../schema/numbers'
 import { DateField } from '../ui/DateField'
+import { ManyChoices } from '../ui/ManyChoices'
 import css from './fields.module.css'
 import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
@@ -240,23 +241,8 @@ function CodesInput(props: WithList) {
   const codes = splitLines(props.typed)
   const data = useChoices(props.list, codes)
   const onChange = (chosen: string[]) => props.onType(chosen.join('\n'))
-  const [search, setSearch] = useState('')
   if (!props.list.open || props.list.records !== undefined)
-    return (
-      <MultiSelect
-        {...common}
-        openOnFocus={false}
-        data={data}
-        value={codes}
-        onChange={onChange}
-        searchable
-        searchValue={search}
-        onSearchChange={setSearch}
-        // Enter takes the first match of what was typed, and adds nothing if nothing was.
-        selectFirstOptionOnChange={search !== ''}
-        clearable
-      />
-    )
+    return <ManyChoices {...common} openOnFocus={false} data={data} value={codes} onChange={onChange} clearable />
   return (
     <TagsInput
       {...common}

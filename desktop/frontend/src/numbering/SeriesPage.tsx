@@ -1,5 +1,5 @@
 // The administrator's page: which machine holds each series, and which kinds of document have a series of their own.
-import { Button, Group, MultiSelect, Select } from '@mantine/core'
+import { Button, Group, Select } from '@mantine/core'
 import { useState } from 'react'
 import type { Schemas } from '../api/calls'
 import { useApi, useWrite } from '../api/queries'
@@ -8,6 +8,7 @@ import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import { Chip } from '../ui/Chip'
 import { FormDialog } from '../ui/Form'
+import { ManyChoices } from '../ui/ManyChoices'
 import { Table, type Column } from '../ui/Table'
 import { ConfirmButton } from './Confirm'
 import { padded, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
@@ -119,9 +120,8 @@ function KindsDialog({ schema, series, close }: DialogProps & { schema: Schema }
       disabled={adding && kinds.length === 0}
     >
       <p>{t(adding ? 'numbering.addHint' : 'numbering.regroupHint')}</p>
-      <MultiSelect
+      <ManyChoices
         label={t('numbering.kinds')}
-        searchable
         data={
           schema.code_lists.LoaiVanBanDi?.items.map((item) => ({ value: item.code, label: label(item.label) })) ?? []
         }

@@ -1,9 +1,10 @@
 // The part of an officer's form that narrows her roles: the separate rights, and her fields of work.
-import { Checkbox, MultiSelect } from '@mantine/core'
+import { Checkbox } from '@mantine/core'
 import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../api/types'
 import { byFolded } from '../format/fold'
 import { useKeepsHouseholds } from '../households/rights'
 import { useWords } from '../i18n'
+import { ManyChoices } from '../ui/ManyChoices'
 import { useSetting } from './queries'
 import { provinceRights, separateRights, withheldAtFirst } from './rights'
 import css from './settings.module.css'
@@ -66,12 +67,11 @@ export function OfficerLimits({ schema, officer, roles, fields, setFields, limit
               onChange={(event) => setLimits({ ...limits, sees_residents: event.currentTarget.checked })}
             />
           )}
-          <MultiSelect
+          <ManyChoices
             label={t('officers.fields')}
             data={[...known.map(({ code, name }) => ({ value: code, label: name })), ...unlisted]}
             value={fields}
             onChange={setFields}
-            searchable
             filter={byFolded}
             error={fieldsOnly && fields.length === 0 && t('limits.needField')}
           />
