@@ -161,6 +161,7 @@ type Findings struct {
 	People        int    `json:"people" doc:"Who live here. Records that were merged count once."`
 	Undated       int    `json:"undated" doc:"Of those, how many have no year of birth, and so can't be checked."`
 	HasList       bool   `json:"has_list"`
+	Partial       bool   `json:"partial,omitempty" doc:"An import hasn't ended, so the registers may lack part of a list."`
 	HasPayments   bool   `json:"has_payments" doc:"Without a payment list, nobody knows who is served already."`
 	PaymentDate   string `json:"payment_date" doc:"Of the oldest payment list that holds; empty if there is none."`
 	PaymentLatest string `json:"payment_latest,omitempty" doc:"The date of the newest payment list."`

@@ -213,6 +213,10 @@ func (c *commune) summarise(from households.Reader, pack *schema.Pack) error {
 	}
 	delete(homes, households.ID{})
 	s.Households = len(homes)
+	var err error
+	if s.Partial, err = households.HasUnfinishedImport(from); err != nil {
+		return err
+	}
 	residents, err := households.SourceOf(from, pack, households.ResidentList, "")
 	if err != nil {
 		return err

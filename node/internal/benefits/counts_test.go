@@ -47,6 +47,20 @@ func TestTheProvinceGetsCountsOnlyWhenTheyChange(t *testing.T) {
 	publish(2)
 }
 
+func TestFindingsArePartialUntilAListOfTheInterruptedKindEnds(t *testing.T) {
+	m := newOffice(t)
+	m.add(resident{Name: "An", Born: "1940"})
+	partialAfter := func(kind households.CopyKind, importedMS int64) bool {
+		m.add(households.Copy{Kind: kind, Source: "a", Date: "2026-11-01", ImportedMS: importedMS})
+		return enginetest.Must(m.Findings(t.Context())).Partial
+	}
+	later := m.world.Now().AddDate(0, 0, 1).UnixMilli()
+	enginetest.Equal(t, "a finished list", partialAfter(households.ResidentList, 1), false)
+	enginetest.Equal(t, "an interrupted one", partialAfter(households.ResidentList, 0), true)
+	enginetest.Equal(t, "one of another kind", partialAfter(households.PaymentList, later), true)
+	enginetest.Equal(t, "a later one of its kind", partialAfter(households.ResidentList, later), false)
+}
+
 func TestOnlyOneMachinePublishes(t *testing.T) {
 	pack := func() *schema.Pack { return enginetest.Pack(t) }
 	enginetest.Equal(t, "a laptop's loops", len(New(Config{Pack: pack}).Part().Loops), 0)

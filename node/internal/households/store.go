@@ -71,6 +71,26 @@ func NewestCopy(from Reader, kind CopyKind) (newest Copy, err error) {
 	return newest, err
 }
 
+// HasUnfinishedImport reports whether an import has begun and not ended. A list of the same kind that was imported to
+// the end afterwards settles it, since the interrupted file may have been the wrong one.
+func HasUnfinishedImport(from Reader) (bool, error) {
+	begunMS, endedMS := map[CopyKind]int64{}, map[CopyKind]int64{}
+	err := from.EachRecord(Copies, func(id ID, madeMS int64, values map[string]any) error {
+		if c := CopyOf(id, values); c.ImportedMS == 0 {
+			begunMS[c.Kind] = max(begunMS[c.Kind], madeMS)
+		} else {
+			endedMS[c.Kind] = max(endedMS[c.Kind], c.ImportedMS)
+		}
+		return nil
+	})
+	for kind, begun := range begunMS {
+		if begun > endedMS[kind] {
+			return true, err
+		}
+	}
+	return false, err
+}
+
 func each(from Reader, collection string, f func(ID, map[string]any)) error {
 	return from.EachRecord(collection, func(id ID, _ int64, values map[string]any) error {
 		f(id, values)

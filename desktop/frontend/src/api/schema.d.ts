@@ -6340,6 +6340,8 @@ export interface components {
             list_latest?: string;
             /** @description The month of the next payment list, as 2027-01. */
             next_month: string;
+            /** @description An import hasn't ended, so the registers may lack part of a list. */
+            partial?: boolean;
             /** @description Of the oldest payment list that holds; empty if there is none. */
             payment_date: string;
             /** @description The date of the newest payment list. */

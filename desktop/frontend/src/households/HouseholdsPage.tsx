@@ -134,6 +134,7 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
   return (
     <div className={css.columns}>
       <div className={css.column}>
+        {found.partial === true && <Note tone="wait">{t('benefits.partial')}</Note>}
         {!found.has_payments && <Note tone="wait">{t('benefits.noPayments')}</Note>}
         {todo.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
         {card('wrong')}

@@ -72,6 +72,12 @@ it.each([
   expect(screen.queryByText(/chưa có trợ cấp hưu trí/)).toBeNull()
 })
 
+it.each([true, false])('warns of incomplete numbers only after an unfinished import: %s', async (partial) => {
+  await open({ partial })
+  await screen.findByText('Pảo')
+  expect(screen.queryByText(/chưa nhập xong/) !== null).toBe(partial)
+})
+
 it('stops a payment from a chosen month, and only asks about a likely match', async () => {
   const decidePayment = vi.fn(() => Promise.resolve({}))
   await open({}, { decidePayment })

@@ -17,6 +17,8 @@ export const benefitsVi = {
   importFirst: 'Nhập danh sách',
   noList:
     'Xã chưa có danh sách hộ trên máy này. Hãy nhập tệp Excel danh sách hộ và nhân khẩu, rồi danh sách hộ nghèo và danh sách chi trả. Chương trình sẽ đối chiếu để tìm người đủ tuổi mà chưa có trợ cấp.',
+  partial:
+    'Có một danh sách chưa nhập xong, nên các con số và danh sách ở đây có thể còn thiếu. Nếu việc nhập đã bị ngắt, hãy bấm Nhập bản mới và nhập lại đúng tệp đó.',
   noPayments:
     'Chưa có danh sách chi trả, nên chương trình không thể biết ai đã được hưởng. Dưới đây là tất cả những người đủ tuổi. Hãy bấm Nhập bản mới để nhập danh sách chi trả.',
   noRound: 'Chưa có đợt rà soát hộ nghèo nào dùng được, nên chưa tìm được người được hưởng sớm.',
@@ -117,6 +119,8 @@ export const benefitsEn: typeof benefitsVi = {
   importFirst: 'Import a list',
   noList:
     'This machine has no list of households yet. Import the Excel list of households and residents, then the poverty list and the payment list. The program will compare them to find who is old enough and has no pension.',
+  partial:
+    "A list hasn't been imported to the end, so the numbers and lists here may be incomplete. If the import was interrupted, press Import a newer list and import the same file again.",
   noPayments:
     "There is no payment list, so the program can't know who is served already. Everybody who is old enough is listed below. Press Import a newer list to add the payment list.",
   noRound: "No poverty review counts yet, so those with the lower age can't be found.",
