@@ -63,7 +63,7 @@ export function FindBar({ schema }: { schema: Schema }) {
       event.preventDefault()
       document.querySelector<HTMLElement>('[data-next]')?.focus() // what is to be done first
     }
-    if (event.key === 'Escape' && !combobox.dropdownOpened) input.current?.blur()
+    if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
     // What was typed a moment ago isn't answered yet: what stands there is of other words.
     if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !found.isPlaceholderData) take(firstKey)
   }

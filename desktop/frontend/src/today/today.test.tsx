@@ -133,3 +133,11 @@ it.each([
   await waitFor(() => expect(search).toHaveBeenCalledTimes(2))
   await waitFor(() => expect(screen.queryByText('Những việc đầu tiên') !== null).toBe(shown))
 })
+
+it('leaves the empty search box with one Esc, so that the keys of the page work', async () => {
+  await draw(<TodayPage schema={schema} heap={null} />, { api: fakeApi({ today: answer({}, []) }) })
+  const search = await screen.findByRole('combobox', { name: 'Tìm hoặc tiếp nhận' })
+  await waitFor(() => expect(document.activeElement).toBe(search))
+  await userEvent.keyboard('{Escape}')
+  expect(document.activeElement).not.toBe(search)
+})
