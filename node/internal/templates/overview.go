@@ -21,9 +21,7 @@ type WordFindings struct {
 
 func findingsOf(file *docx.Template, c *catalogue) WordFindings {
 	findings := WordFindings{c.unknown(file.Placeholders), append([]string{}, file.Broken...), []node.Text{}}
-	for _, note := range file.Notes {
-		findings.Notes = append(findings.Notes, note)
-	}
+	findings.Notes = append(findings.Notes, file.Notes...)
 	return findings
 }
 
