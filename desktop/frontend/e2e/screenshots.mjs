@@ -49,6 +49,7 @@ async function fillReception({ page }) {
     await page.keyboard.press('Tab')
   }
   await page.locator('[data-due]:not([data-due=""])').waitFor()
+  await page.getByText('Đang tải…').waitFor({ state: 'detached' }) // the fee
 }
 
 const demo = await startDemo(process.env.VUNGXA, ['--seed', '1'])
