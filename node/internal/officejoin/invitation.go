@@ -215,8 +215,9 @@ func (i *invitation) welcome(
 // don't, the invitation ends.
 func (i *invitation) awaitVerdicts(ctx context.Context, conn *join.Conn, local <-chan bool) error {
 	conn.Wait(invitationLifetime)
-	remote := make(chan error, 1)
+	remote, answered := make(chan error, 1), make(chan struct{})
 	go func() {
+		defer close(answered)
 		var verdict join.Agreed
 		err := conn.Receive(&verdict)
 		if err == nil && !verdict.Same {
@@ -228,7 +229,7 @@ func (i *invitation) awaitVerdicts(ctx context.Context, conn *join.Conn, local <
 		select {
 		case same := <-local:
 			if !same {
-				return i.reject(ctx, conn, remote)
+				return i.reject(ctx, conn, answered)
 			}
 		case err := <-remote:
 			if errors.Is(err, errWordsDiffer) {
@@ -249,11 +250,11 @@ func (i *invitation) awaitVerdicts(ctx context.Context, conn *join.Conn, local <
 
 // reject ends the invitation because the person here says that the words differ. The connection stays open until the
 // person at the newcomer has answered too, because only then does the newcomer read the refusal.
-func (i *invitation) reject(ctx context.Context, conn *join.Conn, remote <-chan error) error {
+func (i *invitation) reject(ctx context.Context, conn *join.Conn, answered <-chan struct{}) error {
 	i.fail(errWordsDiffer)
 	err := conn.Send(join.MachineAnswer{Refused: join.RefusedDifferent})
 	select {
-	case <-remote:
+	case <-answered:
 	case <-ctx.Done():
 	}
 	i.stop()

@@ -4,10 +4,12 @@ import (
 	"context"
 	"crypto/rand"
 	"errors"
+	"io"
 	"log/slog"
 	"net"
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"testing"
 	"time"
@@ -149,6 +151,25 @@ func TestEitherPersonCanVoidTheCodeBySayingThatTheWordsDiffer(t *testing.T) {
 		}
 		if store.certificates != nil || home.IsNode(n.Dir) {
 			t.Errorf("same at the inviter: %v: the machine was admitted", atInviter)
+		}
+	}
+}
+
+func TestInvitationEndsIfTheInviterRefusesAfterTheNewcomerHasAgreed(t *testing.T) {
+	for range 5 { // The two verdicts reach the inviter in either order.
+		v, _ := newInviter(t)
+		request := invite(t, v)
+		conn := must(join.Dial(t.Context(), request.Address, must(join.ParseCode(request.Code))))
+		defer conn.Close()
+		var answer join.MachineAnswer
+		must(0, errors.Join(
+			conn.Send(must(join.NewMachineRequest(newNewcomer(t.TempDir()).keys, request.Machine))),
+			conn.Receive(&join.Welcome{}), conn.Send(join.Agreed{Same: true}),
+		))
+		runtime.Gosched()
+		must(0, errors.Join(v.AgreeWords(false), conn.Receive(&answer)))
+		if err := conn.Receive(&answer); answer.Refused != join.RefusedDifferent || !errors.Is(err, io.EOF) {
+			t.Fatalf("got the refusal %d, and then %v; want the inviter to hang up", answer.Refused, err)
 		}
 	}
 }
