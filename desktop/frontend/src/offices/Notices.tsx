@@ -1,5 +1,5 @@
 // Works and storms that the administrator knows of. While one lasts, its offices raise no alarm.
-import { Button, MultiSelect, NativeSelect, TextInput } from '@mantine/core'
+import { Button, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { useApi } from '../api/queries'
@@ -9,6 +9,7 @@ import { readMoment, showMoment, showSince } from '../format/time'
 import { useWords } from '../i18n'
 import { DateField } from '../ui/DateField'
 import { FormDialog } from '../ui/Form'
+import { ManyChoices } from '../ui/ManyChoices'
 import { Card } from '../ui/Page'
 import css from './offices.module.css'
 import { useChange } from './useOffices'
@@ -136,14 +137,12 @@ function NoticeForm({ draft, setDraft, offices, now, close }: FormProps) {
         onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })}
         data-autofocus
       />
-      <MultiSelect
+      <ManyChoices
         label={t('watch.where')}
         description={t('watch.whereHint')}
         data={choices}
         value={draft.communes}
         onChange={choose}
-        searchable
-        selectFirstOptionOnChange
         hidePickedOptions
         openOnFocus={false}
       />

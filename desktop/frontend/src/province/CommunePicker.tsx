@@ -1,5 +1,5 @@
-import { MultiSelect } from '@mantine/core'
 import { useWords } from '../i18n'
+import { ManyChoices } from '../ui/ManyChoices'
 import { useJoined } from './useJoined'
 
 type Props = { value: string[]; onChange: (codes: string[]) => void; label?: string }
@@ -9,7 +9,7 @@ export function CommunePicker({ value, onChange, label }: Props) {
   const { t } = useWords()
   const joined = useJoined().data ?? []
   return (
-    <MultiSelect
+    <ManyChoices
       label={label ?? t('picker.label')}
       description={
         value.length === 0
@@ -21,8 +21,6 @@ export function CommunePicker({ value, onChange, label }: Props) {
       data={joined.map(({ code, name }) => ({ value: code, label: name }))}
       value={value}
       onChange={onChange}
-      searchable
-      selectFirstOptionOnChange
       hidePickedOptions
       openOnFocus={false}
     />

@@ -1,9 +1,10 @@
 // What one table, row, column or cell of a template counts, with the number that this gives.
-import { Button, MultiSelect, NativeSelect, Select } from '@mantine/core'
+import { Button, NativeSelect, Select } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import type { ReportCell, ReportLine, ReportTying, Tie, TieCondition, TieField, TieRegister } from '../api/reports'
 import { useWords } from '../i18n'
 import { Form } from '../ui/Form'
+import { ManyChoices } from '../ui/ManyChoices'
 import { Note } from '../ui/Note'
 import css from './reports.module.css'
 import { changedTie } from './useTying'
@@ -300,11 +301,9 @@ function Condition({ condition, field, hasNeighbours, onChange }: ConditionProps
         {t('reports.tie.remove')}
       </Button>
       {!condition.rest && (
-        <MultiSelect
+        <ManyChoices
           aria-label={t('reports.tie.values', { name })}
           placeholder={codes.length === 0 ? t('reports.tie.chooseValues') : ''}
-          searchable
-          selectFirstOptionOnChange
           hidePickedOptions
           searchValue={search}
           onSearchChange={setSearch}
