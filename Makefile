@@ -226,7 +226,8 @@ submissions: ## kill a province around each request of a submission, and N times
 .PHONY: members bench-members
 FAULTS ?= 25
 members: build ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; OLDER=PROGRAM tries one from before members, EARLIER=PROGRAM one as a member; needs root
-	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) -older-member '$(abspath $(OLDER))' -earlier-member '$(abspath $(EARLIER))'
+	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
+	  -older-member '$(abspath $(OLDER))' -earlier-member '$(abspath $(EARLIER))'
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 SAVES ?= 500
