@@ -112,20 +112,25 @@ func readDump(t *testing.T, lines string) map[string]dumped {
 // what administrators do.
 func wantDumped(t *testing.T, p *place, file string) {
 	t.Helper()
+	wantSameRecords(t, p.name, dump(t, p), file)
+}
+
+func wantSameRecords(t *testing.T, name, dump, file string) {
+	t.Helper()
 	kept, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, got := readDump(t, string(kept)), readDump(t, dump(t, p))
+	want, got := readDump(t, string(kept)), readDump(t, dump)
 	maps.DeleteFunc(got, func(id string, r dumped) bool {
 		return want[id].ID == "" && slices.Contains([]string{officers.Collection, "desks", acts.Collection}, r.Collection)
 	})
 	if len(want) == 0 || len(got) != len(want) {
-		t.Errorf("%s has %d records; %s has %d", p.name, len(got), file, len(want))
+		t.Errorf("%s has %d records; %s has %d", name, len(got), file, len(want))
 	}
 	for id, r := range want {
 		if !reflect.DeepEqual(got[id], r) {
-			t.Errorf("%s: %s is %+v; %s has %+v", p.name, id, got[id], file, r)
+			t.Errorf("%s: %s is %+v; %s has %+v", name, id, got[id], file, r)
 		}
 	}
 }
