@@ -57,6 +57,7 @@ func (v *converter) stackHeadings(l lexicon) {
 		}
 	}
 	t.settle(claims)
+	t.dropLeftovers()
 }
 
 func couldBeHeadings(row sheet.Row) bool {

@@ -17,8 +17,8 @@ func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string,
 			err = ctx.Err()
 		}
 		if err == nil && row.Number > v.table.header.Number {
-			// A row whose visible cells were all cleared is blank.
-			if mark := v.table.takeMark(row); v.table.marks < 0 || len(row.Filled()) > 0 {
+			// A row of an export whose visible cells were all cleared is blank too.
+			if mark := v.table.takeMark(row); len(row.Filled()) > 0 && (mark != "" || !v.table.isLeftover(row)) {
 				err = f(row, mark, frame.isFrame(row))
 			}
 		}

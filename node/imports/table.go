@@ -25,9 +25,10 @@ type table struct {
 	marks    int            // the hidden column of an export; -1: none
 	others   []string       // sheets that seem to hold such lists too
 
-	head       []sheet.Row     // the sheet's first rows
-	headerRows []sheet.Row     // all rows of the header, once they are stacked
-	paths      [][]string      // by column: its headings in those rows, from the top down
+	head       []sheet.Row // the sheet's first rows
+	headerRows []sheet.Row // all rows of the header, once they are stacked
+	paths      [][]string  // by column: its headings in those rows, from the top down
+	leftovers  leftovers
 	unsure     map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
 }
 
@@ -149,6 +150,7 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 		best.widths = []int{len(best.headings), commonWidth(best.sample, len(best.header.Filled()))}
 	}
 	best.hideMarks()
+	best.dropLeftovers()
 	best.others = slices.DeleteFunc(names, func(name string) bool { return name == best.sheet.Name || 2*known[name] <= len(best.columns) })
 	return best, nil
 }
