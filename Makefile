@@ -165,7 +165,7 @@ scenes: build bin/testsum ## each feature's scenes in a real browser, or only th
 # ---- beyond `make test-all`
 
 .PHONY: release-check
-CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres image-test
+CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres image-test office-files
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
@@ -261,6 +261,10 @@ object-store: ## keep scans in a real SeaweedFS, with outages; WEED is the path 
 .PHONY: open-data
 open-data: ## validate packages of open data with frictionless; FRICTIONLESS is the path of that program
 	@$(WORKSHOP)/open-data.sh $(FRICTIONLESS)
+
+.PHONY: office-files
+office-files: ## validate each kind of Word and Excel file that we write with the Open XML SDK; ONLY is one folder of packages
+	@$(WORKSHOP)/office-files.sh $(ONLY)
 
 .PHONY: stock-templates
 stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them

@@ -12,6 +12,8 @@ import (
 	"errors"
 	"io"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -130,5 +132,13 @@ func check(t testing.TB, err error) {
 	t.Helper()
 	if err != nil {
 		t.Fatal(err)
+	}
+}
+
+// Keep writes a file for "make office-files" to validate. It does nothing in other runs of the tests.
+func Keep(t testing.TB, name string, file []byte) {
+	t.Helper()
+	if dir := os.Getenv("VUNGXA_OFFICE_FILES"); dir != "" {
+		check(t, os.WriteFile(filepath.Join(dir, name+".docx"), file, 0o644))
 	}
 }

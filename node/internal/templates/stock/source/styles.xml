@@ -55,12 +55,12 @@
     <w:rPr><w:sz w:val="2"/></w:rPr>
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="So">
-    <w:name w:val="Số, ký hiệu"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:name w:val="Số và ký hiệu"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr><w:spacing w:before="120" w:after="0"/><w:jc w:val="center"/></w:pPr>
     <w:rPr><w:sz w:val="26"/></w:rPr>
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="Ngay">
-    <w:name w:val="Địa danh, thời gian"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:name w:val="Địa danh và thời gian"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr><w:spacing w:before="120" w:after="0"/><w:jc w:val="center"/></w:pPr>
     <w:rPr><w:i/><w:sz w:val="26"/></w:rPr>
   </w:style>
@@ -158,7 +158,7 @@
     <w:rPr><w:sz w:val="2"/></w:rPr>
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="ChucVu">
-    <w:name w:val="Quyền hạn, chức vụ"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:name w:val="Quyền hạn và chức vụ"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr><w:jc w:val="center"/></w:pPr>
     <w:rPr><w:b/><w:sz w:val="28"/></w:rPr>
   </w:style>
