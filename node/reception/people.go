@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -212,7 +213,7 @@ func (p Person) same(o Person) bool {
 	if p.Number != "" && o.Number != "" {
 		return p.sharesNumber(o) && !p.namesDiffer(o)
 	}
-	if fold(p.Name) != fold(o.Name) || p.birthdaysDiffer(o) {
+	if !names.Same(p.Name, o.Name) || p.birthdaysDiffer(o) {
 		return false
 	}
 	if p.Phone != "" && o.Phone != "" {
@@ -228,9 +229,9 @@ func (p Person) sharesNumber(o Person) bool {
 	return p.Number != "" && fold(p.Number) == fold(o.Number)
 }
 
-// namesDiffer ignores accents, letter case and spaces. An unknown name differs from none.
+// namesDiffer ignores accents, letter case, signs and spaces. An unknown name differs from none.
 func (p Person) namesDiffer(o Person) bool {
-	return p.Name != "" && o.Name != "" && fold(p.Name) != fold(o.Name)
+	return p.Name != "" && o.Name != "" && !names.Same(p.Name, o.Name)
 }
 
 func (p Person) birthdaysDiffer(o Person) bool {
@@ -261,10 +262,5 @@ func (p Person) has(words string) bool {
 		return true
 	}
 	own := schema.Words(strings.Join([]string{p.Name, p.Number, fold(p.Number), p.Phone, fold(p.Phone), p.Address, p.Born}, " "))
-	for _, w := range schema.Words(words) {
-		if !slices.ContainsFunc(own, func(s string) bool { return strings.HasPrefix(s, w) }) {
-			return false
-		}
-	}
-	return true
+	return names.Match(own, schema.Words(words))
 }

@@ -163,7 +163,7 @@ func (d *Desk) procedure(code, day string) (*procedures.Procedure, error) {
 	return p, err
 }
 
-// fold is how names and numbers are compared: without accents, signs and spaces.
+// fold is how addresses and numbers are compared: without accents and signs.
 func fold(s string) string {
 	if n := schema.Number(s); n != "" {
 		return n

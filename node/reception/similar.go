@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -54,7 +55,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 		for _, v := range page.Items {
 			known := slices.ContainsFunc(found, func(o *engine.View) bool { return o.ID == v.ID })
 			other := personOf(c, v)
-			namesake := byName && who.Name != "" && fold(who.Name) == fold(other.Name) && (who.Phone == "" || other.Phone == "")
+			namesake := byName && who.Name != "" && names.Same(who.Name, other.Name) && (who.Phone == "" || other.Phone == "")
 			if !known && (namesake || who.asksAgain(other)) && d.matters(c, v) {
 				found = append(found, v)
 			}
@@ -73,7 +74,7 @@ func (p Person) asksAgain(o Person) bool {
 	if p.birthdaysDiffer(o) {
 		return false
 	}
-	return fold(p.Name) == fold(o.Name) && (isDay(p.Born) && p.Born == o.Born || p.Phone != "" && fold(p.Phone) == fold(o.Phone))
+	return names.Same(p.Name, o.Name) && (isDay(p.Born) && p.Born == o.Born || p.Phone != "" && fold(p.Phone) == fold(o.Phone))
 }
 
 // isDay says whether a date of birth is more than the year.

@@ -71,9 +71,14 @@ func foldRune(r rune) rune {
 	return unicode.ToLower(r)
 }
 
-// Words are the folded words of a text: runs of letters and digits.
+// isBetweenWords counts the apostrophes among the signs, although Unicode calls some of them letters.
+func isBetweenWords(r rune) bool {
+	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || r >= 'ʹ' && r <= 'ˋ' || r == 'ꞌ'
+}
+
+// Words are the folded words of a text: runs of letters and digits. The ƀ of the highlands' alphabets counts as b.
 func Words(s string) []string {
-	words := strings.FieldsFunc(Fold(s), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	words := strings.FieldsFunc(strings.ReplaceAll(Fold(s), "ƀ", "b"), isBetweenWords)
 	for i, w := range words {
 		if utf8.RuneCountInString(w) > maxTokenRunes {
 			words[i] = string([]rune(w)[:maxTokenRunes])

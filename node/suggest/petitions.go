@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/petition"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -120,7 +121,7 @@ func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collec
 		v := views[i]
 		if received, _, _ := c.Fact(v.Values); !c.Done(v.Values) || received != nil && now.Sub(time.UnixMilli(*received)) < sameMatterFor {
 			out.Earlier = append(out.Earlier, v)
-			senders[cmp.Or(schema.Fold(text(v.Values, c.Person.Name)), v.ID.String())] = true
+			senders[cmp.Or(names.Key(text(v.Values, c.Person.Name)), v.ID.String())] = true
 		}
 	}
 	out.People = len(senders)

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -52,7 +53,7 @@ type person struct {
 	households.Resident // the record that was kept, completed from the others
 
 	records  []households.ID
-	names    []string // folded
+	names    []string // their keys
 	numbers  []string
 	decision decision // the latest in any of her records
 	head     string   // the name of her household's head
@@ -64,7 +65,7 @@ func (p *person) isGone() bool { return p.Status != households.Present }
 func (p *person) add(r households.Resident, d decision, kept bool) {
 	first := len(p.records) == 0
 	p.records = append(p.records, r.ID)
-	if name := households.FoldName(r.Name); !slices.Contains(p.names, name) {
+	if name := names.Key(r.Name); !slices.Contains(p.names, name) {
 		p.names = append(p.names, name)
 	}
 	if number := schema.Number(r.Number); number != "" && !slices.Contains(p.numbers, number) {

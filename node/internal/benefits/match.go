@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // matchRows finds the owners of each row, or else its candidates.
 func (c *commune) matchRows() {
 	byID := map[households.ID]*person{}
-	byText := map[string][]*person{} // by folded name, and by number
+	byText := map[string][]*person{} // by the name's key, and by number
 	for _, p := range c.people {
 		for _, id := range p.records {
 			byID[id] = p
@@ -26,7 +27,7 @@ func (c *commune) matchRows() {
 		if p := byID[r.Resident]; p != nil && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
 			r.owners = []*person{p}
 		} else {
-			r.match(byText[schema.Number(r.Number)], byText[households.FoldName(r.Name)])
+			r.match(byText[schema.Number(r.Number)], byText[names.Key(r.Name)])
 		}
 		for _, p := range r.owners {
 			c.owned[p] = append(c.owned[p], r)

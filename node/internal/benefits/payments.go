@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -68,7 +69,7 @@ func (r *row) benefitKey() string {
 	case len(r.owners) > 0:
 		return string(kind) + " " + r.owners[0].ID.String()
 	case number != "":
-		return string(kind) + " " + number + " " + households.FoldName(r.Name)
+		return string(kind) + " " + number + " " + names.Key(r.Name)
 	}
 	return ""
 }

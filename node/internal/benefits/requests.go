@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -90,7 +91,7 @@ func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request
 	r = request{
 		PensionDossier: PensionDossier{ID: id.String(), Code: dossiers.Code.Get(v)},
 		preparedFor:    dossiers.PreparedFor.Get(v),
-		name:           households.FoldName(name.Get(v)), number: schema.Number(number.Get(v)),
+		name:           names.Key(name.Get(v)), number: schema.Number(number.Get(v)),
 		year:     households.Born(born.Get(v)).Year(),
 		received: day(received), finished: day(cmp.Or(resolved, received)), open: !c.Closed(v),
 	}

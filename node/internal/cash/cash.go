@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -158,7 +159,7 @@ func paymentOf(c *schema.Collection, record *engine.View) Payment {
 	} else if c.Person != nil {
 		payer, _ = record.Values[c.Person.Name].(string)
 	}
-	p.payer = schema.Fold(payer)
+	p.payer = names.Key(payer)
 	return p
 }
 

@@ -29,6 +29,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -255,7 +256,7 @@ func (p Person) party() party {
 	if p.IsResident() {
 		return party(p.Ref.String())
 	}
-	name := households.FoldName(p.Name)
+	name := names.Key(p.Name)
 	if number := cmp.Or(schema.Number(p.Number), schema.Fold(p.Number)); number != "" {
 		return party(name + "\n" + number)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 )
 
 // Groups says which records are one person. It never changes, and its zero value knows of no merges.
@@ -92,7 +93,7 @@ func (g *Groups) WithName(name string) [][]Person {
 	if len(g.byName) == 0 {
 		return nil
 	}
-	return g.byName[households.FoldName(name)]
+	return g.byName[names.Key(name)]
 }
 
 // IsNamed reports whether any decision names a record.
@@ -132,8 +133,8 @@ func resolve(decisions []Decision, people map[Ref]Person) *Groups {
 		g.merged = append(g.merged, members)
 		for i, m := range members {
 			g.members[m.party()] = members
-			name := households.FoldName(m.Name)
-			if !slices.ContainsFunc(members[:i], func(p Person) bool { return households.FoldName(p.Name) == name }) {
+			name := names.Key(m.Name)
+			if !slices.ContainsFunc(members[:i], func(p Person) bool { return names.Key(p.Name) == name }) {
 				g.byName[name] = append(g.byName[name], members)
 			}
 		}

@@ -6,12 +6,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// This file has the rules that every comparison of two people shares. How much evidence is enough differs with what
-// is at stake, so each feature weighs that itself.
-
-// FoldName returns the form in which names are compared: without accents, letter case and signs. H'Bia and H’Bia are
-// one name.
-func FoldName(name string) string { return strings.Join(schema.Words(name), " ") }
+// This file has the rules that every comparison of two people shares, beside those of package names. How much
+// evidence is enough differs with what is at stake, so each feature weighs that itself.
 
 // WithoutFiller returns an identity number as it is, or "" for what lists and forms have in the place of one: a digit
 // repeated, such as 111111111, or "0", or words such as "không có". Those neither make one person of two nor tell two

@@ -2,8 +2,8 @@ package privacy
 
 import (
 	"slices"
-	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,7 +22,7 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 	mayMention := func(c *schema.Collection) bool { return len(c.Privacy.Mentions) > 0 }
 	err := s.each(s.cfg.Scope, mayMention, func(r record) {
 		match := ""
-		if len(r.mentionsOf(p.name)) > 0 {
+		if len(r.mentionsOf(p.written)) > 0 {
 			match = matchNamesake
 		}
 		for _, f := range r.c.Fields {
@@ -31,32 +31,29 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 			}
 		}
 		if match != "" && !r.restricted() && !r.erased() {
-			hits = append(hits, hit{record: r, match: match, name: p.name})
+			hits = append(hits, hit{record: r, match: match, name: p.written})
 		}
 	})
 	return hits, err
 }
 
-// mentionsOf returns the texts of a record that have a folded name as whole words, each item of a list by itself. A
+// mentionsOf returns the texts of a record that have a name as whole words, each item of a list by itself. A
 // name of one word is too common to look for.
 func (r record) mentionsOf(name string) (facts []DisclosedFact) {
-	wanted := schema.Words(name)
-	if len(wanted) < 2 {
+	if len(schema.Words(name)) < 2 {
 		return nil
 	}
 	for _, field := range r.c.Privacy.Mentions {
 		f, _ := r.c.Field(field)
 		items, _ := r.Values[field].([]string)
 		for _, item := range append(slices.Clone(items), r.text(field)) {
-			if strings.Contains(spaced(schema.Words(item)), spaced(wanted)) {
+			if names.Mentions(item, name) {
 				facts = append(facts, DisclosedFact{f.Label, item})
 			}
 		}
 	}
 	return facts
 }
-
-func spaced(words []string) string { return " " + strings.Join(words, " ") + " " }
 
 // isDocument reports whether withDocuments has found the record.
 func (h hit) isDocument() bool { return h.as == schema.PersonFields{} }

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/erasures"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -213,11 +214,11 @@ func checkReason(reason string, records []record) (string, error) {
 		return "", node.Errorf(node.Invalid, "Hãy ghi lý do, tối đa %d ký tự, ví dụ: theo đơn đề nghị ngày 3/12.",
 			"give a reason of at most %d characters, such as: as requested on 3 December", maxReason)
 	}
-	personal, folded := longNumber.MatchString(reason), schema.Fold(reason)
+	personal := longNumber.MatchString(reason)
 	for _, r := range records {
 		for _, fields := range r.c.People() {
-			name := r.person(fields).name
-			personal = personal || !r.restricted() && strings.Contains(name, " ") && strings.Contains(folded, name)
+			name := r.person(fields).written
+			personal = personal || !r.restricted() && len(schema.Words(name)) > 1 && names.Mentions(reason, name)
 		}
 	}
 	if personal {

@@ -8,16 +8,20 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // person is someone as one record names her, in the form in which people are compared.
-type person struct{ name, number, phone, born string }
+type person struct {
+	name, number, phone, born string
+	written                   string // her name as the record has it
+}
 
 func (r record) person(fields schema.PersonFields) person {
 	return person{
-		name: schema.Fold(r.text(fields.Name)), number: compact(households.WithoutFiller(r.text(fields.Number))),
-		phone: compact(r.text(fields.Phone)), born: r.text(fields.Born),
+		name: names.Key(r.text(fields.Name)), number: compact(households.WithoutFiller(r.text(fields.Number))),
+		phone: compact(r.text(fields.Phone)), born: r.text(fields.Born), written: r.text(fields.Name),
 	}
 }
 
@@ -62,7 +66,7 @@ type hit struct {
 	record
 	match string
 	as    schema.PersonFields // where it names her; empty in a document
-	name  string              // hers, folded; only in a document
+	name  string              // hers, as it is written; only in a document
 }
 
 // isSubject reports whether the record is hers, and doesn't only mention her.

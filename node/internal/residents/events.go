@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/search"
@@ -197,11 +198,11 @@ func (r reader) propose(event *LifeEvent, dossier *engine.View, listDate string)
 // identity number, and only if the name agrees too, because a number may have been mistyped.
 func (r reader) match(name, number string) (people []households.Resident, sure bool, err error) {
 	people, err = r.withNumber(number)
-	if err != nil || len(people) == 1 && sameName(people[0].Name, name) {
+	if err != nil || len(people) == 1 && names.Same(people[0].Name, name) {
 		return people, err == nil, err
 	}
 	namesakes, err := r.search(name, engine.MaxPage, func(p households.Resident) bool {
-		return sameName(p.Name, name) && !households.NumbersDiffer(schema.Number(number), p.Number)
+		return names.Same(p.Name, name) && !households.NumbersDiffer(schema.Number(number), p.Number)
 	})
 	for _, p := range namesakes {
 		if !slices.Contains(people, p) {

@@ -115,8 +115,6 @@ func (r reader) withNumber(number string) ([]households.Resident, error) {
 	return r.search(number, engine.MaxPage, func(p households.Resident) bool { return schema.Number(p.Number) == number })
 }
 
-func sameName(a, b string) bool { return households.FoldName(a) == households.FoldName(b) }
-
 func (r reader) cards(people []households.Resident) ([]ResidentCard, error) {
 	cards := []ResidentCard{}
 	for _, p := range people {

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/internal/route"
 )
 
@@ -75,7 +76,7 @@ func (s *Service) Household(
 // confirmed, or else the only one with that identity number and that name.
 func (r reader) residentOf(record *engine.View, number string) (households.Resident, error) {
 	c, _ := r.pack.Collection(record.Collection)
-	applicant, names := duplicates.PersonIn(c, record.ID, record.Values)
+	applicant, named := duplicates.PersonIn(c, record.ID, record.Values)
 	switch c.ID {
 	case households.Residents:
 		return households.ResidentOf(record.ID, record.Values), nil
@@ -84,9 +85,9 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 		if row.Resident != (households.ID{}) {
 			return r.person(row.Resident)
 		}
-		applicant, names = duplicates.Person{Name: row.Name, Number: row.Number}, true
+		applicant, named = duplicates.Person{Name: row.Name, Number: row.Number}, true
 	}
-	if !names {
+	if !named {
 		return households.Resident{}, nil
 	}
 	applicant.Number = cmp.Or(applicant.Number, number)
@@ -96,7 +97,7 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 		}
 	}
 	holders, err := r.withNumber(applicant.Number)
-	holders = slices.DeleteFunc(holders, func(p households.Resident) bool { return !sameName(p.Name, applicant.Name) })
+	holders = slices.DeleteFunc(holders, func(p households.Resident) bool { return !names.Same(p.Name, applicant.Name) })
 	if len(holders) != 1 {
 		return households.Resident{}, err
 	}

@@ -24,6 +24,9 @@ type parts struct {
 	bytes   []byte // what the store keeps of it
 }
 
+// wordsVersion counts the changes to [schema.Words], so that an index with other words is rebuilt.
+const wordsVersion = 2
+
 // partsOf are the parts of a pack's index.
 func partsOf(p *schema.Pack, byScope bool) (*parts, error) {
 	out := &parts{digests: map[string]views.Digest{}}
@@ -94,7 +97,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 			searched = append(searched, form)
 		}
 	}
-	add([]any{searched, packing, schema.FoldVersion}, indexToken)
+	add([]any{searched, packing, schema.FoldVersion, wordsVersion}, indexToken)
 	add(packing, indexScope)
 	if f := usualOrder(c); byScope && f != nil {
 		add(p.digests[string(store.Row(c.ID, []byte{indexSort}, fieldBytes(f)))], indexScopeSort) // the same keys

@@ -18,7 +18,7 @@ const MaxPage = 200
 // Query asks for a page of a collection. Everything in it narrows the answer.
 type Query struct {
 	Collection string
-	Text       string // every word of it, the last as far as it goes, without diacritics
+	Text       string // every word of it, the last as far as it goes, without diacritics; names joined or apart
 	Filters    []Filter
 	Scope      crdt.Scope     // unless empty, only this commune's records
 	MoreScopes []crdt.Scope   // and those of these, which were merged into it
@@ -123,6 +123,8 @@ type search struct {
 	now   int64
 	made  *parts // what the index is made of; nil: there is none yet
 	done  uint64 // records of the index that is being built
+
+	anySpelling []crdt.RecordID // unless nil, the records that have the text; it replaces the packed words' bands
 }
 
 // search finds out which index is read.
@@ -159,6 +161,11 @@ func (s *search) current(prefix []byte) error {
 
 // page finds the ids of a page, how many there are in all, and where the next one begins.
 func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
+	if s.q.Text != "" && s.has(s.band(indexToken)) {
+		if s.anySpelling, err = s.respelled(); err != nil {
+			return nil, err
+		}
+	}
 	within, bands, err := s.bands()
 	if err != nil {
 		return nil, err
@@ -216,6 +223,9 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 // sets are the ids that conditions ask for which aren't rows of one index, and those that
 // one of them leaves out.
 func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
+	if s.anySpelling != nil {
+		sets = append(sets, s.anySpelling)
+	}
 	if number := schema.Number(s.q.Text); number != "" { // the words as they are, or the one number that they are
 		written, _, err := s.all(s.words())
 		if err != nil {
@@ -269,7 +279,8 @@ func (s *search) bands() (within band, all []band, err error) {
 		}
 	}
 	if schema.Number(s.q.Text) == "" {
-		all = append(all, s.words()...)
+		isReplaced := func(word band) bool { return s.anySpelling != nil && !word.unpacked() }
+		all = append(all, slices.DeleteFunc(s.words(), isReplaced)...)
 	}
 	if s.q.Scope != "" && len(s.q.MoreScopes) == 0 {
 		all = append(all, s.exact(indexScope, []byte(s.q.Scope), []byte{0}))

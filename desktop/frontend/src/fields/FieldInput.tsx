@@ -3,7 +3,7 @@ import { Autocomplete, Select, TagsInput, Textarea, TextInput } from '@mantine/c
 import { memo, useState, type KeyboardEvent } from 'react'
 import { useWithheld } from '../api/queries'
 import type { CodeList, Collection, Field } from '../api/types'
-import { folded } from '../format/fold'
+import { hasTyped } from '../format/fold'
 import { pick, useWords } from '../i18n'
 import { dateKind, isDayKind, splitLines } from '../schema/fields'
 import { isNumber, unitOf } from '../schema/numbers'
@@ -175,9 +175,9 @@ function ChoiceInput(props: WithList) {
   const data = useChoices(props.list, props.typed === '' ? [] : [props.typed])
   // Tab takes the only item that the typed letters leave. Otherwise they would be dropped without a word.
   const takeOnTab = (event: KeyboardEvent<HTMLInputElement>) => {
-    const search = folded(event.currentTarget.value.trim())
+    const search = event.currentTarget.value.trim()
     if (event.key !== 'Tab' || search === '') return
-    const [only, another] = data.filter(({ label }) => folded(label).includes(search))
+    const [only, another] = data.filter(({ label }) => hasTyped(label, search))
     if (only !== undefined && another === undefined && only.value !== props.typed) props.onType(only.value)
   }
   // A list that opens moves Enter back to the stored item, although it marks the first match. So a key that opens it

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { byFolded } from './fold'
+import { byFolded, hasTyped, nameKey } from './fold'
 
 it('finds a choice without its accents', () => {
   const options = [
@@ -7,4 +7,17 @@ it('finds a choice without its accents', () => {
     { value: '9', label: 'Đã xử lý xong' },
   ]
   expect(byFolded({ options, search: 'dang xu', limit: 10 })).toEqual([options[0]])
+})
+
+it.each([
+  ['Cơlâu Nâm', 'Cơ Lâu Nâm', 'Cơ-lâu Nâm'],
+  ["H'Bia", 'H’ Bia', 'HʼBia', 'Hbia'],
+])('takes %s for one name in every spelling', (...spellings) => {
+  expect(new Set(spellings.map(nameKey)).size).toBe(1)
+  for (const label of spellings) for (const typed of spellings) expect(hasTyped(`Bà ${label}`, typed)).toBe(true)
+})
+
+it('joins neither numbers nor the end of one word with the next', () => {
+  expect(hasTyped('Tổ 1-2', 'to 12')).toBe(false)
+  expect(hasTyped('Văn Hoa', 'nho')).toBe(false)
 })

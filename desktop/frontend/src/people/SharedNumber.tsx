@@ -5,7 +5,7 @@ import type { Api } from '../api/client'
 import { useApi } from '../api/queries'
 import type { Person } from '../api/types'
 import { Link, paths } from '../app/router'
-import { folded } from '../format/fold'
+import { nameKey } from '../format/fold'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
 
@@ -14,12 +14,7 @@ type Named = { name: string; number: string }
 /** Shorter numbers are still being typed. */
 const shortestNumber = 8
 
-const plain = (text: string) =>
-  folded(text)
-    .replace(/[^\p{L}\p{N}]+/gu, ' ')
-    .trim()
-
-const compact = (number: string) => plain(number).replaceAll(' ', '')
+const compact = nameKey
 
 /** Everyone who is recorded with a number. */
 export const holdersOf = (api: Api, number: string) =>
@@ -33,9 +28,9 @@ export const holdersOf = (api: Api, number: string) =>
     gcTime: 0,
   })
 
-/** Accents, letter case and spaces make no other name. */
+/** Accents, letter case, signs and spaces make no other name. */
 export const otherThan = (name: string, holders: Person[]) =>
-  plain(name) === '' ? [] : holders.filter((holder) => plain(holder.name) !== plain(name))
+  nameKey(name) === '' ? [] : holders.filter((holder) => nameKey(holder.name) !== nameKey(name))
 
 /** `except` is the record that is being edited, whose former name is nobody else's. */
 export function SharedNumber({ name, number, except }: Named & { except?: string | undefined }) {

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -55,22 +56,24 @@ const (
 // compareNames doesn't take one other letter for a slip, because that is how twins are named: Lan and Loan. For
 // the same reason a slip must keep the accents, or Sửu would be one for Sử, and Hảo for Hoa.
 func compareNames(a, b facts) likeness {
-	x, y := schema.Words(a.name), schema.Words(b.name)
-	if len(x) > len(y) {
-		x, y = y, x
-	}
 	first, second := []rune(strings.ToLower(a.name)), []rune(strings.ToLower(b.name))
 	switch {
-	case strings.EqualFold(a.name, b.name):
+	case names.SameWithAccents(a.name, b.name):
 		return sameName
-	case slices.Equal(x, y):
+	case names.Same(a.name, b.name):
 		return accents
 	case isSwapped(first, second), slices.Equal(slices.Compact(first), slices.Compact(second)):
 		return slip
-	case len(x) >= 2 && len(y) == len(x)+1 && slices.Equal(x, slices.Delete(y, 1, 2)):
+	case lacksMiddleName(a.name, b.name), lacksMiddleName(b.name, a.name):
 		return slip
 	}
 	return otherName
+}
+
+// lacksMiddleName reports whether a name is another one without its second word.
+func lacksMiddleName(short, full string) bool {
+	words := schema.Words(full)
+	return len(words) > 2 && names.Same(short, strings.Join(slices.Delete(words, 1, 2), " "))
 }
 
 // isSwapped reports whether two texts differ only in the order of two neighbouring letters.
@@ -260,7 +263,7 @@ func (f facts) blocks() (keys []string) {
 	add("household "+strconv.Itoa(f.year()), f.household)
 	add("phone ", schema.Number(f.phone))
 	if f.day() != "" {
-		add("birth "+f.day(), cmp.Or(households.FoldName(f.name), f.name))
+		add("birth "+f.day(), cmp.Or(names.Key(f.name), f.name))
 	}
 	return keys
 }

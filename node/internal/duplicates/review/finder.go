@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -299,7 +300,7 @@ func (f facts) asVisitor() reception.Person {
 
 // visitorKeys returns the blocks in which reception may take two descriptions for one person.
 func visitorKeys(f facts) (keys []string) {
-	name := households.FoldName(f.name)
+	name := names.Key(f.name)
 	for _, value := range []string{f.number, f.phone, f.address} {
 		if value != "" {
 			keys = append(keys, name+separator+cmp.Or(schema.Number(value), strings.Join(schema.Words(value), " ")))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 )
 
 // family is the rows of one household in a list. In a payment list, each row is a family of its own.
@@ -57,7 +58,7 @@ func boundary(rows []*row) func(*row) string {
 	for _, mark := range []func(*row) string{
 		func(r *row) string { return r.marks.code },
 		func(r *row) string { return r.marks.householdSerial },
-		func(r *row) string { return r.marks.headName },
+		func(r *row) string { return names.Key(r.marks.headName) },
 	} {
 		if filled, _ := share(mark); filled > 0 {
 			return mark
@@ -115,7 +116,7 @@ func (f *family) chooseHead() {
 	if f.head != nil {
 		return
 	}
-	named := slices.IndexFunc(f.rows, func(r *row) bool { return r.key == folded(f.rows[0].marks.headName) })
+	named := slices.IndexFunc(f.rows, func(r *row) bool { return r.key == names.Key(f.rows[0].marks.headName) })
 	if f.head = f.rows[max(0, named)]; f.head.relation == "" {
 		f.head.relation = households.RelationHead
 	}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Role is what a column means. A column without one isn't imported.
@@ -85,7 +85,7 @@ var (
 )
 
 // folded returns a text's words without accents, case and signs.
-func folded(text string) string { return households.FoldName(text) }
+func folded(text string) string { return strings.Join(schema.Words(text), " ") }
 
 func bareHeading(heading string) string { return folded(brackets.ReplaceAllString(heading, " ")) }
 

@@ -11,7 +11,7 @@ import (
 
 // person is what rows and records are compared by.
 type person struct {
-	name, key           string // the key is the folded name
+	name, key           string // the key is that of package names
 	born                households.Born
 	sex, number         string
 	hamlet, hamletToday string

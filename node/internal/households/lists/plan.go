@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -199,9 +200,11 @@ func (p *planner) show(f *schema.Field, value any) node.Text {
 }
 
 // updated returns what is known of a stored person after a row. An empty cell takes nothing away, and neither does a
-// name without accents, a year in place of its date, or an old identity number in place of a new one.
+// name without accents or with its words divided otherwise, a year in place of its date, or an old identity number in
+// place of a new one.
 func (p *planner) updated(old person, r *row) person {
-	if r.key != old.key || r.name != capitalised(schema.Fold(r.name)) {
+	hasAccents := r.name != capitalised(schema.Fold(r.name))
+	if r.key != old.key || hasAccents && !names.SameWithAccents(r.name, old.name) {
 		old.name = r.name
 	}
 	if r.born != "" && string(r.born) != old.born.Year() {

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -201,7 +202,7 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	r.refuse(fault)
 	r.number, fault = readNumber(t.text(raw, roleNumber), r.born)
 	r.remark(fault)
-	r.key = folded(r.name)
+	r.key = names.Key(r.name)
 	if r.born == "" && r.number == "" && rd.kind == households.ResidentList {
 		r.refuse(new(say("Không có năm sinh hay số định danh.", "There is neither a birth nor an identity number.")))
 	}

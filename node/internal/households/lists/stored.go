@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -47,7 +48,7 @@ func (p *planner) load(collection string) (*register, error) {
 	var deleted []*record
 	err := p.engine.EachHeld(c, p.scope, func(held engine.Held) {
 		s := recordOf(collection, held)
-		s.key, s.hamletToday = folded(s.name), p.successor(s.hamlet)
+		s.key, s.hamletToday = names.Key(s.name), p.successor(s.hamlet)
 		switch in.byID[s.id] = s; {
 		case s.isErased():
 			in.erased = append(in.erased, s)

@@ -50,7 +50,7 @@ func capitalised(text string) string {
 }
 
 // nameLetters allows the apostrophes and hyphens of names such as H'Bia Niê and Y-Blok.
-var nameLetters = regexp.MustCompile(`^[\p{L}\p{M} '’‘\x60´.,–-]+$`)
+var nameLetters = regexp.MustCompile(`^[\p{L}\p{M} '’‘‛′＇\x60´.,\p{Pd}]+$`)
 
 // readName returns a name without the dash before a member and the remarks in brackets.
 func readName(text string) (name string, fault *node.Text) {

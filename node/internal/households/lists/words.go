@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -70,7 +71,11 @@ func spellings(name string) (forms []string) {
 	}
 	exact := strings.ToLower(tidy(name))
 	bare := foldedPrefix.ReplaceAllString(words, "")
-	return []string{"=" + exact, "=" + hamletPrefix.ReplaceAllString(exact, ""), words, bare}
+	forms = []string{"=" + exact, "=" + hamletPrefix.ReplaceAllString(exact, ""), words, bare}
+	if strings.ContainsAny(bare, "0123456789") { // Hamlet 1-2 isn't hamlet 12.
+		return forms
+	}
+	return append(forms, "~"+names.Key(bare))
 }
 
 // knownHamlet returns the code of the hamlet with a name, or "".
@@ -156,10 +161,11 @@ func (v *vocabulary) meaning(topic, word string) string {
 
 // firstSpelling returns the name under which a new hamlet is added. "Nà Ca" and "Thôn Nà Ca" are one hamlet.
 func (v *vocabulary) firstSpelling(word string) string {
-	bare := func(name string) string { return strings.ToLower(hamletPrefix.ReplaceAllString(name, "")) }
+	bare := func(name string) string { return hamletPrefix.ReplaceAllString(name, "") }
 	for _, w := range v.words {
 		onePrefix := !hamletPrefix.MatchString(w.Word) || !hamletPrefix.MatchString(word)
-		if w.Answer == answerAdd && (strings.EqualFold(w.Word, word) || onePrefix && bare(w.Word) == bare(word)) {
+		same := names.SameWithAccents(w.Word, word) || onePrefix && names.SameWithAccents(bare(w.Word), bare(word))
+		if w.Answer == answerAdd && same {
 			return w.Word
 		}
 	}

@@ -1,0 +1,74 @@
+// Package names compares people's names, for search, reception, lists, duplicates and benefits.
+//
+// The names of the highlands have no fixed spelling. One person is written Cơlâu, Cơ Lâu and Cơ-lâu, and another H'Bia,
+// H’ Bia and Hbia. So only a name's letters count, and not its accents, its signs or where its words end.
+//
+// Nothing here changes a stored name. Many people share a name, so each feature asks for further evidence before it
+// takes two records for one person.
+package names
+
+import (
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Key returns the form in which names are compared. It is empty for a text without letters and digits.
+func Key(name string) string { return strings.Join(schema.Words(name), "") }
+
+// Same reports whether two texts are one name.
+func Same(a, b string) bool { return Key(a) == Key(b) }
+
+// SameWithAccents is like [Same], but the accents have to agree too.
+func SameWithAccents(a, b string) bool { return accentedLetters(a) == accentedLetters(b) }
+
+func accentedLetters(name string) string {
+	return strings.Map(func(r rune) rune {
+		if unicode.Is(unicode.Mn, r) || Key(string(r)) != "" {
+			return unicode.ToLower(r)
+		}
+		return -1
+	}, norm.NFD.String(name))
+}
+
+// Mentions reports whether a text has a name as whole words, however either of them divides it.
+func Mentions(text, name string) bool {
+	key := Key(name)
+	return key != "" && hasRun(schema.Words(text), key, true)
+}
+
+// Match reports whether a text has all typed words in any order, each as far as it goes. Neighbouring words of either
+// may be written as one word in the other. Both are given as [schema.Words] returns them.
+func Match(text, typed []string) bool {
+	matched := make([]bool, len(typed)+1) // whether the first so many typed words were found
+	matched[0] = true
+	for from := range typed {
+		for to := from + 1; matched[from] && to <= min(len(typed), from+maxJoined); to++ {
+			matched[to] = matched[to] || hasRun(text, strings.Join(typed[from:to], ""), false)
+		}
+	}
+	return matched[len(typed)]
+}
+
+// maxJoined is how many typed words may be one word of a name, as in Cha Ma Lé A.
+const maxJoined = 4
+
+// hasRun reports whether some consecutive words spell the letters. Unless whole is set, the last word may go on.
+func hasRun(words []string, letters string, whole bool) bool {
+	for first := range words {
+		rest := letters
+		for _, word := range words[first:] {
+			if word == rest || !whole && strings.HasPrefix(word, rest) {
+				return true
+			}
+			var found bool
+			if rest, found = strings.CutPrefix(rest, word); !found {
+				break
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,76 @@
+package names
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var spellings = [][]string{
+	{"Cơlâu Nâm", "Cơ Lâu Nâm", "Cơ-lâu Nâm", "CƠ–LÂU  NÂM"},
+	{"H'Bia", "H’ Bia", "Hbia", "H‘Bia", "H`Bia", "H´Bia", "HʼBia", "HʻBia", "H′Bia", "HꞌBia", "H＇Bia", "H Bia"},
+	{"Y-Thông Byă", "Y Thông Byă", "Ythông Byă"},
+	{"Zơrâm Thị Ađhir", "Zơ Râm Thị A Đhir"},
+}
+
+func TestSpellingsOfOneNameAreTheSame(t *testing.T) {
+	for i, group := range spellings {
+		for _, a := range group {
+			for j, others := range spellings {
+				for _, b := range others {
+					got := []bool{
+						Same(a, b), SameWithAccents(a, b), Mentions("Đơn của "+a+", thôn Ahu", b),
+						Match(schema.Words(a), schema.Words(b)),
+					}
+					if slices.Contains(got, i != j) {
+						t.Errorf("%q and %q: %v; want all %v", a, b, got, i == j)
+					}
+				}
+			}
+		}
+	}
+}
+
+func TestAccentsCountOnlyWhereTheyAreAskedFor(t *testing.T) {
+	for a, b := range map[string]string{"Cơ Lâu": "Colau", "Y Ƀlăk": "Y Blak", "Lò Thị Hòa": "Lò Thị Hoa"} {
+		if !Same(a, b) || SameWithAccents(a, b) {
+			t.Errorf("%q and %q: same %v, with accents %v", a, b, Same(a, b), SameWithAccents(a, b))
+		}
+	}
+}
+
+func TestMentionsNeedsWholeWords(t *testing.T) {
+	for _, name := range []string{"Cơ Lâu Nâ", "Lâu Nâm", "Nâm Cơlâu", "", "-"} {
+		if Mentions("Đơn của Cơlâu Nâm", name) {
+			t.Errorf("%q is mentioned", name)
+		}
+	}
+}
+
+func TestMatchJoinsOnlyNeighbours(t *testing.T) {
+	for typed, want := range map[string]bool{"nam colau": true, "cola": true, "conam": false, "lauco": false} {
+		if got := Match(schema.Words("Cơ Lâu Nâm"), schema.Words(typed)); got != want {
+			t.Errorf("%q matches: %v", typed, got)
+		}
+	}
+}
+
+func TestPiecesLeaveOrdinarySyllablesAndNumbersAlone(t *testing.T) {
+	for typed, want := range map[string]string{
+		"thuan": "thuan*", "thu an": "thu an*", "co lau": "co colau* lau*", "khoa": "k khoa* hoa",
+		"ahu": "a ah ahu* h hu u", "bl 2026 a": "b bl l 2026 a*", strings.Repeat("colau ", 13): "",
+	} {
+		var got []string
+		for _, p := range Pieces(schema.Words(typed)) {
+			if p.Prefix {
+				p.Word += "*"
+			}
+			got = append(got, p.Word)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%q: %q; want %q", typed, got, want)
+		}
+	}
+}
