@@ -110,7 +110,7 @@ func TestBrokenFilesAreRefused(t *testing.T) {
 	for name, c := range map[string]struct{ file, says string }{
 		"empty":                   {"", "the file is empty"},
 		"a workbook":              {"PK\x03\x04\x14\x00", "damaged or was cut off"},
-		"an old workbook":         {"\xd0\xcf\x11\xe0\xa1", "press F12 (Save As)"},
+		"an old workbook":         {"\xd0\xcf\x11\xe0\xa1", "damaged or was cut off"},
 		"two encodings":           {header + "1,đường,,,Y\n2,Ng\xb8ch,,,N\n", "row 3 is not UTF-8"},
 		"Russian":                 {header + "1,\xcd\xf3\xe4\xe8,,,Y\n", "encoding is none of"},
 		"packed":                  {"\x1f\x8b\x08\x00", "compressed"},

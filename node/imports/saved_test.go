@@ -151,7 +151,7 @@ func TestWhatIsNoList(t *testing.T) {
 	}
 	for content, why := range map[string]string{
 		huge.String(): "quá lớn",
-		"":            "trống", "%PDF-1.7": "PDF", "\xd0\xcf\x11\xe0": ".xlsx", "PK\x03\x04 and no more": "hỏng", "a,b\n1,2\n": "Mã hồ sơ", "\x00\x01\x02": "không phải danh sách",
+		"":            "trống", "%PDF-1.7": "PDF", "\xd0\xcf\x11\xe0": "hỏng", "PK\x03\x04 and no more": "hỏng", "a,b\n1,2\n": "Mã hồ sơ", "\x00\x01\x02": "không phải danh sách",
 	} {
 		if _, err := imports.Plan(t.Context(), text(content), mapping(t, exportMapping), collection(t, "dossiers")); err == nil || !strings.Contains(node.Reason(err).VI, why) {
 			t.Errorf("%q: %v; want %s", content, err, why)

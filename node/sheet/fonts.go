@@ -2,21 +2,26 @@ package sheet
 
 import "github.com/vungxa/vungxa/node/sheet/oldfont"
 
-// convertFont converts a cell whose font isn't named: by its own spelling, or else as its column.
-func convertFont(c *Cell, column oldfont.Font) {
+// convertFont converts a cell whose font isn't named.
+func (m *memo) convertFont(c *Cell, column oldfont.Font) {
 	if c.Was != "" {
 		return
 	}
-	text := column.Decode(c.Text)
-	if own := oldfont.Guess(c.Text); own != oldfont.Unicode && own != column {
-		_, asColumn := oldfont.Spelling(text)
-		if _, alone := oldfont.Spelling(own.Decode(c.Text)); alone < asColumn {
-			text = own.Decode(c.Text)
-		}
-	}
-	if text != c.Text {
+	if text := m.convert(conversion{text: c.Text, font: column}); text != c.Text {
 		c.Text, c.Was = text, c.Text
 	}
+}
+
+// convertUnnamed converts a text by its own spelling, or else as its column.
+func convertUnnamed(stored string, column oldfont.Font) string {
+	text := column.Decode(stored)
+	if own := oldfont.Guess(stored); own != oldfont.Unicode && own != column {
+		_, asColumn := oldfont.Spelling(text)
+		if _, alone := oldfont.Spelling(own.Decode(stored)); alone < asColumn {
+			return own.Decode(stored)
+		}
+	}
+	return text
 }
 
 // votes counts the cells that can only be in one font.
@@ -40,7 +45,10 @@ func columnFonts(scan scanner) []oldfont.Font {
 	columns := make([]votes, MaxColumns)
 	_ = scan(func(row Row) error { // whoever reads the rows meets the same error
 		for i, c := range row.Cells {
-			if f := oldfont.Guess(c.Text); c.Was == "" && (f != oldfont.Unicode || oldfont.IsUnicode(c.Text)) {
+			if c.Was != "" {
+				continue
+			}
+			if f := oldfont.Guess(c.Text); f != oldfont.Unicode || oldfont.IsUnicode(c.Text) {
 				columns[i][f]++
 				whole[f]++
 			}

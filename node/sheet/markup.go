@@ -35,14 +35,19 @@ func (s spanned) repeated() Cell {
 func scanMarkup(r io.Reader, emit func(Row) error) error {
 	m, z := &markup{row: Row{Number: 1}, above: map[int]spanned{}}, html.NewTokenizer(r)
 	z.SetMaxBuf(MaxRowBytes)
+	work := meter{file: allowanceFor(0)} // merged cells make the content larger than the file
 	for z.Next() != html.ErrorToken {
+		work.file.left += contentPerByte * int64(len(z.Raw()))
 		endsRow := m.take(z.Token())
 		switch {
 		case len(m.row.Cells) > MaxColumns:
 			return tooWide(m.row.Number)
 		case m.size > MaxRowBytes:
-			return ErrTooLarge
+			return errLongRow
 		case endsRow:
+			if err := work.spendRow(m.row); err != nil {
+				return err
+			}
 			if err := emit(m.row); err != nil {
 				return err
 			}
@@ -51,7 +56,7 @@ func scanMarkup(r io.Reader, emit func(Row) error) error {
 	}
 	switch {
 	case errors.Is(z.Err(), html.ErrBufferExceeded):
-		return ErrTooLarge
+		return errLongRow
 	case m.size > 0:
 		return refuse("tệp bị cắt ngang ở dòng %d; hãy xuất hoặc chép lại tệp", "the file is cut off in row %d; export or copy it again", m.row.Number)
 	}

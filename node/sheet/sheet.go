@@ -1,10 +1,10 @@
-// Package sheet reads and writes tables in the formats that offices use: workbooks (.xlsx), delimited text in Vietnam's
-// encodings, and the HTML pages that some systems export with the extension .xls. A file's format is detected from its
-// content, never from its name. The package knows nothing about records.
+// Package sheet reads and writes tables in the formats that offices use: workbooks (.xlsx, and .xls for reading),
+// delimited text in Vietnam's encodings, and the HTML pages that some systems export with the extension .xls. A file's
+// format is detected from its content, never from its name. The package knows nothing about records.
 //
-// Rows are streamed when reading and writing, so memory use doesn't grow with their number. Excelize lays out new
-// workbooks, but the rows bypass it, because it holds a large sheet in memory or in unencrypted temporary files, and
-// its row reader reports neither fonts nor formulas.
+// Rows are streamed when reading and writing, so memory use doesn't grow with their number; only an .xls file is held
+// in memory. Excelize lays out new workbooks, but the rows bypass it, because it holds a large sheet in memory or in
+// unencrypted temporary files, and its row reader reports neither fonts nor formulas.
 package sheet
 
 import (
@@ -105,6 +105,7 @@ func (b *Book) Close() error {
 type Sheet struct {
 	Name  string // empty unless it is a workbook's
 	scan  scanner
+	memo  *memo          // shared by a file's sheets
 	fonts []oldfont.Font // by column, for cells whose spelling doesn't tell; nil until known
 }
 
@@ -132,6 +133,8 @@ func Open(open Opener, hint Hint) (*Book, error) {
 		return nil, refuse("tệp trống; hãy xuất lại từ hệ thống nguồn", "the file is empty; export it again from its source")
 	case bytes.HasPrefix(start, []byte("PK\x03\x04")):
 		return openWorkbook(open)
+	case bytes.HasPrefix(start, []byte("\xd0\xcf\x11\xe0")):
+		return openOldWorkbook(open)
 	}
 	for magic, why := range notTables {
 		if bytes.HasPrefix(start, []byte(magic)) {
@@ -145,8 +148,9 @@ var errCompressed = refuse("tệp đang nén; hãy giải nén trước", "the f
 
 // notTables are files that people bring by mistake, by their first bytes.
 var notTables = map[string]error{
-	"\xd0\xcf\x11\xe0": refuse("đây là bảng tính .xls kiểu cũ, hoặc có mật khẩu; hãy mở bằng Excel, bấm F12 (Save As), chọn kiểu “Excel Workbook (*.xlsx)” và lưu không có mật khẩu",
-		"this is an Excel workbook in the old .xls format, or has a password; open it in Excel, press F12 (Save As), choose “Excel Workbook (*.xlsx)” and save it without a password"),
+	// The first record of Excel 2, 3 and 4, and of later records without their container.
+	"\x09\x00\x04\x00": errTooOld, "\x09\x02\x06\x00": errTooOld, "\x09\x04\x06\x00": errTooOld, "\x09\x08": errTooOld,
+
 	"%PDF":     refuse("đây là tệp PDF; hãy xuất danh sách ra Excel", "this is a PDF; export the list to Excel"),
 	"\x1f\x8b": errCompressed, "Rar!": errCompressed, "7z\xbc\xaf": errCompressed,
 }
@@ -193,7 +197,7 @@ func (s *Sheet) tidy(row Row) (filled bool) {
 	for i := range row.Cells {
 		c := &row.Cells[i]
 		if !isASCII(c.Text) {
-			convertFont(c, s.fonts[i])
+			s.memo.convertFont(c, s.fonts[i])
 			c.Text = strings.Map(visible, c.Text)
 		}
 		c.Text = strings.TrimSpace(c.Text)

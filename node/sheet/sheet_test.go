@@ -85,8 +85,10 @@ func FuzzRows(f *testing.F) {
 	f.Add([]byte(`<table><tr><td rowspan=2 colspan=2>a<td>b<tr><td>c</table>`))
 	f.Add([]byte("a;\"b\r\n\";\xd4\r"))
 	f.Fuzz(func(t *testing.T, content []byte) {
-		shared := &workbook{styles: []style{{date: true}}, shared: sharedStrings{texts: []string{"a"}}}
-		sheets := []*Sheet{{scan: (&worksheet{workbook: shared, open: Bytes(content)}).scan}}
+		shared := &catalog{
+			styles: []style{{date: true}}, shared: sharedStrings{texts: []string{"a"}}, content: allowanceFor(0),
+		}
+		sheets := []*Sheet{{memo: &memo{}, scan: (&worksheet{grid: newGrid(shared), open: Bytes(content)}).scan}}
 		if book, err := Open(Bytes(content), Hint{}); err == nil {
 			sheets = append(sheets, book.Sheets...)
 		}

@@ -1,6 +1,7 @@
 package sheet
 
 import (
+	"cmp"
 	"encoding/xml"
 	"io"
 	"regexp"
@@ -44,6 +45,7 @@ func isOn(value string) bool { return value != "0" && value != "false" }
 // readRuns reads the content of a cell or of a shared string, up to the end of that element.
 func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err error) {
 	var next run
+	var text []byte // of the open run, which comments may cut into any number of pieces
 	inText, phonetic := false, false
 	for {
 		token, err := d.RawToken()
@@ -54,9 +56,7 @@ func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err err
 		case xml.StartElement:
 			switch t.Name.Local {
 			case "t", "v":
-				if inText = !phonetic; inText {
-					runs = append(runs, next)
-				}
+				inText, text = !phonetic, text[:0]
 			case "f":
 				formula = true
 			case "r":
@@ -72,9 +72,13 @@ func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err err
 			}
 		case xml.CharData:
 			if inText {
-				runs[len(runs)-1].text += unescape(string(t))
+				text = append(text, t...)
 			}
 		case xml.EndElement:
+			if inText && (len(text) > 0 || runs == nil) {
+				next.text = unescape(string(text))
+				runs = append(runs, next)
+			}
 			inText = false
 		}
 	}
@@ -105,13 +109,13 @@ func joined(runs []run) string {
 }
 
 // textCell reads each run in its own font, or else in the cell's.
-func textCell(runs []run, font oldfont.Font) Cell {
+func (m *memo) textCell(runs []run, font oldfont.Font) Cell {
 	shown := slices.Clone(runs)
 	for i, r := range shown {
 		if !r.named {
 			r.font = font
 		}
-		shown[i].text = r.font.Decode(r.text)
+		shown[i].text = m.convert(conversion{r.text, r.font, true})
 	}
 	if slices.Equal(shown, runs) {
 		return Cell{Text: joined(runs)}
@@ -123,29 +127,44 @@ func textCell(runs []run, font oldfont.Font) Cell {
 type sharedStrings struct {
 	texts []string
 	mixed map[int][]run // the few that name an old font or strike text through
+	size  int
 }
 
-func (s *sharedStrings) read(r io.Reader) error {
-	const overhead = 16 // bytes that a string takes beside its text
-	s.mixed = map[int][]run{}
-	size := 0
-	return eachElement(r, "sst", "si", func(d *xml.Decoder, _ xml.StartElement) error {
+func (w *workbook) readSharedStrings(r io.Reader) error {
+	work := meter{file: w.content}
+	return eachElement(work.markup(r), "sst", "si", func(d *xml.Decoder, _ xml.StartElement) error {
 		runs, _, err := readRuns(d, "si")
-		if slices.ContainsFunc(runs, func(r run) bool { return r.font != oldfont.Unicode || r.struck }) {
-			s.mixed[len(s.texts)] = runs
-		}
-		text := joined(runs)
-		s.texts = append(s.texts, text)
-		if size += len(text) + overhead*max(1, len(runs)); size > maxStrings {
-			return ErrTooLarge
-		}
-		return err
+		return cmp.Or(err, w.shared.add(runs))
 	})
 }
 
-func (s *sharedStrings) at(number string) ([]run, error) {
+func (s *sharedStrings) add(runs []run) error {
+	const overhead = 16 // bytes that a string takes beside its text
+	if slices.ContainsFunc(runs, func(r run) bool { return r.font != oldfont.Unicode || r.struck }) {
+		if s.mixed == nil {
+			s.mixed = map[int][]run{}
+		}
+		s.mixed[len(s.texts)] = runs
+	}
+	text := joined(runs)
+	s.texts = append(s.texts, text)
+	if s.size += len(text) + overhead*max(1, len(runs)); s.size > maxStrings {
+		return errTooManyStrings
+	}
+	return nil
+}
+
+// named returns a text by its number as .xlsx writes it.
+func (s *sharedStrings) named(number string) ([]run, error) {
 	i, err := strconv.Atoi(strings.TrimSpace(number))
-	if err != nil || i < 0 || i >= len(s.texts) {
+	if err != nil {
+		return nil, errBroken
+	}
+	return s.at(i)
+}
+
+func (s *sharedStrings) at(i int) ([]run, error) {
+	if i < 0 || i >= len(s.texts) {
 		return nil, errBroken
 	}
 	if runs, ok := s.mixed[i]; ok {

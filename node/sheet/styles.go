@@ -36,7 +36,7 @@ func (c colour) isRedOrGrey() bool {
 	if c.Theme != nil { // the first two are white and black
 		return *c.Theme == 0 && c.Tint < -0.1 || *c.Theme == 1 && c.Tint > 0.3
 	}
-	if rgb, err := strconv.ParseUint(c.RGB, 16, 32); err == nil {
+	if rgb, err := strconv.ParseUint(shortened(c.RGB), 16, 32); err == nil {
 		r, g, b := rgb>>16&0xff, rgb>>8&0xff, rgb&0xff
 		return r >= 0xb0 && max(g, b) <= 0x50 || r == g && g == b && r >= 0x70 && r <= 0xdd
 	}
@@ -45,39 +45,58 @@ func (c colour) isRedOrGrey() bool {
 
 var (
 	formatLiterals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].`)
+	unquote        = strings.NewReplacer(`"`, "", `\`, "").Replace
 	formatZeros    = regexp.MustCompile(`^(0[0#]*)(?:\.(0+))?$`)
 	formatAround   = regexp.MustCompile(`^((?:"[^"]*"|\\.)*)(?:General|[0#,]*[0#](?:\.[0#]+)?)((?:"[^"]*"|\\.|` +
 		` )*)(?:;|$)`)
 )
 
-func (w *workbook) readStyles(part string) error {
-	var all struct {
-		Formats []struct {
-			ID   int    `xml:"numFmtId,attr"`
-			Code string `xml:"formatCode,attr"`
-		} `xml:"numFmts>numFmt"`
-		Fonts []struct {
-			Name struct {
-				Value string `xml:"val,attr"`
-			} `xml:"name"`
-			Strike *struct {
-				Value string `xml:"val,attr"`
-			} `xml:"strike"`
-			Colour colour `xml:"color"`
-		} `xml:"fonts>font"`
-		Fills []struct {
-			Colour colour `xml:"patternFill>fgColor"`
-		} `xml:"fills>fill"`
-		Cells []struct {
-			Format int  `xml:"numFmtId,attr"`
-			Font   uint `xml:"fontId,attr"`
-			Fill   uint `xml:"fillId,attr"`
-		} `xml:"cellXfs>xf"`
-	}
-	err := w.unmarshal(part, &all)
+// styleTable is the formatting that a workbook stores. It has the shape of the part of an .xlsx file.
+type styleTable struct {
+	Formats []formatEntry `xml:"numFmts>numFmt"`
+	Fonts   []fontEntry   `xml:"fonts>font"`
+	Fills   []fillEntry   `xml:"fills>fill"`
+	Cells   []cellEntry   `xml:"cellXfs>xf"`
+}
+
+type formatEntry struct {
+	ID   int    `xml:"numFmtId,attr"`
+	Code string `xml:"formatCode,attr"`
+}
+
+type fontEntry struct {
+	Name   property  `xml:"name"`
+	Strike *property `xml:"strike"`
+	Colour colour    `xml:"color"`
+}
+
+func (f fontEntry) isStruck() bool { return f.Strike != nil && isOn(f.Strike.Value) }
+
+type property struct {
+	Value string `xml:"val,attr"`
+}
+
+type fillEntry struct {
+	Colour colour `xml:"patternFill>fgColor"`
+}
+
+type cellEntry struct {
+	Format int  `xml:"numFmtId,attr"`
+	Font   uint `xml:"fontId,attr"`
+	Fill   uint `xml:"fillId,attr"`
+}
+
+// longestName is how much of a number format, a font's name or a colour is read. Excel allows no more.
+const longestName = 255
+
+func shortened(name string) string { return name[:min(len(name), longestName)] }
+
+// styles returns the meaning of each cell format.
+func (all *styleTable) styles() []style {
+	styles := make([]style, 0, len(all.Cells))
 	formats := map[int]style{}
 	for _, f := range all.Formats {
-		formats[f.ID] = styleOf(f.Code)
+		formats[f.ID] = styleOf(shortened(f.Code))
 	}
 	for _, c := range all.Cells {
 		s, own := formats[c.Format]
@@ -87,20 +106,19 @@ func (w *workbook) readStyles(part string) error {
 		}
 		if c.Font < uint(len(all.Fonts)) {
 			font := all.Fonts[c.Font]
-			s.font, s.tinted = oldfont.OfFont(font.Name.Value), font.Colour.isRedOrGrey()
-			s.struck = font.Strike != nil && isOn(font.Strike.Value)
+			s.font, s.tinted = oldfont.OfFont(shortened(font.Name.Value)), font.Colour.isRedOrGrey()
+			s.struck = font.isStruck()
 		}
 		s.tinted = s.tinted || c.Fill < uint(len(all.Fills)) && all.Fills[c.Fill].Colour.isRedOrGrey()
-		w.styles = append(w.styles, s)
+		styles = append(styles, s)
 	}
-	return err
+	return styles
 }
 
 func styleOf(format string) style {
 	bare := strings.ToLower(formatLiterals.ReplaceAllString(format, ""))
 	s := style{percent: strings.HasSuffix(bare, "%")}
 	if m := formatAround.FindStringSubmatch(format); m != nil && len(format) < 64 {
-		unquote := strings.NewReplacer(`"`, "", `\`, "").Replace
 		s.before, s.after = unquote(m[1]), unquote(m[2])
 	}
 	if zeros := formatZeros.FindStringSubmatch(bare); zeros != nil && len(bare) < 32 {
@@ -124,7 +142,7 @@ func (s style) shown(n float64, text string) string {
 }
 
 // number reads a stored number as the person who typed it sees it.
-func (w *workbook) number(stored string, s style) Cell {
+func (c *catalog) number(stored string, s style) Cell {
 	const lastDay = 2958465 // of the year 9999
 	n, err := strconv.ParseFloat(stored, 64)
 	switch {
@@ -133,7 +151,7 @@ func (w *workbook) number(stored string, s style) Cell {
 	case s.date && n >= 0 && n < 1:
 		return Cell{Text: FromSerial(n).Format("15:04")}
 	case s.date && n >= 1 && n <= lastDay:
-		if w.from1904 {
+		if c.from1904 {
 			n += 1462
 		}
 		cell := Cell{Text: FromSerial(n).Format(DateLayout), Kind: Date}

@@ -39,7 +39,7 @@ func openText(open Opener, hint Hint) (*Book, error) {
 		book.Delimiter = delimiterOf(sample, hint)
 		scan = func(r io.Reader, emit func(Row) error) error { return scanText(r, book.Delimiter, emit) }
 	}
-	book.Sheets = []*Sheet{{scan: func(emit func(Row) error) error {
+	book.Sheets = []*Sheet{{memo: &memo{}, scan: func(emit func(Row) error) error {
 		return open.read(func(r io.Reader) error { return scan(set.decode(r), emit) })
 	}}}
 	return book, nil

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"encoding/xml"
 	"errors"
+	"fmt"
 	"io"
 	"net/url"
 	"path"
@@ -19,13 +20,12 @@ import (
 var errBroken = refuse("không mở được bảng tính này: tệp hỏng hoặc bị cắt ngang khi chép; hãy lưu hoặc chép lại",
 	"the Excel workbook can't be opened: it is damaged or was cut off; save or copy it again")
 
-// workbook is what the sheets of an .xlsx file share.
+// workbook is an .xlsx file.
 type workbook struct {
-	parts    map[string]*zip.File // by name in lower case
-	folder   string               // of the main part, from which relative names count
-	from1904 bool                 // days count from 1904, as on old Macs
-	styles   []style
-	shared   sharedStrings
+	catalog
+	parts       map[string]*zip.File // by name in lower case
+	folder      string               // of the main part, from which relative names count
+	description description
 }
 
 func openWorkbook(open Opener) (*Book, error) {
@@ -33,7 +33,8 @@ func openWorkbook(open Opener) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
-	w, book := &workbook{parts: map[string]*zip.File{}}, &Book{file: file}
+	w := &workbook{parts: map[string]*zip.File{}, description: description{listed: map[string]int{}}}
+	book := &Book{file: file}
 	if err = w.unzip(file); err == nil {
 		book.Sheets, err = w.sheets()
 	}
@@ -67,7 +68,8 @@ func (w *workbook) unzip(file io.Reader) error {
 	if err != nil {
 		return err
 	}
-	z, err := zip.NewReader(at, size)
+	w.content = allowanceFor(size)
+	z, err := readDirectory(at, maxZipDirectory, func(r io.ReaderAt) (*zip.Reader, error) { return zip.NewReader(r, size) })
 	if err != nil {
 		return err
 	}
@@ -149,7 +151,7 @@ var errNoWorkbook = refuse(
 	"this isn't an .xlsx workbook (perhaps .ods, .xlsb, Word or a zip archive); open it and save the list as .xlsx")
 
 func (w *workbook) unmarshal(name string, v any) error {
-	return w.part(name).read(func(r io.Reader) error { return newDecoder(&budget{r, maxPart}).Decode(v) })
+	return w.part(name).read(func(r io.Reader) error { return w.description.decode(r, v) })
 }
 
 // sheets lists the worksheets that a person sees.
@@ -175,18 +177,27 @@ func (w *workbook) sheets() ([]*Sheet, error) {
 	if index.XMLName.Local != "workbook" {
 		return nil, errNoWorkbook
 	}
-	if len(index.Sheets) > maxSheets {
-		return nil, refuse("bảng tính có hơn %d trang; hãy chép danh sách sang một tệp riêng", "the workbook has more than %d sheets; copy the list into a file of its own", maxSheets)
-	}
 	w.from1904 = index.Properties.From1904
 	worksheets, err := w.related(main)
-	var sheets []*Sheet
-	for _, s := range index.Sheets {
-		if name, ok := worksheets[s.ID]; ok && (s.State == "" || s.State == "visible") {
-			sheets = append(sheets, &Sheet{Name: s.Name, scan: (&worksheet{workbook: w, open: w.part(name)}).scan})
-		}
+	if err != nil {
+		return nil, err
 	}
-	return sheets, err
+	var sheets []*Sheet
+	taken := map[*zip.File]bool{}
+	for _, s := range index.Sheets {
+		name, ok := worksheets[s.ID]
+		if !ok || s.State != "" && s.State != "visible" {
+			continue
+		}
+		part := w.find(name)
+		if part != nil && taken[part] {
+			return nil, errSharedSheet
+		}
+		taken[part] = true
+		rows := &worksheet{grid: newGrid(&w.catalog), open: w.part(name)}
+		sheets = append(sheets, &Sheet{Name: fmt.Sprintf("%.255s", s.Name), scan: rows.scan, memo: &w.memo})
+	}
+	return sheets, nil
 }
 
 // related reads styles and shared strings, and returns the worksheets' parts by their ids.
@@ -202,33 +213,20 @@ func (w *workbook) related(main string) (map[string]string, error) {
 		}
 	}
 	if name, ok := others["styles"]; ok && err == nil {
-		err = w.readStyles(name)
+		var table styleTable
+		err = w.unmarshal(name, &table)
+		w.styles = table.styles()
 	}
 	if name, ok := others["sharedStrings"]; ok && err == nil && w.find(name) != nil {
-		err = w.part(name).read(w.shared.read)
+		err = w.part(name).read(w.readSharedStrings)
 	}
 	return worksheets, err
-}
-
-// budget is a reader that fails when more is read than was granted.
-type budget struct {
-	r    io.Reader
-	left int
-}
-
-func (b *budget) Read(p []byte) (int, error) {
-	if b.left <= 0 {
-		return 0, ErrTooLarge
-	}
-	n, err := b.r.Read(p)
-	b.left -= n
-	return n, err
 }
 
 // eachElement calls read at the start of each element of a name, up to the end of their parent.
 // No single one can fill the memory.
 func eachElement(r io.Reader, parent, name string, read func(*xml.Decoder, xml.StartElement) error) error {
-	limit := &budget{r: r}
+	limit := &budget{r: r, err: errLongRow}
 	d := newDecoder(limit)
 	for {
 		limit.left = 2 * MaxRowBytes // markup included

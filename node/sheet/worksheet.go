@@ -3,101 +3,121 @@ package sheet
 import (
 	"bufio"
 	"bytes"
+	"cmp"
 	"encoding/xml"
 	"errors"
 	"io"
 	"regexp"
+	"slices"
 	"strconv"
 
 	"github.com/xuri/excelize/v2"
 )
 
-// worksheet streams one sheet of a workbook.
+// worksheet streams one sheet of an .xlsx file.
 type worksheet struct {
-	*workbook
-	open   Opener
-	merges map[int][]merge // by first row; nil until read
+	grid
+	open Opener
+
+	skimmed bool
+	skimErr error
+	end     int64 // of the XML; no cell has a value beyond it
 }
 
-// merge is a cell that is merged with others. It holds for the rows down to last, and covers some columns to its right.
-type merge struct{ column, last, across int }
+var errNoMoreValues = errors.New("only empty rows follow")
 
 func (w *worksheet) scan(emit func(Row) error) error {
-	if w.merges == nil {
-		if err := w.open.read(w.readMerges); err != nil {
-			w.merges = nil
-			return broken(err)
-		}
+	if !w.skimmed {
+		w.skimmed, w.skimErr = true, w.open.read(w.skim)
 	}
-	above, number := map[int]spanned{}, 0
-	return broken(w.open.read(func(r io.Reader) error {
-		return eachElement(r, "worksheet", "row", func(d *xml.Decoder, e xml.StartElement) error {
-			said, _ := strconv.Atoi(attribute(e, "r"))
-			number = max(number+1, said)
+	if w.skimErr != nil {
+		return broken(w.skimErr)
+	}
+	w.restart()
+	number := 0
+	err := w.open.read(func(r io.Reader) error {
+		return eachElement(w.work.markup(r), "worksheet", "row", func(d *xml.Decoder, e xml.StartElement) error {
+			if d.InputOffset() > w.end {
+				return errNoMoreValues
+			}
+			said, _ := strconv.ParseInt(attribute(e, "r"), 10, 30)
+			number = max(number+1, int(said))
 			row := Row{Number: number}
 			row.Hidden, _ = strconv.ParseBool(attribute(e, "hidden"))
-			if err := w.readCells(d, &row); err != nil || len(row.Cells) == 0 {
+			if err := w.readCells(d, &row); err != nil {
 				return err
 			}
-			w.fillDown(&row, above)
-			return emit(row)
+			return w.finish(row, emit)
 		})
-	}))
+	})
+	if errors.Is(err, errNoMoreValues) {
+		return nil
+	}
+	return broken(err)
 }
 
-var mergeTag = regexp.MustCompile(`^(?:\w+:)?mergeCell\s+ref=["'](\w+):(\w+)`)
-
-// readMerges skims the sheet for its merged cells, which are listed after all rows. Reading it
-// to its end also verifies its checksum.
-func (w *worksheet) readMerges(r io.Reader) error {
-	w.merges = map[int][]merge{}
-	tags := bufio.NewReaderSize(r, sampleBytes)
-	for count, across := 0, 0; count <= maxMerges; {
-		tag, err := tags.ReadSlice('<')
-		switch {
-		case errors.Is(err, io.EOF):
-			return nil
-		case err != nil && !errors.Is(err, bufio.ErrBufferFull):
+// skim finds the merged cells, which are listed after all rows, and the end of the values, which a million formatted
+// rows may follow. It is much faster than parsing. Reading the sheet to its end also verifies its checksum.
+func (w *worksheet) skim(r io.Reader) error {
+	chunks, merges := bufio.NewScanner(r), meter{file: w.content}
+	chunks.Buffer(make([]byte, sampleBytes), sampleBytes)
+	chunks.Split(betweenTags)
+	for offset := int64(0); chunks.Scan(); {
+		chunk := chunks.Bytes()
+		if offset += int64(len(chunk)); mayHaveValue(chunk) {
+			w.end = offset
+		}
+		if err := w.readMerges(chunk, &merges); err != nil {
 			return err
-		case !bytes.Contains(tag, []byte("mergeCell")):
-			continue
-		}
-		if corners := mergeTag.FindSubmatch(tag); corners != nil {
-			column, first, err := excelize.CellNameToCoordinates(string(corners[1]))
-			right, last, _ := excelize.CellNameToCoordinates(string(corners[2]))
-			if err != nil || last < first {
-				continue
-			}
-			if last > first {
-				count++
-			} else if across++; across > maxMerges { // they only tell headings from data, so the rest can be dropped
-				continue
-			}
-			w.merges[first] = append(w.merges[first], merge{column - 1, last, min(max(0, right-column), MaxColumns)})
 		}
 	}
-	return ErrTooLarge
+	return chunks.Err()
 }
 
-func (w *worksheet) fillDown(row *Row, above map[int]spanned) {
-	for column, s := range above {
-		if s.last < row.Number {
-			delete(above, column)
-			continue
-		}
-		row.Cells = padded(row.Cells, column+1)
-		row.Cells[column] = s.repeated()
+// betweenTags splits XML into long chunks that don't end within a tag, unless one tag is as long as a chunk.
+func betweenTags(data []byte, atEnd bool) (int, []byte, error) {
+	n := len(data)
+	if n == 0 || !atEnd && n < sampleBytes {
+		return 0, nil, nil
 	}
-	for _, m := range w.merges[row.Number] {
-		if row.At(m.column).Text != "" {
-			row.Cells[m.column].Across = uint16(m.across)
-			above[m.column] = spanned{row.Cells[m.column], m.last}
+	if last := bytes.LastIndexByte(data, '<'); !atEnd && last > 0 {
+		n = last
+	}
+	return n, data[:n], nil
+}
+
+// mayHaveValue looks for the end tag of a cell, which an empty cell doesn't need. XML allows a space within that tag.
+func mayHaveValue(chunk []byte) bool {
+	hasEnd := func(end string) bool { return bytes.Contains(chunk, []byte(end)) }
+	return slices.ContainsFunc([]string{"c>", "v>", "is>", "/c "}, hasEnd)
+}
+
+var mergeRange = regexp.MustCompile(`^\s+ref=["'](\w{2,10}):(\w{2,10})["']`)
+
+func (w *worksheet) readMerges(chunk []byte, work *meter) error {
+	const longest = 64 // bytes up to the end of the range
+	for {
+		_, rest, found := bytes.Cut(chunk, []byte("mergeCell"))
+		if !found {
+			return nil
+		}
+		chunk = rest
+		err := work.spend(cellCost)
+		if corners := mergeRange.FindSubmatch(rest[:min(len(rest), longest)]); corners != nil && err == nil {
+			left, first, badCorner := excelize.CellNameToCoordinates(string(corners[1]))
+			right, last, _ := excelize.CellNameToCoordinates(string(corners[2]))
+			if badCorner == nil {
+				err = w.addMerge(first, last, left-1, right-1)
+			}
+		}
+		if err != nil {
+			return err
 		}
 	}
 }
 
 func (w *worksheet) readCells(d *xml.Decoder, row *Row) error {
-	for column, size := 0, 0; size <= MaxRowBytes; {
+	for column := 0; ; {
 		token, err := d.RawToken()
 		if err != nil || ends(token, "row") {
 			return err
@@ -111,43 +131,23 @@ func (w *worksheet) readCells(d *xml.Decoder, row *Row) error {
 				return err
 			}
 		}
-		switch cell, err := w.readCell(d, e); {
-		case err != nil:
+		cell, err := w.readCell(d, e)
+		if err == nil {
+			err = w.put(row, column-1, cell)
+		}
+		if err != nil {
 			return err
-		case cell.Text == "":
-		case column < 1 || column > MaxColumns:
-			return tooWide(row.Number)
-		default:
-			row.Cells = padded(row.Cells, column)
-			row.Cells[column-1] = cell
-			size += len(cell.Text)
 		}
 	}
-	return ErrTooLarge
 }
 
-func (w *worksheet) readCell(d *xml.Decoder, e xml.StartElement) (cell Cell, err error) {
-	var s style
-	if i, _ := strconv.Atoi(attribute(e, "s")); i >= 0 && i < len(w.styles) {
-		s = w.styles[i]
+func (w *worksheet) readCell(d *xml.Decoder, e xml.StartElement) (cell stored, err error) {
+	cell.kind = cmp.Or(attribute(e, "t"), "n")
+	cell.style, _ = strconv.Atoi(attribute(e, "s"))
+	cell.runs, cell.formula, err = readRuns(d, "c")
+	if err == nil && cell.kind == "s" && joined(cell.runs) != "" {
+		cell.kind = "str"
+		cell.runs, err = w.shared.named(joined(cell.runs))
 	}
-	runs, formula, err := readRuns(d, "c")
-	switch kind, stored := attribute(e, "t"), joined(runs); {
-	case formula && stored == "" && (kind != "str" || runs == nil): // an empty text is a result
-		cell = Cell{Text: "=…", Kind: Failed}
-	case err != nil, stored == "":
-	case kind == "s":
-		runs, err = w.shared.at(stored)
-		cell = textCell(runs, s.font)
-	case kind == "e":
-		cell = Cell{Text: stored, Kind: Failed}
-	case kind == "b":
-		cell = Cell{Text: strconv.FormatBool(stored == "1")}
-	case kind == "" || kind == "n":
-		cell = w.number(stored, s)
-	default:
-		cell = textCell(runs, s.font)
-	}
-	cell.Formula, cell.Tinted, cell.Struck = formula, s.tinted, strikeOf(runs, s.struck)
 	return cell, err
 }

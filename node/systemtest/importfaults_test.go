@@ -17,7 +17,7 @@ const head = "so,noi_dung,ngay\n"
 // brokenFiles are files that can't be imported, with what is said of each.
 var brokenFiles = map[string]struct{ text, says string }{
 	"russian.csv":   {head + "1,\xcd\xf3\xe4\xe8,01/03/2025 08:00\n", "UTF-8"},
-	"old.xls":       {"\xd0\xcf\x11\xe0", ".xlsx"},
+	"old.xls":       {"\x09\x04\x06\x00", ".xlsx"},
 	"column.csv":    {"so,noi_dung\n1,Đường hỏng\n", "ngay"},
 	"truncated.csv": {head + "1,Đường hỏng,01/03/2025 08:00\n2,\"Đèn tắt", "row 3"},
 	"excel.csv":     {"PK\x03\x04....", "Excel"},

@@ -6,7 +6,7 @@ export const editorVi = {
   lead: 'Tỉnh tạo một lần, mọi xã đều có sổ.',
   drop: 'Thả vào đây danh sách Excel mà sở, ngành đang dùng',
   dropHint:
-    'Mỗi cột thành một ô. Các dòng trong tệp chỉ dùng để đoán và tính thử, không được lưu. Nhận .xlsx, .csv, hoặc sổ đã xuất ra .yaml.',
+    'Mỗi cột thành một ô. Các dòng trong tệp chỉ dùng để đoán và tính thử, không được lưu. Nhận .xlsx, .xls, .csv, hoặc sổ đã xuất ra .yaml.',
   chooseFile: 'Chọn tệp',
   otherFile: 'Chọn tệp khác',
   tooLarge: 'Tệp lớn hơn 4 MB. Hãy dùng một phần của danh sách làm mẫu.',
@@ -181,7 +181,7 @@ export const editorEn: typeof editorVi = {
   lead: 'The province makes it once, and every commune has it.',
   drop: 'Drop the Excel list that the department uses here',
   dropHint:
-    "Each column becomes a field. The rows are only used to guess and to try the counts, and aren't stored. It takes .xlsx, .csv, or a register that was written out as .yaml.",
+    "Each column becomes a field. The rows are only used to guess and to try the counts, and aren't stored. It takes .xlsx, .xls, .csv, or a register that was written out as .yaml.",
   chooseFile: 'Choose a file',
   otherFile: 'Choose another file',
   tooLarge: 'The file is larger than 4 MB. Use a part of the list as the model.',

@@ -3,7 +3,7 @@ export const listsVi = {
   title: 'Nhập danh sách',
   lead: 'Bạn sẽ thấy ai mới, ai thay đổi, ai không còn trước khi có gì được ghi.',
   kindsHint:
-    'Danh sách hộ và nhân khẩu, danh sách hộ nghèo, cận nghèo, hoặc danh sách chi trả. Tệp .xlsx hoặc .csv, để nguyên như đang có; cả xã hay một thôn đều được.',
+    'Danh sách hộ và nhân khẩu, danh sách hộ nghèo, cận nghèo, hoặc danh sách chi trả. Tệp .xlsx, .xls hoặc .csv, để nguyên như đang có; cả xã hay một thôn đều được.',
   tooLarge: 'Tệp lớn hơn {{n}} MB. Hãy nhập vài thôn một lần.',
   kind: 'Loại danh sách',
   kinds: {
@@ -109,7 +109,7 @@ export const listsEn = {
   title: 'Import a list',
   lead: 'You will see who is new, changed or gone before anything is saved.',
   kindsHint:
-    'A list of households and residents, of poor and near-poor households, or of payments. An .xlsx or .csv file as it is, of the whole commune or of one hamlet.',
+    'A list of households and residents, of poor and near-poor households, or of payments. An .xlsx, .xls or .csv file as it is, of the whole commune or of one hamlet.',
   tooLarge: 'The file is larger than {{n}} MB. Import a few hamlets at a time.',
   kind: 'Kind of list',
   kinds: {

@@ -4,7 +4,7 @@ export const sheetsVi = {
   title: '{{list}}: nhập từ Excel',
   drop: 'Kéo tệp vào đây',
   kinds:
-    'Excel (.xlsx), CSV hoặc Unicode Text. Không cần bỏ tiêu đề, dòng tổng hay đổi phông chữ cũ. Bạn được xem trước khi lưu.',
+    'Excel (.xlsx, .xls), CSV hoặc Unicode Text. Không cần bỏ tiêu đề, dòng tổng hay đổi phông chữ cũ. Bạn được xem trước khi lưu.',
   choose: 'Chọn tệp',
   another: 'Chọn tệp khác',
   template: 'Tải mẫu trống',
@@ -100,7 +100,7 @@ export const sheetsEn: typeof sheetsVi = {
   title: '{{list}}: import from Excel',
   drop: 'Drop a file here',
   kinds:
-    'Excel (.xlsx), CSV or Unicode text, with its titles, totals and old fonts. You see it first; nothing is saved yet.',
+    'Excel (.xlsx, .xls), CSV or Unicode text, with its titles, totals and old fonts. You see it first; nothing is saved yet.',
   choose: 'Choose a file',
   another: 'Choose another file',
   template: 'Get an empty template',
