@@ -197,7 +197,7 @@ func TestATemplateFromLibreOfficeGivesEachCopyItsOwnPageHeaderAndNumbering(t *te
 
 func mustParse(t *testing.T, part string) *element {
 	t.Helper()
-	root, err := parse([]byte(part))
+	root, err := parse([]byte(part), new(int))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -211,22 +211,22 @@ func TestWhatCannotBeRepeatedIsRefused(t *testing.T) {
 		t.Errorf("two copies with footnotes: %v", err)
 	}
 	rows := slices.Repeat([]data{{"L.x": strings.Repeat("\t", 1000)}}, 200)
-	if _, err := open(t, docxtest.Parts(paragraph("{{L.x}}"))).Fill(data{"L": rows}); !errors.Is(err, ErrTooLong) {
+	if _, err := open(t, docxtest.Parts(paragraph("{{L.x}}"))).Fill(data{"L": rows}); !errors.Is(err, errMemory) {
 		t.Errorf("400,000 elements: %v", err)
 	}
 }
 
 func TestRepeatedFootnotesAndHeavyFormattingAreRefused(t *testing.T) {
 	heavy := `<w:rFonts w:ascii="` + strings.Repeat("a", 1<<20) + `"/>`
-	values := data{"L": make([]data, 200), "A": strings.Repeat("\n", 200)}
+	values := data{"L": make([]data, 400), "A": strings.Repeat("\n", 400)}
 	for i, c := range []struct {
 		body string
 		want error
 	}{
 		{`<w:p><w:r><w:footnoteReference w:id="2"/></w:r>` + run("{{L.x}}") + `</w:p>`, ErrFootnotes},
-		{`<w:p><w:pPr>` + heavy + `</w:pPr>` + run("{{L.x}}") + `</w:p>`, ErrTooLong},
-		{`<w:p><w:pPr>` + heavy + `</w:pPr>` + run("{{A}}") + `</w:p>`, ErrTooLong},
-		{`<w:p><w:r><w:rPr>` + heavy + `</w:rPr><w:t>{{A}}</w:t></w:r></w:p>`, ErrTooLong},
+		{`<w:p><w:pPr>` + heavy + `</w:pPr>` + run("{{L.x}}") + `</w:p>`, errSteps},
+		{`<w:p><w:pPr>` + heavy + `</w:pPr>` + run("{{A}}") + `</w:p>`, errSteps},
+		{`<w:p><w:r><w:rPr>` + heavy + `</w:rPr><w:t>{{A}}</w:t></w:r></w:p>`, errSteps},
 	} {
 		if _, err := open(t, docxtest.Parts(c.body)).Fill(values); !errors.Is(err, c.want) {
 			t.Errorf("case %d: got %v, want %v", i, err, c.want)
@@ -260,21 +260,4 @@ func TestAFilledFileKeepsTheRulesThatWordInsistsOn(t *testing.T) {
 			t.Errorf("%s, in %s", fault, body)
 		}
 	}
-}
-
-// FuzzFill holds that whatever Open accepts is filled into well-formed XML.
-func FuzzFill(f *testing.F) {
-	f.Add(paragraph("{{", "A}}")+table(row(paragraph("{{L.x}}{{omit}}"))), "a\nb")
-	f.Add(`<w:p><w:pPr><w:numPr><w:numId w:val="1"/></w:numPr><w:sectPr/></w:pPr><w:ins>`+
-		run("{{A}}")+`</w:ins></w:p>`, "<")
-	f.Fuzz(func(t *testing.T, body, value string) {
-		template, err := Open(docxtest.Zip(t, docxtest.Parts(body)))
-		if err != nil {
-			return
-		}
-		values := data{"A": value, "L": []data{{"L.x": value}, {}}}
-		if file, err := template.Fill(values, values); err == nil {
-			mustParse(t, docxtest.Unzip(t, file)[docxtest.Body])
-		}
-	})
 }

@@ -11,20 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// The limits of a template.
-const (
-	MaxBytes    = 512 << 10 // as a file
-	maxUnpacked = 4 << 20
-	maxParts    = 200
-	maxTags     = 300_000 // in all parts that are parsed; Word's own files reach maxUnpacked first
-)
-
 // The reasons why a file is no template.
 var (
-	ErrTooLarge = node.Errorf(node.TooLarge,
-		"Tệp mẫu quá lớn (tối đa %d KB, và %d MB sau khi giải nén). Hãy bỏ bớt hoặc nén ảnh trong tệp.",
-		"the template is too large (at most %d KB, and %d MB unpacked); remove or compress its pictures",
-		MaxBytes>>10, maxUnpacked>>20)
 	ErrNotWord = invalid("Đây không phải tệp Word. Hãy chọn một tệp .docx.",
 		"this is not a Word file; choose a .docx file")
 	ErrDamaged = invalid("Tệp này bị hỏng hoặc chưa chép xong. Hãy mở bằng Word rồi lưu lại thành .docx.",
@@ -57,9 +45,12 @@ type Template struct {
 	parts     map[string][]byte
 	trees     map[string]*element // the XML parts that were parsed; these replace those in parts
 	main      string              // the name of the part with the body
-	margins   map[string]string   // the headers and footers with placeholders, by the ids of their relationships
+	margins   map[string]string   // the names of the headers and footers, by the ids of their relationships
+	varying   map[string]bool     // the parts with placeholders or fields, which may differ between copies
 	numbering string              // the name of the part that defines numbered lists, if there is one
-	tags      int                 // how many have been parsed
+	styles    styles
+
+	nodes, placeholders, brokenSought int // how many there have been
 }
 
 // Open reads a template. Its errors say in a sentence what is wrong with the file.
@@ -68,26 +59,10 @@ func Open(content []byte) (*Template, error) {
 	if err != nil {
 		return nil, err
 	}
-	t := &Template{parts: parts, trees: map[string]*element{}, margins: map[string]string{}}
-	if err := t.findBody(); err != nil {
-		return nil, err
-	}
-	if err := t.checkSafety(); err != nil {
-		return nil, err
-	}
-	t.prepare(t.trees[t.main])
-	for _, rel := range t.relationships(t.main) {
-		name := resolve(t.main, rel.get("Target"))
-		switch tree, kind := t.trees[name], path.Base(rel.get("Type")); {
-		case tree == nil:
-		case kind == "numbering":
-			t.numbering = name
-		case kind == "settings":
-			tree.remove("w:trackRevisions", "w:attachedTemplate")
-		case slices.Contains(commentKinds, kind):
-			tree.children = nil
-		case (kind == "header" || kind == "footer") && t.prepare(tree):
-			t.margins[rel.get("Id")] = name
+	t := &Template{parts: parts, trees: map[string]*element{}, margins: map[string]string{}, varying: map[string]bool{}}
+	for _, step := range []func() error{t.findBody, t.checkSafety, t.readStyles, t.prepareParts} {
+		if err := step(); err != nil {
+			return nil, err
 		}
 	}
 	return t, nil
@@ -102,7 +77,7 @@ func unpack(content []byte) (map[string][]byte, error) {
 		return nil, ErrDamaged
 	}
 	if len(archive.File) > maxParts {
-		return nil, ErrTooLarge
+		return nil, errParts
 	}
 	parts, seen, room := map[string][]byte{}, map[string]bool{}, int64(maxUnpacked)
 	for _, file := range archive.File {
@@ -195,10 +170,7 @@ func (t *Template) findBody() error {
 
 func (t *Template) tree(name string) (root *element, err error) {
 	if t.trees[name] == nil {
-		if t.tags += bytes.Count(t.parts[name], []byte("<")); t.tags > maxTags {
-			return nil, ErrTooLarge
-		}
-		t.trees[name], err = parse(t.parts[name])
+		t.trees[name], err = parse(t.parts[name], &t.nodes)
 	}
 	return t.trees[name], err
 }

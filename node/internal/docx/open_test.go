@@ -30,6 +30,12 @@ func referringTo(kind, target, more string) map[string]string {
 	return with(map[string]string{relationshipsOf(docxtest.Body): list})
 }
 
+func linkedPicture(sources string) map[string]string {
+	parts := referringTo("image", "https://example.invalid/a.png", external)
+	parts[docxtest.Body] = docxtest.Parts(`<a:blip ` + sources + `/>`)[docxtest.Body]
+	return parts
+}
+
 func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 	zipped := func(parts map[string]string) []byte { return docxtest.Zip(t, parts) }
 	body := func(xml string) []byte { return zipped(with(map[string]string{docxtest.Body: xml})) }
@@ -55,7 +61,7 @@ func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 		"two bodies":   {zipped(with(map[string]string{"word/Document.xml": "a"})), ErrDamaged},
 		"unclosed XML": {body("<w:document><w:body></w:document>"), ErrDamaged},
 		"entities":     {body(`<!DOCTYPE a [<!ENTITY b "c">]><w:document><w:body/></w:document>`), ErrDamaged},
-		"deep XML":     {zipped(docxtest.Parts(strings.Repeat("<a>", 200) + strings.Repeat("</a>", 200))), ErrDamaged},
+		"deep XML":     {zipped(docxtest.Parts(strings.Repeat("<a>", 200) + strings.Repeat("</a>", 200))), errDepth},
 		"another prefix": {
 			zipped(docxtest.Parts(`<x:p xmlns:x="http://schemas.openxmlformats.org/wordprocessingml/2006/main"/>`)),
 			ErrDamaged,
@@ -70,12 +76,13 @@ func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 		"relationships in capitals": {
 			zipped(with(map[string]string{"word/_rels/DOCUMENT.xml.rels": docxtest.Relationships()})), ErrDamaged,
 		},
-		"countless elements": {zipped(docxtest.Parts(strings.Repeat("<a/>", maxTags))), ErrTooLarge},
+		"countless elements": {zipped(docxtest.Parts(strings.Repeat("<a/>", maxNodes))), errNodes},
 		"renamed macros":     {zipped(referringTo("vbaProject", "a.bin", "")), ErrMacros},
 		"embedded object":    {zipped(referringTo("oleObject", "a.bin", "")), ErrEmbedded},
 		"embedded HTML":      {zipped(referringTo("aFChunk", "a.html", "")), ErrEmbedded},
-		"linked picture":     {zipped(referringTo("image", "https://example.invalid/a.png", external)), ErrExternal},
-		"link to a file":     {zipped(referringTo("hyperlink", "file:///a.txt", external)), ErrExternal},
+		"linked picture":     {zipped(linkedPicture(`r:link="r1"`)), ErrExternal},
+		"linked workbook":    {zipped(referringTo("oleObject", "file:///a.xlsx", external)), ErrExternal},
+		"add-in in the text": {zipped(referringTo("webextension", "a.xml", "")), ErrEmbedded},
 	} {
 		if _, err := Open(c.file); !errors.Is(err, c.want) {
 			t.Errorf("%s: got %v, want %v", name, err, c.want)
@@ -84,19 +91,20 @@ func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 }
 
 func field(code ...string) string {
-	return `<w:p><w:r><w:fldChar w:fldCharType="begin"/><w:instrText>` +
-		strings.Join(code, `</w:instrText></w:r><w:r><w:instrText>`) +
-		`</w:instrText><w:fldChar w:fldCharType="separate"/><w:t>1</w:t><w:fldChar w:fldCharType="end"/></w:r></w:p>`
+	mark := func(kind string) string { return `<w:r><w:fldChar w:fldCharType="` + kind + `"/></w:r>` }
+	const opening, closing = `<w:r><w:instrText xml:space="preserve">`, `</w:instrText></w:r>`
+	return `<w:p>` + mark("begin") + opening + strings.Join(code, closing+opening) + closing + mark("separate") +
+		run("1") + mark("end") + `</w:p>`
 }
 
 func TestOnlyFieldsThatFetchNothingAreAccepted(t *testing.T) {
 	for body, refused := range map[string]string{
-		field(` PAGE \* MERGEFORMAT`):                          "",
-		field(`HYPERLINK \l "top"`):                            "",
-		field(`HYPERLINK "https://example.invalid"`):           "",
-		field(`HYPERLINK "file:///a.txt"`):                     "HYPERLINK",
-		field(" INCLUDE", `TEXT "a.txt"`):                      "INCLUDETEXT",
-		`<w:p><w:fldSimple w:instr="includepicture a"/></w:p>`: "INCLUDEPICTURE",
+		field(` PAGE \* MERGEFORMAT`):                "",
+		field(`HYPERLINK \l "top"`):                  "",
+		field(`HYPERLINK "https://example.invalid"`): "",
+		field(`DDEAUTO a b`):                         "DDEAUTO",
+		field(" INCLUDE", `TEXT "a.txt"`):            "INCLUDETEXT",
+		`<w:p><w:fldSimple w:instr="link a"/></w:p>`: "LINK",
 	} {
 		_, err := Open(docxtest.Zip(t, docxtest.Parts(body)))
 		if refused == "" && err != nil || refused != "" && !strings.Contains(node.Reason(err).VI, refused) {

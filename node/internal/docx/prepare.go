@@ -1,9 +1,12 @@
 package docx
 
 import (
+	"bytes"
+	"path"
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -13,17 +16,27 @@ var noteChanges = node.Text{
 	EN: "The template has tracked changes. They all count as accepted.",
 }
 
+var noteUnfilled = node.Text{
+	VI: "Mẫu có chỗ điền trong chú thích cuối trang, biểu đồ hoặc SmartArt. Máy không điền được ở những nơi đó.",
+	EN: "The template has placeholders in footnotes, charts or SmartArt. They aren't filled in there.",
+}
+
 // editingMarks are what only the author of a template needs.
 var editingMarks = strings.Fields(`w:proofErr w:lastRenderedPageBreak w:commentRangeStart w:commentRangeEnd
 	w:commentReference w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:rPrChange
 	w:pPrChange w:sectPrChange w:tblPrChange w:tblPrExChange w:tblGridChange w:trPrChange w:tcPrChange
 	w:numberingChange w:dataBinding`)
 
+// editingIDs help Word to compare versions. Some must be unique, and what has them will be repeated.
+var editingIDs = strings.Fields(`w14:paraId w14:textId w14:anchorId wp14:anchorId wp14:editId w:rsidR w:rsidRPr
+	w:rsidRDefault w:rsidP w:rsidDel w:rsidTr w:rsidSect`)
+
 // acceptChanges accepts all tracked changes, and removes comments and proofing marks.
 func (t *Template) acceptChanges(e *element) {
-	e.remove(editingMarks...)
-	e.unset("w14:paraId", "w14:textId") // They must be unique, and paragraphs will be repeated.
-	var kept, carried []*element        // carried is the content of paragraphs whose final mark was deleted
+	e.unset(editingIDs...)
+	e.children = t.appendAccepted(make([]*element, 0, len(e.children)), e)
+	kept := e.children[:0]
+	var carried []*element // the content of paragraphs whose final mark was deleted
 	for i, child := range e.children {
 		if child.name == "w:del" || child.name == "w:moveFrom" || child.child("w:trPr").child("w:del") != nil {
 			t.note(noteChanges)
@@ -34,9 +47,6 @@ func (t *Template) acceptChanges(e *element) {
 			i+1 < len(e.children) && e.children[i+1].name == "w:p"
 		t.acceptChanges(child)
 		switch {
-		case child.name == "w:ins" || child.name == "w:moveTo":
-			t.note(noteChanges)
-			kept = append(kept, child.children...)
 		case joinsNext:
 			child.remove("w:pPr")
 			carried = append(carried, child.children...)
@@ -52,34 +62,124 @@ func (t *Template) acceptChanges(e *element) {
 	e.children = kept
 }
 
+// appendAccepted adds an element's children, with the content of insertions in their place, and without editing marks.
+func (t *Template) appendAccepted(children []*element, e *element) []*element {
+	for _, child := range e.children {
+		if child.name == "w:ins" || child.name == "w:moveTo" {
+			t.note(noteChanges)
+			children = t.appendAccepted(children, child)
+		} else if !slices.Contains(editingMarks, child.name) {
+			children = append(children, child)
+		}
+	}
+	return children
+}
+
 var (
 	placeholderPattern = regexp.MustCompile(`\{\{\s*([^{}\s][^{}]{0,119})\}\}`)
 	brokenPattern      = regexp.MustCompile(`\{\{[^{}]{0,30}\}?|\{?[^{}]{0,30}\}\}`)
 )
 
-// prepare gives each placeholder of a part a run of its own, and reports whether there are any.
-func (t *Template) prepare(root *element) (found bool) {
-	root.each(func(e *element) {
-		if e.name == "w:p" && t.prepareParagraph(e) {
-			found = true
+// prepareParts makes the body, and each part that it refers to, ready for filling.
+func (t *Template) prepareParts() error {
+	t.prepare(t.main)
+	done := map[string]bool{t.main: true}
+	for _, rel := range t.relationships(t.main) {
+		name, kind := resolve(t.main, rel.get("Target")), path.Base(rel.get("Type"))
+		if (kind == "header" || kind == "footer") && t.trees[name] != nil && name != t.main {
+			t.margins[rel.get("Id")] = name
 		}
-	})
-	return found
+		if !done[name] {
+			done[name] = true
+			t.preparePart(name, kind)
+		}
+	}
+	switch {
+	case t.placeholders > maxPlaceholders:
+		return errPlaceholders
+	case t.nodes > maxNodes:
+		return errNodes
+	}
+	return nil
 }
 
-func (t *Template) prepareParagraph(paragraph *element) (found bool) {
-	texts := textsOf(paragraph)
+func (t *Template) preparePart(name, kind string) {
+	switch tree := t.trees[name]; {
+	case slices.Contains([]string{"footnotes", "endnotes", "chart", "diagramData"}, kind):
+		if bytes.Contains(t.parts[name], []byte("{{")) {
+			t.note(noteUnfilled)
+		}
+	case tree == nil:
+	case kind == "numbering":
+		t.numbering = name
+	case kind == "settings":
+		tree.remove("w:trackRevisions", "w:attachedTemplate", "w:mailMerge")
+	case slices.Contains(commentKinds, kind):
+		tree.children = nil
+	case kind == "header" || kind == "footer":
+		t.prepare(name)
+	}
+}
+
+// prepare gives each placeholder of a part a run of its own. Those of a watermark stay in its text.
+func (t *Template) prepare(name string) {
+	before := t.placeholders
+	t.trees[name].eachOwn(func(e *element) {
+		switch {
+		case t.placeholders > maxPlaceholders || t.nodes > maxNodes:
+		case e.name == "w:p":
+			t.prepareParagraph(e)
+		case e.name == "v:textpath" && len(t.findPlaceholders(e.get("string"))) > 0:
+			useUnicodeFontInWatermark(e)
+		}
+	})
+	t.varying[name] = t.varying[name] || t.placeholders > before
+}
+
+// findPlaceholders returns where a text has placeholders, and adds them and the broken ones to the template's lists.
+func (t *Template) findPlaceholders(text string) (matches [][]int) {
+	if strings.Contains(text, "{{") {
+		matches = placeholderPattern.FindAllStringIndex(text, maxPlaceholders+1)
+	}
+	t.placeholders += len(matches)
+	done := 0
+	for _, match := range matches {
+		t.findBroken(text[done:match[0]])
+		t.Placeholders, done = appendNew(t.Placeholders, nameOf(text[match[0]:match[1]])), match[1]
+	}
+	t.findBroken(text[done:])
+	return matches
+}
+
+// nameOf returns what stands between a placeholder's braces.
+func nameOf(placeholder string) string {
+	return strings.Join(strings.Fields(strings.Trim(placeholder, "{}")), " ")
+}
+
+// findBroken searches only around double braces, because its pattern is slow.
+func (t *Template) findBroken(text string) {
+	const reach = 128 // in bytes, more than a match has on either side of the braces
+	for i := 0; i+1 < len(text) && t.brokenSought < maxNames; i++ {
+		if pair := text[i : i+2]; pair == "{{" || pair == "}}" {
+			from := max(0, i-reach)
+			match := brokenPattern.FindStringIndex(text[from:min(len(text), i+reach)])
+			t.Broken = appendNew(t.Broken, strings.TrimSpace(text[from+match[0]:from+match[1]]))
+			text, i = text[from+match[1]:], -1
+			t.brokenSought++
+		}
+	}
+}
+
+func (t *Template) prepareParagraph(paragraph *element) {
+	texts := appendTexts(nil, paragraph)
 	var joined strings.Builder
 	for _, text := range texts {
 		joined.WriteString(text.content())
 	}
 	whole := joined.String()
-	for _, broken := range brokenPattern.FindAllString(placeholderPattern.ReplaceAllString(whole, " "), -1) {
-		t.Broken = appendNew(t.Broken, strings.TrimSpace(broken))
-	}
-	matches := placeholderPattern.FindAllStringSubmatchIndex(whole, -1)
+	matches := t.findPlaceholders(whole)
 	if matches == nil {
-		return false
+		return
 	}
 	// pieces has what each text element becomes. A placeholder goes to the one in which it begins.
 	pieces := map[*element][]*element{}
@@ -89,9 +189,7 @@ func (t *Template) prepareParagraph(paragraph *element) (found bool) {
 		pieces[text] = nil
 		for done < end {
 			if len(matches) > 0 && matches[0][0] == done {
-				name := strings.Join(strings.Fields(whole[matches[0][2]:matches[0][3]]), " ")
-				t.Placeholders = appendNew(t.Placeholders, name)
-				pieces[text] = append(pieces[text], &element{placeholder: name})
+				pieces[text] = append(pieces[text], &element{placeholder: nameOf(whole[done:matches[0][1]])})
 				done, matches = matches[0][1], matches[1:]
 				continue
 			}
@@ -102,8 +200,7 @@ func (t *Template) prepareParagraph(paragraph *element) (found bool) {
 			pieces[text], done = append(pieces[text], newText(whole[done:next])), next
 		}
 	}
-	splitRuns(paragraph, pieces)
-	return true
+	t.splitRuns(paragraph, pieces, t.styles.ofParagraph(paragraph))
 }
 
 // maxNames limits the lists of placeholders that a template reports. Further ones are still filled in.
@@ -116,54 +213,69 @@ func appendNew(list []string, item string) []string {
 	return append(list, item)
 }
 
-// textsOf returns the text elements of a paragraph's own runs, without those of the text boxes in them.
-func textsOf(e *element) (texts []*element) {
+// appendTexts adds the text elements of a paragraph's own runs, without those of the text boxes in them.
+func appendTexts(texts []*element, e *element) []*element {
 	for _, child := range e.children {
 		switch {
 		case e.name == "w:r" && child.name == "w:t":
 			texts = append(texts, child)
 		case e.name != "w:r" && child.name != "w:p":
-			texts = append(texts, textsOf(child)...)
+			texts = appendTexts(texts, child)
 		}
 	}
 	return texts
 }
 
 // splitRuns replaces text elements by their pieces, and makes a run of each piece.
-func splitRuns(parent *element, pieces map[*element][]*element) {
-	var children []*element
+func (t *Template) splitRuns(parent *element, pieces map[*element][]*element, around style) {
+	children := make([]*element, 0, len(parent.children))
 	for _, child := range parent.children {
-		if child.name != "w:r" {
-			splitRuns(child, pieces)
-			children = append(children, child)
+		if child.name == "w:r" {
+			children = append(children, t.splitRun(child, pieces, around)...)
 			continue
 		}
-		for _, content := range child.children {
-			parts, isText := pieces[content]
-			if !isText && content.name != "w:rPr" {
-				parts = []*element{content}
-			}
-			for _, part := range parts {
-				run := emptyRun(child)
-				if run.placeholder = part.placeholder; part.placeholder == "" {
-					run.add(part)
-				}
-				children = append(children, run)
-			}
+		if child.name != "w:p" {
+			t.splitRuns(child, pieces, around)
 		}
+		children = append(children, child)
 	}
 	parent.children = children
 }
 
-// emptyRun returns a run with the formatting of another.
-func emptyRun(like *element) *element {
+func (t *Template) splitRun(run *element, pieces map[*element][]*element, around style) (runs []*element) {
+	format := run.child("w:rPr")
+	valueFormat := sync.OnceValue(func() *element { return t.withUnicodeFont(format, around) })
+	for _, content := range run.children {
+		parts, isText := pieces[content]
+		if !isText && content.name != "w:rPr" {
+			parts = []*element{content}
+		}
+		for _, part := range parts {
+			if t.nodes++; t.nodes > maxNodes {
+				return nil // Open refuses the file.
+			}
+			if part.placeholder == "" {
+				runs = append(runs, newRun(format).add(part))
+			} else {
+				runs = append(runs, newRun(valueFormat()))
+				runs[len(runs)-1].placeholder = part.placeholder
+			}
+		}
+	}
+	return runs
+}
+
+// newRun returns an empty run with a format, which may be nil. The format is shared, so it must never change.
+func newRun(format *element) *element {
 	run := newElement("w:r")
-	if format := like.child("w:rPr"); format != nil {
-		run.add(format) // It is shared, so filling must copy it before any change.
+	if format != nil {
+		run.add(format)
 	}
 	return run
 }
 
+var preserveSpace = []attribute{{"xml:space", "preserve"}}
+
 func newText(text string) *element {
-	return newElement("w:t", "xml:space", "preserve").add(&element{text: text})
+	return &element{name: "w:t", attrs: preserveSpace, children: []*element{{text: text}}}
 }

@@ -35,28 +35,35 @@ var textKinds = []string{"header", "footer", "footnotes", "endnotes", "settings"
 // commentKinds are the relationships to the comments, and to the parts that refer to them or name their authors.
 var commentKinds = []string{"comments", "commentsExtended", "commentsIds", "commentsExtensible", "people"}
 
-// harmlessFields are the field codes that read nothing outside the document.
-var harmlessFields = strings.Fields(`= AUTHOR CREATEDATE DATE EQ FILENAME FORMCHECKBOX FORMDROPDOWN FORMTEXT
-	MERGEFIELD NOTEREF NUMPAGES PAGE PAGEREF PRINTDATE REF SAVEDATE SECTION SECTIONPAGES SEQ SHAPE STYLEREF SYMBOL TIME
-	TITLE TOC`)
-
 var (
 	clickable     = regexp.MustCompile(`(?i)^(https?://|mailto:)`)
-	fieldKeyword  = regexp.MustCompile(`^\s*(=|[^\s\\"]*)[\s"]*`)
 	wordNamespace = regexp.MustCompile(`/wordprocessingml/(2006/)?main$`)
 )
 
 // checkSafety parses the parts that may hold text or references, and checks them.
 func (t *Template) checkSafety() error {
+	var unwanted []string
+	present := map[string]bool{}
+	for name := range t.parts {
+		present[partKey(name)] = true
+	}
 	for _, name := range slices.Sorted(maps.Keys(t.parts)) {
 		if own := relationshipsOf(t.main); name != own && strings.EqualFold(name, own) {
 			return ErrDamaged // Word would read it, and with it headers that aren't checked below.
 		}
 		if strings.EqualFold(path.Ext(name), ".rels") {
-			if err := t.checkRelationships(name); err != nil {
+			parts, err := t.removeLeftovers(name, present)
+			if err != nil {
 				return err
 			}
+			if err := t.checkRelationships(t.trees[name]); err != nil {
+				return err
+			}
+			unwanted = append(unwanted, parts...)
 		}
+	}
+	if err := t.removeParts(unwanted); err != nil {
+		return err
 	}
 	names := []string{t.main}
 	for _, rel := range t.relationships(t.main) {
@@ -74,7 +81,7 @@ func (t *Template) checkSafety() error {
 			return ErrDamaged
 		}
 		t.acceptChanges(root)
-		if err := t.checkFields(root); err != nil {
+		if err := t.checkFields(name); err != nil {
 			return err
 		}
 	}
@@ -94,22 +101,14 @@ func usesUsualPrefix(root *element) bool {
 	return usual
 }
 
-func (t *Template) checkRelationships(name string) error {
-	list, err := t.tree(name)
-	if err != nil {
-		return err
-	}
-	// Word notes on which of the author's own templates a document was based, and would look for that file.
-	list.children = slices.DeleteFunc(list.children, func(rel *element) bool {
-		return path.Base(rel.get("Type")) == "attachedTemplate"
-	})
+func (t *Template) checkRelationships(list *element) error {
 	for _, rel := range list.children {
 		switch kind, target := strings.ToLower(path.Base(rel.get("Type"))), rel.get("Target"); {
 		case kind == "vbaproject":
 			return ErrMacros
 		case kind == "hyperlink" && clickable.MatchString(target):
 			t.note(noteLinks)
-		case strings.EqualFold(rel.get("TargetMode"), "External") && !strings.HasPrefix(target, "#"):
+		case isExternal(rel):
 			return ErrExternal
 		case slices.Contains(embeddedKinds, kind):
 			return ErrEmbedded
@@ -118,52 +117,6 @@ func (t *Template) checkRelationships(name string) error {
 	return nil
 }
 
-// checkFields refuses field codes such as DDE and INCLUDETEXT, however they are split into runs.
-func (t *Template) checkFields(root *element) error {
-	var codes []string
-	var open []*strings.Builder // of the fields that have begun; nil once a field's result has begun
-	finish := func() {
-		if last := len(open) - 1; last >= 0 && open[last] != nil {
-			codes, open[last] = append(codes, open[last].String()), nil
-		}
-	}
-	root.each(func(e *element) {
-		switch mark := e.get("w:fldCharType"); {
-		case e.name == "w:fldSimple":
-			codes = append(codes, e.get("w:instr"))
-		case mark == "begin":
-			open = append(open, &strings.Builder{})
-		case mark == "separate":
-			finish()
-		case mark == "end" && len(open) > 0:
-			finish()
-			open = open[:len(open)-1]
-		case (e.name == "w:instrText" || e.name == "w:t") && len(open) > 0 && open[len(open)-1] != nil:
-			open[len(open)-1].WriteString(e.content())
-		}
-	})
-	if len(open) > 0 {
-		return ErrDamaged
-	}
-	for _, code := range codes {
-		if err := t.checkField(code); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (t *Template) checkField(code string) error {
-	match := fieldKeyword.FindStringSubmatch(code)
-	switch keyword, rest := strings.ToUpper(match[1]), code[len(match[0]):]; {
-	case slices.Contains(harmlessFields, keyword), keyword == "HYPERLINK" && strings.HasPrefix(rest, `\l`):
-	case keyword == "HYPERLINK" && clickable.MatchString(rest):
-		t.note(noteLinks)
-	default:
-		return invalid("Tệp này có trường Word “%.20s”, có thể lấy dữ liệu từ bên ngoài. "+
-			"Trong Word, nhấn Alt+F9 để thấy trường đó rồi xóa đi.",
-			"this file has the Word field “%.20s”, which may fetch data from outside; "+
-				"in Word, press Alt+F9 to see the field, and delete it", keyword)
-	}
-	return nil
+func isExternal(rel *element) bool {
+	return strings.EqualFold(rel.get("TargetMode"), "External") && !strings.HasPrefix(rel.get("Target"), "#")
 }

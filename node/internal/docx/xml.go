@@ -1,6 +1,7 @@
 package docx
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/xml"
 	"errors"
@@ -9,11 +10,8 @@ import (
 	"strings"
 )
 
-// maxDepth limits the nesting of elements, and with it the recursion of everything that walks them.
-const maxDepth = 120
-
-// element is an XML element, or a piece of text if it has no name. Names keep their prefixes, as in "w:p", because
-// Word refers to prefixes in attribute values, and encoding/xml would replace them when it writes.
+// element is an XML element. Without a name, it stands only for its text or its children. Names keep their prefixes, as
+// in "w:p", because Word refers to prefixes in attribute values, and encoding/xml would replace them when it writes.
 type element struct {
 	name     string
 	attrs    []attribute
@@ -34,11 +32,14 @@ func newElement(name string, attrs ...string) *element {
 	return e
 }
 
-// parse reads a part, and returns its root.
-func parse(content []byte) (*element, error) {
+// parse reads a part, and returns its root. It adds the part's nodes to a count.
+func parse(content []byte, nodes *int) (*element, error) {
+	if bytes.Count(content, []byte("=")) > maxNodes { // The decoder reads all attributes of an element at once.
+		return nil, errNodes
+	}
 	decoder := xml.NewDecoder(bytes.NewReader(content))
 	open := []*element{{}}
-	for {
+	for *nodes <= maxNodes {
 		token, err := decoder.RawToken()
 		if errors.Is(err, io.EOF) && len(open) == 1 && len(open[0].children) == 1 {
 			return open[0].children[0], nil
@@ -49,13 +50,14 @@ func parse(content []byte) (*element, error) {
 		parent := open[len(open)-1]
 		switch token := token.(type) {
 		case xml.StartElement:
-			e := &element{name: qualified(token.Name)}
+			*nodes += 1 + len(token.Attr)
+			e := &element{name: qualified(token.Name), attrs: make([]attribute, 0, len(token.Attr))}
 			for _, attr := range token.Attr {
 				e.attrs = append(e.attrs, attribute{qualified(attr.Name), attr.Value})
 			}
 			parent.add(e)
 			if open = append(open, e); len(open) > maxDepth {
-				return nil, ErrDamaged
+				return nil, errDepth
 			}
 		case xml.EndElement:
 			if parent.name != qualified(token.Name) {
@@ -64,13 +66,16 @@ func parse(content []byte) (*element, error) {
 			parent.dropIndentation()
 			open = open[:len(open)-1]
 		case xml.CharData:
-			if len(open) > 1 {
+			if *nodes++; len(open) > 1 {
 				parent.add(&element{text: string(token)})
 			}
 		case xml.Directive: // A document type may define entities, and Word never writes one.
 			return nil, ErrDamaged
+		default:
+			*nodes++
 		}
 	}
+	return nil, errNodes
 }
 
 func qualified(name xml.Name) string {
@@ -91,36 +96,44 @@ func (e *element) dropIndentation() {
 
 const declaration = `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>` + "\n"
 
-// encode returns the part whose root e is.
-func (e *element) encode() []byte {
-	out := bytes.NewBufferString(declaration)
-	e.write(out)
-	return out.Bytes()
-}
-
-func (e *element) write(out *bytes.Buffer) {
+// write leaves errors to the buffer, which keeps the first one until it is flushed.
+func (e *element) write(out *bufio.Writer) {
 	if e.name == "" {
-		_ = xml.EscapeText(out, []byte(e.text)) // Writing to memory can't fail.
-		return
+		writeEscaped(out, e.text)
+	} else {
+		e.writeStart(out)
 	}
-	e.writeStart(out)
 	for _, child := range e.children {
 		child.write(out)
 	}
-	e.writeEnd(out)
-}
-
-func (e *element) writeStart(out *bytes.Buffer) {
-	out.WriteString("<" + e.name)
-	for _, attr := range e.attrs {
-		out.WriteString(" " + attr.name + `="`)
-		_ = xml.EscapeText(out, []byte(attr.value))
-		out.WriteByte('"')
+	if e.name != "" {
+		e.writeEnd(out)
 	}
-	out.WriteByte('>')
 }
 
-func (e *element) writeEnd(out *bytes.Buffer) { out.WriteString("</" + e.name + ">") }
+func (e *element) writeStart(out *bufio.Writer) {
+	writeAll(out, "<", e.name)
+	for _, attr := range e.attrs {
+		writeAll(out, " ", attr.name, `="`)
+		writeEscaped(out, attr.value)
+		writeAll(out, `"`)
+	}
+	writeAll(out, ">")
+}
+
+func (e *element) writeEnd(out *bufio.Writer) { writeAll(out, "</", e.name, ">") }
+
+func writeAll(out *bufio.Writer, texts ...string) {
+	for _, text := range texts {
+		_, _ = out.WriteString(text)
+	}
+}
+
+// escaper needn't drop any character: the decoder refuses those that XML can't hold, and printable drops them.
+var escaper = strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;", `"`, "&#34;",
+	"\t", "&#x9;", "\n", "&#xA;", "\r", "&#xD;")
+
+func writeEscaped(out *bufio.Writer, text string) { _, _ = escaper.WriteString(out, text) }
 
 func (e *element) add(children ...*element) *element {
 	e.children = append(e.children, children...)
@@ -142,12 +155,19 @@ func (e *element) get(name string) string {
 // set and unset never write into the old list of attributes, which copies of an element share.
 func (e *element) set(name, value string) {
 	e.unset(name)
-	e.attrs = append(e.attrs, attribute{name, value})
+	e.attrs = append(slices.Clip(e.attrs), attribute{name, value})
 }
 
 func (e *element) unset(names ...string) {
-	e.attrs = slices.DeleteFunc(slices.Clone(e.attrs), func(a attribute) bool { return slices.Contains(names, a.name) })
+	isNamed := func(a attribute) bool { return slices.Contains(names, a.name) }
+	if slices.ContainsFunc(e.attrs, isNamed) {
+		e.attrs = slices.DeleteFunc(slices.Clone(e.attrs), isNamed)
+	}
 }
+
+// erase makes an element stand for nothing, and unwrap only for its children.
+func (e *element) erase()  { *e = element{} }
+func (e *element) unwrap() { *e = element{children: e.children} }
 
 // child returns the first child with a name, or nil.
 func (e *element) child(name string) *element {
@@ -167,6 +187,9 @@ func (e *element) remove(names ...string) {
 
 // content returns the text that stands directly in the element.
 func (e *element) content() string {
+	if len(e.children) == 1 {
+		return e.children[0].text
+	}
 	var text strings.Builder
 	for _, child := range e.children {
 		text.WriteString(child.text)
@@ -182,6 +205,19 @@ func (e *element) each(visit func(*element)) {
 	}
 }
 
+// isFormat reports whether an element only describes a run or a cell. Filled copies share these with the template.
+func (e *element) isFormat() bool { return e.name == "w:rPr" || e.name == "w:tcPr" }
+
+// eachOwn is like each, for a filled copy. It leaves out what the copy shares, and so must not change.
+func (e *element) eachOwn(visit func(*element)) {
+	if !e.isFormat() {
+		visit(e)
+		for _, child := range e.children {
+			child.eachOwn(visit)
+		}
+	}
+}
+
 // shell returns a copy without children.
 func (e *element) shell() *element { return &element{name: e.name, attrs: e.attrs, text: e.text} }
 
@@ -191,4 +227,38 @@ func (e *element) clone() *element {
 		copied.add(child.clone())
 	}
 	return copied
+}
+
+// insertBefore adds a child before the first one that has one of some names, or at the end. Word insists on the order.
+func insertBefore(parent, child *element, later ...string) {
+	at := slices.IndexFunc(parent.children, func(e *element) bool { return slices.Contains(later, e.name) })
+	if at < 0 {
+		at = len(parent.children)
+	}
+	parent.children = slices.Insert(parent.children, at, child)
+}
+
+// insertAfter adds a child after the last one that has one of some names, or at the beginning.
+func insertAfter(parent, child *element, earlier ...string) {
+	at := len(parent.children)
+	for at > 0 && !slices.Contains(earlier, parent.children[at-1].name) {
+		at--
+	}
+	parent.children = slices.Insert(parent.children, at, child)
+}
+
+// ensure returns the child with a name. If there is none, it adds one as insertAfter does.
+func (e *element) ensure(name string, earlier ...string) *element {
+	if e.child(name) == nil {
+		insertAfter(e, newElement(name), earlier...)
+	}
+	return e.child(name)
+}
+
+// find returns the child in which an attribute has a value, or nil.
+func find(list *element, attribute, value string) *element {
+	if i := slices.IndexFunc(list.children, func(e *element) bool { return e.get(attribute) == value }); i >= 0 {
+		return list.children[i]
+	}
+	return nil
 }
