@@ -45,6 +45,13 @@ type catalogue struct {
 	register *schema.Collection
 	groups   []*group
 	byKey    map[string]*entry
+	meanings map[string]meaning // of the placeholders that were looked up, since a file repeats them thousands of times
+}
+
+// meaning is what a placeholder stands for, and in which formats.
+type meaning struct {
+	entry   *entry
+	formats []string
 }
 
 // rowsPrefix is that of the list's own rows. A template that has it gives one document for the whole list.
@@ -53,7 +60,7 @@ const rowsPrefix = "Dong"
 func text(vi, en string) node.Text { return node.Text{VI: vi, EN: en} }
 
 func newCatalogue(pack *schema.Pack, register *schema.Collection) *catalogue {
-	c := &catalogue{pack: pack, register: register, byKey: map[string]*entry{}}
+	c := &catalogue{pack: pack, register: register, byKey: map[string]*entry{}, meanings: map[string]meaning{}}
 	own := c.group("", register.Label, nil)
 	c.addFields(own, register, func(p *page, _ item) map[string]any { return p.subject.Values })
 	c.addFormalParts()
@@ -109,13 +116,23 @@ func (c *catalogue) index() {
 
 // find returns what a placeholder means, or nil if its name or one of its formats is unknown.
 func (c *catalogue) find(placeholder string) (e *entry, formats []string) {
+	m, known := c.meanings[placeholder]
+	if !known {
+		m = c.read(placeholder)
+		c.meanings[placeholder] = m
+	}
+	return m.entry, m.formats
+}
+
+func (c *catalogue) read(placeholder string) (m meaning) {
 	pieces := strings.Split(placeholder, "|")
 	for _, format := range pieces[1:] {
-		if formats = append(formats, key(format)); !slices.Contains(allFormats, key(format)) {
-			return nil, nil
+		if m.formats = append(m.formats, key(format)); !slices.Contains(allFormats, key(format)) {
+			return meaning{}
 		}
 	}
-	return c.byKey[key(pieces[0])], formats
+	m.entry = c.byKey[key(pieces[0])]
+	return m
 }
 
 func (c *catalogue) unknown(placeholders []string) []string {

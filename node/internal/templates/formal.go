@@ -33,8 +33,10 @@ const (
 	fieldText       = "NoiDung"
 	fieldGrounds    = "CanCu"
 	fieldTemplate   = "Mau"
+	fieldStatus     = "TrangThai"
 
-	kindLetter = "CV"
+	kindLetter      = "CV"
+	statusWithdrawn = "withdrawn"
 )
 
 func (c *catalogue) addFormalParts() {
@@ -96,6 +98,14 @@ func (p *page) impliedFormalParts() map[string]any {
 		formal[fieldSubject] = values["TenTTHC"]
 	}
 	return formal
+}
+
+// Stamp implements docx.Stamped. A withdrawn document keeps its number and signer, and would pass for one in force.
+func (p *page) Stamp() string {
+	if p.formalText(fieldStatus) == statusWithdrawn {
+		return "VĂN BẢN ĐÃ THU HỒI"
+	}
+	return ""
 }
 
 func (p *page) formalText(field string) string {

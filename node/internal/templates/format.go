@@ -121,7 +121,7 @@ func (d noDay) show(has func(string) bool) string {
 	return gap
 }
 
-var subjectPrefix = regexp.MustCompile(`(?i)^(v/v|về việc)[:.]?\s+`)
+var subjectPrefix = regexp.MustCompile(`(?i)^\s*((v/v|v\.v|vv|về việc)(\s*[:.]\s*|\s+))+`)
 
 // inline fits a text into a sentence: without "V/v" before it and punctuation after it, and with a small first letter,
 // unless it seems to begin with a name or an abbreviation.

@@ -55,3 +55,11 @@ func TestTheOfficesNameIsWrittenForASentence(t *testing.T) {
 		enginetest.Equal(t, name, p.officeName(), want)
 	}
 }
+
+func TestASubjectInASentenceLosesEveryOpening(t *testing.T) {
+	for _, opening := range []string{"V/v ", "V/v:", "V/V : ", "Vv ", "V.v ", "Về việc ", "về việc v/v "} {
+		if got := inline(opening + "Rà soát cầu treo"); got != "rà soát cầu treo" {
+			t.Errorf("after %q: %q", opening, got)
+		}
+	}
+}

@@ -136,8 +136,9 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 	j.rows = []*engine.View{subject}
 	file := chosen.describe(j)
 	code, _ := record.Values[register.CodeField].(string)
-	file.Name, file.Records = fileName(chosen.Name.VI, code), 1
-	file.Content, err = chosen.file.Fill(j.newPage(subject, outgoing, signedMS))
+	page := j.newPage(subject, outgoing, signedMS)
+	file.Name, file.Records = fileName(page.Stamp(), chosen.Name.VI, code), 1
+	file.Content, err = chosen.file.Fill(page)
 	file.Changed = j.changedLabels(chosen.file.Placeholders)
 	return file, err
 }

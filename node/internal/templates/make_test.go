@@ -174,3 +174,23 @@ func TestOnlyWritingAnOutgoingDocumentOrADeclarationNeedsNoRightToExport(t *test
 	o.file(ofRecord("dossiers", dossier, ""))
 	enginetest.Equal(t, "audited", len(o.audited), 2)
 }
+
+func TestAWithdrawnDocumentIsMarkedWhateverItsTemplate(t *testing.T) {
+	o := newOffice(t)
+	const mark = "VĂN BẢN ĐÃ THU HỒI\n"
+	document := func(number, status string) crdt.RecordID {
+		return o.Create("outgoing", draft("CV", "Thử", values{"SoDi": number, "TrangThai": status}))
+	}
+	issued, withdrawn := document("01/UBND", "issued"), document("02/UBND", "withdrawn")
+	own := o.upload("outgoing", "Văn bản {{VanBan.So}}")
+	for _, template := range []string{"", own} {
+		enginetest.Equal(t, "marked, issued and withdrawn", []bool{
+			strings.Contains(o.text(ofRecord("outgoing", issued, template)), mark),
+			strings.HasPrefix(o.text(ofRecord("outgoing", withdrawn, template)), mark),
+		}, "[false true]")
+	}
+	name := o.file(ofRecord("outgoing", withdrawn, "")).Name
+	enginetest.Equal(t, "the name", name, "van-ban-da-thu-hoi-cong-van-02-ubnd.docx")
+	all := o.text(ofList("outgoing", own, route.SearchBody{Sort: &route.Sort{Field: "SoDi"}}))
+	enginetest.Equal(t, "both in one file", all, "Văn bản 01/UBND\n"+mark+"Văn bản 02/UBND")
+}

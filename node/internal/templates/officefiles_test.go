@@ -41,6 +41,7 @@ func TestOfficeFilesFromStockTemplatesHaveValidStyleNames(t *testing.T) {
 			}
 		}
 	}
+	keepFilled("withdrawn", ofValues("outgoing", draft("CV", "Thử", values{"TrangThai": "withdrawn"})))
 	trial := WordTrial{Content: docxtest.File(t, "{{NguoiGui}}")}
 	keep("trial", enginetest.Must(o.Try(t.Context(), o.caller, "petitions", trial)).Content)
 }
