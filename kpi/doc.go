@@ -28,9 +28,9 @@
 //
 // A missing date is never guessed. A record is counted wherever its own dates are enough:
 //
-//   - Without a received date, it isn't counted as received, open or overdue. It is counted in [Undated], so that a
-//     page can say how many records those figures leave out. If it has a resolved date it counts as resolved, and if it
-//     also has a due date it counts in the share on time.
+//   - Without a received date, it is counted in [Undated] instead of [Received]. It is open in every month until it is
+//     resolved, and overdue after its due date. If it has a resolved date it counts as resolved, and if it also has a
+//     due date it counts in the share on time.
 //   - Without a due date, it is never overdue, and is in neither the numerator nor the denominator of the share on
 //     time.
 //   - If it is done but has no resolved date, it counts as received, and never as open, overdue or resolved.

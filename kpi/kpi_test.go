@@ -145,8 +145,8 @@ func TestMissingDates(t *testing.T) {
 		fact *Fact
 		want string
 	}{
-		{dossier("", "", ""), "0/0 0/0 0:0 1"},
-		{dossier("", "", "2026-11-01 17:00"), "0/0 0/0 0:0 1"},
+		{dossier("", "", ""), "0/0 1/0 0:0 1"},
+		{dossier("", "", "2026-11-01 17:00"), "0/0 1/1 0:0 1"},
 		{dossier("", "2026-11-02 08:00", ""), "0/1 0/0 0:0 1"},
 		{dossier("", "2026-11-02 08:00", "2026-11-01 17:00"), "0/1 0/0 0:1 1"},
 		{dossier("2026-11-01 08:00", "", ""), "1/0 1/0 0:0 0"},
@@ -158,7 +158,7 @@ func TestMissingDates(t *testing.T) {
 
 func TestMissingIsNot1970(t *testing.T) {
 	e := engineAt("2026-11-20 09:00", &Fact{Group: office, Received: At(0)}, &Fact{Group: office})
-	expect(t, e, MonthOf(1970, time.January), "1/0 1/0 0:0 1")
+	expect(t, e, MonthOf(1970, time.January), "1/0 2/0 0:0 1")
 	for _, ms := range []int64{minMS - 1, maxMS + 1, math.MinInt64, math.MaxInt64} {
 		if At(ms) != (Instant{}) {
 			t.Errorf("%d is taken for a date", ms)
@@ -259,7 +259,7 @@ func TestMerge(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if got := tell(sum); got != "3/3 0/0 1:3 1" {
+	if got := tell(sum); got != "3/3 1/0 1:3 1" {
 		t.Errorf("merged: %s", got)
 	}
 	if sum.Covered != 2 || sum.Lacking != 1 || sum.AsOf != on("2026-11-20 09:00") {

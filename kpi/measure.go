@@ -4,7 +4,7 @@ package kpi
 type Measure int
 
 // The measures. Undated is not a result of the office: it says how many records
-// Received, Open and Overdue cannot count.
+// Received cannot count.
 const (
 	Received Measure = iota
 	Resolved
@@ -77,7 +77,15 @@ func whileOpen(f Fact) span {
 	if f.unknownEnd() {
 		return nowhere
 	}
-	return span{f.Received.orNever(), f.Resolved.orNever()}
+	return span{f.openSince(), f.Resolved.orNever()}
+}
+
+// openSince returns the time of receipt. A record without one is open in every month until it is resolved.
+func (f Fact) openSince() int64 {
+	if !f.Received.known {
+		return minMS
+	}
+	return f.Received.ms
 }
 
 // unknownEnd is of what is done, nobody knows when: it was never seen open.
@@ -88,7 +96,7 @@ func whileOverdue(f Fact) span {
 	if !f.Due.known || f.unknownEnd() {
 		return nowhere
 	}
-	return span{max(f.Received.orNever(), f.Due.ms+1), f.Resolved.orNever()}
+	return span{max(f.openSince(), f.Due.ms+1), f.Resolved.orNever()}
 }
 
 func sinceResolvedWithDue(f Fact) span {

@@ -68,7 +68,7 @@ func recount(rows []row, group string, year int, month time.Month, now time.Time
 				}
 			}
 		}
-		if happened(r.received) && !happened(r.resolved) {
+		if (r.received == nil || happened(r.received)) && !happened(r.resolved) {
 			open++
 			if r.due != nil && seen.After(*r.due) {
 				overdue++

@@ -35,7 +35,8 @@ update r set closed = 1 where status in ('3','7','8','9','10','refused','forward
 const sqlPeriod = `with p as materialized (select *,
   began between $from and $to as came, ended between $from and $to as went, coalesce(began, 0) <= $to as there,
   ended between $from and $to and coalesce(status, '') not in ('3','7','8') as solved,
-  began <= $to and (ended > $to or ended is null and not closed) as open from r)`
+  coalesce(began <= $to, coalesce(status, '') not in ('3','7','8'))
+    and (ended > $to or ended is null and not closed) as open from r)`
 
 func sqlFigures() map[string]string {
 	n := func(of, where string) string {

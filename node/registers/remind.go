@@ -97,9 +97,10 @@ func (o *Office) rank(r Reminder) int {
 // reminders returns every reason for which an open record needs attention, the gravest first.
 func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all []Reminder, err error) {
 	received, _, due := c.Fact(v.Values)
-	if received == nil || c.Awaits(v.Values) {
+	if c.Awaits(v.Values) {
 		return nil, nil
 	}
+	received = cmp.Or(received, &v.CreatedMS) // Without a date of receipt, it has waited at least since it was entered.
 	term, status := t.of(c, v.Values, *received), text(v.Values, c.StatusField)
 	after := func(ms int64, hours int) int64 {
 		at, failed := t.after(ms, hours)

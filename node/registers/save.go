@@ -149,8 +149,8 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 // timed reports whether the register's deadlines follow from terms, not from procedures.
 func (s *saving) timed() bool { return s.c.Work != nil && s.c.KPI != nil && s.c.Clock == nil }
 
-// enter notes who makes a record. What has an origin or gets a number is open from now on, even
-// if it is already late: without a date it would be in no reminder.
+// enter notes who makes a record. What has an origin or gets a number is received now, even if it is
+// already late.
 func (s *saving) enter(context.Context) error {
 	if s.id != nil {
 		return nil

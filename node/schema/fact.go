@@ -26,6 +26,22 @@ func (c *Collection) Closed(values map[string]any) bool {
 	return c.KPI != nil && slices.Contains(c.KPI.Closed, status)
 }
 
+// EverOpen reports whether a record counts as open work until it is resolved. One without a date of receipt does so in
+// every earlier period, unless it may never have been received: it was only prepared, or it was dropped. One that is
+// closed without a date was never seen open, and the entry of a book is finished as it is made.
+func (c *Collection) EverOpen(values map[string]any) bool {
+	received, resolved, _ := c.Fact(values)
+	switch {
+	case c.KPI == nil, resolved == nil && c.Closed(values):
+		return false
+	case received != nil:
+		return true
+	}
+	_, dropped := c.Dropped(values)
+	isBook := c.KPI.Received != "" && c.KPI.Received == c.KPI.Resolved
+	return !dropped && !isBook && !c.IsPrepared(values)
+}
+
 // Waiting says whether the office waits for the citizen.
 func (c *Collection) Waiting(values map[string]any) bool {
 	if c.KPI == nil {

@@ -86,6 +86,9 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	if _, taken := of.Field("prepared"); !taken { // The same goes for this name.
 		conditions["prepared"] = func(s Standing) bool { return of.IsPrepared(s.Values) }
 	}
+	if _, taken := of.Field("ever_open"); !taken {
+		conditions["ever_open"] = func(s Standing) bool { return of.EverOpen(s.Values) }
+	}
 	if holds := conditions[name]; holds != nil {
 		return formula.Name{Type: formula.Condition}, func(s Standing) formula.Value { return formula.Whether(holds(s)) }
 	}

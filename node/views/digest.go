@@ -26,8 +26,8 @@ func DigestOf(p *schema.Pack, of any) (Digest, error) {
 	return Digest(sum[:]), err
 }
 
-// datesForm is like form, for only those parts that depend on how deadlines are read.
-const datesForm = 2
+// datesForm is like form, for only those parts that depend on how dates are read and on what counts as open.
+const datesForm = 3
 
 // Dates is what of the pack says when a collection's records were received, are due and were
 // resolved.

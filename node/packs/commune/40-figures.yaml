@@ -40,7 +40,7 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: đang giải quyết, en: open}
     heading: {vi: "{register} đang giải quyết", en: "Open {register}"}
-    where: has(received) && (has(resolved) || !closed)
+    where: ever_open
     until: resolved
   - id: overdue
     of: [dossiers, petitions, tasks, letters, documents, all]
@@ -50,7 +50,7 @@ figures:
     note:
       vi: Chưa xong và đã qua hạn ban đầu, kể cả việc đã gia hạn. Thời gian chờ bổ sung không tính.
       en: Open and past its first deadline, even if it was extended. A wait for papers doesn't count.
-    where: has(received) && (has(resolved) || !closed)
+    where: ever_open
     after: first_due
     until: resolved
     better: low
@@ -80,7 +80,7 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
     label: {vi: "đã gia hạn, chưa xong", en: extended and still open}
-    where: has(received) && (has(resolved) || !closed)
+    where: ever_open
     after: extended
     until: resolved
   - id: extended

@@ -36,7 +36,7 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: để lâu chưa cập nhật, en: left open for long}
     note: {vi: "Còn mở 30 ngày sau hạn ban đầu, hoặc 90 ngày sau khi nhận nếu không có hạn.", en: "Still open 30 days after its first deadline, or 90 days after receipt if it has none."}
-    where: has(received) && (has(resolved) || !closed)
+    where: ever_open
     after: first(plus_days(first_due, 30), plus_days(received, 90))
     until: resolved
     mend: [status, resolved]

@@ -273,12 +273,14 @@ func (c *counter) span(s *Source) (fromMS, untilMS int64) {
 	return from.UnixMilli(), until.UnixMilli()
 }
 
-// atStage counts a record that was closed on an unknown day as received and as nothing else.
+// atStage counts a record that was closed on an unknown day as received and as nothing else. One that was received on
+// an unknown day counts as carried over.
 func (c *counter) atStage(s *Source, x *record) bool {
 	from, until := c.span(s)
 	within := func(at *int64) bool { return at != nil && from <= *at && *at < until }
 	openAt := func(at int64) bool {
-		return x.received != nil && *x.received < at && (x.resolved != nil && *x.resolved >= at || x.resolved == nil && !s.register.collection.Closed(x.values))
+		return (x.received == nil || *x.received < at) && (x.resolved == nil || *x.resolved >= at) &&
+			s.register.collection.EverOpen(x.values)
 	}
 	switch s.stage {
 	case received:

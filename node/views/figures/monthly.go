@@ -16,7 +16,7 @@ const (
 	slotReceived = iota
 	slotResolved
 	slotDue
-	slotClosed
+	slotEverOpen
 )
 
 // onTimeDenominator is the index of the one measure beyond those of package kpi: the records resolved with a due date.
@@ -44,10 +44,7 @@ func monthlyMeasures() []*tally.Measure {
 	received, resolved, due := slot(slotReceived), slot(slotResolved), slot(slotDue)
 
 	known := func(v formula.Value) bool { return v.State == formula.Known }
-	// A record that is closed without a date of resolution was never seen open.
-	wasOpen := func(v []formula.Value) formula.Value {
-		return formula.Whether(known(v[slotReceived]) && (known(v[slotResolved]) || !v[slotClosed].Holds()))
-	}
+	wasOpen := slot(slotEverOpen)
 	hasDue := func(v []formula.Value) formula.Value { return formula.Whether(known(v[slotDue])) }
 	onTime := func(v []formula.Value) formula.Value {
 		return formula.Whether(known(v[slotDue]) && v[slotResolved].N <= v[slotDue].N)
@@ -79,7 +76,7 @@ func (f *Figures) monthlyRowOf(r *views.Record) *tally.Row {
 	}
 	return &tally.Row{Register: f.monthly[r.Collection.ID], Scope: string(r.Scope), Values: []formula.Value{
 		slotReceived: value(fact.Received), slotResolved: value(fact.Resolved), slotDue: value(fact.Due),
-		slotClosed: formula.Whether(fact.Closed),
+		slotEverOpen: formula.Whether(r.Collection.EverOpen(r.Values)),
 	}}
 }
 

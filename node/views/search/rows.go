@@ -129,11 +129,10 @@ func wordKey(word string) []byte { return []byte(word[:min(len(word), maxKeyPart
 
 func fieldBytes(f *schema.Field) []byte { return binary.BigEndian.AppendUint32(nil, f.ID) }
 
-// openUntil is the due moment of a record that is received and not resolved, as
-// ordered bytes; 0xff... where it has none.
+// openUntil is the due moment of a record that is open, as ordered bytes; 0xff... where it has none.
 func openUntil(c *schema.Collection, values map[string]any) (due []byte, open bool) {
-	received, resolved, at := c.Fact(values)
-	if !known(received) || known(resolved) || c.Closed(values) {
+	_, resolved, at := c.Fact(values)
+	if known(resolved) || c.Closed(values) || !c.EverOpen(values) {
 		return nil, false
 	}
 	if !known(at) {
