@@ -23,15 +23,13 @@ import (
 const fieldsOfWork = "LinhVuc"
 
 // separateRights are the rights that an operation needs beside the one that it is registered with.
+// Package privacy checks those of a citizen's request, which depend on her records.
 var separateRights = map[string][]schema.Right{
-	"export-list":     {schema.Export},
-	"export-table":    {schema.Export},
-	"deleted":         {schema.SeeDeleted},
-	"delete":          {schema.Delete},
-	"person-holdings": {schema.SeeDeleted},
-	"person-extract":  {schema.SeeDeleted, schema.Export},
-	"request-erasure": {schema.SeeDeleted},
-	"restore":         {schema.Delete, schema.SeeDeleted},
+	"export-list":  {schema.Export},
+	"export-table": {schema.Export},
+	"deleted":      {schema.SeeDeleted},
+	"delete":       {schema.Delete},
+	"restore":      {schema.Delete, schema.SeeDeleted},
 }
 
 var withheldErrors = map[schema.Right]error{

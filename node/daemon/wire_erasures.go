@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
+	"errors"
 	"slices"
 	"strings"
 
@@ -23,10 +24,8 @@ func (d *Daemon) erasures() *erasures.Service {
 	}
 	if d.self.Claims.Role == identity.RoleHub {
 		cfg.Scrub = func(ctx context.Context) error {
-			if err := d.scans.DeleteErased(ctx); err != nil {
-				return err
-			}
-			return d.currentHub().Scrub(ctx)
+			// Raft's files are scrubbed even while the bucket keeps a file, which may last.
+			return errors.Join(d.scans.DeleteErased(ctx), d.currentHub().Scrub(ctx))
 		}
 		cfg.SaveIn, cfg.Silent = d.writer.SaveIn, d.isCentre()
 		cfg.Nightly = d.purgesAtNight

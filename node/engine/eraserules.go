@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"slices"
@@ -141,27 +140,18 @@ func (e *Engine) eraseAside() error {
 	return errors.Join(err, damage)
 }
 
-// minIdentifier is the length from which a number or an address in a draft is taken to mean one person.
-const minIdentifier = 8
-
-// dropDrafts removes the unsaved forms of a rule's record. A permanent rule also removes those with the person's
-// identity number, telephone or e-mail address. Her name alone isn't enough, since others have it too.
+// dropDrafts removes the unsaved forms of a rule's record. A permanent rule also removes those about its person.
 func (e *Engine) dropDrafts(rule erasure.Rule) error {
-	marks := [][]byte{[]byte(rule.Record.String())}
+	marks := draftMarks{{rule.Record.String()}}
 	var gone []string
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
 		c, known := e.cfg.Pack.Collection(rule.Collection)
-		if known && c.Person != nil && rule.Permanent() {
+		if known && len(c.People()) > 0 && rule.Permanent() {
 			held, _ := e.held(tx, c, rule.Record) // Without the record, only its own forms are found.
-			for _, name := range []string{c.Person.Number, c.Person.Phone, c.Person.Email} {
-				if text, _ := held.Values[name].(string); len(text) >= minIdentifier {
-					marks = append(marks, []byte(text))
-				}
-			}
+			marks = append(marks, marksOfPerson(c, held.Values)...)
 		}
 		return tx.Locals(localDraft, func(name string, form []byte) error {
-			text := append([]byte(name), form...)
-			if slices.ContainsFunc(marks, func(mark []byte) bool { return bytes.Contains(text, mark) }) {
+			if marks.match(name + " " + string(form)) {
 				gone = append(gone, name)
 			}
 			return nil

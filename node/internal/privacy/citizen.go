@@ -73,6 +73,10 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn dữ liệu trong danh sách hộ. Hãy nhờ cán bộ có quyền xem hộ dân trả lời yêu cầu này.",
 			"there may be data in the list of households; ask an officer who may see them to answer this request")
+	case i >= 0 && hits[i].Deleted:
+		return nil, node.Errorf(node.Forbidden,
+			"Có thể còn dữ liệu trong hồ sơ đã xóa. Hãy nhờ lãnh đạo hoặc cán bộ có quyền xem hộ dân trả lời yêu cầu này.",
+			"there may be data in deleted records; ask a leader, or an officer who sees households, to answer this request")
 	case i >= 0:
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ một cửa hoặc lãnh đạo trả lời yêu cầu này.",
@@ -133,7 +137,7 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 		names := h.c.Details(h.as)
 		disclosed := DisclosedRecord{Register: h.c.Label, Deleted: h.Deleted, Withheld: []node.Text{}}
 		if h.isSubject() || h.isDocument() {
-			names = append(names, h.c.Privacy.Disclosed...)
+			names = append(names, h.disclosed()...)
 			for _, f := range h.c.PersonalFields() {
 				given := slices.Contains(names, f.Name) || h.namesHerIn(f)
 				if h.Values[f.Name] != nil && !given && (f.KeptBy == "" || f.Type == schema.Files) {

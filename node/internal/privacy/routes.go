@@ -117,11 +117,20 @@ func administratorRoutes(s *Service) []route.Route {
 	}
 }
 
+// needToAnswer checks a separate right that answering a request takes. An officer who sees households is the only one
+// who can answer a resident, so she needs no other right for that one person's data.
+func needToAnswer(ctx context.Context, caller route.Caller, right schema.Right) error {
+	if caller.Need(ctx, schema.SeeResidents) == nil {
+		return nil
+	}
+	return caller.Need(ctx, right)
+}
+
 func sightOf(ctx context.Context, caller route.Caller) sight {
 	return func(r record) bool {
 		if r.Deleted {
 			_, err := caller.Records.DeletedRecord(ctx, r.c.ID, r.ID)
-			return err == nil
+			return err == nil && needToAnswer(ctx, caller, schema.SeeDeleted) == nil
 		}
 		_, err := caller.Records.Get(ctx, r.c.ID, r.ID)
 		return err == nil
@@ -139,6 +148,9 @@ func officerRoutes(s *Service) []route.Route {
 		route.New(operation(http.MethodPost, person+"/extract", schema.Read, "person-extract",
 			"What the chosen records hold about her, without other people's data."),
 			func(ctx context.Context, caller route.Caller, in *choiceInput) (PersonExtract, error) {
+				if err := needToAnswer(ctx, caller, schema.Export); err != nil {
+					return PersonExtract{}, err
+				}
 				records, err := s.Extract(in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
 				return PersonExtract{records}, err
 			}),

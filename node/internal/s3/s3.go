@@ -1,7 +1,7 @@
 // Package s3 is a small client for S3-compatible object stores. It puts, gets, checks and deletes whole objects, with
 // path-style addresses and AWS Signature Version 4.
 //
-// A library would add megabytes to the program for these four requests. Every office would carry them, although only a
+// A library would add megabytes to the program for these few requests. Every office would carry them, although only a
 // province's server uses the package.
 package s3
 
@@ -42,6 +42,9 @@ type Client struct {
 // ErrNotFound means that the object doesn't exist, or that the bucket doesn't.
 var ErrNotFound = errors.New("the object store has no such object")
 
+// ErrVersioned means that the bucket keeps the earlier versions of an object when that is deleted.
+var ErrVersioned = errors.New("the bucket has versioning")
+
 // Error is a refusal by the object store.
 type Error struct {
 	Status int
@@ -70,33 +73,60 @@ func NewHTTPClient() *http.Client {
 
 // Put stores an object. The signature covers the content, so the store can refuse one that was damaged on the way.
 func (c Client) Put(ctx context.Context, key string, content []byte) error {
-	return discard(c.send(ctx, http.MethodPut, key, content))
+	return discard(c.send(ctx, http.MethodPut, "/"+key, content))
 }
 
 // Get returns an object's content, which the caller closes.
 func (c Client) Get(ctx context.Context, key string) (io.ReadCloser, error) {
-	return c.send(ctx, http.MethodGet, key, nil)
+	response, err := c.send(ctx, http.MethodGet, "/"+key, nil)
+	if err != nil {
+		return nil, err
+	}
+	return response.Body, nil
 }
 
 // Head returns nil if an object exists.
 func (c Client) Head(ctx context.Context, key string) error {
-	return discard(c.send(ctx, http.MethodHead, key, nil))
+	return discard(c.send(ctx, http.MethodHead, "/"+key, nil))
 }
 
-// Delete removes an object.
+// Delete removes an object. It returns [ErrVersioned] if the store says that it has only hidden it.
 func (c Client) Delete(ctx context.Context, key string) error {
-	return discard(c.send(ctx, http.MethodDelete, key, nil))
+	response, err := c.send(ctx, http.MethodDelete, "/"+key, nil)
+	if err = discard(response, err); err == nil && response.Header.Get("X-Amz-Delete-Marker") == "true" {
+		return ErrVersioned
+	}
+	return err
 }
 
-func discard(body io.ReadCloser, err error) error {
+// CheckUnversioned returns [ErrVersioned] if the bucket's versioning is enabled or suspended. A suspended bucket still
+// keeps the versions that it has.
+func (c Client) CheckUnversioned(ctx context.Context) error {
+	response, err := c.send(ctx, http.MethodGet, "?versioning", nil)
 	if err != nil {
 		return err
 	}
-	return body.Close()
+	defer response.Body.Close()
+	var versioning struct{ Status string }
+	if err := xml.NewDecoder(io.LimitReader(response.Body, 4<<10)).Decode(&versioning); err != nil && err != io.EOF {
+		return fmt.Errorf("read the bucket's versioning: %w", err)
+	}
+	if versioning.Status == "Enabled" || versioning.Status == "Suspended" {
+		return ErrVersioned
+	}
+	return nil
 }
 
-func (c Client) send(ctx context.Context, method, key string, content []byte) (io.ReadCloser, error) {
-	address := strings.TrimSuffix(c.Endpoint, "/") + "/" + c.Name + "/" + key
+func discard(response *http.Response, err error) error {
+	if err != nil {
+		return err
+	}
+	return response.Body.Close()
+}
+
+// send sends a request for what follows the bucket's name in the address: an object's path, or a query.
+func (c Client) send(ctx context.Context, method, resource string, content []byte) (*http.Response, error) {
+	address := strings.TrimSuffix(c.Endpoint, "/") + "/" + c.Name + resource
 	request, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(content))
 	if err != nil {
 		return nil, err
@@ -109,7 +139,7 @@ func (c Client) send(ctx context.Context, method, key string, content []byte) (i
 		return nil, err
 	}
 	if response.StatusCode/100 == 2 {
-		return response.Body, nil
+		return response, nil
 	}
 	defer response.Body.Close()
 	var refusal struct{ Code string }
@@ -117,7 +147,7 @@ func (c Client) send(ctx context.Context, method, key string, content []byte) (i
 	return nil, &Error{Status: response.StatusCode, Code: refusal.Code}
 }
 
-// sign adds the headers of Signature Version 4 to a request without a query.
+// sign adds the headers of Signature Version 4 to a request.
 func (c Client) sign(request *http.Request, content []byte) {
 	stamp := c.Now().UTC().Format("20060102T150405Z")
 	contentHash := hexHash(content)
@@ -129,7 +159,7 @@ func (c Client) sign(request *http.Request, content []byte) {
 		headers[strings.ToLower(name)] = request.Header.Get(name)
 	}
 	names := slices.Sorted(maps.Keys(headers))
-	canonical := []string{request.Method, request.URL.EscapedPath(), ""}
+	canonical := []string{request.Method, request.URL.EscapedPath(), request.URL.Query().Encode()}
 	for _, name := range names {
 		canonical = append(canonical, name+":"+headers[name])
 	}

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"net/http"
+	"slices"
 	"strings"
 	"time"
 
@@ -52,6 +53,13 @@ var (
 	errNoBucket = node.Errorf(node.Invalid,
 		"Tỉnh chưa dùng kho đối tượng. Hãy thiết lập bằng `vungxa province scans use`.",
 		"the province uses no object store; set one up with `vungxa province scans use`")
+	errVersioned = node.Errorf(node.Conflict,
+		"Bucket này đang hoặc đã từng bật lưu phiên bản (versioning), nên vẫn giữ tệp đã xóa và không xác nhận được "+
+			"lệnh xóa tệp. Hãy tạo bucket không lưu phiên bản, chép các tệp hiện có sang, xóa bucket này cùng mọi "+
+			"phiên bản, rồi chạy `vungxa province scans use` với bucket mới.",
+		"this bucket has versioning, enabled or suspended, so it keeps erased files and no erasure of a file can be "+
+			"confirmed; create a bucket without versioning, copy the current objects there, delete this bucket with "+
+			"all its versions, and run `vungxa province scans use` with the new one")
 	errNoMarker = node.Errorf(node.Unavailable,
 		"Bucket này không chứa các tệp của tỉnh. Hãy kiểm tra địa chỉ, hoặc chép toàn bộ bucket cũ sang trước.",
 		"this bucket doesn't have the province's files; check its address, or copy the whole old bucket there first")
@@ -161,6 +169,21 @@ func (b bucket) delete(ctx context.Context, key string) error {
 	return explain(err)
 }
 
+// checkUnversioned returns errVersioned if the bucket keeps deleted objects. A key may lack the right to ask, and a store
+// may not know the question. Then only the answer to a deletion tells.
+func (b bucket) checkUnversioned(ctx context.Context) error {
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	err := b.client.CheckUnversioned(ctx)
+	unanswered := []int{
+		http.StatusBadRequest, http.StatusForbidden, http.StatusMethodNotAllowed, http.StatusNotImplemented,
+	}
+	if refusal, refused := errors.AsType[*s3.Error](err); refused && slices.Contains(unanswered, refusal.Status) {
+		return nil
+	}
+	return explain(err)
+}
+
 // checkMarker returns nil if this is the bucket in which the province keeps its files.
 func (b bucket) checkMarker(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
@@ -185,6 +208,8 @@ func explain(err error) error {
 	switch {
 	case err == nil:
 		return nil
+	case errors.Is(err, s3.ErrVersioned):
+		return errVersioned
 	case refused && strings.Contains(refusal.Code, "Time"):
 		return node.Errorf(node.Unavailable, "Đồng hồ của máy này lệch với kho đối tượng (%w). Hãy chỉnh lại giờ.",
 			"this machine's clock differs from the object store's (%w); set the time", err)

@@ -27,10 +27,26 @@ func (s *Service) DeleteErased(ctx context.Context) error {
 	return s.deleteErased(ctx, b)
 }
 
-func (s *Service) deleteErased(ctx context.Context, b bucket) error {
+// deleteErasedIfPossible is the step of a pass. A bucket with versioning must not hold up the uploads, so the pass
+// leaves that to DeleteErased and Status, which report it.
+func (s *Service) deleteErasedIfPossible(ctx context.Context, b bucket) error {
+	if s.versioned.Load() {
+		return nil
+	}
+	if err := s.deleteErased(ctx, b); !errors.Is(err, errVersioned) {
+		return err
+	}
+	return nil
+}
+
+func (s *Service) deleteErased(ctx context.Context, b bucket) (err error) {
+	defer func() { s.versioned.Store(errors.Is(err, errVersioned)) }()
 	for {
 		names, err := s.cfg.Store.LocalNames(kindErased, "", batchSize)
 		if err != nil || len(names) == 0 {
+			return err
+		}
+		if err := b.checkUnversioned(ctx); err != nil {
 			return err
 		}
 		// A member that replays an old erasure must first learn whether the same file has been attached again since.

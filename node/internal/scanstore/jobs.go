@@ -46,6 +46,11 @@ func (s *Service) Status(ctx context.Context, _ struct{}) (status Status, err er
 		problem = s.failure // A full bucket can be read, but not written.
 		s.mu.Unlock()
 	}
+	if problem == nil && s.versioned.Load() {
+		problem = errVersioned
+	} else if problem == nil {
+		problem = b.checkUnversioned(ctx)
+	}
 	if failure, ok := errors.AsType[*node.Error](problem); ok {
 		status.Problem = &failure.Message
 	}
@@ -90,9 +95,15 @@ func (s *Service) change(ctx context.Context, target s3.Bucket) error {
 	if err := b.put(ctx, b.key("trial"), []byte(markerText)); err != nil {
 		return err
 	}
-	if err := b.delete(ctx, b.key("trial")); err != nil {
+	if err = b.delete(ctx, b.key("trial")); err == nil {
+		err = b.checkUnversioned(ctx)
+	}
+	// The credentials of the bucket in use can be changed even if it has got versioning. Status reports that.
+	inUse := current.client.Endpoint == target.Endpoint && current.client.Name == target.Name
+	if err != nil && !(inUse && errors.Is(err, errVersioned)) {
 		return err
 	}
+	s.versioned.Store(err != nil)
 	value, err := json.Marshal(settings)
 	if err != nil {
 		return err

@@ -41,7 +41,7 @@ func (s *Service) Move(ctx context.Context) error {
 		return err
 	}
 	for _, step := range []func(context.Context, bucket) error{
-		s.endDeletions, s.moveQueued, s.deleteErased, s.moveOld, s.lookForMissing,
+		s.endDeletions, s.moveQueued, s.deleteErasedIfPossible, s.moveOld, s.lookForMissing,
 	} {
 		if err := step(ctx, b); err != nil {
 			return s.noteOutcome(err)

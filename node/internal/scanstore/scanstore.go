@@ -14,6 +14,7 @@ import (
 	"errors"
 	"io"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -79,6 +80,8 @@ type Service struct {
 
 	working sync.Mutex             // held while objects are written or deleted; guards lookups
 	lookups map[attach.Hash]lookup // when missing attachments are next looked for in the bucket
+
+	versioned atomic.Bool // the last try to delete erased objects found that the bucket keeps them
 
 	mu       sync.Mutex // guards the fields below
 	queued   map[attach.Hash]bool

@@ -31,6 +31,15 @@ type Server struct {
 	Stop, Start func()
 }
 
+// SetVersioning sets the bucket's versioning to "Enabled" or "Suspended".
+func (s *Server) SetVersioning(t testing.TB, status string) {
+	configuration := `<VersioningConfiguration xmlns="http://s3.amazonaws.com/doc/2006-03-01/"><Status>` + status +
+		`</Status></VersioningConfiguration>`
+	if err := s.Put(t.Context(), "?versioning", []byte(configuration)); err != nil {
+		t.Fatal(err)
+	}
+}
+
 // New starts a server, which ends with the test. Signatures need the real time from now.
 func New(t testing.TB, now func() time.Time) *Server {
 	s := &Server{Client: s3.Client{
@@ -52,6 +61,12 @@ func (s *Server) serveFromMemory(t testing.TB) {
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		mu.Lock()
 		defer mu.Unlock()
+		if r.URL.Query().Has("versioning") { // The setting is kept like an object.
+			r.URL.Path = strings.TrimSuffix(r.URL.Path, "/") + "?versioning"
+			if objects[r.URL.Path] == nil {
+				objects[r.URL.Path] = []byte("<VersioningConfiguration/>")
+			}
+		}
 		content, exists := objects[r.URL.Path]
 		switch {
 		case down:
@@ -62,6 +77,10 @@ func (s *Server) serveFromMemory(t testing.TB) {
 			objects[r.URL.Path], _ = io.ReadAll(r.Body)
 		case r.Method == http.MethodDelete:
 			delete(objects, r.URL.Path)
+			bucket, _, _ := strings.Cut(r.URL.Path[1:], "/")
+			if strings.Contains(string(objects["/"+bucket+"?versioning"]), "<Status>") {
+				w.Header().Set("X-Amz-Delete-Marker", "true")
+			}
 		case !exists:
 			w.WriteHeader(http.StatusNotFound)
 		default:
