@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
@@ -97,7 +98,7 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 		out.Step = new(takenStepOf(c, step))
 	}
 	for _, w := range v.Wrote {
-		if f, ok := c.Field(w.Field); ok && (f.KeptBy == schema.KeeperSteps || f.KeptBy == schema.KeeperRequests) {
+		if f, ok := c.Field(w.Field); ok && slices.Contains(untoldKeepers, f.KeptBy) {
 			continue // the step says it
 		}
 		answer := wrote{Said: saidOf(c, w.Said), Hidden: whys[w.Why], Stands: w.Stands, Conflict: w.Conflict, Lost: w.Lost}
@@ -155,3 +156,6 @@ func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 	}
 	return "written", f.Present(v.Value)
 }
+
+// untoldKeepers keep the fields that a save's step explains better than their values would.
+var untoldKeepers = []string{schema.KeeperSteps, schema.KeeperRequests, schema.KeeperSignature}

@@ -187,7 +187,8 @@ func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	}
 	given := portal.ValuesToSave(c, before.Values, r.Values)
 	ctx = context.WithValue(ctx, fromPortal{}, true)
-	_, err = s.change(ctx, &changeInput{C: r.Collection, ID: r.ID, Body: changeBody{Version: r.Version, Values: given}})
+	body := changeBody{Version: r.Version, Values: given, KeepSignature: true}
+	_, err = s.change(ctx, &changeInput{C: r.Collection, ID: r.ID, Body: body})
 	return err
 }
 

@@ -2,6 +2,7 @@ package api
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net/http"
 
@@ -129,6 +130,8 @@ type changeBody struct {
 	Version string         `json:"version" minLength:"1" doc:"Of the record that the form was opened on: what came since is not overwritten."`
 	Values  map[string]any `json:"values"`
 	Again   bool           `json:"again,omitempty" doc:"Write what is named also where that stands already: for what is refused."`
+
+	KeepSignature bool `json:"keep_signature,omitempty" doc:"Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature."`
 }
 
 type recordInput struct {
@@ -292,8 +295,16 @@ func (s *server) change(ctx context.Context, in *changeInput) (*recordOutput, er
 	if err != nil {
 		return nil, err
 	}
-	return s.save(ctx, in.C, engine.Change{Record: &id, Seen: in.Body.Version, Anew: in.Body.Again}, in.Body.Values)
+	ctx = context.WithValue(ctx, keepSignature{}, in.Body.KeepSignature)
+	out, err := s.save(ctx, in.C, engine.Change{Record: &id, Seen: in.Body.Version, Anew: in.Body.Again}, in.Body.Values)
+	if signed, ok := errors.AsType[*node.Error](err); ok && errors.Is(err, registers.ErrSigned) {
+		signed.Fields = []node.FieldError{{Field: "keep_signature", Message: signed.Message}}
+	}
+	return out, err
 }
+
+// keepSignature is the context's key for the request's field of that name.
+type keepSignature struct{}
 
 func (s *server) save(ctx context.Context, collection string, change engine.Change, given map[string]any) (*recordOutput, error) {
 	c, err := s.collection(collection)
@@ -325,7 +336,9 @@ func (s *server) save(ctx context.Context, collection string, change engine.Chan
 // store saves a change with all that follows from it. It answers with the record even if the
 // officer has just handed it over and will not see it again.
 func (s *server) store(ctx context.Context, c *schema.Collection, change engine.Change) (*recordOutput, error) {
-	changes, err := s.registers(ctx).Complete(ctx, c, change)
+	office := s.registers(ctx)
+	office.KeepSignature, _ = ctx.Value(keepSignature{}).(bool)
+	changes, err := office.Complete(ctx, c, change)
 	if err == nil {
 		err = s.noteCorrections(ctx, c, &changes[0])
 	}

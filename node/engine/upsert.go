@@ -181,6 +181,9 @@ func (w *writer) applyRow(
 			return Outcome{Record: o.Record, Err: err}, nil // without concerns, whose values may be secret
 		}
 	}
+	if err := c.RefuseSigned(t.before.Values, change.Values); err != nil {
+		return Outcome{Record: o.Record, Err: err}, nil
+	}
 	if !row.Overwrite && slices.ContainsFunc(o.Concerns, func(c Concern) bool { return c.Holds(row.Cautious) }) {
 		o.Held = true
 		return o, nil

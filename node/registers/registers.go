@@ -33,6 +33,9 @@ type Office struct {
 	Me       auth.Officer
 	Relays   bool // the request reports what was decided elsewhere: by another program, or on the portal
 
+	// KeepSignature refuses a change to what was signed, instead of sending the record back for signature.
+	KeepSignature bool
+
 	// History reads a record's saves, as [engine.Engine.History] does. If it is nil, no answers are restored.
 	History func(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
 }

@@ -18,6 +18,8 @@ type saving struct {
 	c         *schema.Collection
 	w         schema.WorkFields
 	id        *crdt.RecordID // nil for a new record
+	view      *engine.View   // likewise
+	seen      string         // the version that the officer looked at
 	before    map[string]any
 	said      map[string]any
 	conflicts []string        // fields in which a person has to choose
@@ -29,20 +31,20 @@ type saving struct {
 // Complete adds to an officer's change all that the pack makes follow from it. It returns that
 // change first, then those of linked records, to be saved together.
 func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engine.Change) ([]engine.Change, error) {
-	s := &saving{Office: o, c: c, w: c.Working(), id: change.Record, said: map[string]any{}}
+	s := &saving{Office: o, c: c, w: c.Working(), id: change.Record, seen: change.Seen, said: map[string]any{}}
 	maps.Copy(s.said, change.Values)
 	if s.id != nil {
 		v, err := o.Engine.Get(ctx, c.ID, *s.id)
 		if err != nil {
 			return nil, err
 		}
-		s.before, s.conflicts = v.Values, v.Conflicts
+		s.view, s.before, s.conflicts = v, v.Values, v.Conflicts
 	}
 	for _, step := range []func(context.Context) error{
-		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move,
+		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.sendBack,
 		s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
 		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
-		s.checkTypedNumber, s.askForNumber, s.seal,
+		s.checkTypedNumber, s.askForNumber, s.seal, s.keepFingerprint,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

@@ -57,10 +57,10 @@ type Flag struct {
 	Advisory bool
 }
 
-// Flags are the checks of severity flag that the record fails. values is the
+// Flags are the checks of severity flag that the record fails, and a change since it was signed. values is the
 // whole record as it is shown.
 func (c *Collection) Flags(values map[string]any) []Flag {
-	return c.failing(SeverityFlag, values)
+	return append(c.failing(SeverityFlag, values), c.signatureFlags(values)...)
 }
 
 // Validate names what refuses a save. When creating, values is the whole record

@@ -175,6 +175,7 @@ type Collection struct {
 
 	Numbering *Numbering `yaml:"numbering" json:"-"` // nil: the records get no consecutive numbers
 	Frozen    *Frozen    `yaml:"frozen" json:"-"`    // nil: the records can always be changed
+	Signed    *Signed    `yaml:"signed" json:"-"`    // nil: no signature covers what can still be changed
 
 	Fee     *FeeFields `yaml:"fee"`     // nil: the records have no fee
 	Answers *Answers   `yaml:"answers"` // nil: procedures ask nothing

@@ -36,8 +36,8 @@ const (
 // KeeperErasures keeps the integer field in which an erasure notes how many files a record had, for the figures.
 const KeeperErasures = "erasures"
 
-// personalKeepers keep fields that quote a record's values.
-var personalKeepers = []string{KeeperFiles, KeeperSlips, KeeperSteps}
+// personalKeepers keep fields that quote a record's values, or from which those could be guessed.
+var personalKeepers = []string{KeeperFiles, KeeperSlips, KeeperSteps, KeeperSignature}
 
 // Erasable reports whether the collection is a register that officers write, and so may hold citizens' data.
 func (c *Collection) Erasable() bool { return c.KeptBy == "" && c.Place != PlaceSettings }

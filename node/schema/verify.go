@@ -150,6 +150,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.privacy(key+".privacy", c, fields)
 	v.numbering(key+".numbering", c, fields)
 	v.frozen(key+".frozen", c, fields)
+	v.signed(key+".signed", c, fields)
 	v.defaults(key, c, fields)
 }
 

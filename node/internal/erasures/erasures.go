@@ -223,15 +223,17 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 	return rule, err
 }
 
-// withProvinceFields adds the personal fields that the province has defined to a rule that erases a person for good.
-// The order's machine may not have had them yet, or they may have become personal since.
-func (s *Service) withProvinceFields(rule erasure.Rule) erasure.Rule {
+// withLaterFields adds the personal fields that the province has defined, and the fingerprint of what was signed, to a
+// rule that erases a person for good. The order's machine may not have had them yet, or they may have become personal
+// since.
+func (s *Service) withLaterFields(rule erasure.Rule) erasure.Rule {
 	c, known := s.cfg.Pack.Collection(rule.Collection)
 	if !known || !rule.Permanent() {
 		return rule
 	}
 	for _, f := range c.PersonalFields() {
-		if f.ID >= schema.FirstProvinceField && !slices.Contains(rule.Fields, f.ID) {
+		later := f.ID >= schema.FirstProvinceField || f.KeptBy == schema.KeeperSignature
+		if later && !slices.Contains(rule.Fields, f.ID) {
 			rule.Fields = append(rule.Fields, f.ID)
 		}
 	}
@@ -262,7 +264,7 @@ func (s *Service) Orders() (orders []Order, err error) {
 		for _, item := range items {
 			if rule, err := s.decode(item); err == nil {
 				rule.Number, rule.Scope = Number(order.ID), order.Scope
-				order.Rules = append(order.Rules, s.withProvinceFields(rule))
+				order.Rules = append(order.Rules, s.withLaterFields(rule))
 			}
 		}
 		if len(order.Rules) == len(items) {

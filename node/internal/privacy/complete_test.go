@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
@@ -143,4 +144,14 @@ func TestAnIncomingDocumentIsOfferedAndOnlyHerLinesOfMinutesAreShown(t *testing.
 	}
 	check(t, o.erase("theo đơn", document))
 	equal(t, "the subject", o.record(document).Values["TrichYeu"], nil)
+}
+
+func TestAnOrderFromAnEarlierReleaseErasesTheFingerprintOfWhatWasSigned(t *testing.T) {
+	o := newOffice(t)
+	ref := o.dossier(name, "DaKyDuyet", "1 6:abc")
+	target := o.record(ref).target()
+	target.Fields = slices.DeleteFunc(target.Fields, func(field string) bool { return field == "DaKyDuyet" })
+	enginetest.Must(o.cfg.Erasures.Order(t.Context(), erasures.Request{Officer: admin.ID, Targets: []erasures.Target{target}}))
+	equal(t, "the fingerprint", o.record(ref).Values["DaKyDuyet"], nil)
+	equal(t, "it counts as erased", o.record(ref).erased(), true)
 }

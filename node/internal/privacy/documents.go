@@ -28,7 +28,7 @@ func (s *Service) withDocuments(p person, hits []hit) ([]hit, error) {
 	found := map[string]bool{}
 	for _, h := range hits {
 		found[h.ref()] = true
-		if h.isSubject() {
+		if h.isSubject() && !h.c.Privacy.Reusable { // What is made from a household isn't its head's alone.
 			origins[h.ref()] = h.match
 		}
 	}

@@ -106,3 +106,13 @@ func OfSave(c *schema.Collection, save engine.Saved) (Step, bool) {
 	}
 	return Step{}, false
 }
+
+// OfChange returns the line that [Append] has added to a change, if any.
+func OfChange(c *schema.Collection, change map[string]any) (Step, bool) {
+	if f, ok := c.Kept(schema.KeeperSteps); ok {
+		if list, _ := change[f.Name].([]string); len(list) > 0 {
+			return parse(list[len(list)-1])
+		}
+	}
+	return Step{}, false
+}

@@ -82,7 +82,7 @@ func restore(c *schema.Collection, now map[string]any, save engine.Saved, logged
 func belongsToStep(c *schema.Collection, f *schema.Field, logged bool) bool {
 	switch {
 	case f.KeptBy != "":
-		return f.KeptBy == schema.KeeperRequests || f.KeptBy == schema.KeeperExtensions
+		return slices.Contains([]string{schema.KeeperRequests, schema.KeeperExtensions, schema.KeeperSignature}, f.KeptBy)
 	case logged:
 		return !f.IsSet()
 	}

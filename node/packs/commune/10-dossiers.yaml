@@ -273,6 +273,14 @@ collections:
         sets: [NgayKetThucXuLy]
         slip: stopped
 
+    # How to reach the citizen, the papers, the fee and the result's number can change without a new signature.
+    signed:
+      fields: [MaTTHC, ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, NamSinh, DiaChi]
+      while: {field: TrangThaiHoSo, in: ["9", "10"]}
+      final: ["10"]
+      move: sign
+      again: submit
+
     database: [MaHoSo, MaTTHC, MaLinhVuc, KenhThucHien, LoaiDoiTuong, MaDonViTiepNhan, TrangThaiHoSo, BoPhan, Thon, Phi,
       NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
     privacy:
@@ -375,6 +383,8 @@ collections:
       - {id: 84, name: XinGiaHanLuc, label: {vi: Chờ duyệt gia hạn, en: Awaiting approval of an extension}, type: datetime, sortable: true, kept_by: requests}
       - {id: 85, name: HanDeNghi, label: {vi: Ngày hẹn đề nghị, en: Proposed due date}, type: datetime, kept_by: requests}
       - {id: 86, name: LyDoGiaHan, label: {vi: Lý do xin gia hạn, en: Reason for the extension}, type: multiline, max: 2000, kept_by: requests}
+      - {id: 88, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
+         kept_by: signature}
       # The sheet for the hamlet's head. If one machine notes a refusal while another clears it, the refusal stands.
       - {id: 90, name: KhongBaoQuaThon, type: bool, policy: max,
          label: {vi: Không muốn báo qua trưởng thôn, en: Not to be told through the hamlet's head}}

@@ -58,6 +58,7 @@ collections:
         - {field: Phi, label: {vi: Lệ phí/phí chứng thực, en: Fee (đồng)}}
         - {field: GhiChu}
 
+    signed: {fields: [NguoiYeuCau, GiayTo, SoBan], while: {field: NguoiKy, set: true}}
     database: [SoChungThuc, NgayChungThuc, GiayTo, SoTrang, SoBan, Phi, _received]
     privacy:
       personal: [GhiChu]
@@ -83,6 +84,8 @@ collections:
       - {id: 9, name: NguoiThu, label: {vi: Người thu phí, en: Who took the fee}, type: text, max: 200, person: true, filter: true, sortable: true, policy: lww}
       - {id: 10, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true, policy: lww}
       - {id: 11, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 12, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
+         kept_by: signature}
 
     sections:
       - label: {vi: Bản sao, en: Copies}

@@ -39,6 +39,7 @@ collections:
         - {field: NguoiKy, label: {vi: "Họ tên, chức danh người ký chứng thực", en: Signed by}}
         - {field: Phi}
         - {field: GhiChu}
+    signed: {fields: [NguoiYeuCau, SoGiayTo, GiayTo], while: {field: NguoiKy, set: true}}
     database: [SoChungThuc, NgayChungThuc, Phi, _received]
     privacy:
       personal: [GiayTo, GhiChu]
@@ -65,6 +66,8 @@ collections:
          filter: true, sortable: true}
       - {id: 9, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
       - {id: 10, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 11, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
+         kept_by: signature}
     sections:
       - label: {vi: Chữ ký, en: Signature}
         fields: [SoChungThuc, NgayChungThuc, NguoiYeuCau, SoGiayTo, GiayTo, Phi, NguoiKy, NguoiThu, GhiChu]
@@ -95,6 +98,7 @@ collections:
         - {field: NguoiKy, label: {vi: "Họ tên, chức danh người ký chứng thực", en: Signed by}}
         - {field: Phi}
         - {field: GhiChu}
+    signed: {fields: [BenA, SoGiayToA, BenB, SoGiayToB, GiayTo, Loai], while: {field: NguoiKy, set: true}}
     database: [SoChungThuc, NgayChungThuc, Loai, Phi, _received]
     privacy:
       personal: [GiayTo, GhiChu]
@@ -129,6 +133,8 @@ collections:
          filter: true, sortable: true}
       - {id: 15, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
       - {id: 16, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 17, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
+         kept_by: signature}
     sections:
       - label: {vi: Giao dịch, en: Transaction}
         fields: [SoChungThuc, NgayChungThuc, BenA, SoGiayToA, BenB, SoGiayToB, GiayTo, Loai, SoBanGoc, SoTo, SoTrang,

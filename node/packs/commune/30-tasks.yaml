@@ -53,6 +53,7 @@ collections:
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, accepted, doing, paused], asks: [Han, LyDo], clock: extend}
       - {id: pause, label: {vi: Tạm dừng, en: Pause}, from: [accepted, doing], to: paused, asks: [LyDo]}
       - {id: pass, label: {vi: Chuyển nơi khác, en: Pass on}, from: [new, accepted, doing, paused], to: passed, asks: [LyDo], sets: [NgayXong], approves: true}
+    signed: {fields: [NoiDung, SanPham, KetQua], while: {field: TrangThai, in: [done]}, move: approve, again: submit}
     database: [So, TrangThai, BoPhan, Thon, NgayGiao, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     privacy: {personal: [NoiDung, KetQua, LyDo, SanPham]}
     fields:
@@ -105,6 +106,8 @@ collections:
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      - {id: 64, name: DaKyDuyet, label: {vi: Nội dung đã ký duyệt, en: What was signed}, type: text, max: 8000,
+         kept_by: signature}
     sections:
       - label: {vi: Nhiệm vụ, en: Task}
         fields: [NoiDung, BoPhan, NguoiLam, Han, Thon, PhoiHop]

@@ -114,6 +114,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	if slices.ContainsFunc(checked(c), c.IsDeadline) {
 		flags = append(flags, views.Dates(c))
 	}
+	if c.Signed != nil {
+		flags = append(flags, c.Signed)
+	}
 	add(flags, indexFlag)
 	if c.KPI != nil {
 		add(views.Dates(c), indexOpen)

@@ -39,7 +39,7 @@ describe('the client', () => {
     expect(request?.url).toBe('http://node.test/api/v0/collections/boats/records/r%2F1')
     expect(request?.headers.get('X-Vungxa-Session')).toBe('tag.secret')
     expect(request?.headers.get('Accept-Language')).toBe('en')
-    expect(await request?.json()).toEqual({ version: 'v7', values: { Ten: null } })
+    expect(await request?.json()).toEqual({ keep_signature: true, version: 'v7', values: { Ten: null } })
   })
 
   it('throws problem details with their code, sentence and fields', async () => {

@@ -231,8 +231,18 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     record: (c: string, id: string) => run<Rec>(client.GET('/api/v0/collections/{c}/records/{id}', at({ c, id }))),
     create: (c: string, values: Values, key: string) =>
       run<Rec>(client.POST('/api/v0/collections/{c}/records', { ...at({ c }), body: { values }, ...keyed(key) })),
-    change: (c: string, id: string, body: { version: Rec['version']; values: Values; again?: boolean }) =>
-      run<Rec>(client.PATCH('/api/v0/collections/{c}/records/{id}', { ...at({ c, id }), body })),
+    // No signature is given up unasked; see useChange.
+    change: (
+      c: string,
+      id: string,
+      change: { version: Rec['version']; values: Values; again?: boolean; keep_signature?: boolean },
+    ) =>
+      run<Rec>(
+        client.PATCH('/api/v0/collections/{c}/records/{id}', {
+          ...at({ c, id }),
+          body: { keep_signature: true, ...change },
+        }),
+      ),
     nextCopy: (c: string) => run(client.GET('/api/v0/collections/{c}/next', at({ c }))),
     countOn: (c: string, next: number) =>
       run(client.PUT('/api/v0/collections/{c}/next', { ...at({ c }), body: { next } })),

@@ -3,7 +3,7 @@
 import { keepPreviousData, QueryClient, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { createContext, useContext } from 'react'
 import type { Api } from './client'
-import { asProblem } from './problem'
+import { asProblem, Problem } from './problem'
 import type { Collection, Heap, InboxKind, Rec, Right, Search, SeparateRight, Values, Whose } from './types'
 
 const ApiContext = createContext<Api | null>(null)
@@ -195,12 +195,28 @@ export function usePersonOf(collection: string, id: string) {
   return useQuery({ queryKey: ['records', 'person', collection, id], queryFn: () => api.personOf(collection, id) })
 }
 
+/** Asks the officer whether a record should go back for signature. It is given the node's reason. */
+export const SignAgainContext = createContext((_reason: string) => Promise.resolve(false))
+
+/** `api.change`, which asks before it changes what was signed. If the officer declines, it fails with the reason. */
+export function useChange(): Api['change'] {
+  const api = useApi()
+  const agrees = useContext(SignAgainContext)
+  return (collection, id, change) =>
+    api.change(collection, id, change).catch(async (error: unknown) => {
+      const { code, status, detail, errors } = asProblem(error)
+      if (!errors.some(({ location }) => location === 'keep_signature')) throw error
+      if (!(await agrees(detail))) throw new Problem(code, status, detail)
+      return api.change(collection, id, { ...change, keep_signature: false })
+    })
+}
+
 /** Saves some of a record's values, on the version that was seen. */
 export function useSaveValues(record: Rec, onSaved?: (saved: Rec) => void) {
-  const api = useApi()
+  const change = useChange()
   const accept = useAcceptRecord()
   return useMutation({
-    mutationFn: (values: Values) => api.change(record.collection, record.id, { version: record.version, values }),
+    mutationFn: (values: Values) => change(record.collection, record.id, { version: record.version, values }),
     onSuccess: (saved) => {
       accept(saved)
       onSaved?.(saved)

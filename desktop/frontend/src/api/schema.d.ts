@@ -5210,6 +5210,8 @@ export interface components {
         ChangeBody: {
             /** @description Write what is named also where that stands already: for what is refused. */
             again?: boolean;
+            /** @description Refuse a change to what was signed, with an error at keep_signature. Otherwise it sends the record back for signature. */
+            keep_signature?: boolean;
             values: {
                 [key: string]: unknown;
             };

@@ -6,6 +6,7 @@ import { createApi } from '../api/client'
 import { ApiProvider, createQueryClient } from '../api/queries'
 import { currentLanguage, useWords } from '../i18n'
 import { ListMemory } from '../list/memory'
+import { SignAgainQuestion } from '../record/SignAgain'
 import { theme } from '../styles/theme'
 import { Notices } from './notices'
 import { SessionGate, type Phase } from './SessionGate'
@@ -22,7 +23,9 @@ export function App({ first, code }: { first: Phase; code: string | null }) {
             <Notices>
               <SessionGate api={api} first={first} code={code} onSignedOut={onSignedOut}>
                 <ListMemory>
-                  <Shell />
+                  <SignAgainQuestion>
+                    <Shell />
+                  </SignAgainQuestion>
                 </ListMemory>
               </SessionGate>
             </Notices>

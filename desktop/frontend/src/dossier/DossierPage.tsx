@@ -20,6 +20,7 @@ import { useTakeStep } from '../record/NextSteps'
 import shared from '../record/record.module.css'
 import type { CollectionProps } from '../record/RecordPage'
 import { Fact, Ticks } from '../record/RecordView'
+import { SignatureNote } from '../record/SignatureNote'
 import { findField, isConflicted, isEmpty, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../ui/Note'
@@ -63,6 +64,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
       {step.asking}
       <ErasedNote record={record} />
       <ConflictPanel {...dossier} readOnly={readOnly} />
+      <SignatureNote record={record} readOnly={readOnly} />
       <div className={css.columns}>
         <div className={css.column}>
           <Progress {...dossier} take={readOnly ? null : take} />

@@ -7,10 +7,18 @@ import { useWords } from '../i18n'
 import { openAnswers } from '../reception/answers'
 import { unpaidFee } from '../reception/payment'
 import { receives } from '../reception/state'
+import { signatureFlag } from '../record/SignatureNote'
 import { Note } from '../ui/Note'
 import { moves, papersOf, signatureRequest } from './dossier'
 
-type Caution = { loading: boolean; openAnswers: string[]; unpaid: number; unsigned: boolean; papersCome: string[] }
+type Caution = {
+  loading: boolean
+  openAnswers: string[]
+  unpaid: number
+  unsigned: boolean
+  papersCome: string[]
+  changed?: Rec['flags'][number] | undefined
+}
 
 export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move): Caution {
   const api = useApi()
@@ -26,18 +34,24 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
     openAnswers: handsOver ? openAnswers(collection, data).map(({ label }) => label) : [],
     unpaid: handsOver ? unpaidFee(collection, data) : 0,
     unsigned: handsOver && signatureRequest(data) !== undefined,
+    changed: handsOver ? signatureFlag(data) : undefined,
     papersCome: move.id === moves.papersCame ? papersOf(data).missing : [],
   }
 }
 
-export function StepCaution({ openAnswers: open, unpaid, unsigned, papersCome }: Caution) {
-  const { t } = useWords()
+export function StepCaution({ openAnswers: open, unpaid, unsigned, papersCome, changed }: Caution) {
+  const { t, label } = useWords()
   const { money } = useMoney()
   return (
     <>
       {open.length > 0 && (
         <Note tone="wait" title={t('dossier.openAnswers')} alert>
           {open.join('; ')}
+        </Note>
+      )}
+      {changed !== undefined && (
+        <Note tone="wait" title={label(changed.message)} alert>
+          {t('signed.beforeHandOver')}
         </Note>
       )}
       {unpaid > 0 && <Note tone="wait">{t('fee.stillUnpaid', { amount: money(unpaid) })}</Note>}

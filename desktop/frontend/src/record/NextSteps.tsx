@@ -182,7 +182,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       busy={saving || caution.loading}
       error={Object.keys(said.fields).length === 0 ? problem : null}
       errorTitle={t('problem.notSaved')}
-      submitLabel={caution.openAnswers.length > 0 ? t('dossier.handOverAnyway') : label(move.label)}
+      submitLabel={
+        caution.openAnswers.length > 0 || caution.changed !== undefined
+          ? t('dossier.handOverAnyway')
+          : label(move.label)
+      }
       busyLabel={saving ? t('record.saving') : label(move.label)}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >

@@ -28,6 +28,7 @@ import { Links } from './Links'
 import type { CollectionProps } from './RecordPage'
 import css from './record.module.css'
 import { PromisedDates } from '../settings/PromisedDates'
+import { SignatureNote } from './SignatureNote'
 import { SlipsCard } from './SlipsCard'
 import { StatusMoves } from './StatusMoves'
 
@@ -64,6 +65,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && !locked && (
           <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
         )}
+        {!deleted && <SignatureNote record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && collection.id === 'residents' && <ResidentNote id={record.id} />}
         <DossierAnswers collection={collection} record={record} readOnly={readOnly || deleted} />

@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useCallback, useMemo, useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { asProblem, type Problem } from '../api/problem'
-import { useAcceptRecord, useApi } from '../api/queries'
+import { useAcceptRecord, useApi, useChange } from '../api/queries'
 import type { Collection, Rec, Schema, Values } from '../api/types'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
@@ -36,6 +36,7 @@ export function useRecordForm(
 ): FormState {
   const { t } = useWords()
   const api = useApi()
+  const change = useChange()
   const once = useSendOnce()
   const accept = useAcceptRecord()
   const now = useNow()
@@ -50,7 +51,7 @@ export function useRecordForm(
     mutationFn: (values: Values) =>
       opened.record === null
         ? once(values, (key) => api.create(collection.id, values, key))
-        : api.change(collection.id, opened.record.id, {
+        : change(collection.id, opened.record.id, {
             version: opened.record.version,
             values,
             ...(again.length > 0 ? { again: true } : {}),

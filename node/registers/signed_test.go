@@ -1,0 +1,192 @@
+package registers_test
+
+import (
+	"errors"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func submittedDossier(t *testing.T) *record {
+	r := newDossier(t, clerk, chairman)
+	r.take(clerk, "submit", nil)
+	return r
+}
+
+func signedDossier(t *testing.T) *record {
+	r := submittedDossier(t)
+	r.take(chairman, "sign", nil)
+	return r
+}
+
+// signatureFlagIs compares the check and the fields of the flag about the signature, or "" for none.
+func (r *record) signatureFlagIs(want string) {
+	r.t.Helper()
+	var got any = ""
+	for _, flag := range r.view().Flags {
+		if flag.Check == "changed-after-signing" || flag.Check == "changed-after-hand-over" {
+			got = append([]string{flag.Check}, flag.Fields...)
+		}
+	}
+	enginetest.Equal(r.t, "the flag", got, want)
+}
+
+func (r *record) awaitsSignature(want bool) {
+	r.t.Helper()
+	enginetest.Equal(r.t, "it awaits a signature", len(r.c.Pending(r.view().Values)) > 0, want)
+}
+
+func TestAChangeToASignedDossierSendsItBackForSignature(t *testing.T) {
+	for what, change := range map[string]values{
+		"the name":            {"ChuHoSo": "Lò Thị Khác"},
+		"an answer":           {"TenTre": "Lò Văn Bé"},
+		"an answer's line":    {"NoiDungKhai": []string{"Họ tên trẻ: Lò Văn Bé"}},
+		"a line of free text": {"NoiDungKhai": []string{"Xin cấp thêm một bản"}},
+		"the procedure":       {"MaTTHC": "1.000656"},
+	} {
+		t.Run(what, func(t *testing.T) {
+			r := signedDossier(t)
+			enginetest.Check(t, r.edit(clerk, change))
+			r.has(values{"TrangThaiHoSo": "4", "NgayKetThucXuLy": nil})
+			r.awaitsSignature(true)
+			r.stepsAre("submit sign submit")
+			r.take(chairman, "sign", nil)
+			r.signatureFlagIs("")
+		})
+	}
+}
+
+func TestOtherChangesLeaveADossierReadyToHandOver(t *testing.T) {
+	r := signedDossier(t)
+	enginetest.Check(t, r.edit(clerk, values{"SoDienThoai": "0912345678", "MaKetQua": "12", "ChuHoSo": "VÀNG THỊ THỬ"}))
+	r.has(values{"TrangThaiHoSo": "9"})
+	r.signatureFlagIs("")
+
+	r.undo(chairman) // It is then finished without a signature, so there is none to keep.
+	r.take(clerk, "finish", nil)
+	enginetest.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	r.has(values{"TrangThaiHoSo": "9"})
+	r.signatureFlagIs("")
+}
+
+func TestKeepSignatureRefusesTheChangeSoThatTheOfficerIsAsked(t *testing.T) {
+	r := signedDossier(t)
+	office := r.office(clerk)
+	office.KeepSignature = true
+	_, err := office.Complete(t.Context(), r.c, engine.Change{Record: &r.id, Values: values{"ChuHoSo": "Lò Thị Khác"}})
+	enginetest.Equal(t, "it is refused as signed", errors.Is(err, registers.ErrSigned), true)
+}
+
+func TestTakingTheChangeBackRestoresTheSignature(t *testing.T) {
+	r := signedDossier(t)
+	signed := r.view().Values
+	enginetest.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	r.undo(clerk)
+	for _, name := range []string{"ChuHoSo", "TrangThaiHoSo", "NgayKetThucXuLy", "TrinhKyLuc", "DaKyDuyet"} {
+		r.has(values{name: signed[name]})
+	}
+}
+
+func TestAChangeThatArrivesBySyncIsFlaggedUntilSomebodyDecides(t *testing.T) {
+	for _, when := range []string{"before it heard of the signature", "afterwards, with an older program"} {
+		t.Run(when, func(t *testing.T) {
+			r := submittedDossier(t)
+			laptop := r.world.Laptop("03646")
+			r.world.Sync(r.node, laptop)
+			r.take(chairman, "sign", nil)
+			if when != "before it heard of the signature" {
+				r.world.Sync(r.node, laptop)
+			}
+			laptop.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
+			r.world.Sync(r.node, laptop)
+			r.signatureFlagIs("[changed-after-signing DiaChi]")
+			enginetest.Equal(t, "flagged in the list", r.listed(engine.Query{Flagged: true}), 1)
+
+			enginetest.Check(t, r.edit(clerk, values{"MaKetQua": "12"}))
+			r.signatureFlagIs("[changed-after-signing DiaChi]")
+			enginetest.Check(t, r.edit(clerk, values{"DiaChi": nil})) // as it was signed
+			r.signatureFlagIs("")
+			r.awaitsSignature(false)
+
+			r.node.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
+			enginetest.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác"})) // She accepts it.
+			r.awaitsSignature(true)
+		})
+	}
+}
+
+func TestAfterTheHandOverACorrectionIsSavedAndALateArrivalIsFlagged(t *testing.T) {
+	r := signedDossier(t)
+	r.take(clerk, "hand-over", nil)
+	r.node.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
+	r.signatureFlagIs("[changed-after-hand-over DiaChi]")
+	enginetest.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác", "ChuHoSo": "Lò Thị Khác"}))
+	r.has(values{"TrangThaiHoSo": "10"})
+	r.signatureFlagIs("")
+}
+
+func TestADossierThatAnEarlierReleaseSignedGoesBackToo(t *testing.T) {
+	r := signedDossier(t)
+	r.node.Edit(r.c.ID, r.id, values{"DaKyDuyet": nil})
+	enginetest.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	r.awaitsSignature(true)
+}
+
+func TestALeaderCannotSignWhatChangedAfterSheLooked(t *testing.T) {
+	for field, refused := range map[string]bool{"ChuHoSo": true, "MaKetQua": false} {
+		r := submittedDossier(t)
+		seen := r.view().Version
+		enginetest.Check(t, r.edit(clerk, values{field: "Khác"}))
+		writes := enginetest.Must(r.office(chairman).Move(r.view(), seen, "sign", nil))
+		_, err := r.office(chairman).Complete(t.Context(), r.c, engine.Change{Record: &r.id, Seen: seen, Values: writes})
+		enginetest.Equal(t, "refused after a change of "+field, err != nil && node.CodeOf(err) == node.Conflict, refused)
+	}
+}
+
+func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
+	pack := enginetest.Pack(t)
+	for _, c := range pack.Collections {
+		approves := slices.ContainsFunc(c.Moves, func(m *schema.Move) bool {
+			return m.To != "" && (m.Approves || m.ForLeader())
+		})
+		if !approves && c.Copies == nil || c.Frozen != nil {
+			continue
+		}
+		t.Run(c.ID, func(t *testing.T) {
+			if c.Signed == nil {
+				t.Fatal("it has a step that signs, and neither signed nor frozen")
+			}
+			r := &record{t: t, world: enginetest.New(t), c: c, staff: []auth.Officer{clerk, chairman}}
+			r.node = r.world.Box("03646")
+			row := engine.Row{Key: "A1", Values: required(pack, c)}
+			sign, byMove := c.Move(c.Signed.Move)
+			if byMove {
+				row.Values[c.StatusField] = c.Starts
+			}
+			upsert := func() engine.Outcome {
+				return enginetest.Must(r.node.Upsert(t.Context(), "hoa", c.ID, []engine.Row{row}, false))[0]
+			}
+			r.id = upsert().Record
+			if !byMove {
+				enginetest.Check(t, r.edit(chairman, values{c.Signed.While.Field: "Páo, Chủ tịch"}))
+			} else {
+				if sign.Decides != "" {
+					r.take(clerk, c.Signed.Again, nil)
+				}
+				r.take(chairman, sign.ID, nil)
+			}
+
+			row.Values = values{c.TitleField: "Khác"}
+			enginetest.Refused(t, "an imported change", upsert().Err, node.Invalid)
+			enginetest.Check(t, r.edit(clerk, row.Values))
+			enginetest.Equal(t, "it still counts as signed", c.InSignedState(r.view().Values), false)
+			r.has(values{c.TitleField: "Khác", c.SignatureField(): nil})
+		})
+	}
+}
