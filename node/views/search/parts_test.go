@@ -35,3 +35,26 @@ func TestWordsOfAnEarlierIndexAreRebuilt(t *testing.T) {
 		t.Error("the earlier words count as today's")
 	}
 }
+
+// Earlier releases left records without a date of receipt out of the open ones. The figures' digest has the same part.
+func TestOpenRecordsOfAnEarlierIndexAreRebuilt(t *testing.T) {
+	pack, err := packs.Commune()
+	if err != nil {
+		t.Fatal(err)
+	}
+	c, _ := pack.Collection("tasks")
+	dates := views.Dates(c).([]any)
+	dates[0] = 2
+	digest, err := views.DigestOf(pack, dates)
+	if err != nil {
+		t.Fatal(err)
+	}
+	today, err := partsOf(pack, false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	open := store.Row(c.ID, []byte{indexOpen})
+	if earlier := (&parts{digests: map[string]views.Digest{string(open): digest}}); earlier.has(today, open) {
+		t.Error("the earlier open records count as today's")
+	}
+}
