@@ -9,7 +9,8 @@
 // number or by an officer's confirmation. Anything less is asked as a question.
 //
 // The files follow the work: commune.go reads the registers, match.go ties rows to people, pensions.go and payments.go
-// make the findings, reasons.go words them, requests.go and decide.go act on them, and counts.go adds them up.
+// make the findings, reasons.go words them, requests.go and decide.go act on them, and counts.go adds them up. The rows
+// that match nobody are in unmatched.go.
 package benefits
 
 import (
@@ -93,6 +94,10 @@ func Routes(s *Service) []route.Route {
 			Method: http.MethodPost, Path: "/benefits/payments/{id}", Right: schema.Write, ID: "decide-payment",
 			Summary: "Say whom a row of the payment list is about, stop it, keep it, or take that back.",
 		}, s.decidePayment),
+		route.New(route.Operation{
+			Method: http.MethodPost, Path: "/benefits/reviews/{id}", Right: schema.Write, ID: "decide-review",
+			Summary: "Give a poverty list's row to a resident's household, or take that back.",
+		}, s.decideReview),
 		countsRoute(s.Counts),
 	}
 }
@@ -123,19 +128,27 @@ const (
 	Answered  Kind = "answered"   // an officer has said whom it is about, or isn't
 )
 
+// The findings about a row that matches nobody. A poverty list's row is Answered once it has a household.
+const (
+	UnmatchedPayment Kind = "unmatched_payment" // it goes on next month, and fits no resident
+	UnmatchedReview  Kind = "unmatched_review"  // no household was found for it, or several
+)
+
 // needsOfficer are the kinds that the menu counts. It leaves out MaybePaid, of which a payment list without identity
 // numbers raises hundreds.
 var needsOfficer = []Kind{Due, DoubleRequest, Gone, MaybeGone, Twice, Unfounded}
 
-// Finding is one line of the page. It has no identity number.
+// Finding is one line of the page. Only its note may have an identity number.
 type Finding struct {
-	Kind     Kind   `json:"kind" enum:"due,in_hand,granted,declined,ineligible,maybe_paid,double_request,gone,maybe_gone,twice,stopped,unfounded,kept,answered"`
+	Kind     Kind   `json:"kind" enum:"due,in_hand,granted,declined,ineligible,maybe_paid,double_request,gone,maybe_gone,twice,stopped,unfounded,kept,answered,unmatched_payment,unmatched_review"`
 	Resident string `json:"resident,omitempty" doc:"The id of the resident's record."`
 	Payment  string `json:"payment,omitempty" doc:"The id of the row of the payment list."`
+	Review   string `json:"review,omitempty" doc:"The id of the row of the poverty list."`
 	Name     string `json:"name"`
 	Year     string `json:"year" doc:"Of her birth; may be empty."`
 	Hamlet   string `json:"hamlet" doc:"The code of today's hamlet; may be empty."`
 	Head     string `json:"head,omitempty" doc:"The name of her household's head, which tells namesakes apart."`
+	Note     string `json:"note,omitempty" doc:"The resident's note. It is free text, and not meant for printing."`
 
 	Reason Reason `json:"reason"`
 	Detail Reason `json:"detail"`
@@ -170,15 +183,17 @@ type Findings struct {
 	NextMonth     string `json:"next_month" doc:"The month of the next payment list, as 2027-01."`
 	PaymentsDue   string `json:"payments_due" doc:"The day before which that list has to be sent."`
 
-	Findings []Finding `json:"findings" nullable:"false" doc:"Who has been entitled longest comes first."`
+	Findings  []Finding `json:"findings" nullable:"false" doc:"Who has been entitled longest comes first."`
+	Unmatched []Finding `json:"unmatched,omitempty" doc:"The rows of the poverty and payment lists that match nobody."`
 }
 
 // survey is what follows from the registers and the rules on one day. It keeps only the people with a finding.
 type survey struct {
-	version  version
-	summary  Findings // without findings
-	entitled []entitled
-	rows     []rowFinding
+	version   version
+	summary   Findings // without findings
+	entitled  []entitled
+	rows      []rowFinding
+	unmatched []rowFinding
 }
 
 // version is everything that a survey depends on.
@@ -213,8 +228,11 @@ func (s *Service) currentSurvey() (*survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.survey = &survey{version: current, summary: c.summary, entitled: c.entitled(), rows: c.rowFindings()}
-	order.Stable(s.survey.rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
+	s.survey = &survey{version: current, summary: c.summary, entitled: c.entitled(), unmatched: c.unmatched()}
+	s.survey.rows = append(c.rowFindings(), c.givenReviews()...)
+	for _, rows := range [][]rowFinding{s.survey.rows, s.survey.unmatched} {
+		order.Stable(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
+	}
 	return s.survey, nil
 }
 
@@ -237,6 +255,9 @@ func (s *Service) Findings(ctx context.Context) (Findings, error) {
 	}
 	for _, row := range survey.rows {
 		all.Findings = append(all.Findings, row.Finding)
+	}
+	for _, row := range survey.unmatched {
+		all.Unmatched = append(all.Unmatched, row.Finding)
 	}
 	return all, nil
 }

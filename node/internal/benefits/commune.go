@@ -83,6 +83,7 @@ func (p *person) add(r households.Resident, d decision, kept bool) {
 		p.Resident, other = r, p.Resident
 	}
 	p.Number, p.Phone, p.Sex = cmp.Or(p.Number, other.Number), cmp.Or(p.Phone, other.Phone), cmp.Or(p.Sex, other.Sex)
+	p.Note = cmp.Or(p.Note, other.Note)
 	if p.Born == "" || other.Born.IsDay() && string(p.Born) == other.Born.Year() {
 		p.Born = other.Born
 	}
@@ -107,6 +108,8 @@ type commune struct {
 	rows    []*row
 	owned   map[*person][]*row                  // the rows that are each person's for certain
 	reviews map[households.ID]households.Review // by household, the one that counts
+	heads   map[households.ID]string            // the households' heads
+	listed  []households.Review                 // the rows of poverty lists for which no household was found
 }
 
 func readCommune(
@@ -127,7 +130,7 @@ func readCommune(
 	if err := c.readHeads(from); err != nil {
 		return nil, err
 	}
-	if err := c.readReviews(from, rule.LatestRound(now)); err != nil {
+	if err := c.readReviews(from, pack, rule.LatestRound(now)); err != nil {
 		return nil, err
 	}
 	if err := c.readRows(from, pack); err != nil {
@@ -164,18 +167,22 @@ func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *
 }
 
 func (c *commune) readHeads(from households.Reader) error {
-	heads := map[households.ID]string{}
-	err := households.EachHousehold(from, func(h households.Household) { heads[h.ID] = h.Head })
+	c.heads = map[households.ID]string{}
+	err := households.EachHousehold(from, func(h households.Household) { c.heads[h.ID] = h.Head })
 	for _, p := range c.people {
-		p.head = heads[p.Household]
+		p.head = c.heads[p.Household]
 	}
 	return err
 }
 
 // readReviews takes each household's newest review up to a year. A round's results come in a few hamlets or households
 // at a time, so one from the year before still counts. Older ones don't.
-func (c *commune) readReviews(from households.Reader, latest int) error {
+func (c *commune) readReviews(from households.Reader, pack *schema.Pack, latest int) error {
 	err := households.EachReview(from, func(r households.Review) {
+		if r.Name != "" {
+			r.Hamlet = pack.Successors.Hamlets.Successor(r.Hamlet)
+			c.listed = append(c.listed, r)
+		}
 		if r.Year <= latest && r.Year >= c.reviews[r.Household].Year && r.Household != (households.ID{}) {
 			c.reviews[r.Household], c.summary.Round = r, max(c.summary.Round, r.Year)
 		}

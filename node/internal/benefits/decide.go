@@ -31,7 +31,7 @@ type PensionDecision struct {
 // PaymentDecision is what an officer does about a row of the payment list.
 type PaymentDecision struct {
 	Action   string `json:"action" enum:"same,different,forget,stop,keep,undo" doc:"same and different answer a question, and forget takes the answers back. undo takes back stop or keep."`
-	Resident string `json:"resident,omitempty" maxLength:"64" doc:"Whom the question was about."`
+	Resident string `json:"resident,omitempty" maxLength:"64" doc:"Whom the question was about, or whom a row that matches nobody is given to."`
 	From     string `json:"from,omitempty" maxLength:"16" doc:"For stop: the first month without payment, as 2027-01."`
 	Reason   string `json:"reason,omitempty" maxLength:"2000" doc:"Needed for keep."`
 }
@@ -133,7 +133,9 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 		return err
 	}
 	f, ok := survey.answeredBy(payment, wanted)
-	if !ok {
+	if !ok && wanted.Action == "same" {
+		return s.givePayment(ctx, officer, survey, payment, wanted.Resident)
+	} else if !ok {
 		return errChanged
 	}
 	after, d := f.payment, f.decision

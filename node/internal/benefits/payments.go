@@ -27,8 +27,9 @@ type rowFinding struct {
 	Finding
 	payment  households.Payment
 	decision decision
-	ground   string // what a decision to keep paying rests on
-	earliest string // the first month from which the row may be stopped; empty if any
+	review   households.Review // instead of the payment, if the row is a poverty list's
+	ground   string            // what a decision to keep paying rests on
+	earliest string            // the first month from which the row may be stopped; empty if any
 }
 
 func (c *commune) rowFindings() (all []rowFinding) {
@@ -94,7 +95,7 @@ func (r *row) finding(kind Kind, reason, detail Reason) rowFinding {
 }
 
 func (f *rowFinding) about(p *person) {
-	f.Resident, f.Name, f.Head = p.ID.String(), p.Name, p.head
+	f.Resident, f.Name, f.Head, f.Note = p.ID.String(), p.Name, p.head, p.Note
 	f.Year, f.Hamlet = cmp.Or(p.Born.Year(), f.Year), cmp.Or(p.Hamlet, f.Hamlet)
 }
 
@@ -105,12 +106,17 @@ func (c *commune) checkRunning(r *row, alike []*row) []rowFinding {
 		f := r.finding(Gone, goneReason(p, next), r.ownerReason(p))
 		f.ground = string(p.Status) + "," + p.Since
 		f.StopFrom = min(cmp.Or(addMonths(monthOf(p.Since), 1), next), next)
-		if p.Status == households.Unlisted { // Nobody knows since when she has been away, if at all.
-			f.StopFrom = next
+		if p.Status == households.Unlisted || p.Since == "" { // Only her note may say since when she has been gone.
+			f.StopFrom = min(cmp.Or(monthAfterDeathIn(p.Note), next), next)
 		}
 		if p.Since != "" {
 			f.earliest = f.StopFrom
 		}
+		return []rowFinding{f.unlessKept(r.decision)}
+	}
+	if r.notesDeath() {
+		f := r.finding(Gone, notedDeathReason(next), rowReason(r.Payment).and(verbatim(r.Note)))
+		f.ground, f.StopFrom = "noted", min(cmp.Or(monthAfterDeathIn(r.Note), next), next)
 		return []rowFinding{f.unlessKept(r.decision)}
 	}
 	questions := c.questions(r)
@@ -126,6 +132,18 @@ func (c *commune) checkRunning(r *row, alike []*row) []rowFinding {
 		f = f.unlessKept(r.decision)
 	}
 	return append(questions, f)
+}
+
+// notesDeath reports whether the payment list itself says that the row's person has died.
+func (r *row) notesDeath() bool {
+	died, _ := households.DeathIn(r.Note)
+	return died
+}
+
+// monthAfterDeathIn returns "" unless a note tells of a death and its month.
+func monthAfterDeathIn(note string) string {
+	_, when := households.DeathIn(note)
+	return addMonths(monthOf(when), 1)
 }
 
 func (d decision) keeps(ground string) bool { return d.kind == keptPaying && d.ground == ground }
@@ -177,7 +195,7 @@ func stopOf(p households.Payment, d decision) (from, before string, ok bool) {
 // checkStopped warns if a stop has lost its reason: the death was a mistake, or each of two machines has stopped
 // another one of a person's two rows. running are the rows like it that go on.
 func (c *commune) checkStopped(r *row, from string, running []*row) []rowFinding {
-	if r.goneOwner() == nil {
+	if r.goneOwner() == nil && !r.notesDeath() {
 		living := slices.ContainsFunc(slices.Concat(r.owners, r.candidates), func(p *person) bool { return !p.isGone() })
 		if r.decision.kind == stoppedGone && living || r.decision.kind == stoppedTwice && len(running) == 0 {
 			return []rowFinding{r.finding(Unfounded, unfoundedReason(r.decision, from), r.decision.reason())}

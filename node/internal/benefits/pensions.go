@@ -85,7 +85,7 @@ func (e entitled) hasLapsed() bool {
 func (e entitled) findings(requests []request, summary *Findings) (all []Finding) {
 	f := Finding{
 		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
-		Head: e.head, Reason: e.ageReason(),
+		Head: e.head, Note: e.Note, Reason: e.ageReason(),
 	}
 	hers := requestsOf(e.person, requests)
 	switch decided := Kind(e.decision.kind); {

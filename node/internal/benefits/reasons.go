@@ -175,6 +175,9 @@ func departure(p *person) Reason {
 	case households.Left:
 		r = Reason{"Chuyển đi", "Left"}
 	default:
+		if died, _ := households.DeathIn(p.Note); died {
+			return Reason{"Danh sách hộ ghi là đã mất", "Has died, by the list of households"}
+		}
 		return Reason{"Không còn trong danh sách hộ", "No longer on the list of households"}
 	}
 	if p.Since == "" {
@@ -186,6 +189,11 @@ func departure(p *person) Reason {
 func goneReason(p *person, month string) Reason {
 	return say("%s, vẫn có tên trong danh sách chi tháng %s", "%s, and is still on the payment list for %s",
 		departure(p), showMonth(month))
+}
+
+func notedDeathReason(month string) Reason {
+	return say("Danh sách chi trả ghi là đã mất, nhưng vẫn có tên trong danh sách chi tháng %s",
+		"Has died, by the payment list, and is still on it for %s", showMonth(month))
 }
 
 // ownerReason says why a row is taken to be a person's.

@@ -134,6 +134,11 @@ type Review struct {
 	Class     Class
 	Basis     string
 	Copy      ID
+
+	// These describe a list's row for which no household was found. It has none until an officer gives it one.
+	Name   string
+	Born   Born
+	Hamlet string
 }
 
 // PaymentKind is what somebody is paid every month.

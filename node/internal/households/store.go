@@ -46,7 +46,7 @@ func EachReview(from Reader, f func(Review)) error {
 	newest := map[round]int64{}
 	return from.EachRecord(Reviews, func(id ID, madeMS int64, values map[string]any) error {
 		r := ReviewOf(id, values)
-		if key := (round{r.Household, r.Year}); madeMS >= newest[key] {
+		if key := (round{r.Household, r.Year}); madeMS >= newest[key] || r.Household == (ID{}) {
 			newest[key] = madeMS
 			f(r)
 		}

@@ -40,8 +40,10 @@ const maxFound = 12
 
 var yearPattern = regexp.MustCompile(`\b(19|20)\d\d\b`)
 
-// Find returns the living residents with some words or digits. A year among the words is the year of birth.
-func (s *Service) Find(ctx context.Context, records route.Records, words string) (FoundResidents, error) {
+// Find returns the residents with some words or digits. A year among the words is the year of birth.
+func (s *Service) Find(
+	ctx context.Context, records route.Records, words string, withDead bool,
+) (FoundResidents, error) {
 	found := FoundResidents{Residents: []ResidentCard{}}
 	r, err := s.reader(ctx, records)
 	if err != nil {
@@ -58,7 +60,9 @@ func (s *Service) Find(ctx context.Context, records route.Records, words string)
 	if err != nil {
 		return found, err
 	}
-	people = slices.DeleteFunc(people, hasDied)
+	if !withDead {
+		people = slices.DeleteFunc(people, hasDied)
+	}
 	found.Residents, err = r.cards(people[:min(len(people), maxFound)])
 	return found, err
 }

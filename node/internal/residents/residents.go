@@ -91,7 +91,8 @@ func (s *Service) sources(hamlet string) (ListSources, error) {
 
 // ResidentSearch asks for residents. It is a body, so that no address holds a name.
 type ResidentSearch struct {
-	Text string `json:"text" maxLength:"200" doc:"Words of a name or digits of a number, and perhaps a year of birth."`
+	Text     string `json:"text" maxLength:"200" doc:"Words of a name or digits of a number, and perhaps a year of birth."`
+	WithDead bool   `json:"with_dead,omitempty" doc:"Also those who have died."`
 }
 
 // HouseholdSearch adds what a person's other records know.
@@ -138,7 +139,7 @@ func Routes(s *Service) []route.Route {
 		route.New(reading(http.MethodPost, "/residents/search", "resident-search",
 			"Living residents, with what reception fills in."),
 			func(ctx context.Context, caller route.Caller, in *searchInput) (FoundResidents, error) {
-				return s.Find(ctx, caller.Records, in.Body.Text)
+				return s.Find(ctx, caller.Records, in.Body.Text, in.Body.WithDead)
 			}),
 		route.New(reading(http.MethodPost, "/collections/{c}/records/{id}/household", "household",
 			"A household, or that of the person whom a record is about."),

@@ -112,9 +112,10 @@ func TestFindOffersTheLivingByNameYearOrNumber(t *testing.T) {
 	o := newOffice(t)
 	o.add(households.Resident{Name: pao, Born: "1931", Status: households.Died})
 	find := func(words string) []ResidentCard {
-		return enginetest.Must(o.Find(t.Context(), o.Node, words)).Residents
+		return enginetest.Must(o.Find(t.Context(), o.Node, words, false)).Residents
 	}
 	equal(t, "by name", len(find("van pao")), 2)
+	equal(t, "with the dead", len(enginetest.Must(o.Find(t.Context(), o.Node, "van pao", true)).Residents), 3)
 	equal(t, "with the year", born(find("pao 1960")), []string{"1960"})
 	equal(t, "by a number with a year in it", born(find("004 198 000 003")), []string{"1998-03-02"})
 	equal(t, "by a year alone", len(find("1960")), 0)
@@ -295,7 +296,7 @@ func TestAMergedResidentLivesWhereHerPresentRecordSays(t *testing.T) {
 	moved := o.add(households.Resident{Name: my, Born: "1998", Household: o.otherHome, Hamlet: "Nà Ca"})
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.my), duplicates.Resident(moved)))
 
-	found := enginetest.Must(o.Find(t.Context(), o.Node, my)).Residents
+	found := enginetest.Must(o.Find(t.Context(), o.Node, my, false)).Residents
 	equal(t, "at reception", []any{len(found), found[0].Number, found[0].Status, found[0].Hamlet},
 		[]any{1, mysNumber, "present", "Nà Ca"})
 	view := enginetest.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), ""))
@@ -310,6 +311,7 @@ func TestADeathStaysWithItsIdentityNumberWhenAWrongMergeIsUndone(t *testing.T) {
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(living), duplicates.Resident(o.pao)))
 	dossier := o.finished(deathProcedure, values{"TenNguoiMat": pao, "SoDinhDanhNguoiMat": paosNumber})
 	check(t, o.decide(dossier, Accepted, living))
-	equal(t, "found while they are one", len(enginetest.Must(o.Find(t.Context(), o.Node, "pao 1952")).Residents), 0)
+	found := enginetest.Must(o.Find(t.Context(), o.Node, "pao 1952", false))
+	equal(t, "found while they are one", len(found.Residents), 0)
 	equal(t, "the records", []any{o.resident(living).Status, o.resident(o.pao).Status}, []any{"present", "died"})
 }

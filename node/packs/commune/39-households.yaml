@@ -152,7 +152,7 @@ collections:
     title: PhanLoai
     columns: [Nam, PhanLoai, CanCu]
     sort: {field: Nam, desc: true}
-    privacy: {personal: [CanCu]}
+    privacy: {people: [{name: HoTen, born: NgaySinh}], personal: [CanCu], disclosed: [Nam, PhanLoai, Thon]}
     fields:
       - {id: 1, name: Ho, label: {vi: Hộ, en: Household}, type: text, max: 64, filter: true,
          link: {to: households, label: {vi: Thêm kết quả rà soát, en: Add a review's result},
@@ -163,6 +163,13 @@ collections:
          filter: true, policy: review}
       - {id: 4, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 200,
          hint: {vi: Số và ngày của quyết định, en: The decision's number and date}}
+      # A list's row for which no household was found keeps its person, so that an officer can give it to one.
+      - {id: 5, name: HoTen, label: {vi: Họ tên trong danh sách, en: Name in the list}, type: text, person: true,
+         kept_by: households}
+      - {id: 6, name: NgaySinh, label: {vi: Ngày sinh, en: Date of birth}, type: date, year: NamSinh,
+         kept_by: households}
+      - {id: 7, name: NamSinh, label: {vi: Năm sinh, en: Year of birth}, type: integer, kept_by: households}
+      - {id: 8, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, kept_by: households}
       - {id: 20, name: BanSao, label: {vi: Theo danh sách, en: From the list}, type: text, max: 64, kept_by: households}
     sections:
       - label: {vi: Kết quả rà soát, en: Result}

@@ -5,6 +5,7 @@ export type Findings = Schemas['Findings']
 export type Finding = Schemas['Finding']
 export type PensionDecision = Schemas['PensionDecision']
 export type PaymentDecision = Schemas['PaymentDecision']
+export type ReviewDecision = Schemas['ReviewDecision']
 export type CommunePensions = Schemas['CommunePensions']
 export type PensionCount = Schemas['PensionCount']
 
@@ -15,4 +16,6 @@ export const benefitCalls = (client: Http, run: Run) => ({
     run(client.POST('/api/v0/benefits/residents/{id}', { ...at({ id }), body })),
   decidePayment: (id: string, body: PaymentDecision) =>
     run(client.POST('/api/v0/benefits/payments/{id}', { ...at({ id }), body })),
+  decideReview: (id: string, body: ReviewDecision) =>
+    run(client.POST('/api/v0/benefits/reviews/{id}', { ...at({ id }), body })),
 })

@@ -10,8 +10,8 @@ export type ListSource = Schemas['ListSource']
 
 export const residentCalls = (client: Http, run: Run) => ({
   residentSources: (hamlet: string) => run(client.GET('/api/v0/residents/sources', { params: { query: { hamlet } } })),
-  findResidents: (text: string, signal: AbortSignal) =>
-    run(client.POST('/api/v0/residents/search', { body: { text }, signal })),
+  findResidents: (text: string, signal: AbortSignal, withDead = false) =>
+    run(client.POST('/api/v0/residents/search', { body: { text, with_dead: withDead }, signal })),
   household: (c: string, id: string, number = '') =>
     run(
       client.POST('/api/v0/collections/{c}/records/{id}/household', { params: { path: { c, id } }, body: { number } }),

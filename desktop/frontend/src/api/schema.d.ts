@@ -152,6 +152,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/benefits/reviews/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give a poverty list's row to a resident's household, or take that back.
+         * @description Needs the right write.
+         */
+        post: operations["decide-review"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/cash": {
         parameters: {
             query?: never;
@@ -5427,7 +5447,7 @@ export interface components {
             head?: string;
             name: string;
             /** @enum {string} */
-            outcome: "new" | "changed" | "gone" | "held" | "refused" | "noted";
+            outcome: "new" | "changed" | "gone" | "held" | "refused" | "noted" | "died" | "unmatched";
             reason?: components["schemas"]["Text"];
             /**
              * Format: int64
@@ -5435,7 +5455,7 @@ export interface components {
              */
             row?: number;
             sheet?: string;
-            /** @description Names a held line that can be taken. */
+            /** @description Names a held line or a death that can be taken. */
             take?: string;
         };
         Comparison: {
@@ -6308,13 +6328,17 @@ export interface components {
             /** @description The name of her household's head, which tells namesakes apart. */
             head?: string;
             /** @enum {string} */
-            kind: "due" | "in_hand" | "granted" | "declined" | "ineligible" | "maybe_paid" | "double_request" | "gone" | "maybe_gone" | "twice" | "stopped" | "unfounded" | "kept" | "answered";
+            kind: "due" | "in_hand" | "granted" | "declined" | "ineligible" | "maybe_paid" | "double_request" | "gone" | "maybe_gone" | "twice" | "stopped" | "unfounded" | "kept" | "answered" | "unmatched_payment" | "unmatched_review";
             name: string;
+            /** @description The resident's note. It is free text, and not meant for printing. */
+            note?: string;
             /** @description The id of the row of the payment list. */
             payment?: string;
             reason: components["schemas"]["Reason"];
             /** @description The id of the resident's record. */
             resident?: string;
+            /** @description The id of the row of the poverty list. */
+            review?: string;
             /** @description Of a row that may be stopped: the proposed first month without payment, as 2027-01. */
             stop_from?: string;
             /** @description Of her birth; may be empty. */
@@ -6368,6 +6392,8 @@ export interface components {
              * @description Of those, how many have no year of birth, and so can't be checked.
              */
             undated: number;
+            /** @description The rows of the poverty and payment lists that match nobody. */
+            unmatched?: components["schemas"]["Finding"][] | null;
         };
         FirewallStatus: {
             /** @description Those that the office's other machines call, as tcp/8790. */
@@ -7054,7 +7080,7 @@ export interface components {
             /** @enum {string} */
             kind?: "residents" | "poverty" | "payments";
             skip_sheets?: string[] | null;
-            /** @description The held lines for which the list counts. */
+            /** @description The lines for which the list counts. */
             take?: string[] | null;
             /** @description Answers by topic and word. */
             words?: {
@@ -7072,6 +7098,8 @@ export interface components {
             /** Format: int64 */
             changed: number;
             /** Format: int64 */
+            died: number;
+            /** Format: int64 */
             gone: number;
             /** Format: int64 */
             held: number;
@@ -7087,6 +7115,8 @@ export interface components {
             refused: number;
             /** Format: int64 */
             unchanged: number;
+            /** Format: int64 */
+            unmatched: number;
         };
         ListDifference: {
             after: components["schemas"]["Text"];
@@ -8223,7 +8253,7 @@ export interface components {
             from?: string;
             /** @description Needed for keep. */
             reason?: string;
-            /** @description Whom the question was about. */
+            /** @description Whom the question was about, or whom a row that matches nobody is given to. */
             resident?: string;
         };
         Peer: {
@@ -9742,6 +9772,8 @@ export interface components {
         ResidentSearch: {
             /** @description Words of a name or digits of a number, and perhaps a year of birth. */
             text: string;
+            /** @description Also those who have died. */
+            with_dead?: boolean;
         };
         RetentionTerm: {
             /**
@@ -9757,6 +9789,15 @@ export interface components {
              * @description 0 if no term is known.
              */
             years: number;
+        };
+        ReviewDecision: {
+            /**
+             * @description same gives the row to a household, and forget takes that back.
+             * @enum {string}
+             */
+            action: "same" | "forget";
+            /** @description For same: any member of that household. */
+            resident?: string;
         };
         RevokeInputBody: {
             /** @description Its number or name, or its name, a comma and its office's. */
@@ -11324,6 +11365,41 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["PensionDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BenefitDecided"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-review": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReviewDecision"];
             };
         };
         responses: {

@@ -10,7 +10,7 @@ import css from './households.module.css'
 
 type Props = { finding: Finding; onClose: () => void }
 
-function About({ finding }: { finding: Finding }) {
+export function About({ finding }: { finding: Finding }) {
   const { label } = useWords()
   return (
     <div>

@@ -116,11 +116,12 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
   ]
   // Once a hamlet's last row is done, the whole commune is shown again.
   const hamlet = todo.some((row) => row.hamlet === chosen) ? chosen : null
-  const findings = found.findings.filter((finding) => hamlet === null || finding.hamlet === hamlet)
+  const unmatched = found.unmatched ?? []
+  const findings = [...found.findings, ...unmatched].filter((finding) => hamlet === null || finding.hamlet === hamlet)
   const card = (list: List, aside?: ReactNode, first?: number) => {
     const own = inLists(findings, list)
     const name = list === 'due' && !found.has_payments ? 'oldEnough' : list
-    const title = t(`benefits.list.${name}`, { n: countPeople(own) })
+    const title = t(`benefits.list.${name}`, { n: list === 'unmatched' ? own.length : countPeople(own) })
     return <FindingsCard title={title} aside={aside} rows={own.map(rowOf)} first={first ?? 3} />
   }
   const deadline = (
@@ -136,11 +137,12 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
       <div className={css.column}>
         {found.partial === true && <Note tone="wait">{t('benefits.partial')}</Note>}
         {!found.has_payments && <Note tone="wait">{t('benefits.noPayments')}</Note>}
-        {todo.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
+        {todo.length + unmatched.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
         {card('wrong')}
         {card('due', t('benefits.amount', { amount: showCount(found.amount, language) }))}
         {card('gone', deadline)}
         {card('twice', deadline)}
+        {card('unmatched', t('benefits.unmatchedHint'))}
         <LifeEvents />
         <DuplicatesCard hamlet={hamlet} />
         {card('inHand')}

@@ -163,3 +163,28 @@ it.each<Right>(['write', 'residents'])('says whom to ask for an import if the on
   expect(await screen.findByText(/hãy nhờ quản trị viên/)).toBeDefined()
   expect(document.querySelector('input[type=file]')).toBeNull()
 })
+
+it('shows a resident’s note beside the proposal', async () => {
+  await open({ findings: [finding('due', 'Nhiêu', { note: 'Hưu trí' })] })
+  expect(await screen.findByText('Ghi chú: Hưu trí')).toBeDefined()
+})
+
+it('counts the rows that match nobody, and gives one to a household only once somebody is chosen', async () => {
+  const decideReview = vi.fn(() => Promise.resolve({}))
+  const card = { id: 'n1', name: 'Cơlâu Nâm', born: '1953', number: '', phone: '', relation: '', since: '' }
+  const residents = [{ ...card, status: 'present' as const, head: 'Cơlâu Nâm', hamlet: 'A Hu', address: '' }]
+  const unmatched = [
+    finding('unmatched_review', 'Ama Sen', { review: 'r1' }),
+    finding('unmatched_payment', 'Ama Sen', { payment: 'p3' }),
+  ]
+  await open({ findings: [], unmatched }, { decideReview, findResidents: () => Promise.resolve({ residents }) })
+  await screen.findByRole('heading', { name: '2 dòng trong các danh sách chưa khớp với ai' })
+  expect(screen.queryByText(/không có trợ cấp nào cần xử lý/)).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Chọn hộ: Ama Sen' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await screen.findByText('Hãy chọn một người trong danh sách gợi ý.')
+  await userEvent.type(screen.getByRole('textbox', { name: 'Một người bất kỳ trong hộ' }), 'co lau')
+  await userEvent.click(await screen.findByText(/A Hu/))
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(decideReview.mock.calls).toEqual([['r1', { action: 'same', resident: 'n1' }]]))
+})

@@ -1,6 +1,6 @@
 // The findings on the households' page: how they are read, decided, and sorted into lists.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import type { Finding, PaymentDecision, PensionDecision } from '../api/benefits'
+import type { Finding, PaymentDecision, PensionDecision, ReviewDecision } from '../api/benefits'
 import { useApi } from '../api/queries'
 
 export function useFindings() {
@@ -13,7 +13,16 @@ export function usePensionCounts(enabled = true) {
   return useQuery({ queryKey: ['pension counts'], queryFn: useApi().pensionCounts, refetchInterval: minuteMs, enabled })
 }
 
-export type Decision = { finding: Finding } & ({ pension: PensionDecision } | { payment: PaymentDecision })
+export type Decision = { finding: Finding } & (
+  | { pension: PensionDecision }
+  | { payment: PaymentDecision }
+  | { review: ReviewDecision }
+)
+
+/** Says whom a row of the poverty list or of the payment list is about, or takes that back. */
+export function aboutRow(finding: Finding, answer: ReviewDecision): Decision {
+  return finding.review === undefined ? { finding, payment: answer } : { finding, review: answer }
+}
 
 /** It stays pending until the findings were read again, so that nobody acts on a row that is gone. */
 export function useDecide() {
@@ -23,7 +32,9 @@ export function useDecide() {
     mutationFn: (decision: Decision) =>
       'pension' in decision
         ? api.decidePension(decision.finding.resident ?? '', decision.pension)
-        : api.decidePayment(decision.finding.payment ?? '', decision.payment),
+        : 'review' in decision
+          ? api.decideReview(decision.finding.review ?? '', decision.review)
+          : api.decidePayment(decision.finding.payment ?? '', decision.payment),
     onSettled: () =>
       Promise.all(['records', 'pension counts'].map((key) => client.invalidateQueries({ queryKey: [key] }))),
   })
@@ -37,6 +48,7 @@ export const lists = {
   twice: ['twice'],
   inHand: ['in_hand', 'granted'],
   maybePaid: ['maybe_paid'],
+  unmatched: ['unmatched_review', 'unmatched_payment'],
   decided: ['declined', 'ineligible', 'stopped', 'kept', 'answered'],
 } satisfies Record<string, Finding['kind'][]>
 

@@ -12,11 +12,13 @@ import { Dialog } from '../ui/Dialog'
 import { ProblemNote } from '../ui/ProblemNote'
 import { WordDialog } from '../word/WordDialog'
 import { ReasonDialog, StopDialog } from './DecisionDialogs'
-import { useDecide, type Decision } from './findings'
+import { aboutRow, useDecide, type Decision } from './findings'
 import type { FindingRow } from './FindingsCard'
+import { GiveRowDialog } from './GiveRowDialog'
+import css from './households.module.css'
 import { joined } from './residents'
 
-type Asked = { dialog: 'reason' | 'stop'; finding: Finding } | { dialog: 'declaration'; dossier: string }
+type Asked = { dialog: 'reason' | 'stop' | 'give'; finding: Finding } | { dialog: 'declaration'; dossier: string }
 
 export function useFindingRows(schema: Schema, found: Findings) {
   const { t, label, language } = useWords()
@@ -54,7 +56,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
         {text}
       </Button>
     )
-    const ask = (dialog: 'reason' | 'stop') => () => setAsked({ dialog, finding })
+    const ask = (dialog: 'reason' | 'stop' | 'give') => () => setAsked({ dialog, finding })
     const answer = (action: PaymentDecision['action']) => () =>
       send({ finding, payment: { action, resident: finding.resident ?? '' } })
     switch (finding.kind) {
@@ -82,7 +84,11 @@ export function useFindingRows(schema: Schema, found: Findings) {
       case 'kept':
         return [button(t('benefits.undo'), answer('undo'))]
       case 'answered':
-        return [button(t('benefits.undo'), answer('forget'))]
+        return [button(t('benefits.undo'), () => send(aboutRow(finding, { action: 'forget' })))]
+      case 'unmatched_review':
+        return [button(t('benefits.chooseHousehold'), ask('give'))]
+      case 'unmatched_payment':
+        return [button(t('benefits.choosePerson'), ask('give'))]
       case 'granted':
       case 'double_request':
         return []
@@ -90,13 +96,14 @@ export function useFindingRows(schema: Schema, found: Findings) {
   }
 
   const rowOf = (finding: Finding): FindingRow => {
-    const { kind, resident, payment, name, year, hamlet, head } = finding
+    const { kind, resident, payment, review, name, year, hamlet, head, note } = finding
     const links = (finding.dossiers ?? []).map(({ id, code }) => ({ to: paths.record('dossiers', id), text: code }))
     if (payment !== undefined) links.push({ to: paths.record('payments', payment), text: t('benefits.row') })
+    const row = review === undefined ? paths.record('payments', payment ?? '') : paths.record('poverty_reviews', review)
     return {
-      key: `${kind} ${resident ?? ''} ${payment ?? ''}`,
+      key: `${kind} ${resident ?? ''} ${payment ?? review ?? ''}`,
       name,
-      href: resident === undefined ? paths.record('payments', payment ?? '') : paths.record('residents', resident),
+      href: resident === undefined ? row : paths.record('residents', resident),
       about: joined(
         year,
         codeText(schema.code_lists['Thon'] ?? null, hamlet, language),
@@ -112,6 +119,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
               <Link to={to}>{text}</Link>
             </span>
           ))}
+          {note !== undefined && <div className={css.note}>{t('benefits.note', { note })}</div>}
         </>
       ),
       actions: writes && actionsOf(finding),
@@ -122,6 +130,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
     <>
       {asked?.dialog === 'reason' && <ReasonDialog finding={asked.finding} onClose={close} />}
       {asked?.dialog === 'stop' && <StopDialog finding={asked.finding} nextMonth={found.next_month} onClose={close} />}
+      {asked?.dialog === 'give' && <GiveRowDialog finding={asked.finding} onClose={close} />}
       {asked?.dialog === 'declaration' && (
         <WordDialog source={{ collection: 'dossiers', record: asked.dossier }} takesFiles onClose={close} />
       )}

@@ -38,6 +38,8 @@ export const listsVi = {
     held: 'khác với sổ của xã',
     refused: 'không nhập được',
     noted: 'nên xem lại',
+    died: 'được ghi là đã mất',
+    unmatched: 'chưa rõ hộ nào',
     unchanged: 'như cũ',
   },
   goneHint: {
@@ -46,6 +48,15 @@ export const listsVi = {
     payments: 'Những người này được ghi là hưởng đến hết tháng trước ngày của danh sách. Không ai bị xóa.',
   },
   heldHint: 'Sổ của xã được giữ nguyên ở những chỗ này, trừ dòng bạn chọn theo danh sách.',
+  diedHint: {
+    residents:
+      'Đánh dấu người mà xã biết chắc là đã mất. Người chưa đánh dấu được ghi là “Không còn trong danh sách”, kèm ghi chú này.',
+    poverty: 'Đánh dấu người mà xã biết chắc là đã mất. Hộ vẫn được phân loại như danh sách ghi.',
+    payments: 'Các dòng này vẫn được nhập, và trang Hộ dân sẽ đề nghị dừng chi trả.',
+  },
+  unmatchedHint: 'Các dòng này được giữ lại. Sau khi nhập, hãy chọn hộ cho từng dòng ở trang Hộ dân.',
+  recordDeath: 'Ghi là đã mất',
+  recordDeaths: 'Ghi tất cả là đã mất',
   take: 'Theo danh sách',
   takeAll: 'Tất cả theo danh sách',
   absent: {
@@ -101,7 +112,13 @@ export const listsVi = {
     from: 'Hưởng từ',
     until: 'Hưởng đến',
     payee_number: 'Mã số chi trả',
-    note: 'Ghi chú (chỉ đọc, không lưu)',
+    note: 'Ghi chú (lưu cùng nhân khẩu)',
+    status: 'Tình trạng (đã chết, chuyển đi)',
+    died: 'Ngày mất (hoặc dấu x)',
+    head_number: 'Số định danh của chủ hộ',
+    head_born: 'Ngày sinh của chủ hộ',
+    head_sex: 'Giới tính của chủ hộ',
+    head_status: 'Tình trạng của chủ hộ',
   },
 }
 
@@ -144,6 +161,8 @@ export const listsEn = {
     held: 'differ from the office’s records',
     refused: 'refused',
     noted: 'worth a look',
+    died: 'noted as dead',
+    unmatched: 'without a household',
     unchanged: 'unchanged',
   },
   goneHint: {
@@ -152,6 +171,15 @@ export const listsEn = {
     payments: 'These payments end with the month before the list’s date. Nobody is deleted.',
   },
   heldHint: 'The office’s records stay as they are here, except where you take the list’s side.',
+  diedHint: {
+    residents:
+      'Tick those whom the office knows to have died. The others are marked as no longer listed, with this note.',
+    poverty: 'Tick those whom the office knows to have died. The household gets the list’s class either way.',
+    payments: 'These rows are imported, and the page Households will propose to stop them.',
+  },
+  unmatchedHint: 'These rows are kept. After the import, choose a household for each on the page Households.',
+  recordDeath: 'Record the death',
+  recordDeaths: 'Record all these deaths',
   take: 'Take the list’s',
   takeAll: 'Take the list’s for all',
   absent: {
@@ -207,6 +235,12 @@ export const listsEn = {
     from: 'Paid from',
     until: 'Paid until',
     payee_number: 'Payee number',
-    note: 'Note (read, but not stored)',
+    note: 'Note (stored with a resident)',
+    status: 'Status (died, left)',
+    died: 'Date of death (or a tick)',
+    head_number: 'Head’s identity number',
+    head_born: 'Head’s birth',
+    head_sex: 'Head’s sex',
+    head_status: 'Head’s status',
   },
 }

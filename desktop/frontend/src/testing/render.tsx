@@ -71,6 +71,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     pensionCounts: vi.fn(refuse),
     decidePension: vi.fn(refuse),
     decidePayment: vi.fn(refuse),
+    decideReview: vi.fn(refuse),
     mergers: vi.fn(refuse),
     definitions: vi.fn(refuse),
     definition: vi.fn(refuse),

@@ -69,7 +69,9 @@ func (p *planner) compareWithCopies() error {
 	}
 	hamlets, groups := map[string]bool{}, map[string]bool{}
 	for r := range p.accepted {
-		hamlets[cmp.Or(r.hamlet, answerNone)], groups[p.groupName(r.group)] = true, true
+		if p.speaksFor(r) {
+			hamlets[cmp.Or(r.hamlet, answerNone)], groups[p.groupName(r.group)] = true, true
+		}
 	}
 	if len(hamlets) == 0 {
 		p.preview.Problem = cmp.Or(p.preview.Problem, older)
@@ -95,13 +97,13 @@ type listed struct {
 // fewAbsent may be missing from a hamlet of any size without making the list look partial.
 const fewAbsent = 5
 
-// absent returns the records that the list lacks. It leaves out the namesakes of rows that couldn't be read, and the
-// hamlets of which the list seems to have only a part.
+// absent returns the records that the list lacks. It leaves out the namesakes of rows that couldn't be read or placed,
+// and the hamlets of which the list seems to have only a part.
 func (p *planner) absent(expected []listed) (gone []*record) {
 	unread := map[string]bool{}
 	for _, f := range p.families {
 		for _, r := range f.rows {
-			unread[r.key] = unread[r.key] || r.refusal != nil && !r.crossedOut
+			unread[r.key] = unread[r.key] || r.unmatched || r.refusal != nil && !r.crossedOut
 		}
 	}
 	all, lacking := map[string]int{}, map[string]int{}

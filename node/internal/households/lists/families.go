@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/households"
-	"github.com/vungxa/vungxa/node/internal/names"
 )
 
 // family is the rows of one household in a list. In a payment list, each row is a family of its own.
@@ -17,6 +16,12 @@ type family struct {
 	head  *row
 	code  string
 	match *record // the stored household
+}
+
+func (f *family) refuse(why *node.Text) {
+	for _, r := range f.rows {
+		r.refuse(why)
+	}
 }
 
 // marks are the cells of a row that may show where a household begins. Each is empty in a member's row, or repeats
@@ -58,7 +63,7 @@ func boundary(rows []*row) func(*row) string {
 	for _, mark := range []func(*row) string{
 		func(r *row) string { return r.marks.code },
 		func(r *row) string { return r.marks.householdSerial },
-		func(r *row) string { return names.Key(r.marks.headName) },
+		func(r *row) string { return r.marks.headKey() },
 	} {
 		if filled, _ := share(mark); filled > 0 {
 			return mark
@@ -116,7 +121,7 @@ func (f *family) chooseHead() {
 	if f.head != nil {
 		return
 	}
-	named := slices.IndexFunc(f.rows, func(r *row) bool { return r.key == names.Key(f.rows[0].marks.headName) })
+	named := slices.IndexFunc(f.rows, func(r *row) bool { return r.key == f.rows[0].marks.headKey() })
 	if f.head = f.rows[max(0, named)]; f.head.relation == "" {
 		f.head.relation = households.RelationHead
 	}
@@ -163,6 +168,7 @@ func (rd *reader) place(families []*family) {
 	named := 0
 	for _, f := range families {
 		f.chooseHead()
+		rd.completeHead(f)
 		if hamlet, _ := own(f); hamlet != "" {
 			named++
 		}
@@ -175,6 +181,9 @@ func (rd *reader) place(families []*family) {
 		}
 		last, hamletWord = hamletWord, cmp.Or(hamletWord, f.head.hamletAbove)
 		for _, r := range f.rows {
+			if r.born == "" && r.number == "" && rd.kind == households.ResidentList {
+				r.refuse(new(say("Không có năm sinh hay số định danh.", "There is neither a birth nor an identity number.")))
+			}
 			if r.refusal == nil {
 				rd.placeRow(r, hamletWord, groupWord)
 			}
@@ -211,6 +220,7 @@ func refuseRepeats(families []*family) {
 			}
 			says := fmt.Sprint(r.name, r.born, r.number, r.hamletToday, r.group, f.head.name, f.head.born)
 			if other := first[says]; other != nil && (other.family == f || other.sheet != r.sheet) {
+				other.noteDeath(r.death)
 				r.crossedOut = true
 				r.refuse(new(say("Lặp lại dòng %s.", "It repeats row %s.", other.place(r))))
 				continue

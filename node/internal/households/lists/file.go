@@ -32,6 +32,8 @@ type table struct {
 	above []string // the letterhead and the title
 	roles []Role   // of the cells that its rows keep
 	rows  []rawRow
+
+	watched []int // the positions of the columns that are searched for a death, whatever their role
 }
 
 // rawRow has the cells of the columns that have a role.
@@ -41,6 +43,8 @@ type rawRow struct {
 	kind     imports.RowKind
 	cells    []sheet.Cell
 	label    []string // all its texts, if it has so few that it may be a heading
+
+	strayDeath string
 }
 
 const (
@@ -97,8 +101,11 @@ func (f *file) addTable(list *imports.SheetList, choices ListChoices) (t *table,
 		if slices.ContainsFunc(shown, func(c *ListFileColumn) bool { return c.Heading == heading }) {
 			heading += " (" + list.Columns[i].Letter + ")"
 		}
-		if chosen, ok := choices.Columns[heading]; ok {
+		chosen, isChosen := choices.Columns[heading]
+		if isChosen {
 			role = chosen
+		} else if mayTellOfDeath(list.Columns[i], role) {
+			t.watched = append(t.watched, i)
 		}
 		shown = append(shown, f.column(heading, role))
 		if role != "" && len(used) < maxUsedColumns {
@@ -132,15 +139,18 @@ func addSamples(columns []*ListFileColumn, row sheet.Row) {
 	}
 }
 
+var birthRoles = []Role{roleBorn, roleMale, roleFemale, roleHeadBorn}
+
 func (f *file) keep(t *table, row sheet.Row, kind imports.RowKind, used []int) rawRow {
 	raw := rawRow{number: row.Number, position: f.rows, kind: kind, cells: make([]sheet.Cell, len(used))}
 	for i, column := range used {
 		c := row.At(column)
 		raw.cells[i] = sheet.Cell{Text: tidy(c.Text), Kind: c.Kind, Repeated: c.Repeated}
-		if role := t.roles[i]; kind == imports.DataRow && (role == roleBorn || role == roleMale || role == roleFemale) {
+		if kind == imports.DataRow && slices.Contains(birthRoles, t.roles[i]) {
 			f.days.Observe(raw.cells[i])
 		}
 	}
+	raw.strayDeath = strayDeath(row, t.watched)
 	if texts := row.Filled(); len(texts) <= maxLabelCells {
 		raw.label = texts
 	}
@@ -161,6 +171,16 @@ func (t *table) cell(row rawRow, role Role) (found sheet.Cell) {
 }
 
 func (t *table) text(row rawRow, role Role) string { return t.cell(row, role).Text }
+
+// texts returns a row's values in all columns with a role, except the empty ones.
+func (t *table) texts(row rawRow, role Role) (texts []string) {
+	for i, r := range t.roles {
+		if r == role && !isEmpty(row.cells[i].Text) {
+			texts = append(texts, row.cells[i].Text)
+		}
+	}
+	return texts
+}
 
 // These match folded text.
 var (

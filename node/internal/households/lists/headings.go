@@ -36,7 +36,15 @@ const (
 	roleFrom            Role = "from"
 	roleUntil           Role = "until"
 	rolePayeeNumber     Role = "payee_number"
-	roleNote            Role = "note" // is never stored, but may say that somebody has died or left
+	roleNote            Role = "note"   // is stored with a resident, and may say that she has died or left
+	roleStatus          Role = "status" // may say that too, and isn't stored
+	roleDied            Role = "died"   // the date of a death, or a tick
+
+	// These describe the household's head, in whichever member's row they stand.
+	roleHeadNumber Role = "head_number"
+	roleHeadBorn   Role = "head_born"
+	roleHeadSex    Role = "head_sex"
+	roleHeadStatus Role = "head_status"
 )
 
 // knownHeadings help to find the header, beside those that package imports knows.
@@ -45,64 +53,129 @@ var knownHeadings = []string{
 	"Số định danh", "Số căn cước", "Thành viên", "Họ và tên thành viên", "Loại trợ cấp", "Số tiền", "Ký nhận",
 }
 
-// headingRules match a heading's folded words. The first that matches counts.
-var headingRules = []struct {
-	words *regexp.Regexp
-	role  Role
-}{
-	{regexp.MustCompile(`\b(quan he|qh)\b`), roleRelation},
-	{regexp.MustCompile(`^(stt|tt|so tt|so thu tu) (ho|chu ho)\b|^ho so$|^ho$`), roleHouseholdSerial},
-	{regexp.MustCompile(`^(stt|tt|so tt|so thu tu)\b`), roleSerial},
-	{regexp.MustCompile(`^ma (so )?ho( gia dinh| gd)?$|\b(so ho khau|shk|hshk)\b`), roleHouseholdCode},
-	{regexp.MustCompile(`\b(cccd|cmnd|cmt|can cuoc|dinh danh|ddcn|chung minh)\b`), roleNumber},
-	{regexp.MustCompile(`^thang( sinh)?$`), roleMonth},
-	{regexp.MustCompile(`\b(ngay|nam) sinh\b|\bsinh (ngay|nam)\b|^(ns|ntns)$`), roleBorn},
-	{regexp.MustCompile(`^(gioi( tinh)?|gt|nam nu)\b`), roleSex},
-	{regexp.MustCompile(`^(ho (va )?ten|ten) .*\b(thanh vien|nhan khau)\b|^(cac )?thanh vien\b`), roleName},
-	{regexp.MustCompile(`^((ho (va )?)?ten |la )?chu ho$`), roleHead},
-	{regexp.MustCompile(`^(ho (va )?(ten|dem|chu dem|lot)|ten (doi tuong|nguoi)|nguoi (duoc )?huong)\b`), roleName},
-	{regexp.MustCompile(`^ten$`), roleGivenName},
-	{hamletHeading, roleHamlet},
-	{regexp.MustCompile(`^(dia chi|noi o|cho o|noi cu tru|(noi |ho khau )?thuong tru)\b`), roleHamlet},
-	{regexp.MustCompile(`^(ho )?can ngheo$`), roleNearPoor},
-	{regexp.MustCompile(`^(ho )?ngheo$`), rolePoor},
-	{regexp.MustCompile(`^(phan loai|loai ho|(thuoc )?dien|xep loai|ket qua|ho ngheo (ho )?can ngheo)\b`), roleClass},
-	{regexp.MustCompile(`^(ma|so) (so )?(doi tuong|chi tra|bhxh|so)\b|^ma so$`), rolePayeeNumber},
-	{regexp.MustCompile(`^(loai|nhom|che do|doi tuong)\b`), roleKind},
-	{regexp.MustCompile(`^(muc (huong|tro cap|luong)|so tien)\b`), roleAmount},
-	{regexp.MustCompile(`\b(huong tu|tu thang|tu ngay|bat dau|(thang|ngay|thoi diem) huong)\b`), roleFrom},
-	{regexp.MustCompile(`\b(huong den|den thang|den ngay)\b`), roleUntil},
-	{regexp.MustCompile(`^(ghi chu|tinh trang)\b`), roleNote},
+// headingRule recognises a heading that has certain words, and beside them only words that don't change their meaning.
+// So "Loại trợ cấp" is a kind of payment, and "Loại đất" is not.
+type headingRule struct {
+	role   Role
+	words  *regexp.Regexp // folded
+	beside []string
+}
+
+// neutralWords may stand in any heading. They say whose value it is, as in "của thành viên trong hộ", or of when.
+const neutralWords = "cua doi tuong nguoi duoc huong cac thanh vien nhan khau cong dan ca trong ho gia dinh gd chu " +
+	"hien nay tai day du neu co va hoac ghi ro theo"
+
+func rule(role Role, words, beside string) headingRule {
+	return headingRule{role, regexp.MustCompile(words), strings.Fields(neutralWords + " " + beside)}
+}
+
+func (h headingRule) matches(heading string) bool {
+	changesMeaning := func(word string) bool { return word[0] > '9' && !slices.Contains(h.beside, word) }
+	return h.words.MatchString(heading) &&
+		!slices.ContainsFunc(strings.Fields(h.words.ReplaceAllString(heading, " ")), changesMeaning)
+}
+
+const (
+	serialWords = `^(stt|tt|so tt|(so )?thu tu)`
+	deathWords  = `chet|qua doi|tu tran|tu vong|khai tu`
+	placeWords  = "thon xom ban ap buon to pho khu xa phuong tinh so nha noi o cu tru thuong dang ky chi tiet the moi"
+	payWords    = "tro cap chi tra luong huu xa hoi bao btxh bhxh dang hang thang nam moi chinh sach"
+)
+
+// headingRules are tried in their order.
+var headingRules = []headingRule{
+	rule(roleRelation, `^(moi )?(quan he|qh)( voi| vs)? (chu ho|ch)\b.*|^(moi )?(quan he|qh)\b`, "voi"),
+	rule(roleHouseholdSerial, serialWords+` (ho|chu ho)\b|^ho so$|^ho$`, "ngheo can"),
+	rule(roleSerial, serialWords+`\b`, "chung danh sach"),
+	rule(roleHouseholdCode, `^ma (so |dinh danh )?ho\b|\b(so ho khau|shk|hshk)\b`, "so ma ngheo can"),
+	rule(roleNumber, `\b(cccd|cmnd|cmtnd|cmt|can cuoc|dinh danh|s?ddcn|chung minh)\b`,
+		"so ma the thu giay cc moi cu gan chip chieu"),
+	rule(roleMonth, `^thang( sinh)?$`, ""),
+	rule(roleBorn, `\b(ngay|nam) sinh\b|^sinh (ngay|nam)\b|^(ns|ntns)\b`, "ngay thang nam tuoi dd mm yyyy duong lich"),
+	rule(roleDied, `\b(`+deathWords+`)\b|^(da|ngay|nam|thang|(ngay )?thang nam|thoi (gian|diem)) mat\b`,
+		"da ngay thang nam thoi gian diem mat"),
+	rule(roleSex, `^(gioi( tinh)?|gt|nam nu)\b`, "nam nu la"),
+	rule(roleName, `^(ho (va )?ten|ten) .*\b(thanh vien|nhan khau)\b|^(cac )?thanh vien\b`, "ngheo can"),
+	rule(roleHead, `^((ho (va )?)?ten (cua )?|la |thong tin (ve )?)?chu ho\b`, "ngheo can"),
+	rule(roleName, `^(ho (va )?(ten|dem|chu dem|lot)|ten (doi tuong|nguoi)|nguoi (duoc )?huong)\b`,
+		"ten dem lot khai sinh cao tuoi khuyet tat thu "+payWords),
+	rule(roleGivenName, `^ten$`, ""),
+	rule(roleHamlet, hamletHeading.String(), ""),
+	rule(roleHamlet, `^(dia chi|noi o|cho o|noi cu tru|(noi (dang ky )?|ho khau )?thuong tru)\b`, placeWords),
+	rule(roleNearPoor, `^(ho )?can ngheo$`, ""),
+	rule(rolePoor, `^(ho )?ngheo$`, ""),
+	rule(roleClass, `^(phan loai|loai ho|(thuoc )?dien|xep loai|ket qua|ho ngheo (ho )?can ngheo)\b`,
+		"ngheo can sau ra soat binh xet phan loai danh cuoi "+payWords),
+	rule(rolePayeeNumber, `^(ma|so) (so )?(doi tuong|chi tra|bhxh|so)\b|^ma so$`, "linh tien "+payWords),
+	rule(roleKind, `^(loai|nhom|che do|doi tuong)\b`, "che do hinh "+payWords),
+	rule(roleAmount, `^(muc (huong|tro cap|luong)|so tien)\b`, "dong d vnd tien thuc linh mot ky "+payWords),
+	rule(roleFrom, `\b(huong tu|tu thang|tu ngay|bat dau|(thang|ngay|thoi diem) huong)\b`,
+		"ngay thoi gian diem tu "+payWords),
+	rule(roleUntil, `\b(huong den|den thang|den ngay)\b`, "ngay thoi gian het "+payWords),
+	rule(roleNote, `^(ghi chu|chu thich)\b`, "khac them"),
+	rule(roleStatus, `^(tinh trang|trang thai|hien trang|bien dong|ly do|con song)\b`,
+		"cu tru song con da mat chet tang giam cat dung xoa bien dong "+payWords),
 }
 
 var (
 	hamletHeading = regexp.MustCompile(
 		`^(ten )?(thon|xom|ban|ap|buon|to dan pho|tdp|khu dan cu)( (thon|xom|ban|to .*))*$`)
 	// aboutOthers finds columns about somebody else, or about a card rather than its holder.
-	aboutOthers = regexp.MustCompile(`\b(nhan thay|linh thay|uy quyen|giam ho|cham soc|ngay cap|noi cap|truy linh)\b|` +
-		`\bten (cha|bo|me|vo|chong)\b`)
-	brackets = regexp.MustCompile(`\(.*?\)`)
+	aboutOthers = regexp.MustCompile(`\b(nhan thay|linh thay|uy quyen|giam ho|cham soc|ngay cap|noi cap|truy linh)\b`)
+	// aboutRelatives is for headings without their brackets, in which those of relations list relatives.
+	aboutRelatives = regexp.MustCompile(`\b(cha|bo|me|vo|chong|cua con|hon nhan|than nhan|nguoi than|liet s[iy])\b`)
+	aboutHead      = regexp.MustCompile(`\bchu ho\b`)
+	aboutMembers   = regexp.MustCompile(`\b(thanh vien|nhan khau)\b`)
+	brackets       = regexp.MustCompile(`\(.*?\)`)
 )
 
 // folded returns a text's words without accents, case and signs.
 func folded(text string) string { return strings.Join(schema.Words(text), " ") }
 
-func bareHeading(heading string) string { return folded(brackets.ReplaceAllString(heading, " ")) }
+// bareHeading returns a heading's folded words without the instructions in brackets or after a colon.
+func bareHeading(heading string) string {
+	heading, _, _ = strings.Cut(brackets.ReplaceAllString(heading, " "), ":")
+	return folded(heading)
+}
+
+func isAboutOthers(path []string) bool {
+	return aboutOthers.MatchString(folded(strings.Join(path, " "))) ||
+		slices.ContainsFunc(path, func(heading string) bool { return aboutRelatives.MatchString(bareHeading(heading)) })
+}
+
+func isAboutHead(path []string) bool {
+	words := folded(strings.Join(path, " "))
+	return aboutHead.MatchString(words) && !aboutMembers.MatchString(words)
+}
 
 // roleOfHeadings tries a column's own heading, and then each group above it.
 func roleOfHeadings(path []string) Role {
-	if aboutOthers.MatchString(folded(strings.Join(path, " "))) {
-		return ""
-	}
 	for _, heading := range slices.Backward(path) {
-		for _, rule := range headingRules {
-			if rule.words.MatchString(bareHeading(heading)) {
-				return rule.role
-			}
+		words := bareHeading(heading)
+		i := slices.IndexFunc(headingRules, func(h headingRule) bool { return h.matches(words) })
+		switch {
+		case i < 0:
+		case headingRules[i].role != roleRelation && isAboutOthers(path):
+			return ""
+		case headingRules[i].role == roleName && len(path) > 1 && isAboutHead(path[:len(path)-1]):
+			return roleHead
+		default:
+			return headingRules[i].role
 		}
 	}
 	return ""
 }
+
+// headRoles replace the roles of the columns about the head, in a list that has the members' names too. The other
+// columns that are listed here have no use then.
+var headRoles = map[Role]Role{
+	roleNumber: roleHeadNumber, roleBorn: roleHeadBorn, roleMale: roleHeadBorn, roleFemale: roleHeadBorn,
+	roleSex: roleHeadSex, roleNote: roleHeadStatus, roleStatus: roleHeadStatus,
+	roleDay: "", roleMonth: "", roleDied: "", roleGivenName: "",
+}
+
+// repeatable are the roles that several columns may have.
+var repeatable = []Role{roleBorn, roleNumber, roleNote, roleStatus, roleDied, roleHeadBorn, roleHeadNumber}
 
 // proposeRoles gives each column the role that its heading and its neighbours suggest.
 func proposeRoles(columns []imports.ListColumn) []Role {
@@ -120,25 +193,32 @@ func proposeRoles(columns []imports.ListColumn) []Role {
 			roles[i] = roleGivenName
 		case leaf(i) == "ho" && leaf(i+1) == "ten":
 			roles[i] = roleName
+		case isAboutOthers(c.Headings):
 		case leaf(i) == "nu":
 			roles[i] = roleFemale
 		case leaf(i) == "nam" && (leaf(i+1) == "nu" || leaf(i-1) == "nu") && roles[max(0, i-1)] != roleMonth:
 			roles[i] = roleMale // Without accents, "man" and "year" are one word.
 		}
 	}
-	if month := slices.Index(roles, roleMonth); month > 0 && month+1 < len(roles) {
+	for month, role := range roles {
+		if role != roleMonth {
+			continue
+		}
 		if strings.HasPrefix(leaf(month-1), "ngay") && strings.HasPrefix(leaf(month+1), "nam") {
 			roles[month-1], roles[month+1] = roleDay, roleBorn
 		} else {
 			roles[month] = ""
 		}
 	}
-	hasHamlet := false
-	for i := range roles {
+	hasHamlet, hasMembers := false, slices.Contains(roles, roleName)
+	for i, role := range roles {
+		if ofHead, isPersonal := headRoles[role]; isPersonal && hasMembers && isAboutHead(columns[i].Headings) {
+			roles[i] = ofHead
+		}
 		hasHamlet = hasHamlet || hamletHeading.MatchString(leaf(i))
 	}
 	for i, role := range roles {
-		repeated := slices.Contains(roles[:i], role) && role != roleBorn && role != roleNumber
+		repeated := slices.Contains(roles[:i], role) && !slices.Contains(repeatable, role)
 		if repeated || role == roleHamlet && hasHamlet && !hamletHeading.MatchString(leaf(i)) {
 			roles[i] = ""
 		}
@@ -147,6 +227,12 @@ func proposeRoles(columns []imports.ListColumn) []Role {
 		roles[given] = roleName
 	}
 	return roles
+}
+
+// mayTellOfDeath reports whether a column may say that a row's own person has died, although it isn't meant for that.
+func mayTellOfDeath(c imports.ListColumn, role Role) bool {
+	return !slices.Contains([]Role{roleName, roleGivenName, roleHead, roleRelation}, role) &&
+		!isAboutOthers(c.Headings) && !isAboutHead(c.Headings)
 }
 
 func hasName(roles []Role) bool {

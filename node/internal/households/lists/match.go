@@ -119,8 +119,8 @@ func (p *planner) votes(f *family, index candidates) (all []*vote) {
 			like = []*record{r.match}
 		}
 		for _, s := range like {
-			home := p.households.byID[s.household]
-			if home == nil || home.deleted {
+			home := p.liveHousehold(s.household)
+			if home == nil {
 				continue
 			}
 			at := slices.IndexFunc(all, func(v *vote) bool { return v.household == home })

@@ -22,14 +22,19 @@ func (p *planner) planPayments() error {
 		switch {
 		case r.match != nil && r.match.isErased():
 			p.refuseErased(r)
+			continue
 		case r.match != nil:
 			p.planPayment(r)
 		case p.admits(payments, r):
 			p.create(payments, r, households.Payment{
 				Name: r.name, Born: r.born, Sex: r.sex, Number: r.number, Hamlet: r.hamlet, PayeeNumber: r.payeeNumber,
 				Kind: households.PaymentKind(r.group), Amount: r.amount, From: r.from, Until: r.until, Copy: p.copyID(),
+				Note: r.death,
 			})
 			p.report(outcomeNew, p.newPaymentLine(r), nil)
+		}
+		if r.death != "" { // The households' page proposes to stop the payment.
+			p.report(outcomeDied, p.lineOf(r), r.deathReason())
 		}
 	}
 	p.planEndedPayments(payments)
@@ -94,6 +99,7 @@ func (p *planner) planPayment(r *row) {
 		after.Number = now.number
 	}
 	after.PayeeNumber, after.Amount = cmp.Or(r.payeeNumber, after.PayeeNumber), cmp.Or(r.amount, after.Amount)
+	after.Note = r.match.noteAfter(after.Note, r.death)
 	if after.From = cmp.Or(r.from, after.From); r.until != "" || !after.PaidFor(p.date[:7]) {
 		after.Until = r.until
 	}

@@ -52,14 +52,16 @@ func TestPovertyListKeepsEarlierYearsAndGuessesNoHousehold(t *testing.T) {
 	const top = "STT|Họ và tên chủ hộ|Năm sinh|Thôn\nA|Hộ nghèo||\n"
 	o.expect(o.take(list("2025-12-15", "Danh sách hộ nghèo năm 2026|||\n"+top+`1|Lò Văn Inh|1950|Đông
 2|Cà Văn Xôm|1951|Đông
-3|Giàng A Sử||Nà Ca`)), "new Lò Văn Inh", "refused Cà Văn Xôm", "refused Giàng A Sử")
+3|Giàng A Sử||Nà Ca`)), "new Lò Văn Inh", "unmatched Cà Văn Xôm", "unmatched Giàng A Sử")
 	next := list("2026-12-15", "Danh sách hộ nghèo, cận nghèo|||\n"+top+`1|Cà Văn Hặc|1951|Đông
 B|Hộ cận nghèo||
 1|Giàng A Sử|1964|Nà Ca`)
-	o.expect(o.take(next), "refused Cà Văn Hặc", "new Giàng A Sử", "gone Lò Văn Inh")
+	o.expect(o.take(next), "unmatched Cà Văn Hặc", "new Giàng A Sử", "gone Lò Văn Inh")
 	var got []string
 	enginetest.Check(t, households.EachReview(o.Node, func(r households.Review) {
-		got = append(got, fmt.Sprint(r.Year, " ", r.Class))
+		if r.Household != (households.ID{}) {
+			got = append(got, fmt.Sprint(r.Year, " ", r.Class))
+		}
 	}))
 	slices.Sort(got)
 	enginetest.Equal(t, "reviews", got, []string{"2025 poor", "2026 near_poor", "2026 not_poor"})

@@ -55,6 +55,10 @@ func (p *planner) accepted(yield func(*row) bool) {
 	}
 }
 
+// speaksFor reports whether an accepted row counts among the list's people. The dead aren't residents, so a list of only
+// them says nothing about who else lives in their hamlets.
+func (p *planner) speaksFor(r *row) bool { return r.death == "" || p.kind != households.ResidentList }
+
 func (p *planner) copyID() households.ID {
 	return households.IDOf(p.scope, households.Copies, p.listKey)
 }
@@ -100,6 +104,7 @@ func (p *planner) report(outcome string, line ComparedLine, why *node.Text) {
 	count := map[string]*int{
 		outcomeNew: &c.New, outcomeChanged: &c.Changed, outcomeGone: &c.Gone,
 		outcomeHeld: &c.Held, outcomeRefused: &c.Refused, outcomeNoted: &c.Noted,
+		outcomeDied: &c.Died, outcomeUnmatched: &c.Unmatched,
 	}[outcome]
 	line.Outcome, line.Reason = outcome, why
 	if *count++; *count <= maxLines {
@@ -301,7 +306,9 @@ func (p *planner) reportRows() {
 				p.report(outcomeRefused, p.lineOf(r), r.refusal)
 				continue
 			}
-			counts.People++
+			if p.speaksFor(r) {
+				counts.People++
+			}
 			for _, remark := range r.remarks {
 				p.report(outcomeNoted, p.lineOf(r), &remark)
 			}

@@ -23,24 +23,32 @@ func (p *planner) planPoverty() error {
 		return err
 	}
 	latest := p.latestReviews(reviews)
-	index, listedAt := indexOf(p.residents.live), map[*record]*row{}
+	index, listedAt, kept := indexOf(p.residents.live), map[*record]*row{}, p.keptRowsIn(reviews)
 	for _, f := range p.families {
-		if at := slices.IndexFunc(f.rows, func(r *row) bool { return r.refusal == nil }); at >= 0 {
-			first := f.rows[at]
-			home, why := p.findHousehold(f, index)
-			if other := listedAt[home]; other != nil {
-				why = new(say("Hộ này đã có ở dòng %s.", "This household is in row %s already.", other.place(first)))
+		at := slices.IndexFunc(f.rows, func(r *row) bool { return r.refusal == nil })
+		if at < 0 {
+			continue
+		}
+		first := f.rows[at]
+		home, why := p.findHousehold(f, index)
+		var earlier *record
+		if home == nil {
+			if earlier = kept.claim(first); earlier != nil {
+				home = p.liveHousehold(earlier.household)
 			}
-			if why != nil {
-				for _, r := range f.rows {
-					r.refuse(why)
-				}
-				continue
-			}
+		}
+		switch other := listedAt[home]; {
+		case other != nil:
+			f.refuse(new(say("Hộ này đã có ở dòng %s.", "This household is in row %s already.", other.place(first))))
+		case home != nil:
 			listedAt[home] = first
 			p.planReview(home, latest[home.id], households.Class(first.group), p.lineOf(first))
+		default:
+			p.keepUnmatched(reviews, first, earlier, why)
 		}
+		p.planDeathsAtHome(f, home)
 	}
+	p.dropSettledRows(reviews, listedAt)
 	var expected []listed
 	for _, home := range p.households.live {
 		class := classOf(latest[home.id])
@@ -51,6 +59,14 @@ func (p *planner) planPoverty() error {
 	}
 	for _, home := range p.absent(expected) {
 		p.planReview(home, latest[home.id], households.NotPoor, p.lineOfRecord(home))
+	}
+	return nil
+}
+
+// liveHousehold returns nil if there is no such household, or it was deleted.
+func (p *planner) liveHousehold(id households.ID) *record {
+	if home := p.households.byID[id]; home != nil && !home.deleted {
+		return home
 	}
 	return nil
 }
@@ -105,8 +121,7 @@ func (p *planner) findHousehold(f *family, index candidates) (*record, *node.Tex
 		return nil, new(say("Không tìm thấy hộ này. Ngoài họ tên, cần khớp năm sinh, số định danh hoặc mã hộ.",
 			"This household wasn't found. Beside the name, the birth, the identity number or its code has to agree."))
 	case len(claims) > 1 && claims[0].score == claims[1].score:
-		return nil, new(say("Có nhiều hộ khớp với dòng này. Hãy ghi kết quả rà soát ở trang của đúng hộ.",
-			"Several households fit this row. Record the result on the page of the right one."))
+		return nil, new(say("Có nhiều hộ khớp với dòng này.", "Several households fit this row."))
 	}
 	return claims[0].record, nil
 }

@@ -107,7 +107,7 @@ STT|Họ và tên|Ngày sinh|Số CCCD|Ghi chú
 |Lò V?n Pánh|1980||
 |Lò Thị Ón|2031||
 |Lò Văn Inh|1950||
-|Lò Văn Xôm|1930||đã chết 2024
+|Lò Văn Xôm|1930||đã chuyển đi 2024
 |Lò Thị Đôi|||
 |Lò Văn|Hặc|1985||
 |<b>Lò Văn Phớ</b>|1985||`))

@@ -16,21 +16,25 @@ func (p *planner) planResidents() error {
 	}
 	p.matchResidents()
 	for _, f := range p.families {
-		members := slices.DeleteFunc(slices.Clone(f.rows), func(r *row) bool { return !p.livesHere(r) })
+		members := slices.DeleteFunc(slices.Clone(f.rows), func(r *row) bool { return !p.isTaken(r) })
 		if len(members) == 0 {
 			continue
 		}
 		home := p.planHousehold(f, members)
 		for _, r := range members {
-			p.planResident(r, home)
+			if r.death != "" {
+				p.planDeath(r, home)
+			} else {
+				p.planResident(r, home)
+			}
 		}
 	}
 	p.planUnlisted()
 	return nil
 }
 
-// livesHere reports whether a row is imported. It isn't if the office knows that the person has died or left.
-func (p *planner) livesHere(r *row) bool {
+// isTaken reports whether a row is imported. It isn't if the office knows that the person has died or left.
+func (p *planner) isTaken(r *row) bool {
 	switch {
 	case r.refusal != nil:
 		return false
@@ -42,11 +46,15 @@ func (p *planner) livesHere(r *row) bool {
 	}
 	switch r.match.value.(households.Resident).Status {
 	case households.Died:
+		if r.death != "" {
+			p.preview.Counts.Unchanged++
+			return false
+		}
 		p.report(outcomeHeld, p.lineOf(r), new(say("Xã đã ghi người này là đã mất. Danh sách không thay đổi điều đó.",
 			"The office has recorded this person's death. A list doesn't change that.")))
 		return false
 	case households.Left:
-		return p.hold("back/"+r.match.id.String(), p.lineOf(r),
+		return r.death != "" || p.hold("back/"+r.match.id.String(), p.lineOf(r),
 			say("Xã đã ghi người này là đã chuyển đi.", "The office has recorded that this person has left."))
 	}
 	return true
@@ -81,13 +89,17 @@ func (p *planner) planHousehold(f *family, members []*row) households.ID {
 	return f.match.id
 }
 
+func (p *planner) newResident(r *row, home households.ID) households.Resident {
+	return households.Resident{
+		Name: r.name, Born: r.born, Sex: r.sex, Number: r.number, Household: home, Relation: r.relation,
+		Hamlet: r.hamlet, Status: households.Present, Note: r.note, Copy: p.copyID(),
+	}
+}
+
 func (p *planner) planResident(r *row, home households.ID) {
 	s, line := r.match, p.lineOf(r)
 	if s == nil {
-		p.create(p.residents, r, households.Resident{
-			Name: r.name, Born: r.born, Sex: r.sex, Number: r.number, Household: home, Relation: r.relation,
-			Hamlet: r.hamlet, Status: households.Present, Copy: p.copyID(),
-		})
+		p.create(p.residents, r, p.newResident(r, home))
 		p.report(outcomeNew, line, nil)
 		return
 	}
@@ -96,6 +108,7 @@ func (p *planner) planResident(r *row, home households.ID) {
 	if now.number != schema.Number(after.Number) {
 		after.Number = now.number
 	}
+	after.Note = s.noteAfter(after.Note, r.note)
 	if r.relation != "" || s.isHead || after.Household != home {
 		after.Relation = r.relation
 	}

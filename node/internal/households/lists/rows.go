@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -27,10 +26,15 @@ type row struct {
 	hamletWord       string // of its own cell
 	hamletAbove      string // of the heading row, the sheet or the title
 	groupWord        string
+	note             string
+	death, diedOn    string // the list's words for her death, and as much of its date as they give
+	isNotedAsHead    bool
 	marks            marks
+	ofHead           headCells
 	family           *family
 	refusal          *node.Text
 	crossedOut       bool // the list itself says that she no longer belongs to it
+	unmatched        bool // it is in a poverty list, and no household was found for it
 	remarks          []node.Text
 	match            *record
 	startsNewSection bool
@@ -93,9 +97,6 @@ var (
 	sectionMark = regexp.MustCompile(`^(?:([IVXL]+|[A-H])|\d\d?)(?:[./)]\s*|\s+[-–]\s+|$)`)
 	totalRow    = regexp.MustCompile(`(?i)^(?:tổng|cộng)(?:[\s:]|$)`)
 	countCell   = regexp.MustCompile(`^[\d.,]+(?: \p{L}+){0,2}$`)
-	// departure matches a note about the person herself, and not "mất sức" or "chồng chết".
-	departure = regexp.MustCompile(`(?i)^(?:đã )?(?:chết|qua đời|từ trần|chuyển đi|cắt khẩu|` +
-		`mất(?:$| \d| ngày| tháng| năm))`)
 )
 
 // readHeading reports whether a row is no person. If it heads a hamlet or a group, it changes the section.
@@ -177,24 +178,18 @@ func (rd *reader) bornCell(t *table, raw rawRow) sheet.Cell {
 
 func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	name := t.text(raw, roleName)
-	r.marks = marksOf(t, raw)
+	r.marks, r.ofHead = marksOf(t, raw), headCellsOf(t, raw)
 	inHeadsColumn := name == "" && r.marks.headName != "" && !t.cell(raw, roleHead).Repeated
 	if inHeadsColumn {
 		name = r.marks.headName
 	}
-	name += " " + t.text(raw, roleGivenName)
-	note := cmp.Or(strings.Trim(brackets.FindString(name), "() "), t.text(raw, roleNote))
-	switch {
-	case raw.kind == imports.StruckRow:
-		r.crossedOut = true
-		r.refuse(new(say("Dòng này bị gạch.", "The row is struck through.")))
-	case raw.kind == imports.ShiftedRow:
+	name, remark := splitRemark(name + " " + t.text(raw, roleGivenName))
+	relation, relationRemark := splitRemark(t.text(raw, roleRelation))
+	if raw.kind == imports.ShiftedRow {
 		r.refuse(new(say("Dòng này thừa hoặc thiếu ô, nên các giá trị bị lệch cột.",
 			"The row has too many or too few values, so they aren't under their headings.")))
-	case departure.MatchString(note):
-		r.crossedOut = true
-		r.refuse(new(say("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(note))))
 	}
+	rd.readNotes(t, raw, r, remark, relationRemark)
 	var fault *node.Text
 	r.name, fault = readName(name)
 	r.refuse(fault)
@@ -203,16 +198,13 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	r.number, fault = readNumber(t.text(raw, roleNumber), r.born)
 	r.remark(fault)
 	r.key = names.Key(r.name)
-	if r.born == "" && r.number == "" && rd.kind == households.ResidentList {
-		r.refuse(new(say("Không có năm sinh hay số định danh.", "There is neither a birth nor an identity number.")))
-	}
 	if male, female := !isEmpty(t.text(raw, roleMale)), !isEmpty(t.text(raw, roleFemale)); male != female {
 		if r.sex = households.Male; female {
 			r.sex = households.Female
 		}
 	}
-	r.relation = readRelation(t.text(raw, roleRelation), rd.pack.CodeLists["QuanHeChuHo"])
-	if r.relation == "" && (inHeadsColumn || folded(note) == "chu ho" || isTick(t.text(raw, roleHead))) {
+	r.relation = readRelation(relation, rd.pack.CodeLists["QuanHeChuHo"])
+	if r.relation == "" && (inHeadsColumn || r.isNotedAsHead || isTick(t.text(raw, roleHead))) {
 		r.relation = households.RelationHead
 	}
 	if text := t.text(raw, roleHamlet); !isEmpty(text) {

@@ -33,6 +33,18 @@ func (s *record) isByHand(field string) bool {
 	return slices.Contains(s.byHand, field)
 }
 
+const fieldNote = "GhiChu"
+
+// noteAfter returns a record's note once a list has had its say. An officer's note stays. So does an earlier list's
+// while the new one has none, unless it tells of a death.
+func (s *record) noteAfter(stored, listed string) string {
+	died, _ := households.DeathIn(stored)
+	if s.isByHand(fieldNote) && stored != "" || listed == "" && !died {
+		return stored
+	}
+	return listed
+}
+
 // register is the records of a collection.
 type register struct {
 	collection string
@@ -83,7 +95,7 @@ func recordOf(collection string, held engine.Held) *record {
 		s.person = person{name: r.Name, born: r.Born, sex: r.Sex, number: schema.Number(r.Number), hamlet: r.Hamlet}
 	case households.Reviews:
 		r := households.ReviewOf(held.ID, held.Values)
-		s.value, s.household = r, r.Household
+		s.value, s.household, s.person = r, r.Household, person{name: r.Name, born: r.Born, hamlet: r.Hamlet}
 	case households.Payments:
 		r := households.PaymentOf(held.ID, held.Values)
 		s.value = r

@@ -27,9 +27,11 @@ func tidy(text string) string {
 }
 
 // short cuts a text to what a code may hold, or a message should show.
-func short(text string) string {
-	if letters := []rune(text); len(letters) > maxText {
-		return strings.TrimSpace(string(letters[:maxText]))
+func short(text string) string { return cut(text, maxText) }
+
+func cut(text string, most int) string {
+	if letters := []rune(text); len(letters) > most {
+		return strings.TrimSpace(string(letters[:most]))
 	}
 	return text
 }

@@ -23,7 +23,7 @@ type ListChoices struct {
 	SkipSheets []string                     `json:"skip_sheets,omitempty"`
 	Columns    map[string]Role              `json:"columns,omitempty" doc:"Roles by heading."`
 	Words      map[string]map[string]string `json:"words,omitempty" doc:"Answers by topic and word."`
-	Take       []string                     `json:"take,omitempty" doc:"The held lines for which the list counts."`
+	Take       []string                     `json:"take,omitempty" doc:"The lines for which the list counts."`
 	// Absent decides about those whom the list lacks. Without it they are gone, except where it lacks most of a hamlet.
 	Absent string `json:"absent,omitempty" enum:"gone,stay" doc:"What becomes of those whom the list lacks."`
 }
@@ -77,6 +77,8 @@ type ListCounts struct {
 	Held       int `json:"held"`
 	Refused    int `json:"refused"`
 	Noted      int `json:"noted"`
+	Died       int `json:"died"`
+	Unmatched  int `json:"unmatched"`
 }
 
 // The outcomes of a [ComparedLine].
@@ -87,12 +89,15 @@ const (
 	outcomeHeld    = "held" // the list differs from what the office knows, and changes nothing unless it is taken
 	outcomeRefused = "refused"
 	outcomeNoted   = "noted" // imported, but worth a look
+
+	outcomeDied      = "died"      // the list says so; the death is recorded only if the line is taken
+	outcomeUnmatched = "unmatched" // kept until an officer gives it to a household
 )
 
 // ComparedLine says what becomes of one person or household.
 type ComparedLine struct {
-	Outcome string                        `json:"outcome" enum:"new,changed,gone,held,refused,noted"`
-	Take    string                        `json:"take,omitempty" doc:"Names a held line that can be taken."`
+	Outcome string                        `json:"outcome" enum:"new,changed,gone,held,refused,noted,died,unmatched"`
+	Take    string                        `json:"take,omitempty" doc:"Names a held line or a death that can be taken."`
 	Sheet   string                        `json:"sheet,omitempty"`
 	Row     int                           `json:"row,omitempty" doc:"Absent for somebody whom the list lacks."`
 	Name    string                        `json:"name"`

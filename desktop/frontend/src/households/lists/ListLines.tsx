@@ -11,7 +11,7 @@ import css from './lists.module.css'
 import type { ListImport } from './useListImport'
 
 /** Those that need a look come first. */
-const outcomes = ['held', 'refused', 'gone', 'changed', 'new', 'noted'] as const
+const outcomes = ['died', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const
 type Outcome = (typeof outcomes)[number]
 
 /** Without `steps` the list is imported, and nothing can be chosen any more. */
@@ -57,23 +57,31 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
       cell: (line) => explain(line).map((text) => <div key={text}>{text}</div>),
     },
   ]
-  if (shown === 'held' && steps !== undefined)
+  const takeable = lines.flatMap((line) => line.take ?? [])
+  const takeLabel = t(shown === 'died' ? 'lists.recordDeath' : 'lists.take')
+  if (takeable.length > 0 && steps !== undefined)
     columns.push({
       id: 'take',
-      header: t('lists.take'),
+      header: takeLabel,
       kind: 'actions',
       width: 'fit',
       cell: ({ take: id }) =>
         id !== undefined && (
           <Checkbox
             size="xs"
-            label={t('lists.take')}
+            label={takeLabel}
             checked={taken.includes(id)}
             onChange={(event) => take([id], event.currentTarget.checked)}
           />
         ),
     })
-  const takeable = lines.flatMap((line) => line.take ?? [])
+  const hints: Partial<Record<Outcome, string>> = {
+    gone: t(`lists.goneHint.${preview.kind}`),
+    held: t('lists.heldHint'),
+    unmatched: t('lists.unmatchedHint'),
+    ...(steps === undefined ? {} : { died: t(`lists.diedHint.${preview.kind}`) }),
+  }
+  const hint = shown === undefined ? undefined : hints[shown]
   const asksAbsent = shown === 'gone' || preview.notes.length > 0 || steps?.choices.absent !== undefined
   return (
     <Card flush aria-label={t('lists.result')}>
@@ -95,14 +103,13 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
           </span>
         )}
       </div>
-      {(shown === 'gone' || shown === 'held' || asksAbsent) && (
+      {(hint !== undefined || asksAbsent) && (
         <div className={css.options}>
-          {shown === 'gone' && <p className={css.quiet}>{t(`lists.goneHint.${preview.kind}`)}</p>}
-          {shown === 'held' && <p className={css.quiet}>{t('lists.heldHint')}</p>}
+          {hint !== undefined && <p className={css.quiet}>{hint}</p>}
           {steps !== undefined && takeable.length > 1 && (
             <Checkbox
               size="xs"
-              label={t('lists.takeAll')}
+              label={t(shown === 'died' ? 'lists.recordDeaths' : 'lists.takeAll')}
               checked={takeable.every((id) => taken.includes(id))}
               onChange={(event) => take(takeable, event.currentTarget.checked)}
             />
