@@ -155,7 +155,7 @@ func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 	k.self.AliveMin = b.AtMin
 	quiet := time.Duration(b.AtMin-min(b.AtMin, k.self.Last.AtMin)) * time.Minute
 	if k.self.Number > 0 && !b.News(k.self.Last) && quiet < Repeat {
-		return false, k.store(nil)
+		return false, k.store()
 	}
 	k.self.Number++
 	k.self.Last = b
@@ -165,45 +165,31 @@ func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 			return false, err
 		}
 		_, err = k.take(r, true)
-		return false, errors.Join(k.store(nil), err)
+		return false, errors.Join(k.store(), err)
 	}
-	return true, k.store(func(tx *store.Tx) error {
-		row, err := json.Marshal(b)
-		if err != nil {
-			return err
-		}
-		return tx.PutLocal(kindOwn, number(k.self.Number), row)
-	})
+	return true, k.store(putJSON(kindOwn, number(k.self.Number), b))
 }
 
 func number(n uint64) string { return fmt.Sprintf("%012d", n) }
 
-// store writes what has changed. On a full disk it stays in memory, so that the machine can
-// still say that its disk is full. The caller holds mu.
-func (k *Keeper) store(more func(*store.Tx) error) error {
+// write is one step of storing.
+type write = func(*store.Tx) error
+
+// store writes what has changed, and more. On a full disk it stays in memory, so that the machine can still say that
+// its disk is full. The caller holds mu.
+//
+// A province's machines don't fit into one transaction. Their records come last, so that after a crash none claims
+// heartbeats that weren't stored.
+func (k *Keeper) store(more ...write) error {
 	if k.together {
-		if more != nil {
-			k.waiting = append(k.waiting, more)
-		}
+		k.waiting = append(k.waiting, more...)
 		return nil
 	}
-	err := k.cfg.Store.Update(func(tx *store.Tx) error {
-		b, err := json.Marshal(k.self)
-		if err == nil {
-			err = tx.PutLocal(kindOwn, nameSelf, b)
-		}
-		for d := range k.dirty {
-			b, failed := json.Marshal(k.machines[d])
-			err = errors.Join(err, failed)
-			if err == nil {
-				err = tx.PutLocal(kindMachine, d.String(), b)
-			}
-		}
-		if err == nil && more != nil {
-			err = more(tx)
-		}
-		return err
-	})
+	writes := append([]write{putJSON(kindOwn, nameSelf, k.self)}, more...)
+	for d := range k.dirty {
+		writes = append(writes, putJSON(kindMachine, d.String(), k.machines[d]))
+	}
+	err := store.UpdateEach(k.cfg.Store, writes, func(tx *store.Tx, w write) error { return w(tx) })
 	if err == nil {
 		clear(k.dirty)
 	}
@@ -212,6 +198,16 @@ func (k *Keeper) store(more func(*store.Tx) error) error {
 		return nil
 	}
 	return err
+}
+
+func putJSON(kind, name string, value any) write {
+	return func(tx *store.Tx) error {
+		b, err := json.Marshal(value)
+		if err != nil {
+			return err
+		}
+		return tx.PutLocal(kind, name, b)
+	}
 }
 
 // Together writes all that f has this Keeper take at once: a long past has thousands of words.
@@ -224,14 +220,7 @@ func (k *Keeper) Together(f func() error) error {
 	defer k.mu.Unlock()
 	all := k.waiting
 	k.together, k.waiting = false, nil
-	return errors.Join(err, k.store(func(tx *store.Tx) error {
-		for _, write := range all {
-			if err := write(tx); err != nil {
-				return err
-			}
-		}
-		return nil
-	}))
+	return errors.Join(err, k.store(all...))
 }
 
 // kept is a run as it lies in the store.
@@ -302,7 +291,7 @@ func (k *Keeper) Flush() error {
 	if len(k.dirty) == 0 {
 		return nil
 	}
-	return k.store(nil)
+	return k.store()
 }
 
 // Tend writes what has changed since, and forgets what is older than fleet.KeepDays days.
@@ -310,14 +299,17 @@ func (k *Keeper) Tend() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	old := k.oldestKept()
-	var names [][2]string
+	var deletions []write
+	forget := func(kind, name string) {
+		deletions = append(deletions, func(tx *store.Tx) error { return tx.DeleteLocal(kind, name) })
+	}
 	err := k.cfg.Store.View(func(tx *store.Tx) error {
 		for d := range k.machines {
 			kind := kindBeats + d.String()
 			err := tx.Locals(kind, func(name string, b []byte) error {
 				var r kept
 				if err := wire.Unmarshal(b, maxKept, &r); err != nil || r.GotMin < old {
-					names = append(names, [2]string{kind, name})
+					forget(kind, name)
 				}
 				return nil
 			})
@@ -328,22 +320,15 @@ func (k *Keeper) Tend() error {
 		return tx.Locals(kindOwn, func(name string, b []byte) error {
 			var own fleet.Beat
 			if name != nameSelf && (json.Unmarshal(b, &own) != nil || own.AtMin < old) {
-				names = append(names, [2]string{kindOwn, name})
+				forget(kindOwn, name)
 			}
 			return nil
 		})
 	})
-	if err != nil || len(k.dirty)+len(names) == 0 {
+	if err != nil || len(k.dirty)+len(deletions) == 0 {
 		return err
 	}
-	return k.store(func(tx *store.Tx) error {
-		for _, n := range names {
-			if err := tx.DeleteLocal(n[0], n[1]); err != nil {
-				return err
-			}
-		}
-		return nil
-	})
+	return k.store(deletions...)
 }
 
 // Machines are all that are known, by device.

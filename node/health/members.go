@@ -206,7 +206,7 @@ func (k *Keeper) merge(d crdt.Device, theirs fleet.Machine) error {
 		*m = fleet.Merge(*m, theirs, runs)
 	}
 	k.changed(d)
-	return k.store(nil)
+	return k.store()
 }
 
 // Answer serves another member's [Keeper.Pull].
@@ -332,7 +332,7 @@ func (k *Keeper) NoteCheckpoint(d crdt.Device, scope crdt.Scope, at crdt.Cite) e
 		return nil
 	}
 	k.changed(d)
-	return k.store(nil)
+	return k.store()
 }
 
 // ProvinceHours returns the hours in which any member of the province, present or former, is known to have run.

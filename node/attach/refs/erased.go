@@ -61,7 +61,7 @@ func (x *Index) Orphaned() (noted, orphans []attach.Hash, err error) {
 
 // Forget forgets what was looked at.
 func (x *Index) Forget(noted []attach.Hash) error {
-	return x.updateEach(noted, func(tx *store.Tx, h attach.Hash) error {
+	return store.UpdateEach(x.Store, noted, func(tx *store.Tx, h attach.Hash) error {
 		return tx.DeleteLocal(localErasedFile, h.String())
 	})
 }
@@ -77,7 +77,7 @@ func (x *Index) RemoveOrphans(ctx context.Context, remove func([]attach.Hash) er
 		return err
 	}
 	// An erasure during the search clears this mark, and so keeps the note for the next search.
-	err = x.updateEach(noted, func(tx *store.Tx, h attach.Hash) error {
+	err = store.UpdateEach(x.Store, noted, func(tx *store.Tx, h attach.Hash) error {
 		return tx.PutLocal(localErasedFile, h.String(), []byte{1})
 	})
 	search := &orphanSearch{index: x, noted: noted}
@@ -102,17 +102,4 @@ func (x *Index) erasedFiles() (noted []attach.Hash, err error) {
 		})
 	})
 	return noted, err
-}
-
-// updateEach calls f with each attachment, in transactions that the store can take.
-func (x *Index) updateEach(all []attach.Hash, f func(*store.Tx, attach.Hash) error) (err error) {
-	for err == nil && len(all) > 0 {
-		err = x.Store.Update(func(tx *store.Tx) (err error) {
-			for ; err == nil && len(all) > 0 && tx.Full() < 0.5; all = all[1:] {
-				err = f(tx, all[0])
-			}
-			return err
-		})
-	}
-	return err
 }

@@ -109,7 +109,7 @@ func (s *orphanSearch) readIndex() (affected map[crdt.Scope]bool, err error) {
 // release takes the references that have ended out of the index, and returns the attachments that have none left. The
 // caller holds Write, and the search has seen every entry.
 func (s *orphanSearch) release(some []attach.Hash) (orphans []attach.Hash, err error) {
-	err = s.index.updateEach(some, func(tx *store.Tx, h attach.Hash) (err error) {
+	err = store.UpdateEach(s.index.Store, some, func(tx *store.Tx, h attach.Hash) (err error) {
 		for _, scope := range s.indexed[h] {
 			if f := (file{scope, h}); !s.used[f] {
 				err = errors.Join(err, dropFile(tx, f.name()))
@@ -141,7 +141,7 @@ func (s *orphanSearch) remove(ctx context.Context, some []attach.Hash, remove fu
 	if err != nil {
 		return err
 	}
-	return s.index.updateEach(some, func(tx *store.Tx, h attach.Hash) error {
+	return store.UpdateEach(s.index.Store, some, func(tx *store.Tx, h attach.Hash) error {
 		if mark, err := tx.Local(localErasedFile, h.String()); err != nil || len(mark) == 0 {
 			return err
 		}

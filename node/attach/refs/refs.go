@@ -202,21 +202,19 @@ func (x *Index) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err e
 func (x *Index) Arrived(all ...attach.Hash) error { return x.settle(KindLacked, all) }
 
 func (x *Index) dropLocals(kind string, gone func(file) bool) error {
-	return x.Store.Update(func(tx *store.Tx) error {
-		var names []string
-		err := tx.Locals(kind, func(name string, _ []byte) error {
+	var names []string
+	err := x.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(kind, func(name string, _ []byte) error {
 			if f, ok := fileNamed(name); !ok || gone(f) {
 				names = append(names, name)
 			}
 			return nil
 		})
-		for _, name := range names {
-			if err == nil {
-				err = tx.DeleteLocal(kind, name)
-			}
-		}
-		return err
 	})
+	if err != nil {
+		return err
+	}
+	return store.UpdateEach(x.Store, names, func(tx *store.Tx, name string) error { return tx.DeleteLocal(kind, name) })
 }
 
 // Lost notes that an attachment turned out to be damaged, so that it is asked for again.
