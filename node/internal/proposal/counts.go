@@ -37,8 +37,8 @@ func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
 	shares, sums := 0, 0
 	for i, f := range fields {
 		switch k := kinds[i]; {
-		case f.Personal:
-		case k == kindChoice && counts[0].By == 0:
+		case f.Personal, f.Type == definitions.Text, f.Type == definitions.Multiline:
+		case (f.Type == definitions.OneChoice || f.Type == definitions.Status) && counts[0].By == 0:
 			counts[0].By = f.ID
 		case k == kindYesNo && shares < maxShares:
 			shares++

@@ -27,11 +27,16 @@ const (
 	kindDate
 	kindYesNo
 	kindChoice
+	kindStatus
 	kindYear
 	kindInteger
 	kindDecimal
 	kindMoney
 )
+
+func (k kind) describesPerson() bool {
+	return slices.Contains([]kind{kindName, kindPhone, kindIdentity, kindAddress, kindBirth, kindNote}, k)
+}
 
 const (
 	// maxChoices is the most different values that a column of choices has.
@@ -54,8 +59,9 @@ var headed = []struct {
 	{kindName, regexp.MustCompile(`\bho (?:va )?ten\b|^(?:ten )?(?:chu ho|hoc sinh|nguoi dai dien|chu co so)$|` +
 		`^(?:can bo|nguoi) (?:phu trach|kiem tra|ra soat|lap|ghi)$`)},
 	{kindNote, regexp.MustCompile(`^(?:ghi chu|mo ta|noi dung|y kien|de xuat|kien nghi|dien giai)\b`)},
-	{kindText, regexp.MustCompile(`^(?:ma|so (?:thua|to ban do|hieu|quyet dinh|qd|van ban|tai khoan|tk|the|so|seri)|` +
-		`bien so|email)\b`)},
+	{kindText, regexp.MustCompile(`^(?:ma|mst|so (?:thua|to ban do|hieu|quyet dinh|qd|van ban|tai khoan|tk|the|so|` +
+		`seri|nha|bien lai|hoa don|hop dong|giay|gcn|bhxh|bhyt|ho chieu)|bien so|email)\b|` +
+		`^(?:so to|(?:to|thua|to ban do|thua dat)(?: so)|to ban do|thua)$`)},
 }
 
 // These match a heading's folded words too, but count only where the cells agree or are missing.
@@ -65,10 +71,7 @@ var (
 	decimalWords = regexp.MustCompile(`\b(?:dien tich|san luong|khoi luong|trong luong|khoang cach|chieu dai|ty le)\b`)
 	countWords   = regexp.MustCompile(`^(?:so|tong so|tuoi)\b`)
 	moneyWords   = regexp.MustCompile(`\b(?:so tien|thanh tien|tien (?:ho tro|an|luong)|kinh phi|don gia|gia tri|` +
-		`muc (?:ho tro|huong|tro cap)|le phi|thu nhap)\b|^phi$`)
-	// sensitiveWords name what is personal data even as a number or a choice.
-	sensitiveWords = regexp.MustCompile(`\b(?:dan toc|ton giao|benh|suc khoe|khuyet tat|tai khoan|so tk|so the|bhyt|` +
-		`bhxh|email|thu nhap|nam sinh|sinh nam)\b`)
+		`muc (?:ho tro|huong|tro cap)|le phi|thu nhap|so thue|tien thue|(?:phai|da) (?:nop|thu)|con no)\b|^phi$`)
 )
 
 var (
@@ -78,7 +81,7 @@ var (
 	yearNumber     = regexp.MustCompile(`^(?:19|20)\d\d$`)
 	withCurrency   = regexp.MustCompile(`(?i)\d ?(?:đ|₫|đồng|vn[dđ]|triệu|nghìn)$`)
 	numberAndUnit  = regexp.MustCompile(`^[\d.,]+ ?(\pL+[23²³]?|%)$`)
-	personName     = regexp.MustCompile(`(?i)^(?:nguyễn|trần|lê|phạm|hoàng|\pL+ (?:văn|thị|a))(?: \pL+){1,3}$`)
+	hamletName     = regexp.MustCompile(`(?i)^(?:thôn|bản|xóm|ấp|buôn|khóm|tổ dân phố|tdp)(?: [\pL\pM\d'’]+){1,3}$`)
 )
 
 // nearlyAll reports whether there are cells, and at most one in ten fails a test. A list kept by hand has its slips.
@@ -119,9 +122,12 @@ func (c *column) kindOf() kind {
 		return kindChoice
 	}
 	cells := c.filled()
+	if nearlyAll(cells, matching(hamletName)) {
+		return kindHamlet
+	}
 	for _, h := range headed {
-		isTick := h.kind != kindNote && nearlyAll(cells, isAnswer) && !nearlyAll(cells, isNumber)
-		if h.words.MatchString(c.words) && !isTick {
+		isTicked := h.kind != kindNote && nearlyAll(cells, isAnswer) && !nearlyAll(cells, isNumber)
+		if h.words.MatchString(c.words) && !isTicked {
 			return h.kind
 		}
 	}
@@ -136,17 +142,22 @@ func (c *column) kindOf() kind {
 		return kindIdentity
 	case nearlyAll(cells, matching(phoneNumber)):
 		return kindPhone
-	case nearlyAll(cells, isAnswer) && !nearlyAll(cells, isNumber):
+	case nearlyAll(cells, isAnswer) && !nearlyAll(cells, isNumber) && !statusWords.MatchString(c.words):
 		return kindYesNo
-	case slices.ContainsFunc(cells, matching(longCode)):
+	case c.holdsStates(cells):
+		return kindStatus
+	case slices.ContainsFunc(cells, matching(longCode)), c.holdsIdentifiers(cells):
 		return kindText
-	case nearlyAll(cells, matching(personName)):
+	case c.holdsNames(cells):
 		return kindName
 	}
 	if number, ok := c.kindOfNumbers(cells); ok {
 		return number
 	}
-	return kindOfTexts(cells)
+	if k := kindOfTexts(cells); k != kindChoice || !c.mayBeNames(cells) {
+		return k
+	}
+	return kindText
 }
 
 // kindOfEmpty judges a blank form's column by its heading alone.
@@ -194,7 +205,7 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 	switch {
 	case measureUnit.MatchString(unit), decimalWords.MatchString(c.words), slices.ContainsFunc(bare, hasFraction):
 		return kindDecimal, true
-	case nearlyAll(bare, matching(yearNumber)) && strings.Contains(strings.ToLower(c.label), "năm"):
+	case nearlyAll(bare, matching(yearNumber)) && unit == "" && !countWords.MatchString(c.words):
 		return kindYear, true
 	}
 	return kindInteger, true

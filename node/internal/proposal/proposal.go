@@ -1,10 +1,11 @@
 // Package proposal proposes a register from the list that a department already keeps in Excel, and tries a definition
 // on that list's rows.
 //
-// [Propose] has package imports find the table, so it sees the same header and rows as an office's import will. It
-// joins the columns that hold one value (columns.go), judges each by its heading and cells (kinds.go), folds the
-// spellings of choices (choices.go), and suggests what to count (counts.go). The file's headings and spellings stay in
-// the definition, so the same file imports without any mapping, even after a label was changed.
+// [Config.Propose] has package imports find the table, so it sees the same header and rows as an office's import will.
+// It joins the columns that hold one value (columns.go), judges each by its heading and cells (kinds.go), marks what
+// may be personal (personal.go), folds the spellings of choices (choices.go), loosens what would refuse a row (fit.go),
+// and suggests what to count (counts.go). The file's headings and spellings stay in the definition, so the same file
+// imports without any mapping, even after a label was changed.
 //
 // [Try] runs a real import into memory, and computes the definition's figures from the result.
 //
@@ -60,11 +61,12 @@ var typeOfKind = map[kind]definitions.Type{
 	kindHamlet: definitions.Hamlet, kindBirth: definitions.Date, kindDate: definitions.Date,
 	kindYesNo: definitions.Bool, kindChoice: definitions.OneChoice, kindYear: definitions.Integer,
 	kindInteger: definitions.Integer, kindDecimal: definitions.Decimal, kindMoney: definitions.Money,
+	kindStatus: definitions.Status,
 }
 
 // Propose reads a list. name is the file's, and names the register if the list has no title. An empty sheet stands for
 // the fullest.
-func Propose(ctx context.Context, file imports.Opener, name, sheet string) (Proposal, error) {
+func (cfg Config) Propose(ctx context.Context, file imports.Opener, name, sheet string) (Proposal, error) {
 	list, err := imports.ReadList(ctx, file, sheet, maxRows)
 	if err != nil {
 		return Proposal{}, err
@@ -82,14 +84,37 @@ func Propose(ctx context.Context, file imports.Opener, name, sheet string) (Prop
 		if k == kindHamlet && slices.Contains(kinds, k) { // A register has only one.
 			k = kindText
 		}
+		if k == kindStatus && slices.Contains(kinds, k) {
+			k = kindChoice
+		}
 		if len(kinds) == 0 && c.words == "noi dung" && kindOfTexts(c.cells) != kindNote { // Lists call a record by it.
 			k = kindText
 		}
 		kinds = append(kinds, k)
 		p.add(c, k)
 	}
+	if i := namingColumn(kinds); i >= 0 {
+		p.Definition.Fields[i].Required = !slices.ContainsFunc(columns[i].cells, isBlank)
+	}
+	job := imports.Job{File: file, Now: cfg.Now(), Choices: imports.Choices{Sheet: list.Sheet}}
+	if p.Definition, err = cfg.fit(ctx, p.Definition, job); err != nil {
+		return Proposal{}, err
+	}
+	for i, f := range p.Definition.Fields {
+		if f.Type != typeOfKind[kinds[i]] && slices.ContainsFunc(columns[i].cells, identifiesPerson) {
+			p.Definition.Fields[i].Personal = true
+		}
+	}
 	p.Definition.Counts = countsOf(p.Definition.Fields, kinds)
 	return p, nil
+}
+
+// namingColumn returns the index of the column that says whom or what a row is about, or -1.
+func namingColumn(kinds []kind) int {
+	if i := slices.Index(kinds, kindName); i >= 0 {
+		return i
+	}
+	return slices.Index(kinds, kindText)
 }
 
 // listOf is what a title says of being a list, which the name of a register doesn't need.
@@ -106,9 +131,6 @@ func shorten(text string, size int) string {
 	return text
 }
 
-// fewestRows is how many rows have to fill a column before it counts as required.
-const fewestRows = 3
-
 func (p *Proposal) add(c column, k kind) {
 	cells := c.filled()
 	f := definitions.Field{ID: len(p.Definition.Fields) + 1, Type: typeOfKind[k], Also: []string{c.heading}}
@@ -116,30 +138,21 @@ func (p *Proposal) add(c column, k kind) {
 	if k == kindInteger || k == kindDecimal {
 		f.Unit = c.unit
 	}
-	aboutPerson := slices.Contains([]kind{kindName, kindPhone, kindIdentity, kindAddress, kindBirth, kindNote}, k)
-	f.Personal = aboutPerson || k != kindHamlet && sensitiveWords.MatchString(c.words)
-	f.Required = f.ID == 1 && len(c.cells) == 0 || c.seemsRequired(k)
+	f.Personal = c.isPersonal(k)
 	source := Source{Field: f.ID}
 	if len(cells) > 0 {
 		source.Sample = sampleOf(cells[0])
 	}
-	if !aboutPerson && k != kindHamlet {
+	if !k.describesPerson() && k != kindHamlet {
 		source.Choices = c.choices()
 	}
-	if k == kindChoice {
+	switch k {
+	case kindChoice:
 		f.Choices = source.Choices
+	case kindStatus:
+		f.Choices = c.statuses()
 	}
 	p.Definition.Fields, p.Sources = append(p.Definition.Fields, f), append(p.Sources, source)
-}
-
-func (c column) seemsRequired(k kind) bool {
-	// Not everybody has a telephone or knows her number, whatever this list shows.
-	if k == kindPhone || k == kindIdentity || k == kindNote || len(c.cells) < fewestRows {
-		return false
-	}
-	// An import gives an amount that is merged over several rows only to the first.
-	isEmpty := func(cell sheet.Cell) bool { return isBlank(cell) || cell.Repeated && k >= kindDecimal }
-	return !slices.ContainsFunc(c.cells, isEmpty)
 }
 
 // freeLabel numbers a heading that the list has more than once.

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/xuri/excelize/v2"
 
@@ -45,16 +46,20 @@ func describe(fields []definitions.Field) string {
 	return strings.Join(all, ", ")
 }
 
+func province(t *testing.T) Config {
+	book := &definitions.Book{Engine: enginetest.New(t).Province(), Scope: enginetest.ProvinceScope, Packs: packs.Commune}
+	return Config{Check: book.Check, Now: func() time.Time { return enginetest.Start.AddDate(1, 0, 0) }}
+}
+
 func proposalOf(t *testing.T, content []byte) Proposal {
 	t.Helper()
-	return enginetest.Must(Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
+	return enginetest.Must(province(t).Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
 }
 
 // try checks a definition as a province does, and imports the content into it.
 func try(t *testing.T, d definitions.Definition, content []byte) Trial {
 	t.Helper()
-	book := &definitions.Book{Engine: enginetest.New(t).Province(), Scope: enginetest.ProvinceScope, Packs: packs.Commune}
-	d, problems, pack, err := book.Check(d)
+	d, problems, pack, err := province(t).Check(d)
 	if err != nil || len(problems) > 0 {
 		t.Fatalf("the definition is refused: %v, %v", problems, err)
 	}
@@ -79,9 +84,9 @@ func TestAListBecomesARegisterThatImportsItEvenAfterRenaming(t *testing.T) {
 	d := p.Definition
 	enginetest.Equal(t, "the name", d.Label, "Nhà ở có nguy cơ sạt lở")
 	enginetest.Equal(t, "rows, skipped rows, dropped columns", []any{p.Rows, p.Skipped, p.Dropped}, "[6 1 [STT]]")
-	enginetest.Equal(t, "the fields", describe(d.Fields), "Họ tên chủ hộ=name*!, Điện thoại=phone!, Thôn=hamlet*, "+
-		"Số người=integer*, Mức nguy cơ=choice*/Rất cao/Cao/Trung bình, Đã di dời=bool, Ngày kiểm tra=date*, "+
-		"Diện tích=decimal* ha, Hỗ trợ=money, Ghi chú=multiline!")
+	enginetest.Equal(t, "the fields", describe(d.Fields), "Họ tên chủ hộ=name*!, Điện thoại=phone!, Thôn=hamlet, "+
+		"Số người=integer, Mức nguy cơ=choice/Rất cao/Cao/Trung bình, Đã di dời=bool, Ngày kiểm tra=date, "+
+		"Diện tích=decimal ha, Hỗ trợ=money, Ghi chú=multiline!")
 	if text := fmt.Sprint(d); strings.Contains(text, "A Thử") || strings.Contains(text, "0912") {
 		t.Errorf("the definition has personal data of the list: %s", text)
 	}
@@ -122,8 +127,8 @@ func TestColumnsUnderATwoRowHeaderAreJoinedAsAnImportJoinsThem(t *testing.T) {
 	content := enginetest.Must(book.WriteToBuffer()).Bytes()
 	p := proposalOf(t, content)
 	enginetest.Equal(t, "the name is the file's", p.Definition.Label, "Rà soát")
-	enginetest.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, Năm sinh=integer*!, "+
-		"Gia súc chết: Trâu=integer con, Gia súc chết: Bò=integer con, Loại hộ=choice*/Nghèo/Cận nghèo")
+	enginetest.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, Năm sinh=integer!, "+
+		"Gia súc chết: Trâu=integer con, Gia súc chết: Bò=integer con, Loại hộ=choice/Nghèo/Cận nghèo")
 	enginetest.Equal(t, "the counts", results(try(t, p.Definition, content)), "[3/Nghèo 2/Cận nghèo 1 3 5]")
 }
 
@@ -159,7 +164,7 @@ func TestAFileWithoutAUsableListIsRefused(t *testing.T) {
 		"empty": "", "a PDF": "%PDF-1.7", "no header": "1,Lò Văn Thử,14/12/2026\n", "only a serial": "STT\n1\n",
 		"too long": "Họ tên,Thôn\n" + strings.Repeat("a,b\n", maxRows+1),
 	} {
-		_, err := Propose(t.Context(), sheet.Bytes([]byte(content)), name, "")
+		_, err := province(t).Propose(t.Context(), sheet.Bytes([]byte(content)), name, "")
 		enginetest.Refused(t, name, err, node.Invalid)
 	}
 }

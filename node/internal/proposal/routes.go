@@ -30,7 +30,8 @@ func Routes(cfg Config) []route.Route {
 		}
 	}
 	return []route.Route{
-		route.New(op("propose", "propose-definition", "Propose a register from a list. Nothing is stored."), propose),
+		route.New(op("propose", "propose-definition", "Propose a register from a list. Nothing is stored."),
+			cfg.propose),
 		route.New(op("try", "try-definition", "Import a list in memory, and count it. Nothing is stored."), cfg.try),
 	}
 }
@@ -48,8 +49,8 @@ type TrialRequest struct {
 	List       List                   `json:"list"`
 }
 
-func propose(ctx context.Context, _ route.Caller, in *struct{ Body List }) (Proposal, error) {
-	return Propose(ctx, sheet.Bytes(in.Body.Content), in.Body.Name, in.Body.Sheet)
+func (cfg Config) propose(ctx context.Context, _ route.Caller, in *struct{ Body List }) (Proposal, error) {
+	return cfg.Propose(ctx, sheet.Bytes(in.Body.Content), in.Body.Name, in.Body.Sheet)
 }
 
 func (cfg Config) try(ctx context.Context, _ route.Caller, in *struct{ Body TrialRequest }) (Trial, error) {
