@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/holidays"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -150,7 +151,7 @@ type calendarDay struct {
 
 type calendarAnswer struct {
 	Year  int               `json:"year"`
-	Known bool              `json:"known" doc:"The national calendar of that year is here."`
+	Known bool              `json:"known" doc:"The year is announced or confirmed. Otherwise the country's days are proposed."`
 	Days  list[calendarDay] `json:"days"`
 	Weeks list[officeWeek]  `json:"weeks" doc:"The hours that apply today, then those that begin later. Empty at a province."`
 }
@@ -161,18 +162,24 @@ func (s *server) calendar(_ context.Context, in *calendarInput) (*calendarOutput
 	out := calendarAnswer{Year: cmp.Or(in.Year, s.Now().In(s.Pack().Zone()).Year())}
 	within := func(day string) bool { return strings.HasPrefix(day, fmt.Sprintf("%04d-", out.Year)) }
 	days := map[string]calendarDay{}
-	for _, d := range s.Pack().Days {
-		if within(d.Day) {
-			out.Known = true
-			days[d.Day] = calendarDay{Day: d.Day, Work: d.Work, Name: labelOf(d.Label), Basis: d.Source, Confidence: confidence(d.Confidence), From: "country"}
-		}
-	}
 	elsewhere := s.Node.Info().Role == "province" // which holds those of its communes
 	words, err := rules.Words(s.Engine, s.Pack(), "office_days")
-	for _, w := range words {
-		if !within(w.From) || elsewhere {
-			continue
+	words = slices.DeleteFunc(words, func(w rules.Word) bool { return !within(w.From) || elsewhere && !w.WholeYear })
+	out.Known = holidays.Announced(s.Pack(), out.Year) ||
+		slices.ContainsFunc(words, func(w rules.Word) bool { return w.WholeYear })
+	national := s.Pack().Days
+	if !out.Known {
+		national = holidays.Propose(s.Pack(), out.Year)
+	}
+	for _, d := range national {
+		if within(d.Day) {
+			days[d.Day] = calendarDay{
+				Day: d.Day, Work: d.Work, Name: labelOf(d.Label), Basis: d.Source,
+				Confidence: confidence(d.Confidence), From: "country",
+			}
 		}
+	}
+	for _, w := range words {
 		name, _ := w.Values["Ten"].(string)
 		day := calendarDay{Day: w.From, Work: w.Values["LamViec"] == true, Name: label{name, name}, Basis: w.Basis, From: "province"}
 		if !w.Province {

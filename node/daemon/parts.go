@@ -179,6 +179,7 @@ func describedRoutes() []route.Route {
 		review.Routes(nil),
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
+		errands.Routes(nil),
 		numbering.Routes(nil),
 		proposal.Routes(proposal.Config{}),
 		mergers.Routes(nil),

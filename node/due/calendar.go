@@ -35,6 +35,16 @@ type Calendar struct {
 	Weeks []Week          // in the order of Since
 	Days  map[string]bool // by day: worked though the week says no, or off though it says yes
 	Years map[int]bool    // whose days off are known
+	// Proposed reports whether a day is expected to be off. It counts only outside Years and Days, and may be nil.
+	Proposed func(day time.Time) bool
+}
+
+// Exception reports whether a day differs from its weekday, and whether it is then worked or off.
+func (c *Calendar) Exception(t time.Time) (works, differs bool) {
+	if works, listed := c.Days[day(t)]; listed {
+		return works, true
+	}
+	return false, c.Proposed != nil && !c.Years[t.Year()] && c.Proposed(t)
 }
 
 // Vietnam is the country's one time zone; it has no summer time.
@@ -60,7 +70,7 @@ func (c *Calendar) open(t time.Time) []Span {
 	for i > 0 && c.Weeks[i].Since > day(t) {
 		i--
 	}
-	works, said := c.Days[day(t)]
+	works, said := c.Exception(t)
 	if i < 0 || said && !works {
 		return nil
 	}

@@ -48,7 +48,7 @@ func ParseClock(s string) (Clock, error) {
 // Answer is when the office has to answer.
 type Answer struct {
 	At time.Time // the end of the last day that counts, or the hour
-	// Provisional says that a year is counted for which no calendar is known.
+	// Provisional reports that a year is counted whose days off are only proposed.
 	Provisional bool
 	Steps       []Step
 }
@@ -178,7 +178,10 @@ func (a *account) run(from time.Time) (Answer, error) {
 	}
 	a.say(end, node.Text{VI: fmt.Sprintf("Thời hạn %s: trước %s", left.VI, show(end)), EN: fmt.Sprintf("A term of %s: before %s", left.EN, show(end))})
 	if a.answer.Provisional {
-		a.say(end, node.Text{VI: "Chưa biết ngày nghỉ lễ của cả thời gian này: đây là ngày tạm tính", EN: "Not all days off of that time are known yet: the date is provisional"})
+		a.say(end, node.Text{
+			VI: "Lịch nghỉ của thời gian này mới là dự kiến: đây là ngày tạm tính",
+			EN: "The days off of that time are only proposed: the date is provisional",
+		})
 	}
 	return a.answer, nil
 }

@@ -62,17 +62,14 @@ func (d *Desk) DayOff(ctx context.Context, off map[string]any) (all []Redated, e
 
 // withoutOwnDaysOff is a calendar as it would be if the office had set no days off.
 func (d *Desk) withoutOwnDaysOff(c *due.Calendar) *due.Calendar {
-	usual := *c
-	usual.Days = map[string]bool{}
-	for _, day := range d.Pack().Days {
-		usual.Days[day.Day] = day.Work
-	}
+	usual := nationalCalendar(d.Pack())
+	usual.Weeks = c.Weeks
 	for day, works := range c.Days {
 		if works {
 			usual.Days[day] = true
 		}
 	}
-	return &usual
+	return usual
 }
 
 // redate is until when a record is due by a calendar in which a day is off; 0: as it was.

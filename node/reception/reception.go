@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/holidays"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -52,21 +53,29 @@ func text(values map[string]any, name string) string { s, _ := values[name].(str
 // Calendar is when the office works, by the pack, the province and what it has set itself.
 func (d *Desk) Calendar() (*due.Calendar, error) {
 	p := d.Pack()
-	c := &due.Calendar{Zone: p.Zone(), Days: map[string]bool{}, Years: map[int]bool{}}
-	for _, day := range p.Days {
-		year, _ := strconv.Atoi(day.Day[:4]) // a pack's days are days
-		c.Days[day.Day], c.Years[year] = day.Work, true
-	}
+	c := nationalCalendar(p)
 	days, err := rules.Words(d.Engine, p, daysCollection)
 	if err != nil {
 		return nil, err
 	}
 	for _, w := range days {
 		c.Days[text(w.Values, "Ngay")], _ = w.Values["LamViec"].(bool)
+		if w.WholeYear {
+			c.Years[holidays.YearOf(w.From)] = true
+		}
 	}
 	hours, err := rules.Words(d.Engine, p, hoursCollection)
 	c.Weeks = weeksOf(hours)
 	return c, err
+}
+
+// nationalCalendar returns the days off by the pack alone, without office hours.
+func nationalCalendar(p *schema.Pack) *due.Calendar {
+	c := &due.Calendar{Zone: p.Zone(), Days: map[string]bool{}, Years: map[int]bool{}, Proposed: holidays.Proposed(p)}
+	for _, day := range p.Days {
+		c.Days[day.Day], c.Years[holidays.YearOf(day.Day)] = day.Work, true
+	}
+	return c
 }
 
 // weeksOf are the weeks by all that is said of hours. A weekday of which nothing new is said

@@ -83,6 +83,9 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 			s.Lists[name] = v
 		}
 	}
+	if err := d.markProvisional(c, values, &s); err != nil {
+		return s, err
+	}
 	if code := s.Values["procedure_code"]; s.Values["procedure"] == "" && code != "" {
 		p, err := d.Procedure(code)
 		if err != nil {
@@ -93,6 +96,28 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 		}
 	}
 	return s, d.letterhead(&s)
+}
+
+// provisionalMark begins the remark behind a date that rests on proposed days off.
+const provisionalMark = " (tạm tính, chờ lịch nghỉ năm "
+
+// markProvisional adds that remark to a slip's due date, so that an office's own form has it too.
+func (d *Desk) markProvisional(c *schema.Collection, values map[string]any, s *slips.Slip) error {
+	if s.Values["due"] == "" {
+		return nil
+	}
+	until, dated := values[c.Slips["due"]].(int64)
+	calendar, err := d.Calendar()
+	if err != nil || !dated {
+		return err
+	}
+	for year := s.Printed.Year(); year <= time.UnixMilli(until).In(calendar.Zone).Year(); year++ {
+		if !calendar.Years[year] {
+			s.Values["due"] += provisionalMark + strconv.Itoa(year) + ")"
+			break
+		}
+	}
+	return nil
 }
 
 // figure writes a moment, or an amount of money: a slip has no other numbers.
@@ -234,6 +259,11 @@ func (d *Desk) Outdated(v *engine.View, old slips.Slip) (bool, error) {
 	s.Printed, s.Office, s.Own, s.File = old.Printed, old.Office, old.Own, old.File
 	for _, name := range []string{"officer", "contact", "where"} {
 		s.Values[name] = old.Values[name]
+	}
+	// A confirmed calendar that leaves the date as it was is no reason to print again.
+	dueNow, _, _ := strings.Cut(s.Values["due"], provisionalMark)
+	if dueThen, _, _ := strings.Cut(old.Values["due"], provisionalMark); dueThen == dueNow {
+		s.Values["due"] = old.Values["due"]
 	}
 	then, err := slips.Render(old)
 	if err != nil {

@@ -64,6 +64,8 @@ type Word struct {
 	Basis    string         // the text that says so
 	Province bool           // else the office's own, or what ships
 	Record   crdt.RecordID  // zero: it ships
+	// WholeYear reports that it is a day of a calendar which the province has confirmed for that day's year.
+	WholeYear bool
 
 	said   string // the day by which it is put into order
 	madeMS int64  // orders the rules of one day
@@ -138,6 +140,7 @@ func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok boo
 	if err := json.Unmarshal([]byte(stored.Content.Get(values)), &raw); err != nil {
 		return w, false
 	}
+	w.WholeYear = raw[wholeYear] == true
 	for _, f := range c.Fields {
 		if v, fault := f.Parse(raw[f.Name]); fault == nil && v != nil {
 			w.Values[f.Name] = v

@@ -21,6 +21,7 @@ type document struct {
 	Extensions  []Extension          `yaml:"extensions"`
 	Roles       []*Role              `yaml:"roles"`
 	Days        []Day                `yaml:"days"`
+	Holidays    []Holiday            `yaml:"holidays"`
 	Figures     []FigureDefinition   `yaml:"figures"`
 	FigureSets  []FigureSet          `yaml:"figure_sets"`
 }
@@ -136,6 +137,7 @@ func join(files []*source) (*Pack, []*yamlfile.Problem) {
 			problems = append(problems, s.file.Problem("roles", "only the base pack has this key; delete it here"))
 		}
 		p.Roles, p.Days = append(p.Roles, s.Roles...), append(p.Days, s.Days...)
+		p.Holidays = append(p.Holidays, s.Holidays...)
 		p.Collections = append(p.Collections, s.Collections...)
 		for id, l := range s.CodeLists {
 			if p.CodeLists[id] != nil {

@@ -22,6 +22,7 @@ type Pack struct {
 	CodeLists     map[string]*CodeList
 	Roles         []*Role
 	Days          []Day // by day
+	Holidays      []Holiday
 
 	Figures    []*Figure
 	FigureSets []FigureSet

@@ -37,6 +37,7 @@ func verify(p *Pack, files []*source) []*yamlfile.Problem {
 		v.head()
 		v.officerRoles()
 		v.days()
+		v.holidays()
 		for id, l := range s.CodeLists {
 			v.codeList("code_lists."+id, id, l)
 		}

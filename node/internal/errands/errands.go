@@ -68,7 +68,10 @@ func NewProvince(
 
 // Part returns what questions and rules add to a province's server.
 func (p Province) Part() part.Part {
-	return part.Part{Name: partName, API: func(cfg *api.Config) { cfg.Asking, cfg.Rules = p.Asks, p.Rules }}
+	return part.Part{
+		Name: partName, Routes: Routes(p.Rules),
+		API: func(cfg *api.Config) { cfg.Asking, cfg.Rules = p.Asks, p.Rules },
+	}
 }
 
 // Office runs the errands of one machine in a commune's office.

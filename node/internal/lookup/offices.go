@@ -118,7 +118,7 @@ func (s officeSettings) office(pack *schema.Pack, commune string, now time.Time)
 func daysOff(calendar *due.Calendar, hours map[time.Weekday][]due.Span, now time.Time) (days []time.Time) {
 	for ahead := range 8 {
 		day := now.AddDate(0, 0, ahead)
-		works, listed := calendar.Days[day.Format(time.DateOnly)]
+		works, listed := calendar.Exception(day)
 		if listed && !works && len(hours[day.Weekday()]) > 0 {
 			days = append(days, day)
 		}

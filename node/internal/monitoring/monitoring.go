@@ -108,6 +108,12 @@ func (s *Service) Facts() (watch.Facts, error) {
 	for day, works := range calendar.Days {
 		facts.DaysOff[day] = !works
 	}
+	for ago, today := 0, s.cfg.Now().In(calendar.Zone); ago <= 366; ago++ { // These may be only proposed.
+		day := today.AddDate(0, 0, -ago)
+		if works, differs := calendar.Exception(day); differs {
+			facts.DaysOff[day.Format(time.DateOnly)] = !works
+		}
+	}
 	machines, err := s.machinesByCommune(heard)
 	if err != nil {
 		return facts, err

@@ -1,6 +1,26 @@
 # The national calendar: days off, and days worked in exchange for one. What an office
 # adds for itself are records of the collection office_days. A source that is a news
 # article is a secondary one; "?" marks days that follow from the law by counting.
+#
+# For other years, days off are proposed from the holidays. The law gives Tết five days and the
+# National Day two, and the government chooses them each year. The choices here give the days
+# that it announced for 2025 to 2027. Days that it exchanges can't be foreseen.
+holidays:
+  - {month: 1, day: 1, in_lieu: true, since: 2021, label: {vi: Tết Dương lịch, en: "New Year's Day"},
+     source: "Bộ luật Lao động, điều 112(1)a", confidence: "V"}
+  - {month: 1, day: 1, lunar: true, before: 2, after: 2, in_lieu: true, since: 2021,
+     label: {vi: Tết Âm lịch, en: Lunar New Year}, source: "Bộ luật Lao động, điều 112(1)b", confidence: "?"}
+  - {month: 3, day: 10, lunar: true, in_lieu: true, since: 2021,
+     label: {vi: Giỗ Tổ Hùng Vương, en: "Hùng Kings' Commemoration"},
+     source: "Bộ luật Lao động, điều 112(1)e", confidence: "V"}
+  - {month: 4, day: 30, in_lieu: true, since: 2021, label: {vi: Ngày Chiến thắng, en: Reunification Day},
+     source: "Bộ luật Lao động, điều 112(1)c", confidence: "V"}
+  - {month: 5, day: 1, in_lieu: true, since: 2021, label: {vi: Quốc tế lao động, en: Labour Day},
+     source: "Bộ luật Lao động, điều 112(1)d", confidence: "V"}
+  - {month: 9, day: 2, adjacent: true, in_lieu: true, since: 2021, label: {vi: Quốc khánh, en: National Day},
+     source: "Bộ luật Lao động, điều 112(1)đ", confidence: "?"}
+  - {month: 11, day: 24, since: 2026, label: {vi: Ngày Văn hóa Việt Nam, en: Vietnamese Culture Day},
+     source: "NQ 28/2026/QH16, điều 2", confidence: "S"}
 days:
   - {day: "2025-01-01", label: {vi: "Tết Dương lịch", en: "New Year's Day"}, source: "Bộ luật Lao động 45/2019/QH14, điều 112(1)a", confidence: "V"}
   - {day: "2025-01-27", label: {vi: "Tết Âm lịch", en: "Lunar New Year"}, source: "Thông báo 6150/TB-BLĐTBXH 03/12/2024", confidence: "V"}

@@ -35,6 +35,8 @@ export const askCalls = (client: Http, run: Run) => ({
   tryRule: (rule: RuleDraft, example: RuleExample) =>
     run(client.POST('/api/v0/province/rules/try', { body: { rule, example } })),
   sendRule: (body: RuleDraft, key: string) => run(client.POST('/api/v0/province/rules', { body, ...keyed(key) })),
+  confirmYear: (year: number, body: Schemas['YearCalendar']) =>
+    run(client.PUT('/api/v0/province/calendar/{year}', { ...at({ year }), body })),
   endRule: (id: string, until: string | null) =>
     run(client.POST('/api/v0/province/rules/{id}/end', { ...at({ id }), body: until === null ? {} : { until } })),
 })

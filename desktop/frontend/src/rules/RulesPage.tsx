@@ -17,6 +17,7 @@ import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { Table, type Column } from '../ui/Table'
+import { ConfirmYear, YearReminder } from './ConfirmYear'
 import { days, describe, kindName, standing } from './describe'
 import { EndRule } from './EndRule'
 import { RuleForm } from './RuleForm'
@@ -31,10 +32,12 @@ export function RulesPage({ schema }: { schema: Schema }) {
   const inOffice = useInOffice()
   const writes = useRights().may('manage') && !inOffice
   const [form, setForm] = useState<{ kind: RuleKind; old: Rule | null } | null>(null)
+  const [calendar, setCalendar] = useState<{ year: number | null } | null>(null)
   const [find, setFind] = useState('')
   const { data, error } = useQuery({ queryKey: ['records', 'rules'], queryFn: api.rules, enabled: form === null })
   const see = useSend(api.seeRules)
   if (data === undefined || now === null) return error === null ? <Reading /> : <ProblemNote error={error} />
+  if (calendar !== null) return <ConfirmYear {...calendar} close={() => setCalendar(null)} />
   const collection = schema.collections.find(({ id }) => id === form?.kind.id)
   if (form !== null && collection !== undefined)
     return (
@@ -118,7 +121,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
         value={find}
         onChange={(e) => setFind(e.currentTarget.value)}
       />
-      {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} />}
+      {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} beginYear={() => setCalendar({ year: null })} />}
       {inOffice && data.rules.some(({ unseen }) => unseen) && (
         <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>
       )}
@@ -126,6 +129,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
   )
   return (
     <Page title={heading} lead={t(inOffice ? 'rules.aboutOffice' : 'rules.about')} actions={actions} width="full">
+      {writes && <YearReminder begin={(year) => setCalendar({ year })} />}
       <Table
         exportable
         label={heading}
@@ -150,7 +154,9 @@ export function RulesPage({ schema }: { schema: Schema }) {
   )
 }
 
-function NewRule({ kinds, begin }: { kinds: RuleKind[]; begin: (kind: RuleKind) => void }) {
+type NewRuleProps = { kinds: RuleKind[]; begin: (kind: RuleKind) => void; beginYear: () => void }
+
+function NewRule({ kinds, begin, beginYear }: NewRuleProps) {
   const { t } = useWords()
   return (
     <Menu position="bottom-end">
@@ -163,6 +169,7 @@ function NewRule({ kinds, begin }: { kinds: RuleKind[]; begin: (kind: RuleKind) 
             {kindName(kind.id, t)}
           </Menu.Item>
         ))}
+        <Menu.Item onClick={beginYear}>{t('rules.year.title')}</Menu.Item>
       </Menu.Dropdown>
     </Menu>
   )

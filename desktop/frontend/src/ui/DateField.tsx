@@ -12,15 +12,17 @@ type Props = Omit<TextInputProps, 'value' | 'onChange'> & {
   kind?: DateKind
   typed: string
   onType: (typed: string) => void
+  /** A moment in the year that a day without one belongs to. Now, by default. */
+  near?: number
 }
 
-export function DateField({ kind = 'day', typed, onType, ...shown }: Props) {
+export function DateField({ kind = 'day', typed, onType, near, ...shown }: Props) {
   const { t } = useWords()
   const now = useNow()
   const picker = useRef<HTMLInputElement>(null)
   // Shown in full once the field is left.
   const complete = () => {
-    const full = now === null ? typed : completeDate(typed, kind, now)
+    const full = now === null ? typed : completeDate(typed, kind, near ?? now)
     if (full !== typed) onType(full)
   }
   // Picking a day keeps the hour that was typed.
