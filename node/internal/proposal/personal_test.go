@@ -6,7 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // listWith returns a list of people that has one more column, whose cells are separated by "|".
@@ -49,9 +51,11 @@ func TestAColumnIsJudgedByItsCellsWhateverItsHeading(t *testing.T) {
 		{"Địa bàn", "Thôn Thượng|Bản Nà Một|Thôn 3", "hamlet"},
 		{"Loại hộ", "Hộ Nghèo|Cận Nghèo|Hộ Nghèo|Cận Nghèo", "choice/Hộ Nghèo/Cận Nghèo"},
 	} {
-		content := listWith(c.heading, c.cells)
-		d := proposalOf(t, content).Definition
-		enginetest.Equal(t, c.cells, describe(d.Fields), "Họ và tên=name*!, "+c.heading+"="+c.want)
+		file := sheet.Bytes(listWith(c.heading, c.cells))
+		columns, _ := columnsOf(enginetest.Must(imports.ReadList(t.Context(), file, "", maxRows)))
+		var p Proposal
+		p.addAll(columns)
+		enginetest.Equal(t, c.cells, describe(p.Definition.Fields), "Họ và tên=name*!, "+c.heading+"="+c.want)
 	}
 }
 
@@ -78,21 +82,24 @@ func TestAColumnOfStatesBecomesAStatus(t *testing.T) {
 
 func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
 	t.Parallel()
+	header, usual, odd, want := "Họ và tên", "Lò Văn Thử", "Lò Thị Mẫu", "Họ và tên=name*!"
 	for _, c := range []struct{ heading, usual, odd, want string }{
 		{"Số con", "3", "12 (45)", "text"},
 		{"Ngày nộp", "02/03/2026", "tháng sau", "text"},
-		{"Ngày nộp", "02/03/2026", "Lò Văn Thử nộp thay", "text!"},
+		{"Ngày nhận", "02/03/2026", "Lò Văn Thử nhận thay", "text!"},
 		{"Ngày sinh", "02/03/1951", "không nhớ", "text!"},
 		{"Điện thoại", "0912000001", "0912000001 (con trai), 0912000002 (con dâu)", "text!"},
 		{"Có điện", "x", "sắp có", "text"},
 		{"Địa chỉ", "Số 5, ngõ 2", strings.Repeat("đi thẳng, ", 60), "multiline!"},
 	} {
-		content := listWith(c.heading, strings.Repeat(c.usual+"|", 11)+c.odd)
-		d := proposalOf(t, content).Definition
-		enginetest.Equal(t, c.odd, describe(d.Fields[1:]), c.heading+"="+c.want)
-		trial := try(t, d, content)
-		enginetest.Equal(t, c.odd, []any{trial.Rows, trial.Refusals}, "[12 []]")
+		header, usual, odd = header+";"+c.heading, usual+";"+c.usual, odd+";"+c.odd
+		want += ", " + c.heading + "=" + c.want
 	}
+	content := []byte(header + "\n" + strings.Repeat(usual+"\n", 11) + odd + "\n")
+	d := proposalOf(t, content).Definition
+	enginetest.Equal(t, "the fields", describe(d.Fields), want)
+	trial := try(t, d, content)
+	enginetest.Equal(t, "rows taken, and refusals", []any{trial.Rows, trial.Refusals}, "[12 []]")
 }
 
 func TestUntidyWorkbooksGivePrivateRegistersThatTakeEveryRow(t *testing.T) {

@@ -78,7 +78,22 @@ func (cfg Config) Propose(ctx context.Context, file imports.Opener, name, sheet 
 	}
 	p := Proposal{Rows: list.Rows, Skipped: list.Skipped, Dropped: dropped, Sheet: list.Sheet, Sheets: list.Sheets}
 	p.Definition.Label = labelOf(cmp.Or(list.Title, strings.TrimSuffix(name, path.Ext(name))))
-	var kinds []kind
+	kinds := p.addAll(columns)
+	job := imports.Job{File: file, Now: cfg.Now(), Choices: imports.Choices{Sheet: list.Sheet}}
+	if p.Definition, err = cfg.fit(ctx, p.Definition, job); err != nil {
+		return Proposal{}, err
+	}
+	for i, f := range p.Definition.Fields {
+		if f.Type != typeOfKind[kinds[i]] && slices.ContainsFunc(columns[i].cells, identifiesPerson) {
+			p.Definition.Fields[i].Personal = true
+		}
+	}
+	p.Definition.Counts = countsOf(p.Definition.Fields, kinds)
+	return p, nil
+}
+
+// addAll adds a field for each column, and returns their kinds.
+func (p *Proposal) addAll(columns []column) (kinds []kind) {
 	for _, c := range columns {
 		k := c.kindOf()
 		if k == kindHamlet && slices.Contains(kinds, k) { // A register has only one.
@@ -96,17 +111,7 @@ func (cfg Config) Propose(ctx context.Context, file imports.Opener, name, sheet 
 	if i := namingColumn(kinds); i >= 0 {
 		p.Definition.Fields[i].Required = !slices.ContainsFunc(columns[i].cells, isBlank)
 	}
-	job := imports.Job{File: file, Now: cfg.Now(), Choices: imports.Choices{Sheet: list.Sheet}}
-	if p.Definition, err = cfg.fit(ctx, p.Definition, job); err != nil {
-		return Proposal{}, err
-	}
-	for i, f := range p.Definition.Fields {
-		if f.Type != typeOfKind[kinds[i]] && slices.ContainsFunc(columns[i].cells, identifiesPerson) {
-			p.Definition.Fields[i].Personal = true
-		}
-	}
-	p.Definition.Counts = countsOf(p.Definition.Fields, kinds)
-	return p, nil
+	return kinds
 }
 
 // namingColumn returns the index of the column that says whom or what a row is about, or -1.
