@@ -3216,6 +3216,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/calendar/{year}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Confirm a year's days off for all communes, in place of the proposed ones.
+         * @description Needs the right manage.
+         */
+        put: operations["confirm-year"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/centre": {
         parameters: {
             query?: never;
@@ -5094,7 +5114,7 @@ export interface components {
         };
         Calendar: {
             days: components["schemas"]["CalendarDay"][];
-            /** @description The national calendar of that year is here. */
+            /** @description The year is announced or confirmed. Otherwise the country's days are proposed. */
             known: boolean;
             /** @description The hours that apply today, then those that begin later. Empty at a province. */
             weeks: components["schemas"]["OfficeWeek"][];
@@ -11115,6 +11135,17 @@ export interface components {
              * @enum {string}
              */
             what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached" | "submitted";
+        };
+        YearCalendar: {
+            /** @description The number, date and issuer of the announcement. */
+            basis: string;
+            days: components["schemas"]["YearDay"][];
+        };
+        YearDay: {
+            /** Format: date */
+            day: string;
+            name: string;
+            work?: boolean;
         };
     };
     responses: never;
@@ -17275,6 +17306,41 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "confirm-year": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                year: number;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["YearCalendar"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["YearCalendar"];
+                };
             };
             /** @description A problem */
             default: {
