@@ -72,7 +72,9 @@ func (b *Book) List() (all []*Rule, err error) {
 			all = append(all, r)
 		}
 	}
-	order.Sort(all, func(a, b *Rule) int { return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.ID, b.ID)) })
+	order.Sort(all, func(a, b *Rule) int {
+		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.From, b.From), cmp.Compare(a.ID, b.ID))
+	})
 	return all, err
 }
 

@@ -109,7 +109,7 @@ func (p *protectedProvince) syncs() {
 	p.office.startLocked()
 	p.office.unlock(hoasPassword)
 	p.shows(p.office)
-	p.awaitErasure()
+	awaitErasure(p.t, p.office.page)
 	p.office.process.stop(p.t, syscall.SIGTERM)
 }
 
@@ -137,10 +137,11 @@ func (p *protectedProvince) shows(g *guarded) {
 	eventually(p.t, "a receipt for the unsent petition", func() error { return g.place().received(p.Unsent) })
 }
 
-func (p *protectedProvince) awaitErasure() {
-	eventually(p.t, "the server's receipt for the erasure", func() error {
+// awaitErasure waits until all machines have confirmed an office's latest order to erase.
+func awaitErasure(t *testing.T, office *page) {
+	eventually(t, "the server's receipt for the erasure", func() error {
 		var overview struct{ Orders []struct{ Waiting []values } }
-		err := p.office.page.ask("GET", "erasures", nil, &overview)
+		err := office.ask("GET", "erasures", nil, &overview)
 		if err == nil && (len(overview.Orders) == 0 || len(overview.Orders[0].Waiting) > 0) {
 			err = fmt.Errorf("the orders are %+v", overview.Orders)
 		}
@@ -219,6 +220,6 @@ func (p *protectedProvince) fill() {
 	nodetest.Must(t, office.page.ask("POST", "erasures/plan", order, &plan))
 	order["mark"], order["reason"], order["password"] = plan.Mark, "theo đơn đề nghị", hoasPassword
 	nodetest.Must(t, office.page.ask("POST", "erasures", order, nil))
-	p.awaitErasure()
+	awaitErasure(p.t, p.office.page)
 	eventually(t, "a receipt for the complaint", func() error { return office.received(p.Complaint) })
 }

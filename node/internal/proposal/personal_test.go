@@ -95,7 +95,11 @@ func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
 		header, usual, odd = header+";"+c.heading, usual+";"+c.usual, odd+";"+c.odd
 		want += ", " + c.heading + "=" + c.want
 	}
-	content := []byte(header + "\n" + strings.Repeat(usual+"\n", 11) + odd + "\n")
+	content := []byte(header + "\n")
+	for _, letter := range "ABCDEGHKLMN" { // An import takes equal rows only once.
+		content = fmt.Appendf(content, "%s\n", strings.Replace(usual, "Thử", string(letter), 1))
+	}
+	content = append(content, odd...)
 	d := proposalOf(t, content).Definition
 	enginetest.Equal(t, "the fields", describe(d.Fields), want)
 	trial := try(t, d, content)

@@ -121,7 +121,13 @@ export function RulesPage({ schema }: { schema: Schema }) {
         value={find}
         onChange={(e) => setFind(e.currentTarget.value)}
       />
-      {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} beginYear={() => setCalendar({ year: null })} />}
+      {writes && (
+        <NewRule
+          kinds={data.kinds}
+          begin={(kind) => setForm({ kind, old: null })}
+          beginYear={() => setCalendar({ year: null })}
+        />
+      )}
       {inOffice && data.rules.some(({ unseen }) => unseen) && (
         <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>
       )}
