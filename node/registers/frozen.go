@@ -2,7 +2,9 @@ package registers
 
 import (
 	"context"
+	"regexp"
 	"slices"
+	"strconv"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -122,6 +124,33 @@ func (s *saving) askForNumber(context.Context) error {
 		s.said[n.Asked] = s.Desk.Now().UnixMilli()
 	}
 	return err
+}
+
+// yearAtEnd matches the year of a machine's number, "12-1/2026", and of a series, "documents/2026".
+var yearAtEnd = regexp.MustCompile(`/(\d{4})$`)
+
+// keepYear keeps an incoming document's arrival in the year of its numbers, since those never change.
+func (s *saving) keepYear(context.Context) error {
+	n := s.c.Numbering
+	if n == nil || n.Waits != "" || s.said[n.Date] == nil {
+		return nil
+	}
+	year, numbered := s.yearOf(s.said), ""
+	if s.before[n.Date] != nil && year == s.yearOf(s.before) {
+		return nil
+	}
+	for _, name := range []string{s.c.CodeField, n.Series} {
+		if match := yearAtEnd.FindStringSubmatch(text(s.before, name)); match != nil {
+			if numbered = match[1]; numbered == strconv.Itoa(year) {
+				return nil
+			}
+		}
+	}
+	if numbered == "" {
+		return nil
+	}
+	return refuse(n.Date, "văn bản đã mang số của năm "+numbered+"; nếu sai năm, hãy xóa rồi vào sổ lại",
+		"the document has a number of "+numbered+"; if that year is wrong, delete it and enter it again")
 }
 
 // checkTypedNumber keeps a number that a series has given, and refuses a typed one that is taken in its year.

@@ -41,3 +41,28 @@ func TestSignedDocumentTakesFilesAndKeepsThem(t *testing.T) {
 	err := c.RefuseFrozen(stored, map[string]any{"TepDinhKem": []string{"b"}}, nil)
 	enginetest.Refused(t, "removing a file", err, node.Conflict)
 }
+
+func TestArrivalOfADocumentStaysInTheYearOfItsNumbers(t *testing.T) {
+	w, pack := enginetest.New(t), enginetest.Pack(t)
+	box := w.Box("00001")
+	c, _ := pack.Collection("documents")
+	desk := &reception.Desk{Engine: box.Engine, Pack: func() *schema.Pack { return pack }, Now: w.Now}
+	clerk := Office{Engine: box.Engine, Whole: box.Engine, Desk: desk}
+	redate := func(own string, series any, years int) error {
+		id := box.Create(c.ID, map[string]any{
+			"TrichYeu": "Thử", "NgayDen": w.Now().UnixMilli(), "So": own, "DaySo": series,
+		})
+		arrival := map[string]any{"NgayDen": w.Now().AddDate(years, 0, -1).UnixMilli()}
+		_, err := clerk.Complete(t.Context(), c, engine.Change{Collection: c.ID, Record: &id, Values: arrival})
+		return err
+	}
+	enginetest.Refused(t, "with the machine's number", redate("7-1/2026", nil, -1), node.Invalid)
+	enginetest.Refused(t, "with a consecutive number", redate("8", "documents/2026", 1), node.Invalid)
+	for name, err := range map[string]error{
+		"another day":                  redate("9-1/2026", "documents/2026", 0),
+		"a number without a year":      redate("10", nil, -1),
+		"to one of two numbers' years": redate("11-1/2026", "documents/2025", -1),
+	} {
+		enginetest.Equal(t, name, err, nil)
+	}
+}

@@ -42,7 +42,8 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 		return err
 	}
 	for _, d := range found.queue() {
-		if seriesOf(all, c, d.kind) != sr.id {
+		year, known := yearFor(sr, d, counts, today)
+		if seriesOf(all, c, d.kind) != sr.id || !known {
 			continue
 		}
 		values := map[string]any{c.Numbering.Asked: nil}
@@ -50,7 +51,6 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 			values[c.StatusField] = c.Numbering.Then
 		}
 		changes := []engine.Change{{Collection: c.ID, Record: &d.id, Seen: d.version, Values: values}}
-		year := yearFor(sr, d, counts, today)
 		run := sr.run(year)
 		next := counts[run].last() + 1
 		// A number may have been typed, or given before the last number was corrected.
@@ -74,15 +74,15 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 	return err
 }
 
-// yearFor returns the year in which a document is numbered. An incoming one that arrived in December, and reaches the
-// holder in January, still belongs to the old year's register. But a holder that was appointed or restored since then
-// may lack that year's last numbers, so it uses the new year.
-func yearFor(sr series, d document, counts map[string]count, today string) string {
-	knowsLast := counts[sr.run(d.year)].confirmation == sr.confirmed
-	if sr.register.Numbering.Waits == "" && knowsLast && d.year < yearOf(today) {
-		return d.year
+// yearFor returns the year in which a document is numbered, and whether this machine knows that year's last number. An
+// outgoing document is dated as it is numbered. An incoming one belongs to the year of its arrival, even if it reaches
+// the holder in January. It has to wait if that year hasn't begun, or if the holder was appointed or restored since it
+// ended, and so may lack its last numbers.
+func yearFor(sr series, d document, counts map[string]count, today string) (year string, known bool) {
+	if sr.register.Numbering.Waits != "" || d.year == yearOf(today) {
+		return yearOf(today), true
 	}
-	return yearOf(today)
+	return d.year, d.year < yearOf(today) && counts[sr.run(d.year)].confirmation == sr.confirmed
 }
 
 // Renumber gives a document the typed number, or with "" lets it wait for the next one of its series. That is for a

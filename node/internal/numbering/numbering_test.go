@@ -163,7 +163,23 @@ func TestHolderThatWasRestoredInJanuaryGivesNoNumberOfTheOldYear(t *testing.T) {
 	o.Advance(40 * day)
 	restored := restore()
 	check(t, restored.tryConfirm(incoming, NumberConfirmation{Last: 2, Today: "2027-01-02"}))
-	equal(t, "a late document", restored.arrival(restored.ask(incoming, map[string]any{"NgayDen": december})), "03")
+	late := restored.ask(incoming, map[string]any{"NgayDen": december})
+	equal(t, "a late document, and a new one", []any{restored.arrival(late), restored.arrival(restored.receive())},
+		[]any{nil, "03"})
+	check(t, restored.renumber(incoming, late, "42"))
+	equal(t, "with the paper register's number", []any{restored.arrival(late), restored.series(incoming).Waiting},
+		"[42 []]")
+}
+
+func TestDocumentThatArrivesNextYearIsNumberedInThatYear(t *testing.T) {
+	o := newOffice(t)
+	pc := o.add("PC")
+	pc.confirm(incoming, 40)
+	early := pc.ask(incoming, map[string]any{"NgayDen": o.Now().Add(40 * day).UnixMilli()})
+	equal(t, "this year", []any{pc.arrival(early), pc.arrival(pc.receive())}, []any{nil, "41"})
+	o.Advance(40 * day)
+	check(t, pc.tryConfirm(incoming, NumberConfirmation{Today: "2027-01-02"}))
+	equal(t, "next year", []any{pc.arrival(early), pc.view(incoming, early).Values["DaySo"]}, "[01 documents/2027]")
 }
 
 func TestIndexReadsOnlyWhatHasChangedUnlessThatIsTooMuch(t *testing.T) {
