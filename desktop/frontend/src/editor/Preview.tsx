@@ -80,6 +80,7 @@ function PreviewForm({ schema: own, checked, sources }: Props) {
     dirty: false,
     saving: false,
     nothingChanged: false,
+    doubts: [],
     submit: () => undefined,
   }
   return (

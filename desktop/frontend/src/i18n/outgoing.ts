@@ -17,6 +17,8 @@ export const outgoingVi = {
   more: 'Đơn vị soạn, ký hiệu, hạn chế người xem',
   text: 'Nội dung',
   textHint: 'Văn bản dài: mở trong Word, viết xong thả tệp vào trang này',
+  empty: 'Văn bản chưa có nội dung, cũng chưa có tệp kèm theo.',
+  emptyAgain: 'Nếu vẫn muốn để trống, bấm nút đó lần nữa.',
   openInWord: 'Mở trong Word',
   progress: 'Các bước của văn bản',
   stage: { draft: 'Soạn', sign: 'Lãnh đạo ký', issue: 'Cấp số, ban hành' },
@@ -53,6 +55,8 @@ export const outgoingEn: typeof outgoingVi = {
   more: 'Drafting unit, symbol, restriction',
   text: 'Text',
   textHint: 'For a long text, open it in Word, and drop the file on this page',
+  empty: 'The document has no text, and no file either.',
+  emptyAgain: 'To leave it empty all the same, press that button once more.',
   openInWord: 'Open in Word',
   progress: "The document's stages",
   stage: { draft: 'Draft', sign: 'A leader signs', issue: 'Number and issue' },
@@ -136,6 +140,17 @@ export const numberingVi = {
   newNumberHint: 'Để trống để lấy số tiếp theo của dãy, hoặc tự ghi, ví dụ 125a/QĐ-UBND.',
   takeNext: 'Lấy số tiếp theo',
   waits: 'Đang chờ cấp số',
+  laterYear: 'Ngày đến thuộc năm {{year}}, nên sang năm {{year}} mới được cấp số. Nếu sai năm, hãy xóa rồi vào sổ lại.',
+  earlierYear:
+    'Ngày đến thuộc năm {{year}}. Máy chỉ cấp số của năm cũ nếu đã giữ dãy số đến hết năm đó. ' +
+    'Nếu không, hãy bấm Sửa và ghi số đến liên tục theo sổ giấy năm {{year}}.',
+  doubt: {
+    repeated: 'Có vẻ văn bản này đã vào sổ với số đến {{number}}:',
+    unchecked: 'Máy chưa kiểm tra được văn bản này đã vào sổ hay chưa.',
+    arrivesLater: 'Ngày đến {{day}} chưa tới. Số đến được cấp theo năm của ngày đến.',
+    datedLater: 'Ngày văn bản {{day}} chưa tới.',
+    earlierYear: 'Ngày đến thuộc năm {{year}}, nên văn bản sẽ vào sổ năm {{year}}.',
+  },
   none: 'Văn bản này chưa có số đến liên tục.',
   ask: 'Cấp số',
 }
@@ -203,6 +218,18 @@ export const numberingEn: typeof numberingVi = {
   newNumberHint: 'Leave it empty for the next one of the series, or type one, such as 125a/QĐ-UBND.',
   takeNext: 'Take the next number',
   waits: 'Waiting for its number',
+  laterYear:
+    'It is said to arrive in {{year}}, and gets its number then. If that is wrong, delete it and enter it again.',
+  earlierYear:
+    'It arrived in {{year}}. A machine numbers a past year only if it held the series to the end of that year. ' +
+    'Otherwise, press Edit and type the number from the paper register of {{year}}.',
+  doubt: {
+    repeated: 'This document seems to be in the register already, as number {{number}}:',
+    unchecked: "The program couldn't check whether this document is in the register already.",
+    arrivesLater: 'The day of arrival, {{day}}, is in the future. The document is numbered in the year of that day.',
+    datedLater: "The document's date, {{day}}, is in the future.",
+    earlierYear: 'It arrived in {{year}}, so it goes into the register of {{year}}.',
+  },
   none: 'This document has no consecutive number.',
   ask: 'Give it a number',
 }

@@ -9,6 +9,7 @@ import { FormDialog } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { ConfirmButton } from './Confirm'
+import { arrivalOf, yearOf } from './doubts'
 import { needsConfirmation, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
 
 /** Above every page, for as long as two documents share a number. */
@@ -81,10 +82,13 @@ export function NumberNote({ collection, record, readOnly }: Props) {
         <div>{!readOnly && <RenumberButton collection={collection} record={record} />}</div>
       </Note>
     )
+  const [year, thisYear] = [yearOf(arrivalOf(record.values)), yearOf(status?.today ?? '')]
+  const inOtherYear = year !== '' && year !== thisYear
   if (waitsIn !== undefined)
     return (
       <Note tone="wait" title={t('numbering.waits')}>
-        <SeriesLine series={waitsIn} />
+        {(!inOtherYear || waitsIn.state !== 'ready') && <SeriesLine series={waitsIn} />}
+        {inOtherYear && <p>{t(year > thisYear ? 'numbering.laterYear' : 'numbering.earlierYear', { year })}</p>}
       </Note>
     )
   const unnumbered = collection.frozen === undefined && record.values[collection.consecutive ?? ''] === null

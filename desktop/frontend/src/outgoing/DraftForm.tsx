@@ -8,11 +8,13 @@ import { useNotice } from '../app/notices'
 import { navigate, paths } from '../app/router'
 import { useWords } from '../i18n'
 import { singleClick } from '../record/NextSteps'
+import { SecondLook, useSecondLook } from '../record/useSecondLook'
 import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Reading } from '../ui/Reading'
 import { DraftFields } from './DraftFields'
 import { Beside, useOpenInWord } from './Beside'
+import { lacksText } from './proposals'
 import { Stages } from './Stages'
 import { useDraft, type DraftSource, type DraftState } from './useDraft'
 
@@ -29,6 +31,9 @@ export function DraftForm({ above, below, ...props }: Props) {
   const notice = useNotice()
   const openInWord = useOpenInWord()
   const form = useDraft(props)
+  const look = useSecondLook()
+  const empty = lacksText({ values: form.draft, files: record?.files ?? [] })
+  const doubts = () => (empty ? [{ key: 'empty', says: t('outgoing.empty') }] : [])
   const moveLabel = (id: string) => label(collection.moves.find((move) => move.id === id)?.label ?? { vi: id, en: id })
   const follow = async (saved: Rec, then: Then) => {
     if (then === 'stay') return notice(t('record.saved'))
@@ -38,7 +43,9 @@ export function DraftForm({ above, below, ...props }: Props) {
   }
   const act = useMutation({
     mutationFn: async (then: Then) => {
-      const saved = await form.save(then === 'submit' || then === 'sign')
+      const leaves = then === 'submit' || then === 'sign'
+      if (leaves && !(await look.passes(doubts))) return
+      const saved = await form.save(leaves)
       if (saved === null) return document.querySelector<HTMLElement>('form [aria-invalid=true]')?.focus()
       await follow(saved, then)
       if (record === null) navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
@@ -69,6 +76,7 @@ export function DraftForm({ above, below, ...props }: Props) {
         submitLabel={null}
       >
         <DraftFields {...props} form={form} />
+        {empty && <SecondLook doubts={look.doubts} again={t('outgoing.emptyAgain')} />}
         <Stages record={record}>
           {(record === null || form.dirty) && button('stay', t('form.save'))}
           {openInWord.allowed && button('word', t('outgoing.openInWord'))}

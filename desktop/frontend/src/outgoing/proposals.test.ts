@@ -69,3 +69,14 @@ it("takes a petition's answer only from a signed reply to its sender that is no 
   expect(answerIn(others, petition)).toBe('')
   expect(answerIn([...others, document(reply)], petition)).toBe('Đã sửa.')
 })
+
+it.each(['V/v ', 'v/v: ', 'Vv ', 'Về việc ', 'Về việc V/v '])(
+  'says "về việc" once, after the opening %j',
+  (opening) => {
+    const subject = (collection: string) =>
+      openingFor(document({ SoVanBan: '12/SXD' }, { collection, title: `${opening}Rà soát cầu treo` })).TrichYeu
+    expect(subject('documents')).toBe('Trả lời văn bản 12/SXD về việc rà soát cầu treo')
+    expect(subject('petitions')).toBe('Trả lời phản ánh về việc rà soát cầu treo')
+    expect(subject('letters')).toBe('Trả lời đơn về việc rà soát cầu treo')
+  },
+)

@@ -74,9 +74,12 @@ export function recipientsOf(recent: Rec[]): string[] {
   return [...new Set(lists.flatMap((list) => (Array.isArray(list) ? list : [])))]
 }
 
+/** How a subject may begin, which the sentence around it says already. */
+const subjectOpening = /^\s*((v\/v|v\.v|vv|về việc)(\s*[:.]\s*|\s+))+/iu
+
 /** The first sentence of a text, cut at a word if it is long, and beginning in lower case unless that is an acronym. */
 function gist(text: string): string {
-  const [sentence = ''] = (splitLines(text)[0] ?? '').split(/[.!?](?:\s|$)/)
+  const [sentence = ''] = (splitLines(text.normalize().replace(subjectOpening, ''))[0] ?? '').split(/[.!?](?:\s|$)/)
   const short = sentence.length > 160 ? sentence.slice(0, 160).replace(/\s+\S*$/, '') : sentence
   return /^\p{Lu}\p{Lu}/u.test(short) ? short : lowerFirst(short)
 }
@@ -89,13 +92,17 @@ export function openingFor({ collection, values, title }: Rec): Values {
     case 'petitions':
       return { TrichYeu: `Trả lời phản ánh về việc ${gist(title)}` }
     case 'letters':
-      return { TrichYeu: `Trả lời đơn ${gist(title)}` }
+      return { TrichYeu: `Trả lời đơn ${subjectOpening.test(title.normalize()) ? 'về việc ' : ''}${gist(title)}` }
     case 'documents':
       return { TrichYeu: `Trả lời ${['văn bản', textIn(values, 'SoVanBan')].join(' ').trim()} về việc ${gist(title)}` }
     default:
       return {}
   }
 }
+
+/** Whether a document would reach its signer with nothing to read. One about a meeting is written from the meeting. */
+export const lacksText = ({ values, files = [] }: Pick<Rec, 'values' | 'files'>) =>
+  textIn(values, 'NoiDung').trim() === '' && files.length === 0 && textIn(values, 'TuCuocHop') === ''
 
 /** The kind of an invitation. */
 export const invitation = 'GM'

@@ -10,13 +10,14 @@ import { StepCaution, useCaution } from '../dossier/StepCaution'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
-import { outgoing } from '../outgoing/proposals'
+import { lacksText, outgoing } from '../outgoing/proposals'
 import { answerField, useWrittenAnswer } from '../outgoing/useWrittenAnswer'
 import { printHtml } from '../reception/print'
 import { fields as known, receives } from '../reception/state'
 import { completeDraft, typeIn, type Draft } from '../schema/draft'
 import { findField, fromTyped, isTemporary, listOf, toTyped } from '../schema/fields'
 import { FormDialog } from '../ui/Form'
+import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { MissingPapers } from './MissingPapers'
@@ -56,6 +57,8 @@ export const singleClick = (act: () => void) => (event: MouseEvent) => {
   if (event.detail <= 1) act()
 }
 
+const submitsDraft = ({ collection }: Stepping, { id }: Move) => collection === outgoing && id === 'submit'
+
 /** What a dialog opened from a list says about its record. */
 type Subject = Pick<Task, 'who' | 'code' | 'about'>
 
@@ -73,10 +76,18 @@ export function useTakeStep({
     setChosen(null)
     onDone?.()
   })
+  const api = useApi()
+  // A row of a list doesn't say whether a draft has a text: the record does.
+  const look = useMutation<Rec, Error, Move>({
+    mutationFn: () => api.record(record.collection, record.id),
+    onSettled: (draft, _error, move) =>
+      draft !== undefined && lacksText(draft) ? setChosen(move) : step.mutate({ move, values: {} }),
+  })
   const take = (move: Move) => {
-    if (step.isPending) return
+    if (step.isPending || look.isPending) return
     step.reset()
     if (move.asks.length + move.offers.length > 0) setChosen(move)
+    else if (submitsDraft(record, move)) look.mutate(move)
     else step.mutate({ move, values: {} })
   }
   const asking = (
@@ -192,6 +203,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     >
       {task !== undefined && task.about !== '' && <p>{task.about}</p>}
       <StepCaution {...caution} />
+      {submitsDraft(record, move) && <Note tone="wait">{t('outgoing.empty')}</Note>}
       {fields.map((field) => {
         const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
         if (receives(collection) && field.name === known.missing)

@@ -22,6 +22,7 @@ import { ProcedureInput } from './ProcedureInput'
 import css from './record.module.css'
 import { SimilarNote } from './SimilarNote'
 import { useRecordForm, type FormState } from './useRecordForm'
+import { SecondLook } from './useSecondLook'
 
 type Props = {
   schema: Schema
@@ -84,6 +85,7 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         form={form}
         filled={Object.keys(initial ?? {})}
       />
+      <SecondLook doubts={form.doubts} again={t('reception.lookAgain')} />
     </Form>
   )
 }

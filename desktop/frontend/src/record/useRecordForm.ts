@@ -7,8 +7,10 @@ import { useAcceptRecord, useApi, useChange } from '../api/queries'
 import type { Collection, Rec, Schema, Values } from '../api/types'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { doubtsAboutDocument, incoming } from '../numbering/doubts'
 import { changedFields, completeDraft, openDraft, readChanges, readNew, typeField, typeIn } from '../schema/draft'
 import { complaintTexts, placeErrors } from './complaints'
+import { useSecondLook, type Doubt } from './useSecondLook'
 
 export type FormState = {
   typed: (name: string) => string
@@ -22,6 +24,8 @@ export type FormState = {
   dirty: boolean
   saving: boolean
   nothingChanged: boolean
+  /** What the last try has pointed out instead of saving. */
+  doubts: Doubt[]
   submit: () => void
 }
 
@@ -40,6 +44,7 @@ export function useRecordForm(
   const once = useSendOnce()
   const accept = useAcceptRecord()
   const now = useNow()
+  const look = useSecondLook()
   const [opened] = useState(() => ({ record, draft: openDraft(collection, record) }))
   const [draft, setDraft] = useState(() => ({ ...opened.draft, ...typeIn(collection, initial) }))
   const [errors, setErrors] = useState<Record<string, string>>({})
@@ -93,7 +98,9 @@ export function useRecordForm(
     const found = complaintTexts(reading.complaints, t)
     setErrors(found)
     if (Object.keys(found).length > 0) return setFailures((n) => n + 1)
-    save.mutate(reading.values)
+    if (collection.id !== incoming) return save.mutate(reading.values)
+    const saving = { record: opened.record, changes: reading.values, nowMs: now }
+    void look.passes(() => doubtsAboutDocument(api, t, saving)).then((passes) => passes && save.mutate(reading.values))
   }
 
   return {
@@ -106,6 +113,7 @@ export function useRecordForm(
     dirty: dirty && !save.isSuccess,
     saving: save.isPending,
     nothingChanged,
+    doubts: look.doubts,
     submit,
   }
 }
