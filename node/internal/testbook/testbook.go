@@ -9,9 +9,12 @@ import (
 	"html"
 	"io"
 	"maps"
+	"os"
+	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
+	"testing"
 )
 
 const (
@@ -98,4 +101,14 @@ func cell(text string) string {
 		kind = "e"
 	}
 	return fmt.Sprintf(`<c t="%s">%s<v>%s</v></c>`, kind, formula, html.EscapeString(text))
+}
+
+// Keep writes a workbook for "make office-files" to validate. It does nothing in other runs of the tests.
+func Keep(t testing.TB, name string, file []byte) {
+	t.Helper()
+	if dir := os.Getenv("VUNGXA_OFFICE_FILES"); dir != "" {
+		if err := os.WriteFile(filepath.Join(dir, name+".xlsx"), file, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
 }

@@ -1,8 +1,6 @@
 package form
 
 import (
-	"archive/zip"
-	"bytes"
 	"cmp"
 	"fmt"
 	"maps"
@@ -58,6 +56,9 @@ func (f *Form) newBook(v Values) (*Book, error) {
 		return nil, b.err
 	}
 	for _, s := range f.sheets {
+		for _, t := range s.tables {
+			b.file.Pkg.Delete(t.name) // Bytes puts it back
+		}
 		for row, model := range s.copied {
 			b.try(b.file.UnmergeCell(s.name, address(row, 1), address(row, s.cols)))
 			for col := 1; col <= s.cols; col++ {
@@ -107,11 +108,20 @@ func (f *Form) cell(r Ref) *cell { return f.sheets[r.Sheet].at(r.Row, r.Col) }
 
 // moved is a cell's formula after lists have grown: a range over a whole list reaches its new rows.
 func (b *Book) moved(c *cell, own *sheet) string {
-	return rewrite(c.formula, func(u *span) {
+	spansRows := c.array.bottom > c.array.top
+	return b.moveReferences(c.formula, own, func(t *Table) bool { return !spansRows && b.form.tableAt(own.ref(c)) == t })
+}
+
+// moveReferences moves a formula's references. In one that is copied down a list, only a pinned range grows with it.
+func (b *Book) moveReferences(formula string, own *sheet, copiedIn func(*Table) bool) string {
+	if len(b.extra) == 0 {
+		return formula
+	}
+	return rewrite(formula, func(u *span) {
 		sheet := b.form.sheetNamed(cmp.Or(u.sheet, own.name))
 		more := 0
 		for t, n := range b.extra {
-			if t.Sheet == sheet && u.top <= t.First && u.bottom == t.Last && (u.bottomPinned || b.form.tableAt(own.ref(c)) != t) {
+			if t.Sheet == sheet && u.top <= t.First && u.bottom == t.Last && (u.bottomPinned || !copiedIn(t)) {
 				more = n
 			}
 		}
@@ -123,8 +133,11 @@ func (b *Book) moved(c *cell, own *sheet) string {
 func (b *Book) grow(t *Table) {
 	s, n, last := b.form.sheets[t.Sheet], b.extra[t], b.rowOf(t.Sheet, t.Last)
 	for _, in := range b.form.inputs {
+		if in.Table != t || in.Row != t.Last || in.Kind != Number {
+			continue
+		}
 		under := s.at(t.total, in.Col)
-		if in.Table == t && in.Row == t.Last && in.Kind == Number && s.starts(t.total, in.Col) && (under.formula == "" && under.text == "" || n > 0 && onlyAdds(under.formula)) {
+		if s.starts(t.total, in.Col) && (under.formula == "" && under.text == "" || n > 0 && onlyAdds(under.formula)) {
 			b.formulas[s.ref(under)] = b.sumOf(t, in.Col, last+n)
 		}
 	}
@@ -169,6 +182,9 @@ func (b *Book) sumOf(t *Table, col, last int) string {
 
 // set writes a value. Text is stored as text whatever it begins with, in a font that has Unicode.
 func (b *Book) set(r Ref, value any) {
+	if !b.mayHead(r, value) {
+		return
+	}
 	sheet, cell := b.place(r)
 	b.try(b.file.SetCellValue(sheet, cell, value))
 	b.shown[r] = value
@@ -324,62 +340,4 @@ func (b *Book) spreadLowerBounds() {
 			}
 		}
 	}
-}
-
-// Bytes is the workbook as a file. Formulas come with their results, for previews and Excel's
-// protected view, and are computed again when it is opened.
-func (b *Book) Bytes() ([]byte, error) {
-	formulas := maps.Clone(b.formulas)
-	maps.Copy(formulas, b.links)
-	for r, formula := range formulas {
-		sheet, cell := b.place(r)
-		if n, is := b.shown[r].(float64); is {
-			b.try(b.file.SetCellValue(sheet, cell, n))
-		}
-		if b.isTotal && (b.broken[r] || b.left[r]) {
-			formula = `IFERROR(` + strings.TrimPrefix(formula, "=") + `,"")`
-		}
-		b.try(b.file.SetCellFormula(sheet, cell, formula))
-	}
-	for r, is := range b.atLeast {
-		if _, number := b.shown[r].(float64); is && number {
-			b.restyle(r, func(s *excelize.Style) {
-				format := cmp.Or(b.form.cell(r).format, "General")
-				s.CustomNumFmt, s.DecimalPlaces = new(fmt.Sprintf(`"≥ "%s;"≥ "-%[1]s;"%s"`, format, notCounted)), nil
-			})
-		}
-	}
-	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
-	out, err := b.file.WriteToBuffer()
-	if b.try(err); b.err != nil {
-		return nil, b.err
-	}
-	return numericResults(out.Bytes())
-}
-
-var textResult = regexp.MustCompile(` t="str"(><f>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
-
-// numericResults corrects the library, which labels the result of every formula as text.
-func numericResults(content []byte) ([]byte, error) {
-	in, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
-	if err != nil {
-		return nil, err
-	}
-	var out bytes.Buffer
-	z := zip.NewWriter(&out)
-	for _, part := range in.File {
-		xml, err := readPart(part)
-		if err != nil {
-			return nil, err
-		}
-		w, err := z.Create(part.Name)
-		if err != nil {
-			return nil, err
-		}
-		if _, err := w.Write(textResult.ReplaceAll(xml, []byte("$1"))); err != nil {
-			return nil, err
-		}
-	}
-	err = z.Close()
-	return out.Bytes(), err
 }

@@ -68,7 +68,7 @@ func (c *calculator) valueAt(r Ref) any {
 	}
 	if _, known := c.results[r]; !known {
 		c.results[r] = uncertain // which is what a circle of formulas gets
-		if c.room <= 0 {
+		if a := c.form.cell(r).array; c.room <= 0 || a.bottom > a.top || a.right > a.left {
 			return uncertain
 		}
 		if e := parse(formula); e != nil {
@@ -355,12 +355,12 @@ func (c *calculator) aggregate(e *expression, at Ref) any {
 	}
 	var all []any
 	for _, arg := range args {
-		values, isRange := c.list(arg, at)
+		values, isRange := c.arrayOrList(arg, at)
 		if _, isText := values[0].(string); !isRange && (isText || values[0] == nil) {
 			return uncertain
 		}
-		if e.op == "SUBTOTAL" && isRange {
-			cells, _ := c.cells(arg.value.(span), at)
+		if u, ok := arg.value.(span); e.op == "SUBTOTAL" && ok {
+			cells, _ := c.cells(u, at)
 			for i, r := range cells[:min(len(cells), len(values))] {
 				if strings.Contains(c.formulas[r], "SUBTOTAL(") {
 					values[i] = nil

@@ -195,7 +195,7 @@ func TestATemplateWithMegabytesOfFormulasIsRefused(t *testing.T) {
 	shared := excelize.FormulaOpts{Type: new(excelize.STCellFormulaTypeShared), Ref: new("A1:A600")}
 	check(x.SetCellFormula("Sheet1", "A1", `"`+strings.Repeat("a", 8000)+`"`, shared))
 	check(x.SetCellValue("Sheet1", "B600", "end"))
-	if _, err := readSheets(must(x.WriteToBuffer()).Bytes()); err == nil || err.Error() != tooLarge().Error() {
+	if _, err := readSheets(must(x.WriteToBuffer()).Bytes()); err == nil || err.Error() != formulaQuota.check(maxFormulaBytes+1).Error() {
 		t.Errorf("got %v", err)
 	}
 }

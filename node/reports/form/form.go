@@ -26,7 +26,7 @@ const (
 	maxCells    = 40_000
 	maxUnzipped = 16 << 20
 
-	maxFormulaBytes = 100 * maxCells
+	maxFormulaBytes = 500_000
 )
 
 // Kind is what an input takes, and so how the answers of several communes combine.
@@ -122,6 +122,8 @@ type Form struct {
 	offices []Ref    // where the office's name replaces dots
 	marks   Values
 
+	nameBytes int // of the headings and labels of all inputs
+
 	relations []relation
 }
 
@@ -136,6 +138,9 @@ func Read(content []byte, marks Values) (*Form, error) {
 		if emptied := understand(sheets, true); emptied.numbers() > 2*f.numbers() {
 			f = emptied // last period's report serves as the template
 		}
+	}
+	if err := nameQuota.check(f.nameBytes); err != nil {
+		return nil, err
 	}
 	f.content, f.Computable = content, computable(sheets)
 	f.correct(marks)
@@ -154,6 +159,7 @@ func understand(sheets []*sheet, overwrite bool) *Form {
 		}
 		blocks := s.blocks()
 		for _, b := range blocks {
+			b.nameBytes = &f.nameBytes
 			f.addTable(b, overwrite)
 		}
 		f.addSurroundings(s, blocks)

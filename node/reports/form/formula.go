@@ -7,8 +7,9 @@ import (
 	"strings"
 )
 
-// reference matches a quoted text, which is skipped, or a cell or range with its sheet.
-var reference = regexp.MustCompile(`"[^"]*"|((?:'[^']+'|[\pL\d_.]+)!)?(\$?\b[A-Z]{1,2})(\$?)(\d+)\b(?::(\$?[A-Z]{1,2})(\$?)(\d+)\b)?`)
+// reference matches a quoted text or the name of a table's column, which are skipped, or a cell or range with its sheet.
+var reference = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|` +
+	`((?:'[^']+'|[\pL\d_.]+)!)?(\$?\b[A-Z]{1,2})(\$?)(\d+)\b(?::(\$?[A-Z]{1,2})(\$?)(\d+)\b)?`)
 
 // span is a reference in a formula.
 type span struct {
@@ -21,7 +22,7 @@ type span struct {
 // rewrite calls f with each reference of a formula, and keeps its changes to the rows.
 func rewrite(formula string, f func(*span)) string {
 	return reference.ReplaceAllStringFunc(formula, func(found string) string {
-		if found[0] == '"' {
+		if found[0] == '"' || found[0] == '[' {
 			return found
 		}
 		m := reference.FindStringSubmatch(found)
@@ -52,17 +53,6 @@ func copiedDown(formula string, rows int) string {
 		}
 		if !s.bottomPinned {
 			s.bottom += rows
-		}
-	})
-}
-
-// eachUsed calls f with the cells that a formula refers to.
-func eachUsed(formula string, own *sheet, all []*sheet, f func(*sheet, *cell)) {
-	rewrite(formula, func(used *span) {
-		for _, s := range all {
-			if s.name == used.sheet || used.sheet == "" && s == own {
-				s.each(used.area, func(row, col int) { f(s, s.at(row, col)) })
-			}
 		}
 	})
 }

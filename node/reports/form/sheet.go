@@ -1,19 +1,15 @@
 package form
 
 import (
-	"archive/zip"
 	"bytes"
+	"cmp"
 	"errors"
-	"html"
-	"io"
-	"math"
 	"regexp"
 	"strconv"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -27,12 +23,15 @@ type sheet struct {
 	hiddenRow  map[int]bool
 	hiddenCol  map[int]bool
 	copied     map[int]int // rows of lists that are replaced by a copy of another row
+	part       string      // its key among the parts
+	tables     []excelTable
 }
 
 type cell struct {
 	look
 	area
 	text, formula string
+	array         area // the cells of its array formula, if it has one
 	number        bool // text is a number as the file stores it
 	choices       []string
 	limit         *limit // of the numbers that its validation allows
@@ -82,117 +81,62 @@ func (s *sheet) each(a area, f func(row, col int)) {
 	}
 }
 
-func tooLarge() error {
-	return node.Errorf(node.TooLarge, "Biểu quá lớn (tối đa %d KB, %d dòng, %d ô). Hãy xóa ảnh, các dòng và trang không dùng.",
-		"the form is too large (at most %d KB, %d rows, %d cells); remove pictures and unused rows and sheets", MaxBytes>>10, MaxRows, maxCells)
-}
-
 func unreadable() error {
 	return invalid("Không mở được tệp này. Hãy mở bằng Excel rồi lưu thành “Excel Workbook (.xlsx)”, không mật khẩu, không macro.",
 		"this file can't be opened; in Excel, save it as “Excel Workbook (.xlsx)” without a password or macros")
 }
 
-var farthest = regexp.MustCompile(`<(?:\w+:)?(?:row|c|mergeCell)\s(?:[^>]*\s)?r(?:ef)?=["'](?:[A-Z]+\d+:)?([A-Z]*)(\d+)`)
-
-// checkSize refuses a workbook before the library makes room for every cell up to its farthest.
-func checkSize(content []byte) error {
-	if len(content) > MaxBytes {
-		return tooLarge()
-	}
-	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
-	if err != nil {
-		return unreadable()
-	}
-	room, tags := uint64(maxUnzipped), tagCounts{}
-	for _, part := range z.File {
-		if part.UncompressedSize64 > room {
-			return tooLarge()
-		}
-		room -= part.UncompressedSize64
-		xml, err := readPart(part)
-		if err != nil || strings.HasSuffix(part.Name, "vbaProject.bin") {
-			return unreadable()
-		}
-		// Cells need not state their place, so they are counted too.
-		if tags.add(xml); tags.rows > 10*MaxRows || tags.cells > 10*maxCells || tags.values > 2*maxCells {
-			return tooLarge()
-		}
-		rows, cols := 0, 0
-		for _, m := range farthest.FindAllSubmatch(xml, -1) {
-			rows, cols = max(rows, atoi(string(m[2]))), max(cols, columnNumber(string(m[1])))
-		}
-		if rows > MaxRows || rows*cols > 10*maxCells {
-			return tooLarge()
-		}
-	}
-	return nil
-}
-
-// tagCounts counts the rows, cells and values of worksheets without parsing them.
-type tagCounts struct{ rows, cells, values int }
-
-func (t *tagCounts) add(xml []byte) {
-	if !bytes.Contains(xml, []byte("sheetData>")) {
-		return
-	}
-	for tag := range bytes.SplitSeq(xml, []byte("<")) {
-		end := bytes.IndexAny(tag, " \t\r\n/>")
-		name := tag[:max(end, 0)]
-		switch string(name[bytes.IndexByte(name, ':')+1:]) {
-		case "row":
-			t.rows++
-		case "c":
-			t.cells++
-		case "v", "is":
-			t.values++
-		}
-	}
-}
-
-func readPart(part *zip.File) ([]byte, error) {
-	r, err := part.Open()
+// open keeps the whole workbook in memory, so there is no temporary file to close. It leaves out the calculation chain,
+// which a spreadsheet builds again, and which the library would search for each formula that it writes.
+func open(content []byte) (*excelize.File, error) {
+	file, err := excelize.OpenReader(bytes.NewReader(content),
+		excelize.Options{RawCellValue: true, UnzipSizeLimit: maxUnzipped, UnzipXMLSizeLimit: maxUnzipped})
 	if err != nil {
 		return nil, err
 	}
-	defer r.Close()
-	return io.ReadAll(r)
-}
-
-// open keeps the whole workbook in memory, so there is no temporary file to close.
-func open(content []byte) (*excelize.File, error) {
-	return excelize.OpenReader(bytes.NewReader(content), excelize.Options{RawCellValue: true, UnzipSizeLimit: maxUnzipped, UnzipXMLSizeLimit: maxUnzipped})
+	file.CalcChain = nil
+	file.Pkg.Delete("xl/calcChain.xml")
+	return file, nil
 }
 
 func readSheets(content []byte) (sheets []*sheet, err error) {
-	if err := checkSize(content); err != nil {
+	all, err := readParts(content)
+	if err != nil {
+		return nil, err
+	}
+	sheetParts, err := all.sheets()
+	if err != nil {
 		return nil, err
 	}
 	file, err := open(content)
 	if err != nil || len(file.GetSheetList()) == 0 {
 		return nil, unreadable()
 	}
-	r := &reader{file: file, looks: map[int]look{}, room: maxCells}
+	r := &reader{file: file, looks: map[int]look{}}
 	for i, name := range file.GetSheetList() {
 		s, err := r.sheet(i, name)
-		if r.room < 0 || r.formulaBytes > maxFormulaBytes {
-			return nil, tooLarge()
+		if err := cmp.Or(widthQuota.check(r.cols), cellQuota.check(r.cells), formulaQuota.check(r.formulaBytes)); err != nil {
+			return nil, err
 		}
-		if err != nil {
+		p := sheetParts[strings.ToLower(name)]
+		if err != nil || p == nil {
 			return nil, unreadable()
 		}
+		s.part, s.tables = partKey(p.name), excelTablesOf(all, p)
+		s.markArrays(p.arrays)
 		sheets = append(sheets, s)
 	}
-	for _, s := range sheets {
-		r.validations(s, sheets)
-	}
-	return sheets, nil
+	return sheets, r.validations(sheets)
 }
 
 type reader struct {
 	file  *excelize.File
 	looks map[int]look
-	room  int // cells
+	names map[[2]string]string // ranges by their scopes and their names in lower case
 
+	cells        int // so far
+	cols         int // of the widest sheet
+	ruleCells    int // so far, in validations and their lists
 	formulaBytes int // so far; a shared formula counts for each of its cells
 }
 
@@ -214,12 +158,15 @@ func (r *reader) sheet(index int, name string) (*sheet, error) {
 	for _, m := range merged {
 		s.cols = max(s.cols, areaOf(m[0]).right)
 	}
+	if r.cols = max(r.cols, s.cols); r.cols > widthQuota.most {
+		return nil, widthQuota.check(r.cols)
+	}
 	const blankRows = 50 // of a list at the sheet's end
 	for s.rows = len(texts); s.rows < len(texts)+blankRows && r.look(name, address(s.rows+1, 2)).boxed; {
 		s.rows++
 	}
-	if r.room -= s.rows * s.cols; r.room < 0 {
-		return nil, tooLarge()
+	if r.cells += s.rows * s.cols; r.cells > maxCells {
+		return nil, cellQuota.check(r.cells)
 	}
 	s.each(area{1, 1, s.rows, s.cols}, func(row, col int) {
 		text := ""
@@ -304,65 +251,3 @@ func grey(rgb string) bool {
 func (l look) dated() bool   { return strings.ContainsAny(l.format, "dy") }
 func (l look) numeric() bool { return strings.ContainsAny(l.format, "0#") && !l.dated() }
 func (l look) percent() bool { return strings.Contains(l.format, "%") }
-
-// validations gives cells the items of their drop-down lists, and what else their validation allows.
-func (r *reader) validations(s *sheet, all []*sheet) {
-	rules, _ := r.file.GetDataValidations(s.name) // a chart has none
-	for _, rule := range rules {
-		var items []string
-		if rule.Type == "list" {
-			items = r.items(strings.TrimPrefix(rule.Formula1, "="), s, all)
-		}
-		takes, allowed := map[string]Kind{"date": Moment, "textLength": Text}[rule.Type], limitOf(rule)
-		eachUsed(rule.Sqref, s, all, func(_ *sheet, c *cell) { c.choices, c.takes, c.limit = items, takes, allowed })
-	}
-}
-
-// characterReference matches a letter that some programs write by its number. The library leaves it in a validation.
-var characterReference = regexp.MustCompile(`&#(\d+|x[[:xdigit:]]+);`)
-
-// items returns the items of a drop-down list, which are given in quotes, as a range, or by a range's name.
-func (r *reader) items(source string, s *sheet, all []*sheet) (items []string) {
-	source = characterReference.ReplaceAllStringFunc(source, html.UnescapeString)
-	if strings.HasPrefix(source, `"`) {
-		for item := range strings.FieldsFuncSeq(source, func(r rune) bool { return strings.ContainsRune(`",;`, r) }) {
-			items = append(items, oneLine(item))
-		}
-		return items
-	}
-	for _, name := range r.file.GetDefinedName() {
-		if strings.EqualFold(name.Name, source) && (name.Scope == s.name || name.Scope == "Workbook") {
-			source = name.RefersTo
-		}
-	}
-	eachUsed(source, s, all, func(_ *sheet, c *cell) {
-		if c.text != "" {
-			items = append(items, oneLine(c.text))
-		}
-	})
-	return items
-}
-
-func limitOf(rule *excelize.DataValidation) *limit {
-	if rule.Type != "whole" && rule.Type != "decimal" {
-		return nil
-	}
-	l := &limit{least: math.Inf(-1), most: math.Inf(1), whole: rule.Type == "whole"}
-	first, err := strconv.ParseFloat(rule.Formula1, 64)
-	if err != nil {
-		return l
-	}
-	step := 0.0 // from a bound that is itself not allowed
-	if l.whole && !strings.HasSuffix(rule.Operator, "OrEqual") {
-		step = 1
-	}
-	switch second, err := strconv.ParseFloat(rule.Formula2, 64); {
-	case strings.HasPrefix(rule.Operator, "greaterThan"):
-		l.least = first + step
-	case strings.HasPrefix(rule.Operator, "lessThan"):
-		l.most = first - step
-	case err == nil && (rule.Operator == "" || rule.Operator == "between"):
-		l.least, l.most = first, second
-	}
-	return l
-}

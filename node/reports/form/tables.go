@@ -41,6 +41,7 @@ func (c *cell) worded() bool {
 // block is a table while it is being understood.
 type block struct {
 	*sheet
+	nameBytes *int // of the whole form, while its inputs are found
 	area
 	body    int // its first row under the headings
 	columns map[int]*column
@@ -360,6 +361,9 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	default:
 		in.Section, in.Labels = nameRow(path)
 	}
+	if *b.nameBytes += namesLength(path, k.heads); *b.nameBytes > nameQuota.most {
+		return in // Read refuses the form
+	}
 	name := strings.Join(own.labels, " ")
 	if t.Shape == Fixed && own.depth > 0 && (communeHead.MatchString(t.RowsAre) || communeName.MatchString(name)) {
 		in.Commune = name
@@ -382,6 +386,19 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	in.refineType(c)
 	in.setUnitApart(path)
 	return in
+}
+
+// namesLength returns the bytes of the words that are read to understand one input.
+func namesLength(path []line, heads []string) (n int) {
+	for _, head := range heads {
+		n += len(head)
+	}
+	for _, l := range path {
+		for _, label := range l.labels {
+			n += len(label)
+		}
+	}
+	return n
 }
 
 // nameRow returns the section and the labels of the last row of a path.

@@ -1,0 +1,189 @@
+package form
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/xml"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+	"golang.org/x/net/html/charset"
+)
+
+// elementQuotas are the elements that don't count as other elements.
+var elementQuotas = map[string]*quota{
+	"sheet": sheetQuota, "row": allRowQuota, "c": formattedQuota, "v": valueQuota, "is": valueQuota,
+	"mergeCell": mergeQuota, "col": columnQuota,
+}
+
+// census counts what the parts of a workbook hold, and notes what the library doesn't tell about them.
+type census struct {
+	counts  map[*quota]int
+	area    int         // cells of the sheets that are done, up to the farthest of each
+	lengths map[int]int // of the shared texts, by their numbers
+	uses    map[int]int // how many cells show each
+}
+
+func (c *census) add(q *quota, n int) error {
+	c.counts[q] += n
+	return q.check(c.counts[q])
+}
+
+// checkTexts comes last, because the cells and their shared texts are in different parts.
+func (c *census) checkTexts() error {
+	for i, cells := range c.uses {
+		if err := c.add(textQuota, min(cells, textQuota.most/max(1, c.lengths[i])+1)*c.lengths[i]); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// partReader counts one part.
+type partReader struct {
+	*census
+	*part
+	open       []string // the names of the elements that haven't ended
+	row, col   int      // of the last cell
+	rows, cols int      // of the farthest
+	shared     bool     // the open cell shows a shared text
+	text       []byte   // of the open value
+	texts      int      // shared ones so far
+	merges     []area
+	fills      map[string]bool // by a shared formula's number: whether a cell states the formula
+}
+
+// count reads any part as the library would read XML. Where that fails, so does the library, or else it is a picture.
+func (c *census) count(p *part) error {
+	for tag := range bytes.SplitSeq(p.content, []byte("<")) {
+		if err := attributeQuota.check(bytes.Count(tag, []byte("="))); err != nil {
+			return err
+		}
+	}
+	r := &partReader{census: c, part: p, fills: map[string]bool{}}
+	d := xml.NewDecoder(bytes.NewReader(p.content))
+	d.CharsetReader = charset.NewReaderLabel
+	for {
+		token, end := d.RawToken()
+		if end != nil {
+			return r.finish()
+		}
+		if err := r.take(token); err != nil {
+			return err
+		}
+	}
+}
+
+func (r *partReader) take(token xml.Token) error {
+	switch t := token.(type) {
+	case xml.StartElement:
+		r.open = append(r.open, t.Name.Local)
+		return cmp.Or(depthQuota.check(len(r.open)), r.countElement(t.Name.Local), r.start(t))
+	case xml.EndElement:
+		if t.Name.Local == "v" && r.shared {
+			r.uses[atoi(strings.TrimSpace(string(r.text)))]++
+		}
+		r.open, r.text = r.open[:max(0, len(r.open)-1)], r.text[:0]
+	case xml.CharData:
+		return r.countText(t)
+	}
+	return nil
+}
+
+func (r *partReader) within(name string) bool { return slices.Contains(r.open, name) }
+
+func (r *partReader) countElement(name string) error {
+	const runBytes = 8 // that a piece of a shared text costs each cell beside its letters
+	switch {
+	case name == "si":
+		r.texts++
+	case r.within("si"):
+		r.lengths[r.texts-1] += runBytes
+	case r.within("calcChain"): // which the library isn't given
+		return nil
+	}
+	return r.add(cmp.Or(elementQuotas[name], elementQuota), 1)
+}
+
+func (r *partReader) countText(text []byte) error {
+	switch {
+	case r.within("si"):
+		r.lengths[r.texts-1] += len(text)
+	case r.within("v") && r.shared:
+		r.text = append(r.text, text...)
+	case r.within("v"), r.within("is"):
+		return r.add(textQuota, len(text))
+	}
+	return nil
+}
+
+func (r *partReader) start(e xml.StartElement) error {
+	switch name := e.Name.Local; {
+	case r.within("calcChain"):
+	case name == "row":
+		return r.reach(cmp.Or(atoi(attribute(e, "r")), r.row+1), 0)
+	case name == "c":
+		r.shared = attribute(e, "t") == "s"
+		if at := attribute(e, "r"); at != "" {
+			return r.reach(cornersOf(at).top, cornersOf(at).left)
+		}
+		return r.reach(r.row, r.col+1)
+	case name == "mergeCell":
+		a := cornersOf(attribute(e, "ref"))
+		r.merges = append(r.merges, a)
+		return r.reach(a.bottom, a.right)
+	case name == "f":
+		return r.noteFormula(e)
+	case name == "sheet":
+		r.sheets = append(r.sheets, sheetLink{attribute(e, "name"), attribute(e, "id")})
+	case name == "Relationship":
+		r.links = append(r.links, link{attribute(e, "Id"), path.Base(attribute(e, "Type")), attribute(e, "Target")})
+	}
+	return nil
+}
+
+// reach notes a place, because the library makes room for every cell up to the farthest.
+func (r *partReader) reach(row, col int) error {
+	r.row, r.col, r.rows, r.cols = row, col, max(r.rows, row), max(r.cols, col)
+	return cmp.Or(rowQuota.check(r.rows), formattedQuota.check(r.area+r.rows*max(1, r.cols)))
+}
+
+func (r *partReader) noteFormula(e xml.StartElement) error {
+	switch ref, number := attribute(e, "ref"), attribute(e, "si"); attribute(e, "t") {
+	case excelize.STCellFormulaTypeArray:
+		a := cornersOf(cmp.Or(ref, address(r.row, r.col)))
+		r.arrays = append(r.arrays, a)
+		rows, cols := min(a.bottom-a.top+1, MaxRows), a.right-a.left+1
+		return r.add(valueQuota, rows*cols-1)
+	case excelize.STCellFormulaTypeShared:
+		// The library searches the sheet for each shared formula, and again for each cell whose formula it lacks.
+		if ref != "" || !r.fills[number] {
+			r.fills[number] = ref != ""
+			return r.add(fillQuota, 1)
+		}
+	}
+	return nil
+}
+
+// finish refuses merged cells that overlap. Excel takes them for damage, and the library would be slow to join them.
+func (r *partReader) finish() error {
+	r.area += r.rows * max(1, r.cols)
+	for i, a := range r.merges {
+		if slices.ContainsFunc(r.merges[:i], func(b area) bool { return a != b && a.overlaps(b) }) {
+			return invalid("Các ô gộp ở %s chồng lên nhau. Hãy bỏ gộp rồi gộp lại.",
+				"the merged cells at %s overlap; unmerge them and merge them again", address(a.top, a.left))
+		}
+	}
+	return nil
+}
+
+func attribute(e xml.StartElement, name string) (value string) {
+	for _, a := range e.Attr {
+		if a.Name.Local == name {
+			value = a.Value // the library takes the last too
+		}
+	}
+	return value
+}

@@ -1,0 +1,100 @@
+package form
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// Bytes is the workbook as a file. Formulas come with their results, for previews and Excel's
+// protected view, and are computed again when it is opened.
+func (b *Book) Bytes() ([]byte, error) {
+	formulas := maps.Clone(b.formulas)
+	maps.Copy(formulas, b.links)
+	for r, formula := range formulas {
+		sheet, cell := b.place(r)
+		if n, is := b.shown[r].(float64); is {
+			b.try(b.file.SetCellValue(sheet, cell, n))
+		}
+		if b.isTotal && (b.broken[r] || b.left[r]) {
+			formula = `IFERROR(` + strings.TrimPrefix(formula, "=") + `,"")`
+		}
+		if b.form.cell(r).inArray() {
+			b.setArrayFormula(r, formula)
+		} else {
+			b.try(b.file.SetCellFormula(sheet, cell, formula))
+		}
+	}
+	for _, s := range b.form.sheets {
+		for _, t := range s.tables {
+			b.file.Pkg.Store(t.name, b.tablePart(s, t))
+		}
+	}
+	for r, is := range b.atLeast {
+		if _, number := b.shown[r].(float64); is && number {
+			b.restyle(r, func(s *excelize.Style) {
+				format := cmp.Or(b.form.cell(r).format, "General")
+				s.CustomNumFmt, s.DecimalPlaces = new(fmt.Sprintf(`"≥ "%s;"≥ "-%[1]s;"%s"`, format, notCounted)), nil
+			})
+		}
+	}
+	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
+	out, err := b.file.WriteToBuffer()
+	if b.try(err); b.err != nil {
+		return nil, b.err
+	}
+	return b.correctParts(out.Bytes())
+}
+
+var (
+	textResult = regexp.MustCompile(` t="str"((?: cm="\d+")?><f(?: [^>]*)?>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
+	chainEntry = regexp.MustCompile(`(?i)<(?:Relationship|Override)\s[^>]*calcChain[^>]*>(?:</(?:Relationship|Override)>)?`)
+)
+
+// corrected returns a part as it has to be, where the library writes it otherwise.
+func (b *Book) corrected(name string, xml []byte) []byte {
+	if path.Ext(name) == ".rels" || name == "[Content_Types].xml" {
+		return chainEntry.ReplaceAll(xml, nil)
+	}
+	i := slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return s.part == partKey(name) })
+	if i < 0 {
+		return xml
+	}
+	if len(b.extra) > 0 {
+		xml = b.extendRules(b.form.sheets[i], xml)
+	}
+	return textResult.ReplaceAll(xml, []byte("$1")) // the library labels the result of every formula as text
+}
+
+// correctParts packs a workbook again with its parts corrected.
+func (b *Book) correctParts(content []byte) ([]byte, error) {
+	in, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	z := zip.NewWriter(&out)
+	for _, part := range in.File {
+		xml, err := readPart(part)
+		if err != nil {
+			return nil, err
+		}
+		w, err := z.Create(part.Name)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(b.corrected(part.Name, xml)); err != nil {
+			return nil, err
+		}
+	}
+	err = z.Close()
+	return out.Bytes(), err
+}
