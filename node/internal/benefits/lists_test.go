@@ -67,7 +67,8 @@ func TestHighlandListsProposeTheSevenWhoAreOwedAPension(t *testing.T) {
 	m.expectUnmatched()
 	enginetest.Equal(t, "Nhiêu's note", m.named("Pơloong Nhiêu").Note, "Hưu trí")
 	dead := m.expectWords(Gone, "ghi là đã mất, vẫn có tên")
-	enginetest.Equal(t, "Hiền's note and stop", []string{dead.Note, dead.StopFrom}, []string{"Đã chết 10/2026", "2026-11"})
+	enginetest.Equal(t, "Hiền's note", dead.Note, "Đã chết 10/2026")
+	enginetest.Equal(t, "the first month without her payment", dead.StopFrom, "2026-11")
 }
 
 func TestPovertyRowIsGivenToAHouseholdAndTakenBack(t *testing.T) {
@@ -124,7 +125,9 @@ func TestPayeeWhoMatchesNobodyIsGivenToAResident(t *testing.T) {
 func TestPaymentThatItsOwnListNotesAsDeadCanBeStopped(t *testing.T) {
 	m := newOffice(t)
 	m.add(resident{Name: "Ka Hiền", Born: "1990", Number: "068190008901"})
-	row := m.add(payment{Name: "Ka Hiền", Number: "068190008901", Kind: households.SocialAllowance, Note: "chết 9/2026"})
+	row := m.add(payment{
+		Name: "Ka Hiền", Number: "068190008901", Kind: households.SocialAllowance, Note: "chết 9/2026",
+	})
 	f := m.expectWords(Gone, "Danh sách chi trả ghi là đã mất")
 	if f.StopFrom != "2026-10" || !strings.Contains(f.Detail.VI, "chết 9/2026") {
 		t.Errorf("got %+v", f)

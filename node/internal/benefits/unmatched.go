@@ -26,7 +26,8 @@ func (c *commune) unmatched() (all []rowFinding) {
 	}
 	for _, r := range c.listed {
 		if _, placed := c.heads[r.Household]; !placed && r.Year >= c.summary.Round {
-			reason := Reason{"Có trong danh sách hộ nghèo, nhưng chưa rõ là hộ nào", "Is on the poverty list, without a household"}
+			reason := say("Có trong danh sách hộ nghèo, nhưng chưa rõ là hộ nào",
+				"Is on the poverty list, without a household")
 			all = append(all, reviewFinding(UnmatchedReview, r, reason))
 		}
 	}
@@ -120,7 +121,7 @@ func (s *Service) givePayment(ctx context.Context, officer string, survey *surve
 	if households.NumbersDiffer(before.Number, resident.Number) {
 		return node.Errorf(node.Invalid,
 			"Dòng chi trả và người này có hai số định danh khác nhau. Nếu đúng là một người, hãy sửa số ghi sai trước.",
-			"the row and this person have different identity numbers; if they are one person, correct the wrong one first")
+			"the row and this person have different identity numbers; if that is a mistake, correct it first")
 	}
 	after.Resident = resident.ID
 	after.NotResident = slices.DeleteFunc(slices.Clone(after.NotResident), func(id households.ID) bool {
@@ -131,7 +132,9 @@ func (s *Service) givePayment(ctx context.Context, officer string, survey *surve
 }
 
 // chosenResident returns a resident, with the household that counts if her records were merged.
-func (s *Service) chosenResident(ctx context.Context, survey *survey, chosen string) (r households.Resident, err error) {
+func (s *Service) chosenResident(
+	ctx context.Context, survey *survey, chosen string,
+) (r households.Resident, err error) {
 	id, err := crdt.ParseRecordID(chosen)
 	if err != nil {
 		return r, node.Errorf(node.Invalid, "Hãy chọn một nhân khẩu.", "choose a resident")

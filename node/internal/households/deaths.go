@@ -14,7 +14,8 @@ import (
 // These match folded words.
 const (
 	relatives = `chong|vo|con|cha|bo|me|ong|ba|anh|chi|em|chau|chu ho`
-	leadIn    = `(?:(?:ban than|doi tuong|nguoi nay|hien nay|hien|nay|bao|giam|cat|xoa|dung|ly do|do|vi|bi|da|moi|vua) )*`
+	leadIn    = `(?:(?:ban than|doi tuong|nguoi nay|hien nay|hien|nay|` +
+		`bao|giam|cat|xoa|dung|ly do|do|vi|bi|da|moi|vua) )*`
 	// Mất also means "lost", so it counts only alone, or with a time or a cause.
 	lostLife = `mat(?:$| (?:ngay|thang|nam|nam ngoai|roi|do|vi|tu|vao|hoi|luc)\b| t?\d\d? \d+ \d| (?:t?\d\d? )?\d{4}\b)`
 )

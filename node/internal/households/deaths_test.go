@@ -18,9 +18,10 @@ func TestNotesOfADeathGiveItsDate(t *testing.T) {
 
 func TestOtherPeoplesDeathsAndOtherLossesAreNoDeath(t *testing.T) {
 	for _, note := range []string{
-		"", "Chồng đã chết", "Chồng trước đã chết", "Neo đơn, chồng chết", "Chết chồng", "Bố mẹ đã mất", "Chủ hộ đã chết",
+		"", "Chồng đã chết", "Chồng trước đã chết", "Neo đơn, chồng chết", "Chết chồng", "Bố mẹ đã mất",
 		"Con ông Lò Văn Inh (đã chết)", "Chồng (đã mất 2020)", "Mất sức", "mất 81% sức lao động", "Mất CCCD",
 		"CCCD: đã mất", "Mất tích", "mất năng lực hành vi", "Khuyết tật, mắt", "Chưa chết", "Từ 2020",
+		"Chủ hộ đã chết",
 	} {
 		if died, _ := DeathIn(note); died {
 			t.Errorf("%q counts as a death", note)

@@ -62,7 +62,8 @@ func ReviewOf(id ID, values map[string]any) Review {
 	v := stored(values)
 	return Review{
 		ID: id, Household: v.id(FieldHousehold), Year: int(v.number("Nam")), Class: Class(v.text("PhanLoai")),
-		Basis: v.text("CanCu"), Copy: v.id("BanSao"), Name: v.text("HoTen"), Born: v.born(), Hamlet: v.text(FieldHamlet),
+		Basis: v.text("CanCu"), Copy: v.id("BanSao"),
+		Name: v.text("HoTen"), Born: v.born(), Hamlet: v.text(FieldHamlet),
 	}
 }
 

@@ -97,7 +97,9 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 		}
 	}
 	holders, err := r.withNumber(applicant.Number)
-	holders = slices.DeleteFunc(holders, func(p households.Resident) bool { return !names.Same(p.Name, applicant.Name) })
+	holders = slices.DeleteFunc(holders, func(p households.Resident) bool {
+		return !names.Same(p.Name, applicant.Name)
+	})
 	if len(holders) != 1 {
 		return households.Resident{}, err
 	}

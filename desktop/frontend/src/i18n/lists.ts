@@ -38,7 +38,7 @@ export const listsVi = {
     held: 'khác với sổ của xã',
     refused: 'không nhập được',
     noted: 'nên xem lại',
-    died: 'được ghi là đã mất',
+    died: 'có ghi chú đã mất',
     unmatched: 'chưa rõ hộ nào',
     unchanged: 'như cũ',
   },

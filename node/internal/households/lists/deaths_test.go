@@ -122,3 +122,12 @@ func TestPaymentOfADeadPayeeIsImportedWithTheNote(t *testing.T) {
 	o.expect(o.take(paid), "new Vi Thị Lả", "died Vi Thị Lả")
 	enginetest.Equal(t, "note", o.payments()[0].Note, "Đã chết")
 }
+
+func TestDeathInARefusedRowIsStillShown(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.expect(o.look(list("2026-12-01", `
+Họ và tên|Ngày sinh|Quan hệ|Thôn|Trạng thái
+Lò Văn Inh|1950|Chủ hộ|Đông|
+Vi Thị Lả|31/02/1952|Vợ|Đông|Đã chết`)), "new Lò Văn Inh", "refused Vi Thị Lả", "died Vi Thị Lả")
+}

@@ -182,7 +182,8 @@ func (rd *reader) place(families []*family) {
 		last, hamletWord = hamletWord, cmp.Or(hamletWord, f.head.hamletAbove)
 		for _, r := range f.rows {
 			if r.born == "" && r.number == "" && rd.kind == households.ResidentList {
-				r.refuse(new(say("Không có năm sinh hay số định danh.", "There is neither a birth nor an identity number.")))
+				r.refuse(new(say("Không có năm sinh hay số định danh.",
+					"There is neither a birth nor an identity number.")))
 			}
 			if r.refusal == nil {
 				rd.placeRow(r, hamletWord, groupWord)

@@ -55,8 +55,8 @@ func (p *planner) accepted(yield func(*row) bool) {
 	}
 }
 
-// speaksFor reports whether an accepted row counts among the list's people. The dead aren't residents, so a list of only
-// them says nothing about who else lives in their hamlets.
+// speaksFor reports whether an accepted row counts among the list's people. The dead aren't residents, so a list of
+// only them says nothing about who else lives in their hamlets.
 func (p *planner) speaksFor(r *row) bool { return r.death == "" || p.kind != households.ResidentList }
 
 func (p *planner) copyID() households.ID {
@@ -304,6 +304,9 @@ func (p *planner) reportRows() {
 		for _, r := range f.rows {
 			if r.refusal != nil {
 				p.report(outcomeRefused, p.lineOf(r), r.refusal)
+				if r.death != "" && !r.crossedOut { // It can't be recorded from this row, but must be seen.
+					p.report(outcomeDied, p.lineOf(r), r.deathReason())
+				}
 				continue
 			}
 			if p.speaksFor(r) {
