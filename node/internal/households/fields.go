@@ -63,7 +63,7 @@ func ReviewOf(id ID, values map[string]any) Review {
 	return Review{
 		ID: id, Household: v.id(FieldHousehold), Year: int(v.number("Nam")), Class: Class(v.text("PhanLoai")),
 		Basis: v.text("CanCu"), Copy: v.id("BanSao"),
-		Name: v.text("HoTen"), Born: v.born(), Hamlet: v.text(FieldHamlet),
+		Name: v.text("HoTen"), Born: v.born(), Number: v.identity(), Hamlet: v.text(FieldHamlet),
 	}
 }
 
@@ -72,7 +72,8 @@ func (r Review) describe() (string, ID, map[string]any) {
 	return Reviews, r.ID, map[string]any{
 		FieldHousehold: reference(r.Household), "Nam": number(int64(r.Year)), "PhanLoai": text(string(r.Class)),
 		"CanCu": text(r.Basis), "BanSao": reference(r.Copy),
-		"HoTen": text(r.Name), "NgaySinh": day, "NamSinh": year, FieldHamlet: text(r.Hamlet),
+		"HoTen": text(r.Name), "NgaySinh": day, "NamSinh": year, "SoDinhDanh": text(r.Number),
+		FieldHamlet: text(r.Hamlet),
 	}
 }
 

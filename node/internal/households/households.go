@@ -138,6 +138,7 @@ type Review struct {
 	// These describe a list's row for which no household was found. It has none until an officer gives it one.
 	Name   string
 	Born   Born
+	Number string
 	Hamlet string
 }
 

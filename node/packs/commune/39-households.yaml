@@ -152,7 +152,10 @@ collections:
     title: PhanLoai
     columns: [Nam, PhanLoai, CanCu]
     sort: {field: Nam, desc: true}
-    privacy: {people: [{name: HoTen, born: NgaySinh}], personal: [CanCu], disclosed: [Nam, PhanLoai, Thon]}
+    privacy:
+      people: [{name: HoTen, number: SoDinhDanh, born: NgaySinh}]
+      personal: [CanCu]
+      disclosed: [Nam, PhanLoai, Thon]
     fields:
       - {id: 1, name: Ho, label: {vi: Hộ, en: Household}, type: text, max: 64, filter: true,
          link: {to: households, label: {vi: Thêm kết quả rà soát, en: Add a review's result},
@@ -170,6 +173,8 @@ collections:
          kept_by: households}
       - {id: 7, name: NamSinh, label: {vi: Năm sinh, en: Year of birth}, type: integer, kept_by: households}
       - {id: 8, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, kept_by: households}
+      - {id: 9, name: SoDinhDanh, label: {vi: Số định danh, en: Identity number}, type: text, max: 32,
+         kept_by: households}
       - {id: 20, name: BanSao, label: {vi: Theo danh sách, en: From the list}, type: text, max: 64, kept_by: households}
     sections:
       - label: {vi: Kết quả rà soát, en: Result}

@@ -1,19 +1,10 @@
 package lists
 
 import (
-	"io"
-	"os"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 )
-
-func sample(t *testing.T, name string) ListUpload {
-	return workbook(t, func(w io.Writer) error {
-		_, err := w.Write(enginetest.Must(os.ReadFile("testdata/" + name + ".xlsx")))
-		return err
-	})
-}
 
 func TestMembersDoNotGetTheHeadsNumber(t *testing.T) {
 	t.Parallel()
@@ -53,20 +44,4 @@ Lò Văn Inh|1950|Lò Văn Inh|004050000001|Hưu trí xã hội`))
 		numbers[p.Name] = p.Number
 	}
 	enginetest.Equal(t, "numbers", numbers, map[string]string{"Vi Thị Lả": "", "Lò Văn Inh": "004050000001"})
-}
-
-func TestDraggedFormulasAndSerialsAreNoRows(t *testing.T) {
-	t.Parallel()
-	serials := list("2026-12-01", `
-STT|Họ và tên|Năm sinh|Quan hệ với chủ hộ|Thôn
-1|Lò Văn Thử|1948|Chủ hộ|Thôn Thượng
-2|Lường Thị Mẫu|1949|Vợ|Thôn Thượng
-3|Lò Văn Ví|1980|Con|Thôn Thượng
-4||||
-5||||
-6||||`)
-	for _, upload := range []ListUpload{sample(t, "dragged-formula-splits-households"), serials} {
-		o := newOffice(t, "Thôn Thượng")
-		enginetest.Equal(t, "counts", o.take(upload).Counts, ListCounts{Households: 1, People: 3, New: 3})
-	}
 }

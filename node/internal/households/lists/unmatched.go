@@ -41,8 +41,8 @@ func (kept keptRows) claim(r *row) *record {
 func (p *planner) keepUnmatched(reviews *register, r *row, earlier *record, why *node.Text) {
 	r.unmatched = true
 	review := households.Review{
-		Name: r.name, Born: r.born, Hamlet: r.hamlet, Year: p.preview.Year, Class: households.Class(r.group),
-		Copy: p.copyID(),
+		Name: r.name, Born: r.born, Number: r.number, Hamlet: r.hamlet,
+		Year: p.preview.Year, Class: households.Class(r.group), Copy: p.copyID(),
 	}
 	switch own := reviews.byID[p.idOf(households.Reviews, r)]; {
 	case earlier != nil:

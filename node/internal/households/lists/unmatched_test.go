@@ -36,6 +36,14 @@ func TestUnmatchedRowIsKeptOnceUntilItFitsAHousehold(t *testing.T) {
 	enginetest.Equal(t, "kept rows", len(o.keptReviews()), 0)
 }
 
+func TestUnmatchedRowKeepsTheNumberByWhichAnErasureFindsIt(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.take(couple("2026-09-01", "Ngày chết", ""))
+	o.take(list("2026-12-01", "Chủ hộ|Số CCCD|Phân loại\nCà Văn Xôm|004051000002|Nghèo"))
+	enginetest.Equal(t, "number", o.keptReviews()[0].Number, "004051000002")
+}
+
 func TestDeletedUnmatchedRowDoesNotComeBack(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t)
