@@ -78,8 +78,8 @@ func (s *saving) sendBack(context.Context) error {
 	labels := schema.Labels(changed)
 	if s.KeepSignature {
 		return &node.Error{Code: node.Invalid, Err: ErrSigned, Message: node.Text{
-			VI: "Nội dung này đã được ký duyệt. Nếu sửa (" + labels.VI + ") thì phải ký duyệt lại.",
-			EN: "This has been signed. If it is changed (" + labels.EN + "), it has to be signed again.",
+			VI: "Bạn đang sửa phần đã ký duyệt: " + labels.VI + ". Lưu xong thì phải ký duyệt lại.",
+			EN: "You are changing what was signed: " + labels.EN + ". Once saved, it has to be signed again.",
 		}}
 	}
 	again, byMove := s.c.Move(s.c.Signed.Again)
@@ -94,7 +94,7 @@ func (s *saving) sendBack(context.Context) error {
 	now := s.Desk.Now().UnixMilli()
 	s.said[s.c.StatusField] = again.To
 	s.fill(again.Requests, now)
-	step := steplog.Step{AtMS: now, Move: again.ID, Officer: s.Me.Name, Note: "Sửa sau khi ký duyệt: " + labels.VI}
+	step := steplog.Step{AtMS: now, Move: again.ID, Officer: s.Me.Name, Note: "sửa sau khi ký (" + labels.VI + ")"}
 	return steplog.Append(s.c, s.view, s.said, step)
 }
 

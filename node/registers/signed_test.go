@@ -190,3 +190,10 @@ func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
 		})
 	}
 }
+
+// If this fails, every record that an earlier release has signed would be flagged as changed.
+func TestTheFingerprintKeepsItsStoredForm(t *testing.T) {
+	c, _ := enginetest.Pack(t).Collection("dossiers")
+	said := values{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Hòa", "NamSinh": int64(1950), "TenTre": "Lò Văn Bé"}
+	enginetest.Equal(t, "the fingerprint", c.Fingerprint(said), "1 2:1wlrluc 6:1pdqq3j 100:c0kdxm 110:1htfrdb")
+}

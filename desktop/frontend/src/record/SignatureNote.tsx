@@ -33,9 +33,11 @@ export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boo
     <Note tone="wait" title={label(flag.message)}>
       <p>{t(isFinal ? 'signed.handedOverHint' : 'signed.hint')}</p>
       {!readOnly && (
-        <Button variant="default" disabled={keepValues.isPending} onClick={() => keepValues.mutate(flag.fields)}>
-          {t(isFinal ? 'signed.accept' : 'signed.submit')}
-        </Button>
+        <div>
+          <Button variant="default" disabled={keepValues.isPending} onClick={() => keepValues.mutate(flag.fields)}>
+            {t(isFinal ? 'signed.accept' : 'signed.submit')}
+          </Button>
+        </div>
       )}
       {keepValues.isError && <ProblemNote error={keepValues.error} title={t('problem.notSaved')} />}
     </Note>
