@@ -36,7 +36,7 @@ func (p *peer) recount() map[kpi.Measure]int64 {
 	err := p.Each("cases", func(v map[string]any) error {
 		count(kpi.Received, month(v["received"]))
 		count(kpi.Resolved, month(v["resolved"]))
-		open := past(v["received"]) && !past(v["resolved"])
+		open := (v["received"] == nil || past(v["received"])) && !past(v["resolved"])
 		count(kpi.Open, open)
 		due, promised := v["due"].(int64)
 		if at := time.UnixMilli(due).In(p.now.Location()); promised && at.Format(time.TimeOnly) == "00:00:00" {

@@ -57,7 +57,7 @@ func TestSearch(t *testing.T) {
 		"no moment":                  {Query{Filters: []Filter{{Field: "due", Op: Missing, Value: nil}}, SortField: "subject"}, []string{"Không rõ ngày", "Ngược ngày"}},
 		"from a moment":              {Query{Filters: []Filter{{Field: "due", Op: From, Value: day(1)}}}, []string{"Đăng ký khai tử", "Chứng thực bản sao"}},
 		"to a moment":                {Query{Filters: []Filter{{Field: "due", Op: To, Value: day(1)}}}, []string{"Chứng thực bản sao", "Đăng ký khai sinh"}},
-		"open":                       {Query{Open: true}, []string{"Đăng ký khai tử", "Đăng ký khai sinh"}},
+		"open":                       {Query{Open: true}, []string{"Đăng ký khai tử", "Đăng ký khai sinh", "Không rõ ngày"}},
 		"overdue":                    {Query{Overdue: true}, []string{"Đăng ký khai sinh"}},
 		"flagged":                    {Query{Flagged: true}, []string{"Ngược ngày"}},
 		"both conditions":            {Query{Open: true, Tick: &here, Text: "khai"}, nil}, // on a box all is at the office

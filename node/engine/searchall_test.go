@@ -105,8 +105,8 @@ func fits(c *schema.Collection, p *peer, v *View, q Query) bool {
 			return false
 		}
 	}
-	received, resolved, due := c.Fact(v.Values)
-	open := received != nil && resolved == nil
+	_, resolved, due := c.Fact(v.Values)
+	open := resolved == nil
 	return hasText(c.Tokens(v.Values), q.Text) && (!q.Flagged || len(v.Flags) > 0) && (!q.Conflicted || len(v.Conflicts) > 0) &&
 		(!q.Open || open) && (!q.Overdue || open && due != nil && *due < p.nowMS()) && (q.Tick == nil || min(v.Tick, Province) == *q.Tick)
 }
