@@ -195,3 +195,16 @@ func TestADossierThatWasPreparedAndNeverReceivedIsNotCounted(t *testing.T) {
 		t.Errorf("%d dossiers are counted, want only the one that wasn't prepared", n)
 	}
 }
+
+func TestATaskWithoutADateIsCarriedOverAndStillOpen(t *testing.T) {
+	_, period := november()
+	c, _ := must(packs.Commune()).Collection("tasks")
+	task := &record{values: map[string]any{"NoiDung": "Không rõ ngày giao", "TrangThai": "doing"}}
+	count := &counter{Plan: &Plan{}, period: period}
+	for _, s := range []Source{{stage: received}, {stage: done}, {stage: carried}, {stage: load}, {stage: open}} {
+		s.register = &register{ID: c.ID, collection: c}
+		if got, want := count.atStage(&s, task), s.stage != received && s.stage != done; got != want {
+			t.Errorf("it counts as %s: %v, want %v", s.stage, got, want)
+		}
+	}
+}
