@@ -55,14 +55,18 @@ func (b *Book) Bytes() ([]byte, error) {
 }
 
 var (
-	textResult = regexp.MustCompile(` t="str"((?: cm="\d+")?><f(?: [^>]*)?>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
-	chainEntry = regexp.MustCompile(`(?i)<(?:Relationship|Override)\s[^>]*calcChain[^>]*>(?:</(?:Relationship|Override)>)?`)
+	textResult  = regexp.MustCompile(` t="str"((?: cm="\d+")?><f(?: [^>]*)?>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
+	noStyleName = regexp.MustCompile(` default(?:Table|Pivot)Style=""`) // a name may be missing, but not empty
+	chainEntry  = regexp.MustCompile(`(?i)<(?:Relationship|Override)\s[^>]*calcChain[^>]*>(?:</(?:Relationship|Override)>)?`)
 )
 
 // corrected returns a part as it has to be, where the library writes it otherwise.
 func (b *Book) corrected(name string, xml []byte) []byte {
 	if path.Ext(name) == ".rels" || name == "[Content_Types].xml" {
 		return chainEntry.ReplaceAll(xml, nil)
+	}
+	if name == "xl/styles.xml" {
+		return noStyleName.ReplaceAll(xml, nil)
 	}
 	i := slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return s.part == partKey(name) })
 	if i < 0 {

@@ -128,6 +128,11 @@ func TestOfficeFilesHaveAddedRowsInTheirFilter(t *testing.T) {
 	saved(t, "filter", filled(template, "B2=Một;Hai|B3+1=Ba")).has(t, firstSheet, `<autoFilter ref="A1:F4"`)
 }
 
+func TestOfficeFilesHaveNoEmptyNameOfATableStyle(t *testing.T) {
+	template := edited("form-as-table", "</styleSheet>", `<tableStyles count="0"/></styleSheet>`)
+	saved(t, "table-styles", filled(template, fiveHamlets)).has(t, "xl/styles.xml", `<tableStyles count="0">`)
+}
+
 func TestOfficeFilesOfTheStockFormsCanBeReadBack(t *testing.T) {
 	templates := map[string][]byte{"disaster": must(stock.Disaster()), "monthly": must(stock.Monthly(2026, 12))}
 	for _, name := range []string{"dossiers", "petitions", "certification"} {
