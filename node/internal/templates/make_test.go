@@ -194,3 +194,14 @@ func TestAWithdrawnDocumentIsMarkedWhateverItsTemplate(t *testing.T) {
 	all := o.text(ofList("outgoing", own, route.SearchBody{Sort: &route.Sort{Field: "SoDi"}}))
 	enginetest.Equal(t, "both in one file", all, "Văn bản 01/UBND\n"+mark+"Văn bản 02/UBND")
 }
+
+func TestAValueIsComposedOnceHoweverOftenATemplateHasIt(t *testing.T) {
+	o := newOffice(t)
+	j := enginetest.Must(o.newJob(t.Context(), o.caller))
+	j.catalogue = newCatalogue(o.Pack(), enginetest.Must(o.register("petitions")))
+	page := j.newPage(&engine.View{}, nil, 0)
+	contains(t, page.Value("VanBan.NoiNhan").Text, "Lưu: VT")
+	if allocations := testing.AllocsPerRun(10, func() { page.Value("VanBan.NoiNhan") }); allocations > 0 {
+		t.Errorf("asking again made %v allocations", allocations)
+	}
+}

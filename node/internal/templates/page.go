@@ -45,13 +45,14 @@ type page struct {
 	formal  map[string]any    // the values of an outgoing document, or what is known in their place
 	current map[*group]item   // the item of each list that is being repeated
 	lists   map[*group][]item // the lists that have been read
+	values  map[*entry]any    // of the placeholders that belong to no list, once they were needed
 
 	signedMS int64 // when the outgoing document was signed; 0 for all else
 }
 
 // newPage returns the values for a record. outgoing is nil unless the file is made from the outgoing register.
 func (j *job) newPage(subject, outgoing *engine.View, signedMS int64) *page {
-	p := &page{job: j, subject: subject, signedMS: signedMS, lists: map[*group][]item{}}
+	p := &page{job: j, subject: subject, signedMS: signedMS, lists: map[*group][]item{}, values: map[*entry]any{}}
 	if outgoing != nil {
 		p.formal = outgoing.Values
 	} else {
@@ -66,13 +67,24 @@ func (p *page) Value(placeholder string) docx.Value {
 	if e == nil {
 		return docx.Value{Text: "{{" + placeholder + "}}"}
 	}
-	text, missing := show(e.value(p, p.current[e.group]), formats)
+	text, missing := show(p.valueOf(e), formats)
 	for _, format := range formats {
 		if format == formatOptional && missing {
 			return docx.Value{Omit: true}
 		}
 	}
 	return docx.Value{Text: text, Highlight: p.highlight && e.fromRecord && !missing}
+}
+
+// valueOf composes a value only once for a page, however often a template asks for it.
+func (p *page) valueOf(e *entry) any {
+	if e.group.items != nil {
+		return e.value(p, p.current[e.group])
+	}
+	if _, known := p.values[e]; !known {
+		p.values[e] = e.value(p, item{})
+	}
+	return p.values[e]
 }
 
 // Items implements docx.Values. A list without items gets one with gaps, except the rows of the list itself.
