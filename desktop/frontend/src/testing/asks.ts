@@ -19,4 +19,5 @@ export const fakeAsks = (refuse: () => Promise<never>): ReturnType<typeof askCal
   tryRule: refuse,
   sendRule: refuse,
   endRule: refuse,
+  confirmYear: refuse,
 })
