@@ -157,3 +157,18 @@ func TestKeyBreaksAreFound(t *testing.T) {
 		{"[]*Peer", "Peer", "file peers []: removed"},
 	})
 }
+
+func TestAnInternalPackageMayMove(t *testing.T) {
+	at := func(path string) map[string]*types.Package {
+		r := readArchive("-- "+module+"/p --\npackage p\nimport \""+module+path+"\"\nfunc Find() loop.Loop\n"+
+			"-- "+module+path+" --\npackage loop\ntype Loop struct{}", nil)
+		if _, err := r.Import(module + "/p"); err != nil {
+			t.Fatal(err)
+		}
+		return r.checked
+	}
+	archive := describeGo(at("/internal/loop"))
+	if breaks, err := goBreaks(archive, at("/internal/base/loop")); err != nil || len(breaks) > 0 {
+		t.Errorf("after the move: %q, %v", breaks, err)
+	}
+}

@@ -7,6 +7,7 @@ import (
 	"go/token"
 	"go/types"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 
@@ -78,6 +79,9 @@ func readArchive(archive string, current map[string]*types.Package) describedPac
 
 // Import returns the package at a path.
 func (r describedPackages) Import(path string) (*types.Package, error) {
+	if r.current[path] == nil {
+		path = r.movedTo(path)
+	}
 	switch {
 	case r.checked[path] != nil:
 		return r.checked[path], nil
@@ -98,4 +102,16 @@ func (r describedPackages) Import(path string) (*types.Package, error) {
 	}
 	r.checked[path] = pkg
 	return pkg, nil
+}
+
+// movedTo returns where an internal package is now, if it has moved to another internal folder and kept its name.
+// Other modules can use its types, but never its path, so that breaks nothing.
+func (r describedPackages) movedTo(old string) string {
+	parent, _, internal := strings.Cut(old, "/internal/")
+	for _, now := range slices.Sorted(maps.Keys(r.current)) {
+		if internal && strings.HasPrefix(now, parent+"/internal/") && path.Base(now) == path.Base(old) {
+			return now
+		}
+	}
+	return old
 }
