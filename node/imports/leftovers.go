@@ -11,7 +11,7 @@ import (
 )
 
 var (
-	serialNumber = regexp.MustCompile(`^\d{1,7}[.)]?$`)
+	serialNumber = regexp.MustCompile(`^\d{1,7}(?:[.)]|[.,]0+)?$`)
 	// noResult is what a formula gives when the cells that it reads are empty. A CSV file has only these results.
 	noResult = regexp.MustCompile(`^(?:#(?:N/A|[A-Z]+[!?]|DIV/0!)|0(?:[.,]0+)?%?|00:00|0?0/0?1/1900)$`)
 )

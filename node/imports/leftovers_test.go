@@ -59,7 +59,7 @@ func TestRowsWithOnlyASerialOrADraggedFormulaAreEmpty(t *testing.T) {
 }
 
 func TestResultsOfDraggedFormulasAreEmptyInCSV(t *testing.T) {
-	if got := listedRows(t, "STT,Họ và tên,Tuổi,Mã xã\n1,Lò Văn Thử,78,1318\n2,,0,#N/A\n3,,,\n"); got != "[2]" {
+	if got := listedRows(t, "STT,Họ và tên,Tuổi,Mã xã\n1,Lò Văn Thử,78,1318\n2,,0,#N/A\n3.0,,,\n"); got != "[2]" {
 		t.Errorf("got the rows %s", got)
 	}
 }
