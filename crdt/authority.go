@@ -7,8 +7,8 @@ import (
 	"slices"
 )
 
-// Authority is what the checkpoints of one scope say together. The zero Authority
-// has heard none; a nil one reads as that.
+// Authority accumulates the hub's decisions from the checkpoints of one scope. The zero Authority has no checkpoints,
+// and a nil one reads the same.
 type Authority struct {
 	Scope  Scope
 	Newest Cite
@@ -18,19 +18,18 @@ type Authority struct {
 	Lapsed map[Device]bool
 
 	chain     []*link // from the first to the newest
-	void      []*link // the others that are held, each after the one that it names
+	void      []*link // void checkpoints, each after its predecessor
 	covered   map[LogID][]cover
 	heads     map[LogID][]headStep
-	floors    map[LogID][]cover // the steps of the floor
+	floors    map[LogID][]cover // each rise of the floor
 	witnesses map[LogID][]Witness
 	cuts      []Cut
 	verdicts  map[Dot]ruled
 	rejected  map[LogID][]uint64 // seqs, sorted
-	adopted   map[Pos]int        // of how many dots of an entry
+	adopted   map[Pos]int        // number of adopted dots in each entry
 }
 
-// cover is a checkpoint that says the hub holds a log further than any before it, or
-// that moves its floor.
+// cover records a checkpoint that advanced the hub's head of a log, or the log's floor, to seq.
 type cover struct {
 	at  Cite
 	seq uint64
@@ -52,7 +51,7 @@ func (c Cite) Compare(d Cite) int {
 	return cmp.Or(cmp.Compare(c.Epoch, d.Epoch), cmp.Compare(c.Index, d.Index))
 }
 
-// Clone is a copy that Apply on either leaves alone.
+// Clone returns an independent copy: Apply on one doesn't affect the other.
 func (a *Authority) Clone() *Authority {
 	c := *a
 	c.Floor, c.cuts = slices.Clone(a.Floor), slices.Clone(a.cuts)
@@ -71,7 +70,7 @@ func cloneLists[T any](m map[LogID][]T) map[LogID][]T {
 	return c
 }
 
-// permits holds the checkpoint to what earlier ones have promised.
+// permits checks that a checkpoint doesn't contradict earlier ones.
 func (a *Authority) permits(c *Checkpoint) error {
 	if c.TimeMS < 0 || c.TimeMS > maxMillis {
 		return fmt.Errorf("%w: its time is none", ErrCheckpoint)
@@ -107,9 +106,8 @@ func (a *Authority) permits(c *Checkpoint) error {
 	return a.permitsCuts(c)
 }
 
-// permitsVerdicts: no verdict below the floor changes what may be shown. What a
-// rejected step was built on may be forgotten there. A first confirmation hides
-// nothing.
+// permitsVerdicts refuses a verdict below the floor that would change what is shown, because the writes that a rejected
+// step replaced may have been compacted away. A first confirmation hides nothing, and is allowed.
 func (a *Authority) permitsVerdicts(c *Checkpoint) error {
 	floor := union(a.Floor, c.Floor)
 	for _, v := range c.Verdicts {
@@ -128,8 +126,7 @@ func lastWitness(ws []Witness) Witness {
 	return ws[len(ws)-1]
 }
 
-// permitsCuts: no cut lies below the floor. What every device has acknowledged
-// is taken back by new entries only.
+// permitsCuts refuses a revocation below the floor. Only new entries can undo what every device has acknowledged.
 func (a *Authority) permitsCuts(c *Checkpoint) error {
 	floor := union(a.Floor, c.Floor)
 	for _, cut := range c.Cuts {
@@ -181,7 +178,7 @@ func (a *Authority) take(c *link) {
 
 func (a *Authority) rule(v Verdict) {
 	if old, ok := a.verdicts[v.Dot]; ok && old.at.Epoch == a.Newest.Epoch && old.Index > v.Index {
-		return // its subject has changed since it was made
+		return // the verdict is older than the one already held
 	}
 	entry := Pos{v.Dot.Log, v.Dot.Seq}
 	if a.verdicts[v.Dot].Ruling == Adopted {
@@ -197,8 +194,7 @@ func (a *Authority) rule(v Verdict) {
 	}
 }
 
-// Head is how far the hub holds a log, by the newest checkpoint of its newest
-// epoch that names it.
+// Head returns the hub's head of a log, and whether a checkpoint of the newest hub epoch named it.
 func (a *Authority) Head(l LogID) (Head, bool) {
 	if a == nil || len(a.heads[l]) == 0 {
 		return Head{}, false
@@ -208,7 +204,7 @@ func (a *Authority) Head(l LogID) (Head, bool) {
 	return last.head, last.at.Epoch == a.Newest.Epoch
 }
 
-// Names says whether a checkpoint has named a log of a device.
+// Names reports whether any checkpoint has listed a head for one of the device's logs.
 func (a *Authority) Names(d Device) bool {
 	if a == nil {
 		return false
@@ -221,7 +217,7 @@ func (a *Authority) Names(d Device) bool {
 	return false
 }
 
-// Committed is every head of a log that the hub has named, the newest last.
+// Committed returns every head of a log that checkpoints have listed, oldest first.
 func (a *Authority) Committed(l LogID) (heads []Head) {
 	if a == nil {
 		return nil
@@ -232,8 +228,8 @@ func (a *Authority) Committed(l LogID) (heads []Head) {
 	return heads
 }
 
-// headAt is how far a checkpoint held a log, be that void by now: what lay there is
-// no decision.
+// headAt returns the hub's head of a log as of a checkpoint. A void checkpoint serves too: a head is a fact, not a
+// decision.
 func (a *Authority) headAt(log LogID, l *link) (Head, bool) {
 	if l == nil {
 		return Head{}, false

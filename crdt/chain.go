@@ -8,36 +8,33 @@ import (
 
 // Errors of Authority.Apply.
 var (
-	// ErrOrder: the checkpoint before this one isn't held yet. Ask for it.
+	// ErrOrder means that the previous checkpoint is missing. The caller should fetch it.
 	ErrOrder = errors.New("a checkpoint is missing before this one")
-	// ErrTwoFaced: the hub has said two things. Both are evidence; neither replaces
-	// what is held, and people are told.
+	// ErrTwoFaced means that the hub has signed contradictory checkpoints. Both are evidence: neither replaces what is
+	// stored, and people must be alerted.
 	ErrTwoFaced = errors.New("the hub has shown different checkpoints")
-	// ErrCheckpoint: it takes back what an earlier one has said.
+	// ErrCheckpoint means that the checkpoint retracts what an earlier one decided.
 	ErrCheckpoint = errors.New("a checkpoint that no hub may sign")
 )
 
-// link is a checkpoint that is held, behind the one that it names. It is shared by
-// the clones of an Authority, and never changed.
+// link is a stored checkpoint with a pointer to its predecessor. It is immutable, and shared by an Authority's clones.
 type link struct {
 	*Checkpoint
 	hash Hash
-	prev *link // nil: it is a first one
+	prev *link // nil for a first checkpoint
 }
 
-// covers says whether the checkpoint itself says that the hub holds an entry.
+// covers reports whether this checkpoint itself states that the hub has the entry at p.
 func (l *link) covers(p Pos) bool {
 	return slices.ContainsFunc(l.Heads, func(h Pin) bool { return h.Log == p.Log && h.Seq >= p.Seq }) ||
 		slices.ContainsFunc(l.Witnesses, func(w Witness) bool { return w.Log == p.Log && w.Seq >= p.Seq })
 }
 
-// Apply folds a checkpoint in, which must not be changed from then on; hash is that
-// of its canonical bytes. One that is held already changes nothing. Errors:
-// ErrOrder, ErrTwoFaced, ErrCheckpoint; on any of them nothing has changed.
+// Apply adds a checkpoint, which the caller must not modify afterwards; hash is the hash of its canonical bytes.
+// Applying it again does nothing. The errors are ErrOrder, ErrTwoFaced and ErrCheckpoint, and leave a unchanged.
 //
-// A hub that was restored from a backup begins a new epoch with a checkpoint which
-// names the last one that it knows. What followed that one is void from then on, and
-// everything is as if it had never been said, whichever came first.
+// A hub that was restored from a backup begins a new epoch with a checkpoint that follows the last one it knows. The
+// old checkpoints after that one become void, as if they had never been issued, whatever the order of arrival.
 func (a *Authority) Apply(c *Checkpoint, hash Hash) error {
 	if l := a.said(c.At); l != nil {
 		if l.hash == hash {
@@ -66,24 +63,24 @@ func (a *Authority) Apply(c *Checkpoint, hash Hash) error {
 	return nil
 }
 
-// Holds says whether a checkpoint is held, be it void by now.
+// Holds reports whether the checkpoint has been applied, even if it is now void.
 func (a *Authority) Holds(at Cite, hash Hash) bool {
 	l := a.said(at)
 	return l != nil && l.hash == hash
 }
 
-// find is the place in the chain of what was said at an index.
+// find returns the index in the chain of the checkpoint at, or where it would be inserted.
 func (a *Authority) find(at Cite) (int, bool) {
 	return slices.BinarySearchFunc(a.chain, at, func(l *link, at Cite) int { return l.At.Compare(at) })
 }
 
-// leads says whether a checkpoint is one of those that lead to the newest.
+// leads reports whether a checkpoint is on the chain that ends at the newest, and so isn't void.
 func (a *Authority) leads(l *link) bool {
 	i, ok := a.find(l.At)
 	return ok && a.chain[i] == l
 }
 
-// said is the checkpoint of an index, void or not; nil where none is held.
+// said returns the checkpoint at, void or not, or nil if it is unknown.
 func (a *Authority) said(at Cite) *link {
 	if a == nil {
 		return nil
@@ -97,14 +94,14 @@ func (a *Authority) said(at Cite) *link {
 	return nil
 }
 
-// follows gives the checkpoint that c names, and holds c to its place: within a hub
-// epoch checkpoints are one chain, and an epoch has one beginning.
+// follows returns the predecessor of c, and checks that c may follow it: the checkpoints of a hub epoch form a single
+// chain with a single start.
 func (a *Authority) follows(c *Checkpoint) (prev *link, err error) {
 	if len(a.chain) > 0 && c.Scope != a.Scope {
 		return nil, fmt.Errorf("%w: of another scope", ErrCheckpoint)
 	}
 	if l := a.newest(); l != nil && l.hash == c.Prev && l.At.Epoch == c.At.Epoch && c.At.Index > l.At.Index {
-		return l, nil // as nearly always
+		return l, nil // the usual case
 	}
 	for _, all := range [][]*link{a.chain, a.void} {
 		if i := slices.IndexFunc(all, func(l *link) bool { return l.hash == c.Prev }); i >= 0 {
@@ -128,8 +125,7 @@ func (a *Authority) follows(c *Checkpoint) (prev *link, err error) {
 	return prev, nil
 }
 
-// when is what was said up to a checkpoint that is held: a itself, if that is the
-// newest.
+// when returns the Authority as of a stored checkpoint, which is a itself for the newest.
 func (a *Authority) when(l *link) *Authority {
 	if l == a.newest() {
 		return a
@@ -145,9 +141,8 @@ func (a *Authority) when(l *link) *Authority {
 	return before
 }
 
-// Passed is the floors of all checkpoints that are held, be they void by now: what
-// everyone had at some time, and may have forgotten. Whether something is late or
-// closed is judged by it, and a hub that was restored says it again.
+// Passed returns the highest floor of all checkpoints, including void ones: the entries that every device once had, and
+// may have compacted. Use it for [Entry.Late] and [Record.Closed]. A restored hub announces it again.
 func (a *Authority) Passed() []Pos {
 	if a == nil {
 		return nil
@@ -159,17 +154,16 @@ func (a *Authority) Passed() []Pos {
 	return passed
 }
 
-// Shared is how far a checkpoint's floor passed a log, and the first head behind that which
-// the hub had named by then.
+// Shared records that checkpoint At raised a log's floor to Seq. Head is the first head at or past Seq that the hub had
+// listed by then.
 type Shared struct {
 	At   Cite
 	Seq  uint64
 	Head Head
 }
 
-// Shared gives all such of a log by the checkpoints that are held, be they void by now, in
-// their order. Everyone had that history under the log's name, and may have forgotten it:
-// so it keeps the name, before whatever the hub commits afterwards.
+// Shared returns each rise of a log's floor in checkpoint order, including those in void checkpoints. Every device had
+// that history and may have compacted it, so in a fork it wins over whatever the hub commits later.
 func (a *Authority) Shared(log LogID) (all []Shared) {
 	if a == nil {
 		return nil
@@ -191,8 +185,7 @@ func (a *Authority) Shared(log LogID) (all []Shared) {
 	return all
 }
 
-// headBehind is the first head at or past a position that a checkpoint's epoch had named
-// when it was signed.
+// headBehind returns the first head at or past p that the checkpoints of l's epoch had listed up to l.
 func (a *Authority) headBehind(p Pos, l *link) (head Head, ok bool) {
 	epoch := l.At.Epoch
 	for ; l != nil && l.At.Epoch == epoch && !a.leads(l); l = l.prev {
@@ -218,10 +211,10 @@ func (a *Authority) newest() *link {
 	return a.chain[len(a.chain)-1]
 }
 
-// Since is the checkpoints that lead to the newest, in their order, without those that lead
-// to the one whose hash begins so; and their hashes.
+// Since returns the checkpoints, with their hashes, that a peer lacks if its newest checkpoint's hash begins with
+// known. They are in chain order and end at the newest.
 func (a *Authority) Since(known [16]byte) (all []*Checkpoint, hashes []Hash) {
-	// As nearly always, it is one of the last in the chain, which has thousands after some years.
+	// Search backwards: it is usually one of the last, and the chain has thousands after some years.
 	for i, l := range slices.Backward(a.chain) {
 		if [16]byte(l.hash[:16]) == known {
 			for _, l := range a.chain[i+1:] {
@@ -244,7 +237,7 @@ func (a *Authority) Since(known [16]byte) (all []*Checkpoint, hashes []Hash) {
 	return all, hashes
 }
 
-// Hash is the hash of the newest checkpoint, the one that the next must name.
+// Hash returns the hash of the newest checkpoint, which the next one must have as its Prev.
 func (a *Authority) Hash() Hash {
 	if l := a.newest(); l != nil {
 		return l.hash
@@ -252,7 +245,7 @@ func (a *Authority) Hash() Hash {
 	return Hash{}
 }
 
-// Void returns the checkpoints that are held although they don't lead to the newest, and their hashes.
+// Void returns the stored checkpoints that a restore of the hub has made void, and their hashes.
 func (a *Authority) Void() (all []*Checkpoint, hashes []Hash) {
 	if a == nil {
 		return nil, nil

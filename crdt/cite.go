@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// Citing fills in what the entry cites: before is what the entry before it in its
-// log did. Errors wrap ErrEntry: it goes back, which no device does.
+// Citing fills in a zero e.Cites with before, the checkpoint that the previous entry of the log cited. It returns an
+// error wrapping ErrEntry if e cites an older checkpoint than that, which no correct device does.
 func (e *Entry) Citing(before Cite) error {
 	switch {
 	case e.Cites == Cite{}:
@@ -18,14 +18,14 @@ func (e *Entry) Citing(before Cite) error {
 	return nil
 }
 
-// cover notes that the hub holds a log up to seq, by the newest checkpoint.
+// cover records that, as of the newest checkpoint, the hub has a log up to seq.
 func (a *Authority) cover(l LogID, seq uint64) {
 	if seq > a.coveredTo(l) {
 		a.covered[l] = append(a.covered[l], cover{at: a.Newest, seq: seq})
 	}
 }
 
-// coveredTo is how far the hub has said that it holds, or held, a log.
+// coveredTo returns the highest seq of a log that the hub has ever said it holds.
 func (a *Authority) coveredTo(l LogID) uint64 {
 	if cs := a.covered[l]; len(cs) > 0 {
 		return cs[len(cs)-1].seq
@@ -33,10 +33,9 @@ func (a *Authority) coveredTo(l LogID) uint64 {
 	return 0
 }
 
-// cited is the checkpoint that an entry can have held, of what it says: none
-// before what it says is held here, and none that covers the entry itself, as that
-// was signed after it. A cite of the future counts, once the entry is covered, as
-// the newest checkpoint before that. The zero Cite: none.
+// cited returns the checkpoint that the entry at p is taken to have known, given the one it says it knew. Citing an
+// unknown checkpoint counts for nothing until a checkpoint covers the entry. One that covers the entry was signed after
+// it, so such a cite counts as the last checkpoint before the entry was covered. The zero Cite means none.
 func (a *Authority) cited(p Pos, says Cite) Cite {
 	if a == nil || says == (Cite{}) {
 		return Cite{}
@@ -59,7 +58,7 @@ func (a *Authority) cited(p Pos, says Cite) Cite {
 	return a.chain[at].At
 }
 
-// timeOf is the time of a checkpoint that is held; 0 of any other.
+// timeOf returns the time of a checkpoint in the chain, or 0 for any other.
 func (a *Authority) timeOf(cite Cite) int64 {
 	i, ok := a.find(cite)
 	if !ok {
@@ -68,10 +67,9 @@ func (a *Authority) timeOf(cite Cite) int64 {
 	return a.chain[i].TimeMS
 }
 
-// pinning is the checkpoint whose heads stand for what an entry leaves to the one
-// that it cites: that one, void or not, or the last on the way to it that doesn't
-// cover the entry itself. It never changes once what is cited is held, so that what
-// counts by it counts in any order.
+// pinning returns the checkpoint whose heads replace the pins that the entry at p omitted: the cited one, void or not,
+// or its last ancestor that doesn't cover the entry itself. The result never changes once the cited checkpoint is
+// known, so it doesn't depend on the order of arrival.
 func (a *Authority) pinning(p Pos, says Cite) *link {
 	if says == (Cite{}) {
 		return nil
@@ -95,8 +93,8 @@ func (a *Authority) pinning(p Pos, says Cite) *link {
 	return l
 }
 
-// Complete gives the entry the pins that it left to the checkpoint which it cites,
-// as far as the authority holds that checkpoint and it covers what is named.
+// Complete adds the pins that an entry omitted, taking them from the heads of the checkpoint it cites. A pin stays
+// missing if that checkpoint is unknown or doesn't cover the position that the entry names.
 func (a *Authority) Complete(e *Entry) {
 	cited := a.pinning(e.Pos(), e.Cites)
 	for _, p := range e.Named() {

@@ -6,22 +6,22 @@ import (
 	"slices"
 )
 
-// Held gives the chain hash held of a log at a seq. Of an entry that was dropped
-// below the floor, or that was everyone's before the claim on it (Authority.Past),
-// it gives the zero Hash and true: there is nothing left to compare.
+// Held looks up the chain hash of a log at a seq, and reports whether the caller has that entry. It returns the zero
+// Hash and true, which matches any pin, for an entry that was dropped below the floor or that every device had before
+// the claim on it was made (see [Authority.Past]).
 type Held func(log LogID, seq uint64) (Hash, bool)
 
-// Claim is a supersession that can't be judged yet, because the log that it
-// names isn't held as far as it says, or is held with another history.
+// Claim is an operation's statement that it supersedes writes in another log. It is pending while that log hasn't
+// arrived up to the named position, or is present with a different history.
 type Claim struct {
-	By   Dot  // the operation that makes it
+	By   Dot  // the operation that makes the claim
 	Over Pos  // what it supersedes
-	Pin  Head // what Over.Log must be for it to count; zero: the checkpoint cited says
+	Pin  Head // the head that Over.Log must match; zero to take it from the cited checkpoint
 	Cite Cite
 }
 
-// judge divides what an operation supersedes into what counts now and what
-// waits. What a device says of its own log always counts: it is its past.
+// judge splits what operation i supersedes into positions that take effect now and claims that must wait. Positions in
+// the entry's own log always take effect, because they are its past.
 func (e *Entry) judge(i int, held Held) (counts []Pos, waits []Claim) {
 	for _, p := range e.Ops[i].Over {
 		claim := Claim{By: e.Dot(i), Over: p, Pin: e.pin(p.Log), Cite: e.Cites}
@@ -42,7 +42,7 @@ func (e *Entry) pin(l LogID) Head {
 	return Head{Seq: e.Pins[i].Seq, Hash: e.Pins[i].Hash}
 }
 
-// holds says whether what is held of the log is what the claim means.
+// holds reports whether the stored log has the history that the claim refers to.
 func (c Claim) holds(held Held) bool {
 	hash, ok := held(c.Over.Log, max(c.Pin.Seq, c.Over.Seq))
 	return ok && (hash == Hash{} || c.Pin.Seq > 0 && hash == c.Pin.Hash)
@@ -53,8 +53,8 @@ func compareClaims(a, b Claim) int {
 		cmp.Compare(a.Pin.Seq, b.Pin.Seq), bytes.Compare(a.Pin.Hash[:], b.Pin.Hash[:]))
 }
 
-// Arrived looks again at what waits for a log, after more of it has come, and
-// says whether anything counts now.
+// Arrived rechecks the record's pending claims on a log after more of that log has arrived. It reports whether any of
+// them took effect.
 func (r *Record) Arrived(log LogID, held Held) bool {
 	changed := false
 	r.each(func(c Cell) Cell {
@@ -65,7 +65,7 @@ func (r *Record) Arrived(log LogID, held Held) bool {
 	return changed
 }
 
-// count lets those claims count that holds says do, and says whether any does.
+// count applies the pending claims for which holds is true, and reports whether there were any.
 func (c Cell) count(holds func(Claim) bool) (Cell, bool) {
 	var counts []Claim
 	waits := slices.DeleteFunc(slices.Clone(c.Pending), func(p Claim) bool {

@@ -5,15 +5,13 @@ import (
 	"slices"
 )
 
-// Compact forgets what the floor has passed: every counted device holds those
-// entries, so nothing at or below it comes any more. It gives false where the
-// whole record can be forgotten: it was deleted, nothing was written to it that
-// the deletion hadn't seen, and all of it lies at or below the floor.
+// Compact discards the record's history at or below the floor, which every counted device already has. It returns false
+// if the whole record can be dropped: it was deleted, the deletion had seen all its writes, and all of it is at or
+// below the floor.
 //
-// The caller holds all that lies below the newest floor, and the heads that its
-// checkpoint names: whatever a counted device wrote before it acknowledged the floor
-// is among them, so that nothing of theirs is still to come that a deletion below the
-// floor hadn't seen, or whose claims can't be compared any more.
+// The caller must have every entry below the newest floor, and up to the heads of that floor's checkpoint. These
+// include all that a counted device wrote before acknowledging the floor, so no write can still arrive that a deletion
+// below the floor hadn't seen, or whose claims can no longer be checked.
 func (r *Record) Compact(floor []Pos) (keep bool) {
 	r.close(floor)
 	was, _ := r.Existence()
@@ -24,7 +22,7 @@ func (r *Record) Compact(floor []Pos) (keep bool) {
 		case past && was == Deleted:
 			r.bury(floor)
 		case !past:
-			r.Cells[FieldExistence] = made // whole, as long as a restore may still be on its way
+			r.Cells[FieldExistence] = made // keep it whole while a restore may still arrive
 		}
 	}
 	for _, set := range r.Sets {
@@ -44,31 +42,29 @@ func (r *Record) Compact(floor []Pos) (keep bool) {
 func (c Cell) compact(floor []Pos) Cell {
 	c.Over = slices.DeleteFunc(slices.Clone(c.Over), func(p Pos) bool { return Covers(floor, p) })
 	c.Pending = slices.DeleteFunc(slices.Clone(c.Pending), func(p Claim) bool {
-		return Covers(floor, Pos{p.Over.Log, max(p.Over.Seq, p.Pin.Seq)}) // it is here, and is another history
+		return Covers(floor, Pos{p.Over.Log, max(p.Over.Seq, p.Pin.Seq)}) // the log is here, with a different history
 	})
 	return c
 }
 
-// past says whether all that a cell has superseded lies at or below the floor.
+// past reports whether everything that the cell has superseded is at or below the floor.
 func (c Cell) past(floor []Pos) bool { return len(c.Pending) == 0 && coversAll(floor, c.Over) }
 
 func (c Cell) empty() bool { return len(c.Writes) == 0 && len(c.Over) == 0 && len(c.Pending) == 0 }
 
-// below says whether all that stands lies at or below the floor.
+// below reports whether all the cell's surviving writes are at or below the floor.
 func (c Cell) below(floor []Pos) bool {
 	return !slices.ContainsFunc(c.Writes, func(w Write) bool { return !Covers(floor, w.Pos()) })
 }
 
-// forgotten says whether an element of a set is out of it, and everyone knows.
+// forgotten reports whether a set element has been removed and every device knows that.
 func (c Cell) forgotten(floor []Pos) bool {
 	return !present(c.Writes) && len(c.Over) == 0 && len(c.Pending) == 0 && c.below(floor)
 }
 
-// swept gives what deletions took with them although the record is: someone made
-// it by its natural key without having seen it (another import), and what they
-// had not seen isn't theirs. A restore, which lists what it has seen, gives all
-// of it back. made is what is visible of the existence, over what deletions have
-// seen that don't stand any more.
+// swept returns the writes that earlier deletions removed from a record that exists again, because someone recreated it
+// by its natural key without having seen it (as a second import does). A restore, which lists what it has seen, brings
+// everything back. made is the visible writes of the existence cell, and over is what superseded deletions had seen.
 func (r *Record) swept(made []Write, over []Pos) []Pos {
 	if !r.Ref.ByKey() || !present(made) || slices.ContainsFunc(made, restores) {
 		return nil
@@ -81,8 +77,8 @@ func (r *Record) swept(made []Write, over []Pos) []Pos {
 	return over
 }
 
-// close forgets deletions that everyone holds, and what they took with them, in a
-// record that was made anew by its key: elsewhere it was forgotten before that.
+// close discards the deletions that every device has, and the writes they removed, from a record that was recreated by
+// its key. Other devices may have dropped the record before it was recreated.
 func (r *Record) close(floor []Pos) {
 	made := r.Cells[FieldExistence]
 	old := func(w Write) bool {
@@ -95,7 +91,7 @@ func (r *Record) close(floor []Pos) {
 	gone := made.Over
 	for _, w := range made.Writes {
 		if !present([]Write{w}) && !Covers(floor, w.Pos()) {
-			return // it may be rejected yet
+			return // the deletion may still be rejected
 		}
 		if old(w) {
 			gone = union(gone, w.Over)
@@ -109,9 +105,9 @@ func (r *Record) close(floor []Pos) {
 	r.Cells[FieldExistence] = made
 }
 
-// bury forgets what an earlier deletion took, in a record that was made anew by its
-// key and deleted again by someone who knew nothing of that: once its place is
-// forgotten, it would look like an edit that no deletion had seen.
+// bury discards the writes that an earlier deletion removed, in a record that was recreated by its key and then deleted
+// by someone unaware of its past. Once the earlier deletion is forgotten, they would look like edits that no deletion
+// had seen.
 func (r *Record) bury(floor []Pos) {
 	var seen []Pos
 	for _, w := range r.Cells[FieldExistence].Writes {
@@ -136,21 +132,19 @@ func (c Cell) bury(floor, seen []Pos) Cell {
 	return c
 }
 
-// restores says whether a write of existence brings back what someone deleted.
+// restores reports whether a write to the existence cell undoes a deletion.
 func restores(w Write) bool { return present([]Write{w}) && len(w.Over) > 0 }
 
-// Closed says whether a deleted record may have been forgotten elsewhere: all that
-// is known of its existence lies at or below the floor. It can't be restored; its
-// values can be saved as a new record.
+// Closed reports whether a deleted record may already have been dropped elsewhere, because all writes to its existence
+// are at or below the floor. It can't be restored, but its values can be saved as a new record.
 func (r *Record) Closed(floor []Pos) bool {
 	made := r.Cells[FieldExistence]
 	return !present(made.Writes) && len(made.Writes) > 0 && made.below(floor)
 }
 
-// Late says whether an operation on a record that isn't here comes too late: the
-// record was made at or below the floor, so that it was deleted and forgotten. It
-// creates nothing, and is shown to a person. Only a device that has acknowledged
-// the floor may judge.
+// Late reports whether operation i, on a record that isn't stored here, arrives too late: the record was created at or
+// below the floor, so it must have been deleted and dropped. Such an operation creates nothing, and is shown to a
+// person. Only a device that has acknowledged the floor may decide this.
 func (e *Entry) Late(i int, floor []Pos) bool {
 	op := &e.Ops[i]
 	switch {
@@ -162,8 +156,8 @@ func (e *Entry) Late(i int, floor []Pos) bool {
 	return Covers(floor, Pos{op.Record.Dot.Log, op.Record.Dot.Seq})
 }
 
-// Makes says whether an operation is on a record that its own entry makes, or makes
-// it by its key: so it needs nothing that came before.
+// Makes reports whether operation i needs no earlier entry for its record to exist, because this entry creates the
+// record, by a dot or by its key.
 func (e *Entry) Makes(i int) bool {
 	op := &e.Ops[i]
 	if op.Record.ByKey() {

@@ -2,7 +2,7 @@ package crdt
 
 import "slices"
 
-// at is where the cut ends a log, and whether it lists it.
+// at returns the seq at which the revocation ends a log, and whether it lists that log.
 func (c Cut) at(l LogID) (seq uint64, listed bool) {
 	i, ok := slices.BinarySearchFunc(c.Logs, l, func(p Pin, l LogID) int { return p.Log.Compare(l) })
 	if !ok {
@@ -11,8 +11,7 @@ func (c Cut) at(l LogID) (seq uint64, listed bool) {
 	return c.Logs[i].Seq, true
 }
 
-// past says whether the cut hides a write. What it means for one write depends on
-// nothing but the two.
+// past reports whether the revocation hides a write. The answer depends only on those two.
 func (c Cut) past(w Write) bool {
 	s := c.Subject
 	switch s.Kind {
@@ -21,8 +20,8 @@ func (c Cut) past(w Write) bool {
 			return false
 		}
 	case SubjectGrant:
-		// An epoch before From is no way out: whoever wrote on past the cut may name any
-		// that is past, and what they wrote then is listed.
+		// An epoch before From is no exemption: a revoked officer could claim any past epoch, and what they really
+		// wrote then is listed in the revocation.
 		if w.Officer != s.Officer || s.Until > 0 && w.Epoch >= s.Until {
 			return false
 		}
@@ -35,8 +34,7 @@ func (c Cut) past(w Write) bool {
 	return w.Dot.Seq > seq
 }
 
-// cutAway says whether a device's cut ends the log before p, and p was not
-// adopted: nobody may rest on it.
+// cutAway reports whether the entry at p is past its device's revocation and wasn't adopted. Nothing may build on it.
 func (a *Authority) cutAway(p Pos) bool {
 	if a == nil {
 		return false
@@ -52,8 +50,7 @@ func (a *Authority) cutAway(p Pos) bool {
 	return false
 }
 
-// upTo holds a position to what its device's cut leaves: to the cut, or to what of
-// the rest was adopted.
+// upTo lowers a position to the last entry that its device's revocation leaves valid, including adopted entries.
 func (a *Authority) upTo(p Pos) Pos {
 	if !a.cutAway(p) {
 		return p
@@ -67,8 +64,8 @@ func (a *Authority) upTo(p Pos) Pos {
 	return Pos{p.Log, seq}
 }
 
-// counts is what of a write's claims holds. None rests on what was cut away: who
-// had seen that had seen what lies below the cut.
+// counts returns the effective part of what a write supersedes. A position past a revocation is lowered to it: a writer
+// who saw the revoked entries also saw those before them.
 func (a *Authority) counts(over []Pos) []Pos {
 	var counts []Pos
 	for _, p := range over {
@@ -79,15 +76,14 @@ func (a *Authority) counts(over []Pos) []Pos {
 	return counts
 }
 
-// ended says whether a claim can't be judged by all any more: what it names, or what
-// it means by that, was cut away, and may never come. What it names below the cut is
-// not the future, and counts.
+// ended reports whether a claim names or pins an entry past a revocation. That entry may never arrive, so not every
+// device could check the claim. The part of the claim below the revocation takes effect.
 func (a *Authority) ended(c Claim) bool {
 	return a.cutAway(Pos{c.Over.Log, max(c.Over.Seq, c.Pin.Seq)})
 }
 
-// Cut gives the position past which a log's entries stay outside the heads, if
-// its device was cut.
+// Cut reports whether a log's device was revoked, and returns the seq after which its entries are left out of the
+// heads.
 func (a *Authority) Cut(l LogID) (seq uint64, cut bool) {
 	if a == nil {
 		return 0, false
@@ -103,20 +99,20 @@ func (a *Authority) Cut(l LogID) (seq uint64, cut bool) {
 	return seq, cut
 }
 
-// Why says why a write isn't shown.
+// Why is the reason why a write is hidden, or Visible.
 type Why uint8
 
-// The reasons.
+// The reasons for hiding a write.
 const (
 	Visible    Why = iota
-	CutDevice      // its device was cut before it
-	CutOfficer     // its officer's key was
-	CutGrant       // what allowed it was taken away
+	CutDevice      // its device was revoked
+	CutOfficer     // its officer's key was revoked
+	CutGrant       // the grant that allowed it was revoked
 	RejectedBy     // the hub has rejected it
-	BuiltOnOne     // it is built on a step that was rejected
+	BuiltOnOne     // it builds on a rejected step
 )
 
-// Hides says why a write isn't shown, by itself.
+// Hides returns why a write is hidden, or Visible. It considers the write alone, not what it builds on.
 func (a *Authority) Hides(w Write) Why {
 	if a == nil {
 		return Visible
@@ -136,7 +132,7 @@ func (a *Authority) Hides(w Write) Why {
 	return Visible
 }
 
-// CutSince is the checkpoint that first cut a device off; zero: none has.
+// CutSince returns the checkpoint that first revoked a device, or the zero Cite if none has.
 func (a *Authority) CutSince(d Device) Cite {
 	if a == nil {
 		return Cite{}
@@ -151,7 +147,7 @@ func (a *Authority) CutSince(d Device) Cite {
 	return Cite{}
 }
 
-// CutAtMS is when that was decided, by the province's clock; 0: it wasn't.
+// CutAtMS returns when a device was revoked, in Unix milliseconds by the hub's clock, or 0 if it wasn't.
 func (a *Authority) CutAtMS(d Device) int64 {
 	if a == nil {
 		return 0

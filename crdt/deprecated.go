@@ -8,35 +8,30 @@ import (
 	"slices"
 )
 
-// Branch is where a log parts: its first entry that differs from another's at
-// the same seq.
+// Branch is one side of a fork in a log, identified by its first entry that differs from the other side's.
 //
 // Deprecated: a log has one history, and the node no longer names branches. See [BranchName].
 type Branch struct {
 	At   uint64 // seq of its first own entry
 	Hash Hash   // chain hash there, which names the branch
 	Prev Hash   // chain hash before it
-	From Hash   // the branch that it left, by its Hash; zero: the trunk
+	From Hash   // Hash of the parent branch; zero for the trunk
 }
 
-// Forks are the logs of which more than one history was seen. All branches stay;
-// one of them keeps the log's name, and each other is a log of its own. The zero
-// Forks has seen none.
+// Forks tracks the logs for which more than one history was seen. All branches are kept: one keeps the log's name, and
+// each other becomes a log of its own. The zero Forks is empty.
 //
-// Which branch keeps the name is a function of the branches and of what the hub
-// has committed: the one that a checkpoint covers, and until then the one whose
-// first entry has the smallest hash. So it can change, and what was written under
-// the two names is then read again.
+// The branch that a checkpoint covers keeps the name. Until there is one, the branch whose first entry has the smallest
+// hash does. The choice can therefore change, and the entries under both names must then be read again.
 //
 // Deprecated: a log has one history, and the node no longer names branches. See [BranchName].
 type Forks struct {
 	branches map[LogID][]Branch      // sorted by At and Hash
-	settled  map[LogID]map[Hash]bool // as Settle was told
+	settled  map[LogID]map[Hash]bool // branches passed to Settle
 }
 
-// Add notes that a log parts. Both sides of a fork are added: the branch that was
-// held, and the one that was met. A branch that is added again replaces what was
-// said of it: a fork that is met later may lie before it, and be what it left.
+// Add records a branch of a log. The caller adds both sides of a fork. Adding a branch again replaces it, because a
+// fork that is discovered later may lie before it and become its parent.
 func (f *Forks) Add(l LogID, b Branch) {
 	if f.branches == nil {
 		f.branches = map[LogID][]Branch{}
@@ -56,10 +51,8 @@ func compareBranches(a, b Branch) int {
 // Forked reports whether more than one history of a log was seen.
 func (f *Forks) Forked(l LogID) bool { return len(f.branches[l]) > 1 }
 
-// Settle says that the hub has committed the branch of a log: it keeps the name,
-// and so do those that it grew from, by what is known of them when it is asked.
-// Where a fork is met later that lies below what the hub has committed, the caller
-// settles the branch on which the hub's head lies then.
+// Settle records that the hub has committed a branch, so that it and its ancestors keep the log's name. If a fork is
+// later found below the hub's head, the caller must settle the branch on which that head then lies.
 func (f *Forks) Settle(l LogID, branch Hash) {
 	if f.settled == nil {
 		f.settled = map[LogID]map[Hash]bool{}
@@ -70,12 +63,10 @@ func (f *Forks) Settle(l LogID, branch Hash) {
 	f.settled[l][branch] = true
 }
 
-// Unsettle forgets what Settle was told. Where a checkpoint made others void, the
-// caller settles again what those say that are not.
+// Unsettle undoes all calls to Settle. After checkpoints become void, the caller settles again from the valid ones.
 func (f *Forks) Unsettle() { f.settled = nil }
 
-// committed are the branches that the hub has committed, and those that they grew
-// from.
+// committed returns the branches that the hub has committed, and their ancestors.
 func (f *Forks) committed(l LogID) map[Hash]bool {
 	all := map[Hash]bool{}
 	for settled := range f.settled[l] {
@@ -86,7 +77,7 @@ func (f *Forks) committed(l LogID) map[Hash]bool {
 	return all
 }
 
-// path is the branches that lead to a branch, from the trunk on, itself last.
+// path returns a branch's ancestors from the trunk on, followed by the branch itself.
 func (f *Forks) path(l LogID, branch Hash) []Branch {
 	var path []Branch
 	for branch != (Hash{}) {
@@ -101,8 +92,7 @@ func (f *Forks) path(l LogID, branch Hash) []Branch {
 	return path
 }
 
-// keeps reports whether a branch keeps the name that it had before the fork: one that
-// is committed before one that isn't, and then the smaller hash.
+// keeps reports whether a branch keeps the name it had before the fork. A committed branch wins, then the smaller hash.
 func (f *Forks) keeps(l LogID, b Branch) bool {
 	committed := f.committed(l)
 	for _, other := range f.branches[l] {
@@ -118,15 +108,14 @@ func (f *Forks) keeps(l LogID, b Branch) bool {
 	return true
 }
 
-// Name is the log to which an entry belongs: l as it was written, the branch (the
-// Hash of the last Branch before the entry; zero: the trunk) and its seq.
+// Name returns the log to which an entry belongs, given the log l it was written in, its branch (the Hash of the last
+// Branch before it, or zero for the trunk) and its seq.
 func (f *Forks) Name(l LogID, branch Hash, seq uint64) LogID {
 	parts := f.parts(l, branch, Head{Seq: seq})
 	return parts[len(parts)-1].Log
 }
 
-// parts are the logs of which the prefix of a branch consists, up to and with a
-// head of it: each with where it ends.
+// parts splits a branch's history up to head into the logs it consists of, and returns where each ends.
 func (f *Forks) parts(l LogID, branch Hash, head Head) []Pin {
 	var parts []Pin
 	name := l
@@ -148,19 +137,18 @@ func (f *Forks) parts(l LogID, branch Hash, head Head) []Pin {
 // Deprecated: a log has one history, and the node no longer names branches. See [BranchName].
 type On func(log LogID, seq uint64, hash Hash) (branch Hash, held bool)
 
-// meant is a branch of a log as it was written.
+// meant identifies a branch by the log in which it was written.
 type meant struct {
 	log    LogID
 	branch Hash
 }
 
-// Resolve gives an entry its names: that of its own log, given the branch on which
-// it lies, and of the logs that its operations name, which its pins tell apart. An
-// entry that names no fork is given back as it is. A pin of a branch that isn't
-// held stays as it is: it matches nothing, and the claim waits.
+// Resolve renames the logs in an entry after their branches: its own log by the given branch, and the logs that its
+// operations name by its pins. An entry that involves no fork is returned as it is. A pin of an unknown branch is left
+// alone, so it matches nothing and the claim waits.
 //
-// Whoever wrote the entry may have known the fork, and named a branch by its own
-// name, and which branch has the log's name may have changed since.
+// The entry's author may have known of the fork and used a branch's own name, and the branch that has the log's name
+// may have changed since.
 func (f *Forks) Resolve(e *Entry, branch Hash, on On) *Entry {
 	branches := f.named(e, branch, on)
 	if len(branches) == 0 {
@@ -181,7 +169,7 @@ func (f *Forks) Resolve(e *Entry, branch Hash, on On) *Entry {
 	return &named
 }
 
-// named returns the branch that the entry means by each name which isn't plain.
+// named maps each forked log that the entry names to the branch it means.
 func (f *Forks) named(e *Entry, branch Hash, on On) map[LogID]meant {
 	branches := map[LogID]meant{}
 	if branch != (Hash{}) {
@@ -199,7 +187,7 @@ func (f *Forks) named(e *Entry, branch Hash, on On) map[LogID]meant {
 	return branches
 }
 
-// origin is the log under whose name the entries of a branch were written.
+// origin returns the log in which the entries of a renamed branch were written.
 func (f *Forks) origin(name LogID) LogID {
 	for log, branches := range f.branches {
 		named := func(b Branch) bool { return BranchName(log, b.Hash) == name }
@@ -218,7 +206,7 @@ func (f *Forks) rename(branches map[LogID]meant, p Pos) LogID {
 	return f.Name(m.log, m.branch, p.Seq)
 }
 
-// prefix is the logs of which the prefix that a head names consists.
+// prefix returns the logs that make up the history up to head.
 func (f *Forks) prefix(branches map[LogID]meant, l LogID, head Head) []Pin {
 	m, ok := branches[l]
 	if !ok {
@@ -227,8 +215,7 @@ func (f *Forks) prefix(branches map[LogID]meant, l LogID, head Head) []Pin {
 	return f.parts(m.log, m.branch, head)
 }
 
-// over gives positions their names. A position is a whole prefix, so that one past
-// a fork becomes several: of the branch, and of the log that it left.
+// over renames positions. A position is a whole prefix, so one past a fork becomes one for each log on its path.
 func (f *Forks) over(branches map[LogID]meant, over []Pos) []Pos {
 	var out []Pos
 	for _, p := range over {
@@ -239,8 +226,7 @@ func (f *Forks) over(branches map[LogID]meant, over []Pos) []Pos {
 	return out
 }
 
-// pins gives the pins their names, and adds one where each branch left its log:
-// the entry means that as much. Of each log the furthest is kept.
+// pins renames an entry's pins, and adds one where each branch leaves its parent. It keeps the highest for each log.
 func (f *Forks) pins(e *Entry, branches map[LogID]meant) []Pin {
 	own := f.prefix(branches, e.Log, Head{Seq: e.Seq})
 	pins := own[:len(own)-1]

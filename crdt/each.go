@@ -12,8 +12,8 @@ func (r *Record) EachCell(f func(Cell)) {
 	}
 }
 
-// EachWrite calls f with every write that stands in the record, hidden ones too, in no
-// particular order. elem is empty outside sets.
+// EachWrite calls f with every write of the record that isn't superseded, including hidden ones, in no particular
+// order. elem is empty outside sets.
 func (r *Record) EachWrite(f func(field uint32, elem string, w Write)) {
 	for field, c := range r.Cells {
 		for _, w := range c.Writes {

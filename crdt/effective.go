@@ -2,28 +2,27 @@ package crdt
 
 import "cmp"
 
-// MaxClaimAhead is how far past the newest checkpoint a claim may lie before it
-// is witnessed, in milliseconds. One that lies further sorts last.
+// MaxClaimAhead is how far, in milliseconds, an unwitnessed write's timestamp may be past the newest checkpoint. A
+// write that is further ahead sorts last.
 const MaxClaimAhead = 400 * 24 * 60 * 60 * 1000
 
-// MaxClaimBehind is how far before the first checkpoint a claim that cites none may
-// lie, in milliseconds: an office may have worked that long before there was a hub.
+// MaxClaimBehind is how far, in milliseconds, the timestamp of a write that cites no checkpoint may be before the first
+// checkpoint. An office may have worked that long before there was a hub.
 const MaxClaimBehind = 400 * 24 * 60 * 60 * 1000
 
-// Time is when a write was made, as far as the checkpoints tell: its clock's
-// claim, held between the checkpoint that its entry cites and the witness.
+// Time is a write's effective time: its device's timestamp, clamped between the time of the checkpoint that its entry
+// cites and the time when the hub committed it.
 type Time struct {
 	At        Stamp // the effective time; 0 sorts last
-	FromMS    int64 // time of the checkpoint cited, as far as that counts; 0: none
-	UntilMS   int64 // when the hub committed it; 0: it hasn't yet
+	FromMS    int64 // time of the cited checkpoint; 0 if there is none
+	UntilMS   int64 // when the hub committed it; 0 if it hasn't yet
 	Witnessed bool
-	// Suspect says that the claim lay outside by more than MaxAhead, or cites nothing
-	// and lies far before all that the hub has said: its clock was wrong, and no winner
-	// should be taken from it unseen.
+	// Suspect means that the device's clock was wrong, so the write shouldn't win a conflict without review. The
+	// timestamp was more than MaxAhead out of bounds, or broke MaxClaimAhead or MaxClaimBehind.
 	Suspect bool
 }
 
-// Effective is the time of a write.
+// Effective returns a write's effective time, which corrects a wrong device clock by the checkpoints.
 func (a *Authority) Effective(w Write) Time {
 	if a == nil {
 		return Time{At: w.Stamp}
@@ -47,7 +46,7 @@ func (a *Authority) Effective(w Write) Time {
 	return t
 }
 
-// beginMS is before when no claim is believed that cites nothing.
+// beginMS returns the earliest credible timestamp for a write that cites no checkpoint.
 func (a *Authority) beginMS() int64 {
 	if len(a.chain) == 0 {
 		return 0
@@ -55,8 +54,7 @@ func (a *Authority) beginMS() int64 {
 	return a.chain[0].TimeMS - MaxClaimBehind
 }
 
-// witness is when the hub committed an entry. Witnesses of a log are sorted by
-// seq, each from where the one before it ends.
+// witness returns when the hub committed an entry. A log's witnesses are sorted by seq, and leave no gaps.
 func (a *Authority) witness(p Pos) (int64, bool) {
 	ws := a.witnesses[p.Log]
 	lo, hi := 0, len(ws)

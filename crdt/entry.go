@@ -16,13 +16,13 @@ const (
 	MaxName    = 48
 )
 
-// Fields that no pack can name. Fields of packs lie between them.
+// Field numbers that the program reserves. The fields of packs lie between FieldExistence and FieldReserved.
 const (
-	// FieldExistence is the existence cell: assigns of true and false.
+	// FieldExistence is the cell that says whether a record exists: True creates it and False deletes it.
 	FieldExistence uint32 = 0
 	// FieldReserved is where the program's own fields begin.
 	FieldReserved uint32 = 1 << 31
-	// SameAs is a set of the ids of records that a person says are the same.
+	// SameAs is the set of ids of records that a person has marked as duplicates of this one.
 	SameAs uint32 = FieldReserved + 1
 )
 
@@ -31,11 +31,11 @@ type Kind uint8
 
 // The merge kinds.
 const (
-	Assign Kind = 0 // a value; writes that haven't seen each other stand side by side
+	Assign Kind = 0 // a single value; concurrent writes are all kept
 	Set    Kind = 1 // an element is in the set or isn't; add wins
 )
 
-// True and False are CBOR's, the values of existence and of a set's elements.
+// True and False are the CBOR booleans, which are the values of the existence cell and of a set's elements.
 const (
 	True  byte = 0xf5
 	False byte = 0xf4
@@ -52,24 +52,19 @@ type Op struct {
 	Record     Ref
 	Field      uint32
 	Kind       Kind
-	Elem       []byte // of a Set: the element, canonical CBOR, at most MaxElem bytes
-	// Value is canonical CBOR, opaque to this package; of a Set and of
-	// FieldExistence it is True (present) or False.
+	Elem       []byte // for a Set: the element, canonical CBOR, at most MaxElem bytes
+	// Value is canonical CBOR, opaque to this package. For a Set and for FieldExistence it is True (present) or False.
 	Value []byte
-	// Over lists what it supersedes in its cell, sorted by log: every write that
-	// its device knew, as one (log, highest seq) per log: the seq of a write of
-	// that cell, or how far the page went that its officer had before them. A
-	// delete's lists what was known of the whole record.
+	// Over lists the writes of this cell that the operation supersedes, as the highest seq in each log, sorted by log.
+	// The seq is that of a write to the cell, or the position that the officer's page had reached. A deletion lists
+	// what was known of the whole record.
 	Over []Pos
-	// Made is, in a record named by a natural key, a write of its existence that
-	// the writer saw: whether an absent record was deleted is judged by it. Zero
-	// where this entry writes the existence, or none was seen.
+	// Made is, for a record with a natural key, a write to its existence that the writer saw. It decides whether an
+	// absent record was deleted. It is zero if this entry writes the existence, or none was seen.
 	Made Pos
-	// Key opens the commitment of this operation alone. It is set in an entry of
-	// which another operation was erased, and nowhere else.
+	// Key opens this operation's commitment alone. It is set only if another operation of the entry was erased.
 	Key Key
-	// Erased is the commitment that stands in the place of a payload (Elem and
-	// Value) which was erased; zero while the payload is there.
+	// Erased is the commitment that replaces an erased payload (Elem and Value). It is zero while the payload is there.
 	Erased Hash
 }
 
@@ -79,22 +74,22 @@ type Pack struct {
 	Version uint32
 }
 
-// Pin says which history of a foreign log an entry means: the chain hash of Log
-// at Seq, the highest seq of it that the entry names.
+// Pin identifies one history of a log by its chain hash at Seq. In an entry, Log is another log and Seq is the highest
+// seq of it that the entry names.
 type Pin struct {
 	Log  LogID
 	Seq  uint64
 	Hash Hash
 }
 
-// Cite names a checkpoint by hub epoch and raft index. The zero Cite, in an
-// entry, is the one that the entry before it in its log cites.
+// Cite identifies a checkpoint by hub epoch and raft index. In an entry, the zero Cite means the same checkpoint as the
+// previous entry of the log.
 type Cite struct {
 	Epoch uint64
 	Index uint64
 }
 
-// Entry is one Save, whole.
+// Entry is one save by one officer: a group of operations that is appended to a log as a unit.
 type Entry struct {
 	Log     LogID
 	Seq     uint64 // from 1, without gaps
@@ -104,20 +99,18 @@ type Entry struct {
 	Pack    Pack
 	Epoch   uint64 // authority epoch; 0 until there is an authority log
 	Cites   Cite   // the newest checkpoint that its device held
-	// Pins has at most one pin for each foreign log that the operations name,
-	// sorted by log. A log may lack one if the checkpoint cited covers what is
-	// named of it.
+	// Pins has at most one pin for each other log that the operations name, sorted by log. A pin may be omitted if the
+	// cited checkpoint covers the named position.
 	Pins []Pin
 	Ops  []Op
-	// Key opens the commitments of all operations. It is no part of the
-	// structure that is hashed, and zero once an operation was erased.
+	// Key opens the commitments of all operations. It isn't hashed, and is zero once an operation has been erased.
 	Key Key
 }
 
-// Dot is the dot of the entry's i-th operation.
+// Dot returns the dot of the entry's i-th operation.
 func (e *Entry) Dot(i int) Dot { return Dot{Log: e.Log, Seq: e.Seq, Index: uint16(i)} }
 
-// Pos is the entry's place in its log.
+// Pos returns the entry's position in its log.
 func (e *Entry) Pos() Pos { return Pos{Log: e.Log, Seq: e.Seq} }
 
 // Records counts the records that the entry touches.
@@ -136,8 +129,7 @@ func (e *Entry) Records() int {
 	return len(names)
 }
 
-// Named is the foreign logs that the entry's operations name, each with the
-// highest seq named of it, sorted by log.
+// Named returns the highest seq that the entry's operations refer to in each other log, sorted by log.
 func (e *Entry) Named() []Pos {
 	highest := map[LogID]uint64{}
 	add := func(l LogID, seq uint64) {

@@ -2,14 +2,13 @@ package crdt
 
 import "slices"
 
-// Widen gives the operations that an order of erasure has to take for nothing that is
-// hidden to come back, those that it names among them, sorted. entries are all that
-// are held of the records concerned, under their names of today.
+// Widen extends an erasure order so that erasing doesn't bring superseded values back. It returns all the operations to
+// erase, including those in order, sorted. entries are all stored entries of the affected records, under their current
+// log names.
 //
-// An assign without its payload still replaces what it did. An operation of a set
-// without its payload does nothing, as its element isn't known any more: so what it
-// replaced of that element goes with it. Missing is what it replaced and isn't held:
-// once that comes, the order has to be widened again.
+// An erased assignment still supersedes what it did. An erased set operation does nothing, because its element is no
+// longer known, so the writes it superseded must be erased too. missing lists those that haven't arrived: when they do,
+// the order must be widened again.
 func (a *Authority) Widen(entries []*Entry, order []Dot, held Held) (all []Dot, missing []Pos) {
 	type element struct {
 		cell cellName

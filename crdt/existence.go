@@ -2,22 +2,21 @@ package crdt
 
 import "slices"
 
-// Existence is what is known of whether a record is.
+// Existence is whether a record exists, was deleted, or isn't known yet.
 type Existence uint8
 
-// What existence can be.
+// The states of a record's existence.
 const (
-	Unknown Existence = iota // nothing of its creation has arrived
+	Unknown Existence = iota // its creation hasn't arrived
 	Present
 	Deleted
-	// EditedAfter is a record that was deleted by someone who hadn't seen writes
-	// that stand in it. It stays hidden until a person restores or deletes it.
+	// EditedAfter means that the record was deleted by someone who hadn't seen some of its writes. It stays hidden
+	// until a person restores it or deletes it again.
 	EditedAfter
 )
 
-// existence judges what is visible of a record: the writes of its existence
-// cell, and those of all other cells. seen is what deletions have seen beside
-// those that stand.
+// existence derives a record's state from the visible writes of its existence cell (made) and of its other cells
+// (fields). seen is what superseded deletions had seen.
 func existence(made, fields []Write, seen []Pos) (is Existence, after []Write) {
 	erased := func(w Write) bool { return len(w.Value) == 0 }
 	if made = slices.DeleteFunc(slices.Clone(made), erased); len(made) == 0 {
@@ -30,7 +29,7 @@ func existence(made, fields []Write, seen []Pos) (is Existence, after []Write) {
 		seen = union(seen, w.Over)
 	}
 	for _, w := range fields {
-		same := func(d Write) bool { return d.Pos() == w.Pos() } // of one Save: it was known
+		same := func(d Write) bool { return d.Pos() == w.Pos() } // same entry, so the deletion knew of it
 		if !Covers(seen, w.Pos()) && !slices.ContainsFunc(made, same) {
 			after = append(after, w)
 		}
@@ -41,8 +40,8 @@ func existence(made, fields []Write, seen []Pos) (is Existence, after []Write) {
 	return Deleted, nil
 }
 
-// Existence judges by all that stands, whatever a checkpoint may hide. After
-// lists the writes that the deletion had not seen.
+// Existence returns whether the record exists, ignoring what checkpoints hide. after lists the writes that its deletion
+// hadn't seen.
 func (r *Record) Existence() (is Existence, after []Write) {
 	var fields []Write
 	for field, cell := range r.Cells {

@@ -8,46 +8,43 @@ import (
 	"slices"
 )
 
-// LapseAfterMS is after how much silence a device may be let lapse, in
-// milliseconds: 90 days.
+// LapseAfterMS is how long a device must be silent before it may stop counting for the floor: 90 days, in milliseconds.
 const LapseAfterMS = 90 * 24 * 60 * 60 * 1000
 
-// Ack is a device's statement of what it holds. It is signed by the device,
-// outside the logs; who hands it on has verified that.
+// Ack is a device's acknowledgement of the entries it has stored. The device signs it, outside the logs, and the caller
+// must verify that signature.
 type Ack struct {
 	Device      Device
 	Incarnation Incarnation
-	Number      uint64 // grows with each of the device's incarnation, so that none is heard twice
-	TimeMS      int64  // when the hub heard it
-	Held        []Pin  // heads held of all logs, sorted by log
+	Number      uint64 // increases within an incarnation, to prevent replays
+	TimeMS      int64  // when the hub received it
+	Held        []Pin  // its heads of all logs, sorted by log
 	Own         []Pin  // heads of its own logs, of every class, sorted by log
 }
 
-// ErrAck is wrapped by the refusals of Roll.Hear.
+// ErrAck is wrapped by the errors with which [Roll.Hear] refuses an acknowledgement.
 var ErrAck = errors.New("an acknowledgement that doesn't count")
 
-// Roll is the hub's account of who has acknowledged what. The floor is what every
-// counted device has. A device counts from its first acknowledgement at or above
-// the floor; a new one, a restored one and one that lapsed don't until then, and
-// judge no absence.
+// Roll is the hub's record of what each device has acknowledged. The floor is what every counted device has. A device
+// counts from its first acknowledgement at or above the floor. Until then a new, restored or lapsed device doesn't
+// count, and must not conclude that an absent record was deleted.
 type Roll struct {
 	Floor   []Pos
 	Devices map[Device]Standing
 }
 
-// Standing is a device's place in the roll.
+// Standing is what one device has acknowledged, and whether it counts for the floor.
 type Standing struct {
 	Counted     bool
 	Incarnation Incarnation
 	Number      uint64
-	TimeMS      int64 // when it was last heard
+	TimeMS      int64 // when its last acknowledgement arrived
 	Held        []Pos
 }
 
-// Hear takes an acknowledgement. held is what the hub holds: the acknowledgement
-// counts once the hub holds the device's own heads, and of the other logs as far
-// as the hub holds them. Errors wrap ErrAck: it was heard before, it is of an
-// incarnation that has ended, or it names another history than the hub's.
+// Hear records an acknowledgement; held looks up the hub's own logs. The hub must already have the device's own heads,
+// and records the other heads only where it has them too. Errors wrap ErrAck: the acknowledgement is a replay, comes
+// from an ended incarnation, or names a history that the hub doesn't have.
 func (r *Roll) Hear(a Ack, held Held) error {
 	s, known := r.Devices[a.Device]
 	if known && (a.Incarnation != s.Incarnation || a.Number <= s.Number) {
@@ -75,8 +72,8 @@ func (r *Roll) Hear(a Ack, held Held) error {
 	return nil
 }
 
-// Restored says that a device has begun a new incarnation: what it acknowledged
-// before is void, and what comes of it under the old one too.
+// Restored records that a device has begun a new incarnation. All acknowledgements of the old one, past and future,
+// become void.
 func (r *Roll) Restored(d Device, i Incarnation) {
 	if r.Devices == nil {
 		r.Devices = map[Device]Standing{}
@@ -84,16 +81,16 @@ func (r *Roll) Restored(d Device, i Incarnation) {
 	r.Devices[d] = Standing{Incarnation: i}
 }
 
-// Lapse stops a device from holding the floor back, and does nothing else. It
-// counts again from its next acknowledgement at or above the floor.
+// Lapse stops a device from holding the floor back, and has no other effect. The device counts again from its next
+// acknowledgement at or above the floor.
 func (r *Roll) Lapse(d Device) {
 	s := r.Devices[d]
 	s.Counted, s.Held = false, nil
 	r.Devices[d] = s
 }
 
-// Raise moves the floor to what every counted device has acknowledged of what the
-// hub holds, and gives what has moved. It never goes back.
+// Raise raises the floor to what every counted device has acknowledged, but not past the hub's heads. It returns the
+// positions that moved. The floor never goes back.
 func (r *Roll) Raise(heads []Pin) []Pos {
 	var moved []Pos
 	for _, h := range heads {
@@ -111,8 +108,7 @@ func (r *Roll) Raise(heads []Pin) []Pos {
 	return moved
 }
 
-// Due lists the devices that may be let lapse: silent for LapseAfterMS, while the
-// floor would be higher without them. Sorted.
+// Due returns, sorted, the devices that may be lapsed: they have been silent for LapseAfterMS and hold the floor back.
 func (r *Roll) Due(nowMS int64, heads []Pin) []Device {
 	var due []Device
 	for d, s := range r.Devices {
@@ -124,7 +120,7 @@ func (r *Roll) Due(nowMS int64, heads []Pin) []Device {
 	return due
 }
 
-// waitsFor says whether the floor would be higher without a device.
+// waitsFor reports whether the floor would be higher without a device.
 func (r *Roll) waitsFor(d Device, heads []Pin) bool {
 	with := Roll{Floor: r.Floor, Devices: maps.Clone(r.Devices)}
 	without := Roll{Floor: r.Floor, Devices: maps.Clone(r.Devices)}

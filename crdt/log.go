@@ -12,9 +12,8 @@ import (
 // Device names a device: the first 16 bytes of the SHA-256 of its seal key.
 type Device [16]byte
 
-// Incarnation is a random id that a device draws when its store begins: a
-// restored or copied store begins a new one and so never writes two histories
-// under one name.
+// Incarnation is a random id that a device picks when its store is created. A restored or copied store picks a new one,
+// so that it never writes a second history of the same log.
 type Incarnation [8]byte
 
 // Scope is what is replicated together: a commune ("c/03646"), a province
@@ -24,19 +23,18 @@ type Scope string
 // MaxScope is the longest scope name, in bytes.
 const MaxScope = 32
 
-// Class is the priority of a log. A chain forces an order, so each class is a
-// log of its own.
+// Class is a log's sync priority. A log's entries must travel in order, so each class has a log of its own.
 type Class uint8
 
 // The classes, most urgent first.
 const (
-	ClassControl Class = 0 // certificates, cuts, checkpoints
+	ClassControl Class = 0 // certificates, revocations, checkpoints
 	ClassUrgent  Class = 1 // urgent and citizen-facing
 	ClassRecords Class = 2 // what officers save
 	ClassBulk    Class = 3 // imports and history
 )
 
-// ClassBranch marks the class of a name that nobody can write under (BranchName).
+// ClassBranch is set in the class of a name made by [BranchName]. No entry can be written under such a name.
 const ClassBranch Class = 0x80
 
 // LogID names a log. It has one writer.
@@ -47,10 +45,9 @@ type LogID struct {
 	Class       Class
 }
 
-// BranchName is what the entries of a history are called that doesn't stand under its log's
-// name, from the first one that differs on: the same device and scope, an incarnation made of
-// that entry's chain hash, and a class that no entry is written in. Records that were made there
-// and saved again are named by it. Programs of before kept such histories, and peers may state them.
+// BranchName returns the name for the losing side of a forked log, given the chain hash of its first differing entry.
+// It has the same device and scope, an incarnation derived from that hash, and ClassBranch set. Records that were
+// created on that side and saved again are named by it. Older versions kept such histories, and peers may list them.
 func BranchName(l LogID, first Hash) LogID {
 	h := sha256.New()
 	h.Write([]byte("vungxa fork 1\x00"))
@@ -60,7 +57,7 @@ func BranchName(l LogID, first Hash) LogID {
 	return l
 }
 
-// Hash is a SHA-256 chain hash; the zero Hash stands before the first entry.
+// Hash is a SHA-256 chain hash. The zero Hash precedes a log's first entry.
 type Hash [32]byte
 
 // Head is how far a log goes: the seq of its last entry (from 1) and the chain
@@ -70,7 +67,7 @@ type Head struct {
 	Hash Hash
 }
 
-// Dot is the place of one operation: the index within entry seq of a log.
+// Dot identifies one operation by its log, its entry's seq and its index within that entry.
 type Dot struct {
 	Log   LogID
 	Seq   uint64
@@ -97,13 +94,12 @@ func ParseDevice(s string) (Device, error) {
 	return Device(b), nil
 }
 
-// String is for messages: device, incarnation, scope and class.
+// String formats the device, incarnation, scope and class for messages.
 func (l LogID) String() string {
 	return fmt.Sprintf("%s.%s/%s/%d", l.Device, l.Incarnation, l.Scope, l.Class)
 }
 
-// Compare orders logs by scope, class, device and incarnation: any total order
-// does, as long as every replica uses the same.
+// Compare orders logs by scope, class, device and incarnation. Any total order would do, if all replicas share it.
 func (l LogID) Compare(m LogID) int {
 	return cmp.Or(
 		strings.Compare(string(l.Scope), string(m.Scope)),

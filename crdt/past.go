@@ -5,13 +5,12 @@ import (
 	"slices"
 )
 
-// What an entry says of everyone's past counts, right or wrong: it could have said
-// it rightly, and where that past was dropped nobody can tell. But an entry that was
-// everyone's no later than what it names was judged by all while they held both:
-// what it said wrongly of its own future never counts.
+// A claim on entries that every device already had takes effect whether or not its pin is right: its author could have
+// pinned them correctly, and devices that have dropped them can't check. But if the floor passed the claiming entry no
+// later than the entries it names, every device checked the pin while it had both, so a wrong pin stays wrong.
 
-// Past is held for what an entry at p says: of what the floor had passed when it
-// hadn't passed the entry yet, all counts.
+// Past wraps held for checking the claims of the entry at p. Any position that the floor passed before it passed p
+// matches every pin.
 func (a *Authority) Past(p Pos, held Held) Held {
 	if a == nil {
 		return held
@@ -24,8 +23,8 @@ func (a *Authority) Past(p Pos, held Held) Held {
 	}
 }
 
-// passed says whether the floor has passed p before it passed by, in the chain or in
-// what is void by now: more checkpoints don't make that untrue.
+// passed reports whether the floor passed p before it passed by, in the chain or in void checkpoints. Further
+// checkpoints never make that untrue.
 func (a *Authority) passed(p, by Pos) bool {
 	if a == nil {
 		return false
@@ -40,7 +39,7 @@ func (a *Authority) passed(p, by Pos) bool {
 	})
 }
 
-// floored is the checkpoint by which the floor of the chain has passed a position.
+// floored returns the first checkpoint in the chain whose floor covers p.
 func floored(floors map[LogID][]cover, p Pos) (Cite, bool) {
 	steps := floors[p.Log]
 	i, _ := slices.BinarySearchFunc(steps, p.Seq, func(c cover, seq uint64) int { return cmp.Compare(c.seq, seq) })
@@ -50,7 +49,7 @@ func floored(floors map[LogID][]cover, p Pos) (Cite, bool) {
 	return steps[i].at, true
 }
 
-// flooredBy says whether the floor had passed a position at a checkpoint, void or not.
+// flooredBy reports whether the floor covered p as of a checkpoint, void or not.
 func (a *Authority) flooredBy(l *link, p Pos) bool {
 	for ; l != nil && !a.leads(l); l = l.prev {
 		if Covers(l.Floor, p) {
@@ -61,9 +60,8 @@ func (a *Authority) flooredBy(l *link, p Pos) bool {
 	return l != nil && ok && at.Compare(l.At) <= 0
 }
 
-// Covered looks again, after a checkpoint has come, at the claims that left a
-// pin to one, and at those on what the floor has passed, and says whether
-// anything counts now.
+// Covered rechecks the record's pending claims after a checkpoint has arrived, which may supply an omitted pin or raise
+// the floor past what they name. It reports whether any of them took effect.
 func (r *Record) Covered(a *Authority, held Held) bool {
 	changed := false
 	r.each(func(c Cell) Cell {

@@ -5,9 +5,8 @@ import (
 	"slices"
 )
 
-// Policy is a way of reading a cell of kind Assign: which of the writes that
-// stand is shown, and whether a person has to look. A pack may change it, as it
-// changes nothing that is stored.
+// Policy decides which of a cell's concurrent writes is shown, and whether a person has to review them. It applies to
+// cells of kind Assign. A pack may change it, because it affects nothing that is stored.
 type Policy uint8
 
 // The policies.
@@ -16,19 +15,16 @@ const (
 	Review               // the newest is shown, and differing writes wait for a person
 	Max                  // the largest value
 	Min                  // the smallest value
-	// Serial shows the first of all that was ever written, even if something has
-	// superseded it since: what was printed never changes. First is what the hub has
-	// confirmed, then what it committed earliest, then the earliest claim: a clock
-	// that is set back puts nothing before what the hub holds. More than one value
-	// waits for a person.
+	// Serial shows the first value ever written, even if it was superseded, because a printed number must never change.
+	// Confirmed writes come first, then those the hub committed earliest, then the earliest timestamp, so setting a
+	// clock back can't displace what the hub has. More than one value needs review.
 	Serial
-	// State is a step of a workflow: confirmed before provisional, then the
-	// newest. A step that was rejected isn't shown, nor what is built on it.
+	// State is for workflow steps: confirmed ones win over provisional ones, then the newest. A rejected step is
+	// hidden, along with the steps built on it.
 	State
 )
 
-// order sorts what is visible by what a policy prefers. Payloads that were erased
-// come last: there is nothing to show of them.
+// order sorts visible writes by the policy's preference. Erased ones come last, since they have nothing to show.
 func (rd Reader) order(sibs []Sibling, p Policy) {
 	by := newest
 	switch p {
@@ -46,7 +42,7 @@ func (rd Reader) order(sibs []Sibling, p Policy) {
 	})
 }
 
-// first orders by what the hub has said of a write, and last by what it claims.
+// first is the order of Serial: by the hub's confirmation and commit time, and only then by the write's own time.
 func (rd Reader) first(a, b Sibling) int {
 	return cmp.Or(
 		falseFirst(!rd.Authority.confirmed(a.Dot), !rd.Authority.confirmed(b.Dot)),
@@ -54,7 +50,7 @@ func (rd Reader) first(a, b Sibling) int {
 		cmp.Compare(serialTime(a), serialTime(b)), a.Dot.Compare(b.Dot))
 }
 
-// serialTime is the effective time, in an order in which what sorts last does.
+// serialTime maps the effective time so that 0, which must sort last, becomes the largest value.
 func serialTime(s Sibling) Stamp { return s.Time.At - 1 }
 
 func falseFirst(a, b bool) int {
@@ -67,7 +63,7 @@ func falseFirst(a, b bool) int {
 	return 1
 }
 
-// waits says whether a person has to look at what is visible.
+// waits reports whether a person has to review the visible writes.
 func (r Reading) waits(p Policy) bool {
 	if !r.Conflict {
 		return false

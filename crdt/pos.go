@@ -8,7 +8,7 @@ func find(ps []Pos, l LogID) (int, bool) {
 	return slices.BinarySearchFunc(ps, l, func(p Pos, l LogID) int { return p.Log.Compare(l) })
 }
 
-// seqOf is how far ps goes in a log; 0 where it doesn't name it.
+// seqOf returns the seq that ps has for a log, or 0 if it has none.
 func seqOf(ps []Pos, l LogID) uint64 {
 	if i, ok := find(ps, l); ok {
 		return ps[i].Seq
@@ -16,10 +16,10 @@ func seqOf(ps []Pos, l LogID) uint64 {
 	return 0
 }
 
-// Covers says whether ps, sorted by log, goes at least as far as p.
+// Covers reports whether ps, which is sorted by log, reaches p or beyond.
 func Covers(ps []Pos, p Pos) bool { return seqOf(ps, p.Log) >= p.Seq }
 
-// union is the larger seq per log of a and b, sorted by log.
+// union returns the larger seq of a and b for each log, sorted by log.
 func union(a, b []Pos) []Pos {
 	out := slices.Clone(a)
 	for _, p := range b {

@@ -5,28 +5,26 @@ import (
 	"slices"
 )
 
-// Reach is what may read differently once a checkpoint is applied: where a store
-// has to look, to read records before and after and tell the views of those that
-// have changed.
+// Reach describes which records may read differently once a checkpoint is applied. A store uses it to find the records
+// to compare before and after, so that it can notify its views of the changes.
 type Reach struct {
-	// Writes are the entries that are committed, witnessed, cut or ruled on.
+	// Writes are the entries that the checkpoint commits, witnesses, revokes or rules on.
 	Writes []Range
-	// Subjects are those whose cut reaches any log that Writes doesn't name too.
+	// Subjects are the revoked subjects, whose writes are also affected in logs that Writes doesn't list.
 	Subjects []Subject
-	// UnwitnessedMS are the claims that were too far ahead before, and are no
-	// longer, or, at the first checkpoint, are now: past the first, up to the second.
+	// UnwitnessedMS is the range (from, to] of timestamps that are no longer too far ahead or, at the first checkpoint,
+	// have become so.
 	UnwitnessedMS [2]int64
-	// BeforeMS is before when claims that cite nothing are suspect from now on, or no
-	// longer; 0: nothing changes.
+	// BeforeMS is the time before which writes that cite no checkpoint may become or cease to be suspect; 0 for no
+	// change.
 	BeforeMS int64
-	// Cited are the checkpoint itself, and those that go void or hold again with it:
-	// what entries that cite them say counts otherwise from now on.
+	// Cited lists the checkpoint itself and those that it makes void or valid again. Entries that cite them are
+	// affected.
 	Cited []Cite
-	// Heads are the logs of which the hub has said more: claims
-	// that leave a pin to a checkpoint, or that the floor passes, may count.
+	// Heads are the logs whose head or floor has advanced. Pending claims on them may take effect.
 	Heads []LogID
-	// Voids says that checkpoints which are held go void, or hold again: a store that
-	// keeps no index of all the above looks at every record.
+	// Voids is set if stored checkpoints become void or valid again. A store that doesn't index all of the above must
+	// then check every record.
 	Voids bool
 }
 
@@ -40,8 +38,8 @@ type Range struct {
 // end is the To of a range without end.
 const end = 1<<64 - 1
 
-// Reach is what applying a checkpoint may change. It is asked for before Apply. Of
-// one that is held, or that Apply refuses, it is nothing.
+// Reach returns what applying a checkpoint may change; call it before Apply. The result is empty for a checkpoint that
+// is already stored or doesn't fit the chain.
 func (a *Authority) Reach(c *Checkpoint) Reach {
 	if a.said(c.At) != nil {
 		return Reach{}
@@ -70,7 +68,7 @@ func (a *Authority) Reach(c *Checkpoint) Reach {
 	return r
 }
 
-// named is the logs whose heads a checkpoint stands for.
+// named returns the logs in the checkpoint's floor, and those with a head in its epoch up to it.
 func (l *link) named() []LogID {
 	named := map[LogID]bool{}
 	for _, p := range l.Floor {
@@ -84,8 +82,8 @@ func (l *link) named() []LogID {
 	return slices.SortedFunc(maps.Keys(named), LogID.Compare)
 }
 
-// along is what the checkpoints past one and up to another change; a is what was
-// said up to the first, and is spent.
+// along returns the combined reach of the checkpoints after from and up to to. a must be the state as of from, and is
+// modified.
 func (a *Authority) along(to, from *link) (r Reach) {
 	var path []*link
 	for ; to != from; to = to.prev {
@@ -103,14 +101,14 @@ func (r *Reach) join(s Reach) {
 	r.Cited, r.Heads = append(r.Cited, s.Cited...), append(r.Heads, s.Heads...)
 }
 
-// times is what the time of a checkpoint changes.
+// times adds the effects of the checkpoint's time.
 func (r *Reach) times(a *Authority, now *link) {
 	first := now
 	for first.prev != nil {
 		first = first.prev
 	}
 	switch {
-	case len(a.chain) == 0: // from now on there is something to be ahead of
+	case len(a.chain) == 0: // the first checkpoint introduces the time limits
 		r.UnwitnessedMS = [2]int64{now.TimeMS + MaxClaimAhead, maxMillis}
 		r.BeforeMS = first.TimeMS - MaxClaimBehind
 	case now.TimeMS != a.TimeMS:
@@ -121,7 +119,7 @@ func (r *Reach) times(a *Authority, now *link) {
 	}
 }
 
-// reach is what a checkpoint that follows the newest changes, but for its time.
+// reach returns the effects of a checkpoint that follows the newest, except those of its time.
 func (a *Authority) reach(c *Checkpoint) Reach {
 	r := Reach{Cited: []Cite{c.At}}
 	for _, h := range c.Heads {
@@ -145,15 +143,15 @@ func (a *Authority) reach(c *Checkpoint) Reach {
 	for _, v := range c.Verdicts {
 		to := v.Dot.Seq
 		if v.Ruling != Confirmed {
-			to = end // what is built on it falls, or rises, with it
+			to = end // later steps may be built on it
 		}
 		r.Writes = append(r.Writes, Range{v.Dot.Log, v.Dot.Seq, to})
 	}
 	return r
 }
 
-// Cell says whether a cell may read differently. It may say yes too often: a cut of
-// an officer reaches every cell that was ever overwritten.
+// Cell reports whether a cell may read differently. There are false positives: revoking an officer reaches every cell
+// that was ever overwritten.
 func (r Reach) Cell(c Cell) bool {
 	return slices.ContainsFunc(c.Writes, r.write) || slices.ContainsFunc(c.Over, r.past) ||
 		slices.ContainsFunc(c.Pending, func(p Claim) bool {
@@ -161,8 +159,8 @@ func (r Reach) Cell(c Cell) bool {
 		})
 }
 
-// Reading says it of what a cell reads before: where something is hidden, that may
-// be writes of the past, of which the cell keeps only places.
+// Reading is like Cell, for a cell's reading before the checkpoint. If something is hidden, a reading can contain
+// superseded writes, of which the cell keeps only the positions.
 func (r Reach) Reading(before Reading) bool {
 	return slices.ContainsFunc(before.Siblings, func(s Sibling) bool { return r.write(s.Write) }) ||
 		slices.ContainsFunc(before.Hidden, func(h Hidden) bool { return r.write(h.Write) })
@@ -178,7 +176,7 @@ func (r Reach) write(w Write) bool {
 		slices.ContainsFunc(r.Subjects, func(s Subject) bool { return (Cut{Subject: s}).past(w) })
 }
 
-// past says whether any entry of a prefix may be within reach.
+// past reports whether any entry up to p may be affected.
 func (r Reach) past(p Pos) bool {
 	return slices.ContainsFunc(r.Writes, func(in Range) bool { return in.Log == p.Log && in.From <= p.Seq }) ||
 		slices.ContainsFunc(r.Subjects, func(s Subject) bool {
@@ -186,8 +184,7 @@ func (r Reach) past(p Pos) bool {
 		})
 }
 
-// Differs says whether two readings of one cell show different things: another
-// value, another set of siblings, or another need for a person.
+// Differs reports whether two readings of one cell differ in their value, their siblings or their need for review.
 func (r Reading) Differs(s Reading) bool {
 	return r.Conflict != s.Conflict || r.Review != s.Review || r.Provisional != s.Provisional ||
 		!slices.EqualFunc(r.Siblings, s.Siblings, func(a, b Sibling) bool {

@@ -5,40 +5,37 @@ import (
 	"slices"
 )
 
-// Reader reads cells: it says what is shown of them under the checkpoints that
-// are held. What it says is a function of entries and checkpoints alone. The zero
-// Reader has heard of no checkpoint and takes each claim as it is.
+// Reader decides what is shown of a cell, given the known checkpoints. The result depends only on the entries and the
+// checkpoints. The zero Reader has no checkpoints, and trusts every timestamp.
 type Reader struct {
 	Authority *Authority
-	// Same says whether two values read as one (package normal); nil: as bytes.
+	// Same reports whether two values count as equal (see package normal). Nil compares bytes.
 	Same func(a, b []byte) bool
-	// Compare orders values for Max and Min; nil: as bytes.
+	// Compare orders values for Max and Min. Nil compares bytes.
 	Compare func(a, b []byte) int
-	// Prior gives every write of the cell that is read which is still held, by
-	// Authority.History. It is asked only where what stands doesn't tell: a write is hidden,
-	// or the policy is Serial. Nil: nothing of the past is held.
+	// Prior returns all stored writes of the cell being read (see [Authority.History]). It is called only if the
+	// surviving writes aren't enough: when a write is hidden, or the policy is Serial. Nil means no history.
 	Prior func() []Write
-	// Whole asks Prior of every cell that was ever overwritten, so that all that is
-	// hidden is named: for the page of one record. What is shown is the same.
+	// Whole calls Prior for every cell that was ever overwritten, so that all hidden writes are listed, as a record's
+	// page needs. It doesn't change what is shown.
 	Whole bool
-	swept []Pos        // what deletions of the record took with them; In fills it in
-	gone  func() []Pos // the same of all deletions whose entries are held; nil: none is
-	waits []Claim      // of the cell that is read
+	swept []Pos        // writes that deletions of the record removed; set by In
+	gone  func() []Pos // the same, from all stored deletions; may be nil
+	waits []Claim      // pending claims of the cell being read
 }
 
-// Reading is what a cell says.
+// Reading is the result of reading a cell: its visible writes, any conflict, and what is hidden.
 type Reading struct {
 	// Siblings are the writes that are visible, in the order of the policy: the
 	// first is shown.
 	Siblings    []Sibling
 	Conflict    bool     // visible values differ
-	Review      bool     // a person has to look
+	Review      bool     // a person has to review the conflict
 	Provisional bool     // the step that is shown isn't confirmed yet
-	Hidden      []Hidden // what stands, or stood, and is hidden
-	// Lost are places that something hidden has replaced and whose writes are no
-	// longer held: what they were, the hub knows.
+	Hidden      []Hidden // current or superseded writes that are hidden
+	// Lost are positions that a hidden write superseded and whose writes are no longer stored. The hub still has them.
 	Lost    []Pos
-	Waiting []Claim // supersessions that can't be judged yet
+	Waiting []Claim // claims that can't be checked yet
 }
 
 // Sibling is one visible write.
@@ -46,12 +43,11 @@ type Sibling struct {
 	Write
 	Time        Time
 	Provisional bool // under State: not confirmed
-	// Rests says that it replaced a write that is hidden: one that was cut away with
-	// its device, or, for a Reader that looks at the whole past, any.
+	// Rests is set if the write replaced one from a revoked device or, with Reader.Whole, any hidden write.
 	Rests bool
 }
 
-// Erased says that the payload was erased by law.
+// Erased reports whether the payload was erased, as the law can require.
 func (s Sibling) Erased() bool { return len(s.Value) == 0 }
 
 // Hidden is a write that isn't shown, and why.
@@ -60,7 +56,7 @@ type Hidden struct {
 	Why Why
 }
 
-// Shown is the value that is shown; nil where nothing is.
+// Shown returns the value to display, or nil if there is none.
 func (r Reading) Shown() []byte {
 	if len(r.Siblings) == 0 {
 		return nil
@@ -68,8 +64,8 @@ func (r Reading) Shown() []byte {
 	return r.Siblings[0].Value
 }
 
-// In gives the reader of a record's cells. prior gives the past of its existence
-// cell, as Prior does; nil: nothing of it is held.
+// In returns a Reader for the cells of r, which leaves out values that an earlier deletion removed. prior returns the
+// history of the existence cell, like Prior, and may be nil.
 func (rd Reader) In(r *Record, prior func() []Write) Reader {
 	made := rd
 	made.Prior = prior
@@ -118,7 +114,7 @@ func (rd Reader) compare(a, b []byte) int {
 	return rd.Compare(a, b)
 }
 
-// differ says whether values stand side by side that don't read as one.
+// differ reports whether the siblings have different values.
 func (rd Reader) differ(sibs []Sibling) bool {
 	same := rd.Same
 	if same == nil {
@@ -129,17 +125,15 @@ func (rd Reader) differ(sibs []Sibling) bool {
 	})
 }
 
-// rests says whether a write has replaced one that is hidden, here or only where
-// it was made. Where the past isn't always looked at, only what each reader can
-// tell counts, so that all tell the same.
+// rests reports whether a write replaced a hidden one, even one that never arrived here. Without Whole it uses only
+// what every reader knows, so that all agree.
 func (rd Reader) rests(w Write, waits []Claim, hidden []Hidden) bool {
 	return rd.Whole && slices.ContainsFunc(hidden, func(h Hidden) bool { return Covers(w.Over, h.Pos()) }) ||
 		slices.ContainsFunc(w.Over, rd.Authority.cutAway) ||
 		slices.ContainsFunc(waits, func(c Claim) bool { return c.By == w.Dot && rd.Authority.cutAway(c.Over) })
 }
 
-// Set reads a set: the elements that are in it, sorted. Prior gives the past of
-// an element; nil: nothing of it is held.
+// Set returns the elements of a set, sorted. prior returns an element's history, and may be nil.
 func (rd Reader) Set(set map[string]Cell, prior func(elem string) []Write) []string {
 	var elems []string
 	for elem, cell := range set {
@@ -155,14 +149,14 @@ func (rd Reader) Set(set map[string]Cell, prior func(elem string) []Write) []str
 	return elems
 }
 
-// Present reads an element of a set, or the existence of a record: add wins.
+// Present reports whether a set element, or a record's existence cell, is present. An add wins over a removal.
 func (rd Reader) Present(c Cell) bool {
 	visible, _, _ := rd.visible(c, LWW)
 	return present(visible)
 }
 
-// Existence reads whether a record is. Prior gives the past of its cells: field,
-// and element of a set. Nil: nothing of the past is held.
+// Existence returns whether a record exists under the checkpoints, and the writes that its deletion hadn't seen. prior
+// returns the history of a field or set element, and may be nil.
 func (rd Reader) Existence(r *Record, prior func(field uint32, elem string) []Write) (is Existence, after []Write) {
 	var hidden []Hidden
 	at := func(field uint32, elem string, c Cell) (visible []Write) {

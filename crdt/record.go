@@ -6,35 +6,34 @@ import (
 	"slices"
 )
 
-// Write is a write that stands in a cell.
+// Write is one operation's value in a cell, with its author and time.
 type Write struct {
 	Dot     Dot
-	Stamp   Stamp  // what its device's clock claimed
+	Stamp   Stamp  // the time by its device's clock
 	Officer string // who was signed in
 	Epoch   uint64 // the authority epoch that its entry names
 	Cite    Cite   // the checkpoint that its device held; zero: none
-	// Over is what it replaced, as far as that counts: one (log, highest seq) per
-	// log. What it was, the history tells: the newest write of this cell (of this
-	// record, in a delete) at or below each.
+	// Over is what the write superseded, without pending claims, as the highest seq in each log. The replaced value is
+	// the newest write to this cell (or, for a deletion, to this record) at or below each position.
 	Over  []Pos
 	Value []byte // canonical CBOR; empty where the payload was erased
 }
 
-// Pos is the place of the write's entry.
+// Pos returns the position of the write's entry.
 func (w Write) Pos() Pos { return Pos{Log: w.Dot.Log, Seq: w.Dot.Seq} }
 
 // Cell is one field of one record, or one element of a set. Its state is a
 // function of the set of operations applied and of what is held, not of the
 // order of arrival.
 type Cell struct {
-	// Writes are those that no write has superseded: newest claim first, then the
-	// larger dot. What is shown of them, a Reader says.
+	// Writes are those that no write has superseded, newest stamp first, then the larger dot. A Reader decides which of
+	// them is shown.
 	Writes []Write
 	// Over is the union of what the cell's writes supersede: one (log, highest
 	// seq) per log, sorted by log. A write at or below it is superseded,
 	// whether it arrived before or comes later.
 	Over []Pos
-	// Pending are the supersessions that wait for what they name, sorted.
+	// Pending are the claims that wait for the entries they name, sorted.
 	Pending []Claim
 }
 
@@ -47,7 +46,7 @@ type Record struct {
 	Sets       map[uint32]map[string]Cell // fields of kind Set: by element
 }
 
-// NewRecord is a record of which nothing is known yet.
+// NewRecord returns a record without any cells.
 func NewRecord(scope Scope, collection string, ref Ref) *Record {
 	return &Record{
 		Ref: ref, Scope: scope, Collection: collection,
@@ -55,8 +54,8 @@ func NewRecord(scope Scope, collection string, ref Ref) *Record {
 	}
 }
 
-// Clone is a copy whose cells can be changed without changing r's. Values are
-// shared: nothing changes a value, or what a write replaced, in place.
+// Clone returns a copy whose cells can be changed without changing r's. Values and Write.Over are shared, because they
+// are never modified in place.
 func (r *Record) Clone() *Record {
 	c := NewRecord(r.Scope, r.Collection, r.Ref)
 	for f, cell := range r.Cells {
@@ -95,11 +94,9 @@ func (r *Record) all(f func(Cell)) {
 	})
 }
 
-// Apply merges the entry's i-th operation into the record. Applying one twice
-// changes nothing, and of one whose payload was erased the whole form stays: where
-// an act of erasure takes it away, the caller does, of what is held and of what
-// comes. What the entry cites is filled in from the entries before it (Entry.Citing), and
-// held is that of Authority.Past.
+// Apply merges the entry's i-th operation into the record. Applying it twice changes nothing. Applying an erased copy
+// keeps a payload that is already there, so the caller must carry out an erasure itself, on stored and on incoming
+// entries. e.Cites must have been filled in by [Entry.Citing], and held must come from [Authority.Past].
 func (r *Record) Apply(e *Entry, i int, held Held) {
 	op := &e.Ops[i]
 	if op.Kind == Assign {
@@ -108,7 +105,7 @@ func (r *Record) Apply(e *Entry, i int, held Held) {
 		return
 	}
 	if op.Erased != (Hash{}) {
-		return // an erasure takes all that was said of an element, so nothing is left to supersede
+		return // erasing an element erases all its writes, so nothing is left to supersede
 	}
 	if r.Sets[op.Field] == nil {
 		r.Sets[op.Field] = map[string]Cell{}
@@ -118,8 +115,7 @@ func (r *Record) Apply(e *Entry, i int, held Held) {
 	set[string(op.Elem)] = set[string(op.Elem)].apply(w, waits)
 }
 
-// write is the entry's i-th operation as a write, and what of its supersessions
-// has to wait.
+// write returns the entry's i-th operation as a write, and those of its claims that have to wait.
 func (e *Entry) write(i int, held Held) (Write, []Claim) {
 	counts, waits := e.judge(i, held)
 	return Write{
@@ -144,7 +140,7 @@ func (c Cell) apply(w Write, waits []Claim) Cell {
 	return merged.settle()
 }
 
-// settle takes away the writes that are superseded, and orders the rest.
+// settle removes the superseded writes and sorts the rest.
 func (c Cell) settle() Cell {
 	c.Writes = slices.DeleteFunc(c.Writes, func(w Write) bool { return Covers(c.Over, w.Pos()) })
 	slices.SortFunc(c.Writes, func(a, b Write) int {
@@ -153,8 +149,7 @@ func (c Cell) settle() Cell {
 	return c
 }
 
-// Known is what a writer who has seen all of the cell supersedes: everything
-// already superseded, and the writes that stand.
+// Known returns what a writer who has seen the whole cell supersedes: its surviving writes, and all they superseded.
 func (c Cell) Known() []Pos {
 	known := c.Over
 	for _, w := range c.Writes {
@@ -163,7 +158,7 @@ func (c Cell) Known() []Pos {
 	return known
 }
 
-// Conflict says whether writes with different values stand side by side.
+// Conflict reports whether the cell has concurrent writes with different values.
 func (c Cell) Conflict() bool {
 	for _, w := range c.Writes {
 		if !bytes.Equal(w.Value, c.Writes[0].Value) {
@@ -173,19 +168,18 @@ func (c Cell) Conflict() bool {
 	return false
 }
 
-// Known is what a reader of the whole record has seen, per log.
+// Known returns, for each log, the highest seq that a reader of the whole record has seen.
 func (r *Record) Known() []Pos {
 	var known []Pos
 	r.all(func(c Cell) { known = union(known, c.Known()) })
 	return known
 }
 
-// Exists says whether the record has been created and not deleted: one standing
-// creation is enough. A record some of whose writes arrived before its creation
-// did is kept and not shown.
+// Exists reports whether the record has been created and not deleted; one surviving creation is enough. Writes that
+// arrive before the record's creation are kept, but not shown.
 func (r *Record) Exists() bool { return present(r.Cells[FieldExistence].Writes) }
 
-// present is add-wins: one write that says so is enough.
+// present reports whether any write is True, so that an add wins.
 func present(ws []Write) bool {
 	return slices.ContainsFunc(ws, func(w Write) bool { return bytes.Equal(w.Value, []byte{True}) })
 }

@@ -13,13 +13,13 @@ import (
 type Ref struct {
 	Dot   Dot
 	Key   [16]byte
-	Scope Scope // of a key; a dot has its log's
+	Scope Scope // set with Key; a dot's scope is that of its log
 }
 
-// RecordID is a Ref in 16 bytes, for store keys and for the world outside.
+// RecordID is the 16-byte hash of a Ref, used in store keys and external interfaces.
 type RecordID [16]byte
 
-// RefByKey names a record by its source's own key: never a personal identifier.
+// RefByKey returns the Ref for a natural key, which is the data source's own key and never a personal identifier.
 func RefByKey(scope Scope, collection, key string) Ref {
 	h := sha256.New()
 	for _, part := range []string{"vungxa record key 1", string(scope), collection, key} {
@@ -31,12 +31,11 @@ func RefByKey(scope Scope, collection, key string) Ref {
 	return Ref{Key: [16]byte(h.Sum(nil)), Scope: scope}
 }
 
-// ByKey says whether the record is named by a natural key.
+// ByKey reports whether the record is named by a natural key.
 func (r Ref) ByKey() bool { return r.Key != [16]byte{} }
 
-// ID is the record's id: a hash of the key, or of the creation dot, and either
-// way of the scope. So an entry of one scope can't name a record of another,
-// whatever key it makes up.
+// ID returns the hash of the record's scope and its key or creation dot. Because the scope is included, an entry can't
+// name a record of another scope, whatever key it makes up.
 func (r Ref) ID() RecordID {
 	h := sha256.New()
 	if r.ByKey() {

@@ -5,11 +5,10 @@ import (
 	"slices"
 )
 
-// Same gives the records that people say are one with a record, itself among
-// them, sorted: the first gives the group its id. edges lists the ids in a
-// record's SameAs set. Both records of a pair name each other, by one Save, and
-// the pair counts while both do: so the group is the same whichever of its records
-// it is asked of, and taking either out undoes it.
+// Same returns the group of records that people have marked as duplicates of id, including id, sorted. The first is the
+// group's id. edges returns the ids in a record's SameAs set. One save makes both records of a pair name each other,
+// and the pair counts only while both do. So every member yields the same group, and removing either direction undoes
+// the pair.
 func Same(id RecordID, edges func(RecordID) []RecordID) []RecordID {
 	named := map[RecordID]map[RecordID]bool{}
 	names := func(id RecordID) map[RecordID]bool {
@@ -33,7 +32,7 @@ func Same(id RecordID, edges func(RecordID) []RecordID) []RecordID {
 	return group
 }
 
-// SameAsElem is a record's id as an element of SameAs: a CBOR byte string of 16.
+// SameAsElem encodes a record's id as an element of the SameAs set: a CBOR byte string of 16 bytes.
 func SameAsElem(id RecordID) []byte { return append([]byte{0x50}, id[:]...) }
 
 // ParseSameAs reads what SameAsElem writes.
@@ -44,8 +43,7 @@ func ParseSameAs(elem []byte) (RecordID, bool) {
 	return RecordID(elem[1:]), true
 }
 
-// Group reads one field of several records that are the same, as if all that is
-// visible in them stood in one cell.
+// Group reads one field of several duplicate records, as if all their visible writes were in one cell.
 func (rd Reader) Group(cells []Cell, priors []func() []Write, p Policy) Reading {
 	var all Reading
 	for i, c := range cells {

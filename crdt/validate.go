@@ -6,15 +6,13 @@ import (
 	"slices"
 )
 
-// Errors of Validate and of encoding: every one wraps ErrEntry; ErrTooLarge is
-// wrapped where a smaller Save would do.
+// Errors of Validate and of encoding. All wrap ErrEntry, and wrap ErrTooLarge if a smaller save would succeed.
 var (
 	ErrEntry    = errors.New("malformed entry")
 	ErrTooLarge = fmt.Errorf("%w: too large for one save", ErrEntry)
 )
 
-// Validate holds an entry to what its form promises, whoever wrote it. It does
-// not judge the domain: a value may be nonsense and still be an entry.
+// Validate checks that an entry is well formed, whoever wrote it. It doesn't check that the values make sense.
 func (e *Entry) Validate() error {
 	switch {
 	case e.Seq == 0:
@@ -49,8 +47,8 @@ func (e *Entry) Validate() error {
 	return e.validateKeys()
 }
 
-// isName says whether s can name a collection or a pack. Names are parts of
-// store keys: one must never hold another's end.
+// isName reports whether s can name a collection or a pack. Names go into store keys, so they must not contain a
+// separator.
 func isName(s string) bool {
 	for _, r := range s {
 		if (r < 'a' || r > 'z') && (r < '0' || r > '9') && r != '-' && r != '_' {
@@ -120,7 +118,7 @@ func isBool(value []byte) bool {
 	return len(value) == 1 && (value[0] == True || value[0] == False)
 }
 
-// isRecordID says whether elem is a byte string of 16, in CBOR.
+// isRecordID reports whether elem is a CBOR byte string of 16 bytes.
 func isRecordID(elem []byte) bool { return len(elem) == 17 && elem[0] == 0x50 }
 
 func (e *Entry) validateOver(op *Op) error {
@@ -145,7 +143,7 @@ func (e *Entry) validateOver(op *Op) error {
 	return nil
 }
 
-// validatePins holds each pin to the highest seq that is named of its log.
+// validatePins checks that each pin is at the highest seq that the entry names in its log.
 func (e *Entry) validatePins() error {
 	if len(e.Pins) > MaxPins {
 		return fmt.Errorf("%d pins; at most %d", len(e.Pins), MaxPins)
@@ -168,8 +166,7 @@ func (e *Entry) validatePins() error {
 	return nil
 }
 
-// validateKeys: the entry has one key, or, once an operation was erased, those
-// that stay have one each.
+// validateKeys checks that the entry has one key or, after an erasure, one for each remaining operation.
 func (e *Entry) validateKeys() error {
 	erased := slices.ContainsFunc(e.Ops, func(op Op) bool { return op.Erased != Hash{} })
 	if erased && e.Key != (Key{}) {

@@ -2,18 +2,18 @@ package crdt
 
 import "slices"
 
-// visible divides what was written to a cell into what may be shown and what is
-// hidden. Lost are the places that something hidden replaced and Prior lacks.
+// visible splits a cell's writes into visible and hidden ones. lost lists the positions that a hidden write superseded
+// and that Prior lacks.
 func (rd Reader) visible(c Cell, p Policy) (visible []Write, hidden []Hidden, lost []Pos) {
 	rd.waits = c.Pending
 	visible, hidden, lost = rd.standing(c, p)
 	past := func(w Write) bool {
 		return !slices.ContainsFunc(c.Writes, func(s Write) bool { return s.Dot == w.Dot })
 	}
-	if rd.gone != nil && slices.ContainsFunc(visible, past) { // a compacted record has forgotten what took the past
+	if rd.gone != nil && slices.ContainsFunc(visible, past) { // compaction may have dropped the deletions
 		rd.swept = union(rd.swept, rd.gone())
 	}
-	for _, w := range slices.Backward(visible) { // of numbers, what one that was swept had replaced goes too
+	for _, w := range slices.Backward(visible) { // under Serial, what a swept write replaced is swept too
 		if p == Serial && Covers(rd.swept, w.Pos()) {
 			rd.swept = union(rd.swept, rd.over(w))
 		}
@@ -24,14 +24,12 @@ func (rd Reader) visible(c Cell, p Policy) (visible []Write, hidden []Hidden, lo
 	return visible, hidden, lost
 }
 
-// standing tells them apart by checkpoints alone.
+// standing splits a cell's writes into visible and hidden ones by the checkpoints alone, ignoring deletions.
 //
-// Mostly nothing is hidden, and what stands is visible. Otherwise what is visible
-// is judged from the whole history: a write is, unless it is hidden or another
-// write that counts has superseded it. Every visible write counts, and of the
-// hidden ones those on which one that counts is built: whoever built on it has
-// taken over what it replaced. What a device wrote past its cut never counts, so
-// that it is the same whether those entries came before the cut or never.
+// Usually nothing is hidden, and the surviving writes are visible. Otherwise the whole history decides: a write is
+// visible unless it is hidden or was superseded by a write that counts. Every write that isn't hidden counts. So does a
+// hidden one that a counting write builds on, whose author thereby accepted what it replaced. A write past its device's
+// revocation never counts, so that it doesn't matter whether that entry ever arrived.
 func (rd Reader) standing(c Cell, p Policy) (visible []Write, hidden []Hidden, lost []Pos) {
 	hidden = rd.drop(c.Writes, p)
 	if p != Serial && !rd.Whole && len(hidden) == 0 && !rd.undercut(c, p) {
@@ -55,12 +53,10 @@ func (rd Reader) standing(c Cell, p Policy) (visible []Write, hidden []Hidden, l
 	return visible, hidden, lost
 }
 
-// replaced says whether a write has replaced anything: a compacted cell has
-// forgotten so, and its writes have not.
+// replaced reports whether a write superseded anything. Compaction clears a cell's Over, but not that of its writes.
 func replaced(w Write) bool { return len(w.Over) > 0 }
 
-// undercut says whether the cell's structure may rest on something hidden that
-// doesn't stand any more.
+// undercut reports whether a hidden write, since superseded, may have shaped the cell.
 func (rd Reader) undercut(c Cell, p Policy) bool {
 	a := rd.Authority
 	if a == nil {
@@ -72,8 +68,7 @@ func (rd Reader) undercut(c Cell, p Policy) bool {
 	}) || slices.ContainsFunc(c.Pending, a.ended)
 }
 
-// over is what of a write's claims holds, those among them that were waiting for
-// what has been cut away since.
+// over returns what a write effectively supersedes, including pending claims on entries that have since been revoked.
 func (rd Reader) over(w Write) []Pos {
 	over := w.Over
 	for _, claim := range rd.waits {
@@ -84,7 +79,7 @@ func (rd Reader) over(w Write) []Pos {
 	return rd.Authority.counts(over)
 }
 
-// drop gives the writes that are hidden.
+// drop returns the writes that are hidden.
 func (rd Reader) drop(all []Write, p Policy) []Hidden {
 	if rd.Authority == nil {
 		return nil
@@ -101,8 +96,7 @@ func (rd Reader) drop(all []Write, p Policy) []Hidden {
 	return hidden
 }
 
-// dropBuilt adds the steps that were built on a rejected one by someone whose
-// device didn't hold the rejection yet: they fall together.
+// dropBuilt also hides the steps that were built on a rejected step before their device knew of the rejection.
 func (rd Reader) dropBuilt(all []Write, hidden []Hidden) []Hidden {
 	type fallen struct {
 		at Pos
@@ -110,7 +104,7 @@ func (rd Reader) dropBuilt(all []Write, hidden []Hidden) []Hidden {
 	}
 	var down []fallen
 	for _, h := range hidden {
-		if h.Why == RejectedBy && !rd.Authority.cutAway(h.Pos()) { // what was cut away may not be here to fall
+		if h.Why == RejectedBy && !rd.Authority.cutAway(h.Pos()) { // revoked entries may never have arrived
 			down = append(down, fallen{h.Pos(), rd.Authority.verdicts[h.Dot].at})
 		}
 	}
@@ -125,7 +119,7 @@ func (rd Reader) dropBuilt(all []Write, hidden []Hidden) []Hidden {
 	return hidden
 }
 
-// counted is the union of what the writes that count supersede.
+// counted returns the union of what the writes that count supersede.
 func (rd Reader) counted(all []Write, hidden []Hidden) []Pos {
 	var over []Pos
 	count := func(w Write) { over = union(over, rd.over(w)) }
@@ -147,8 +141,7 @@ func (rd Reader) counted(all []Write, hidden []Hidden) []Pos {
 	return over
 }
 
-// counting gives writes with what of their claims holds: what a deletion took is
-// judged by that.
+// counting returns the writes with Over set to what they effectively supersede, which decides what a deletion removed.
 func (rd Reader) counting(c Cell, ws []Write) []Write {
 	if rd.Authority == nil || len(rd.Authority.cuts) == 0 {
 		return ws
@@ -160,10 +153,9 @@ func (rd Reader) counting(c Cell, ws []Write) []Write {
 	return ws
 }
 
-// seenOnce is what deletions have seen that don't stand any more, as far as it holds. A
-// record that is named by a key can be made anew by someone who knows nothing of its
-// past; who deletes that one has not seen the old values either, and they are gone all
-// the same. Where something of the existence is hidden, only what is visible tells.
+// seenOnce returns what the record's superseded deletions had seen. A record with a natural key can be recreated by
+// someone who knows nothing of its past. Deleting it again doesn't cover the old values, but they must stay deleted. If
+// a write to the existence cell is hidden, only the visible writes decide.
 func (rd Reader) seenOnce(r *Record, hidden []Hidden) []Pos {
 	if !r.Ref.ByKey() || len(hidden) > 0 {
 		return nil
@@ -208,8 +200,7 @@ func without(all []Write, hidden []Hidden) []Write {
 	})
 }
 
-// History gives the writes that entries made to one cell of a record, for a
-// Reader's Prior.
+// History returns the writes that entries made to one cell of a record, for use as a Reader's Prior.
 func (a *Authority) History(entries []*Entry, held Held, id RecordID, field uint32, elem string) []Write {
 	var past []Write
 	for _, e := range entries {

@@ -5,12 +5,10 @@ import (
 	"slices"
 )
 
-// What a device writes: operations that list what was seen, and the pins that
-// say of which history.
+// This file builds what a device writes: operations that list what their author had seen, and the entry's pins.
 
-// Seen is the part of Known that a reader who had seen only seen could know: a nil
-// seen is everything. Where a log has written to the cell since, it goes as far as
-// was seen, which need not be the place of a write of this cell.
+// Seen returns [Cell.Known] limited to the positions in seen; nil means no limit. Where a log has written to the cell
+// since, the result is the seen position, which need not be a write to this cell.
 func (c Cell) Seen(seen []Pos) []Pos {
 	if seen == nil {
 		return c.Known()
@@ -24,8 +22,7 @@ func (c Cell) Seen(seen []Pos) []Pos {
 	return known
 }
 
-// Assign makes the operation that gives a field a value, by someone who had seen
-// only seen of the record; nil is everything.
+// Assign returns the operation that sets a field. It supersedes only the writes up to seen, or all if seen is nil.
 func (r *Record) Assign(field uint32, value []byte, seen []Pos) Op {
 	return Op{
 		Collection: r.Collection, Record: r.Ref, Field: field, Value: value,
@@ -33,7 +30,7 @@ func (r *Record) Assign(field uint32, value []byte, seen []Pos) Op {
 	}
 }
 
-// Put makes the operation that puts an element into a set, or takes it out.
+// Put returns the operation that adds an element to a set, or removes it.
 func (r *Record) Put(field uint32, elem []byte, present bool, seen []Pos) Op {
 	cell := r.Sets[field][string(elem)]
 	return Op{
@@ -42,8 +39,7 @@ func (r *Record) Put(field uint32, elem []byte, present bool, seen []Pos) Op {
 	}
 }
 
-// Create makes the operation that creates the record, or restores it: it
-// supersedes the deletions that were seen.
+// Create returns the operation that creates or restores the record. It supersedes the deletions that were seen.
 func (r *Record) Create(seen []Pos) Op {
 	return Op{
 		Collection: r.Collection, Record: r.Ref, Field: FieldExistence, Value: boolean(true),
@@ -51,8 +47,8 @@ func (r *Record) Create(seen []Pos) Op {
 	}
 }
 
-// Delete makes the operation that deletes the record. It lists all that was seen
-// of it, so that what was not seen can be told: "edited after deletion".
+// Delete returns the operation that deletes the record. It lists everything seen of the record, so that concurrent
+// edits can be detected ([EditedAfter]).
 func (r *Record) Delete(seen []Pos) Op {
 	var over []Pos
 	var standing []Write
@@ -63,10 +59,9 @@ func (r *Record) Delete(seen []Pos) Op {
 	}
 }
 
-// fit cuts what an operation supersedes down to MaxOver logs, so that no device can
-// freeze a cell by writing it under many incarnations: first goes what stands, the
-// newest claims before others, and last what was superseded before. A write that is
-// left out stays beside the new one, for all to see, and the next Save takes it.
+// fit trims what an operation supersedes to MaxOver logs, so that no device can freeze a cell by writing to it under
+// many incarnations. It prefers logs with surviving writes, newest first. A write that is left out stays visible beside
+// the new one, and the next save supersedes it.
 func fit(over []Pos, standing []Write) []Pos {
 	if len(over) <= MaxOver {
 		return over
@@ -82,8 +77,7 @@ func fit(over []Pos, standing []Write) []Pos {
 	return over
 }
 
-// made is a write of the existence of a record that is named by a key: the newest
-// creation, or else what stands.
+// made returns Op.Made for a record with a natural key: its newest creation, or else its newest existence write.
 func (r *Record) made() Pos {
 	writes := r.Cells[FieldExistence].Writes
 	if !r.Ref.ByKey() || len(writes) == 0 {
@@ -102,9 +96,8 @@ func boolean(b bool) []byte {
 	return []byte{False}
 }
 
-// PinsOf gives the pins that an entry must carry: for each foreign log that it
-// names, what is held of it there. A log whose entries were dropped below the
-// floor gets none: the checkpoint that the entry cites covers it.
+// PinsOf returns the pins that the entry must carry: the stored hash at each position it names in another log. A
+// position that was dropped below the floor gets no pin, because the cited checkpoint covers it.
 func (e *Entry) PinsOf(held Held) []Pin {
 	var pins []Pin
 	for _, p := range e.Named() {

@@ -18,11 +18,10 @@ import (
 // Version is the version of the rules.
 const Version = 1
 
-// Same says whether two values, canonical CBOR, read as one.
+// Same reports whether two canonical CBOR values are equal after normalisation.
 func Same(a, b []byte) bool { return bytes.Equal(a, b) || Form(a) == Form(b) }
 
-// Form is the normal form of a value, canonical CBOR: values with one form read
-// as one. It is for comparing, not for showing.
+// Form returns the normal form of a canonical CBOR value. It is meant for comparing values, not for showing them.
 func Form(value []byte) string {
 	if text, ok := textOf(value); ok {
 		return "t" + Text(text)
@@ -33,9 +32,8 @@ func Form(value []byte) string {
 	return "v" + string(value)
 }
 
-// Text is the normal form of a text: NFC, one space for every run of spaces and
-// none at the ends, tones where the newer convention puts them, and a text that
-// is nothing but a number in one form.
+// Text returns the normal form of a text: NFC, with spaces trimmed and collapsed, and tone marks placed by the newer
+// convention. A text that is just a number is normalised by [Number].
 func Text(s string) string {
 	s = strings.Join(strings.FieldsFunc(norm.NFC.String(s), unicode.IsSpace), " ")
 	if number, ok := Number(s); ok {

@@ -9,10 +9,9 @@ import (
 	"unicode/utf8"
 )
 
-// Number is the one form of a text that is a number and nothing else: no signs
-// between groups of three, a point before the fraction, no zeros at its end. A
-// single separator before exactly three digits could be either, so such a text is
-// no number here. Zeros in front stay: they belong to codes.
+// Number returns the normal form of a text that is just a number: no thousands separators, a point before the fraction,
+// and no trailing zeros in the fraction. A single separator before exactly three digits is ambiguous, so such a text
+// isn't treated as a number. Leading zeros stay, because they matter in codes.
 func Number(s string) (string, bool) {
 	sign, rest := "", s
 	if strings.HasPrefix(s, "-") {
@@ -42,8 +41,7 @@ func onlySeparators(r rune) rune {
 	return -1
 }
 
-// divide finds the fraction: what follows the last separator, if that one is
-// another than those between the groups before it.
+// divide splits off the fraction, which follows the last separator if that differs from the thousands separators.
 func divide(parts []string, separators string) (whole, fraction string, ok bool) {
 	n := len(separators)
 	switch {
@@ -59,7 +57,7 @@ func divide(parts []string, separators string) (whole, fraction string, ok bool)
 	return "", "", false
 }
 
-// grouped says whether all groups but the first have three digits.
+// grouped reports whether the parts are groups of thousands: up to three digits in the first, three in the others.
 func grouped(parts []string) bool {
 	for _, p := range parts[1:] {
 		if len(p) != 3 {
@@ -69,7 +67,7 @@ func grouped(parts []string) bool {
 	return len(parts[0]) <= 3
 }
 
-// textOf is the text of a canonical CBOR text string.
+// textOf returns the content of a canonical CBOR text string.
 func textOf(value []byte) (string, bool) {
 	major, n, rest, ok := head(value)
 	if !ok || major != 3 || uint64(len(rest)) != n || !utf8.Valid(rest) {
@@ -78,8 +76,7 @@ func textOf(value []byte) (string, bool) {
 	return string(rest), true
 }
 
-// numberOf is the decimal form of a CBOR integer or finite float: 1 and 1.0 are
-// one number.
+// numberOf returns the decimal form of a CBOR integer or finite float, so that 1 and 1.0 are equal.
 func numberOf(value []byte) (string, bool) {
 	major, n, rest, ok := head(value)
 	switch {
@@ -112,7 +109,7 @@ func floatOf(value []byte, bits uint64) (float64, bool) {
 	return 0, false
 }
 
-// half is an IEEE 754 binary16 (RFC 8949, appendix D).
+// half decodes an IEEE 754 binary16 (RFC 8949, appendix D).
 func half(bits uint16) float64 {
 	exponent, fraction := int(bits>>10&0x1f), float64(bits&0x3ff)
 	f := math.Ldexp(fraction, -24)

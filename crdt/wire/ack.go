@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// MaxAck is the size of an encoded acknowledgement in bytes.
+// MaxAck is the largest size of an encoded acknowledgement, in bytes.
 const MaxAck = 1 << 20
 
 // Ack is an acknowledgement and its device's signature over it.
@@ -39,8 +39,7 @@ type scopedLog struct {
 	Log   logName
 }
 
-// SignAck signs an acknowledgement; sign is Ed25519 under the device's seal key.
-// When the hub heard it is no part of it.
+// SignAck signs an acknowledgement, except its TimeMS, which the hub sets. sign is Ed25519 with the device's seal key.
 func SignAck(a crdt.Ack, sign func(message []byte) []byte) (*Ack, error) {
 	signed := &Ack{Ack: a}
 	m, err := signed.message()
@@ -51,13 +50,13 @@ func SignAck(a crdt.Ack, sign func(message []byte) []byte) (*Ack, error) {
 	return signed, nil
 }
 
-// Verify says whether the acknowledgement is the device's own.
+// Verify reports whether the acknowledgement was signed with the device's key.
 func (a *Ack) Verify(key ed25519.PublicKey) bool {
 	m, err := a.message()
 	return err == nil && len(key) == ed25519.PublicKeySize && ed25519.Verify(key, m, a.Signature[:])
 }
 
-// message is what is signed: the bytes without their signature.
+// message returns the bytes to sign: the encoding without the signature.
 func (a *Ack) message() ([]byte, error) {
 	w, err := a.wire(nil)
 	if err != nil {
@@ -98,7 +97,7 @@ func (a *Ack) wire(signature []byte) (*wireAck, error) {
 	return w, nil
 }
 
-// EncodeAck gives the one encoding of an acknowledgement.
+// EncodeAck returns the canonical encoding of an acknowledgement.
 func EncodeAck(a *Ack) ([]byte, error) {
 	w, err := a.wire(a.Signature[:])
 	if err != nil {
@@ -111,8 +110,7 @@ func EncodeAck(a *Ack) ([]byte, error) {
 	return b, nil
 }
 
-// DecodeAck reads what EncodeAck writes, and nothing else. Its signature is left
-// to check.
+// DecodeAck accepts exactly what EncodeAck writes. It doesn't verify the signature.
 func DecodeAck(b []byte) (*Ack, error) {
 	var w wireAck
 	if err := Unmarshal(b, MaxAck, &w); err != nil {

@@ -15,10 +15,9 @@ const (
 	maxMap    = 1 << 12 // pairs
 )
 
-// CheckValue says whether b is one canonical CBOR item, as the value of an
-// operation must be: of integers, byte strings, texts, arrays, maps, false, true,
-// null and numbers with a fraction. FORMAT.md, "Values", says which bytes exactly.
-// Nothing is built of them, so that no two programs can differ by what they build.
+// CheckValue checks that b is one canonical CBOR item, as an operation's value must be. It allows integers, byte
+// strings, texts, arrays, maps, booleans, null and floats; FORMAT.md, "Values", gives the exact bytes. It works on the
+// bytes without decoding them, so that implementations can't disagree through their in-memory types.
 func CheckValue(b []byte) error {
 	rest, err := checkItem(b, 0)
 	if err == nil && len(rest) > 0 {
@@ -27,8 +26,7 @@ func CheckValue(b []byte) error {
 	return err
 }
 
-// checkItem checks the first item of b, which lies within so many arrays and
-// maps, and gives what follows it.
+// checkItem checks the first item of b, at nesting depth within, and returns the bytes after it.
 func checkItem(b []byte, within int) (rest []byte, err error) {
 	if len(b) > 0 && b[0]>>5 == majorSimple {
 		return checkSimple(b)
@@ -59,7 +57,7 @@ func checkItem(b []byte, within int) (rest []byte, err error) {
 	return nil, fmt.Errorf("%w: a tag, or more elements than a list may have: %d", ErrFormat, n)
 }
 
-// checkPairs holds the keys of a map to their order, each once.
+// checkPairs checks a map's pairs, whose keys must be sorted and unique.
 func checkPairs(b []byte, n uint64, within int) (rest []byte, err error) {
 	var before []byte
 	for range n {
@@ -81,8 +79,7 @@ func checkPairs(b []byte, n uint64, within int) (rest []byte, err error) {
 	return b, nil
 }
 
-// checkSimple: false, true, null, and floats in the fewest bytes. NaN is none:
-// it equals nothing, not even itself.
+// checkSimple accepts false, true, null and floats in their shortest form. It refuses NaN, which doesn't equal itself.
 func checkSimple(b []byte) (rest []byte, err error) {
 	length, short, f := 1, false, 0.0
 	switch small := b[0] & 31; {
@@ -110,7 +107,7 @@ func checkSimple(b []byte) (rest []byte, err error) {
 	return b[length:], nil
 }
 
-// isHalf says whether a number is one of 16 bits too.
+// isHalf reports whether f fits a 16-bit float exactly.
 func isHalf(f float32) bool {
 	bits := math.Float32bits(f)
 	exponent, fraction := int(bits>>23&0xff)-127, bits&(1<<23-1)
@@ -125,8 +122,7 @@ func isHalf(f float32) bool {
 	return (fraction|1<<23)&(1<<(-1-exponent)-1) == 0
 }
 
-// marshalItem is Marshal of what a decoder must take again: at most limit bytes,
-// and lists of the lengths that are read.
+// marshalItem is like Marshal, but refuses output that a decoder would refuse: too many bytes, or too long a list.
 func marshalItem(v any, limit int) ([]byte, error) {
 	b, err := Marshal(v)
 	if err != nil {

@@ -9,14 +9,13 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Limits of a checkpoint: of its bytes, and of those of a verdict's reason.
+// The largest sizes, in bytes, of an encoded checkpoint and of a verdict's reason.
 const (
 	MaxCheckpoint = 1 << 20
 	MaxReason     = 256
 )
 
-// wireCheckpoint is what the hub has decided for a scope. Lists have the order
-// that they have in crdt; what is sorted there is sorted here.
+// wireCheckpoint is the encoded form of a crdt.Checkpoint. Its lists keep their order.
 type wireCheckpoint struct {
 	_         struct{} `cbor:",toarray"`
 	Format    uint
@@ -59,8 +58,7 @@ type wireVerdict struct {
 	Reason string
 }
 
-// EncodeCheckpoint gives the one encoding of a checkpoint: what its members sign
-// and what CheckpointHash hashes.
+// EncodeCheckpoint returns a checkpoint's canonical encoding, which the hub's members sign and CheckpointHash hashes.
 func EncodeCheckpoint(c *crdt.Checkpoint) ([]byte, error) {
 	if err := validCheckpoint(c); err != nil {
 		return nil, err
@@ -163,7 +161,7 @@ func validCheckpoint(c *crdt.Checkpoint) error {
 	return nil
 }
 
-// sortedPins says whether pins are sorted by log, each once.
+// sortedPins reports whether pins are sorted by log, without duplicates.
 func sortedPins(pins []crdt.Pin) bool {
 	for i := 1; i < len(pins); i++ {
 		if pins[i-1].Log.Compare(pins[i].Log) >= 0 {
@@ -173,7 +171,7 @@ func sortedPins(pins []crdt.Pin) bool {
 	return true
 }
 
-// DecodeCheckpoint reads what EncodeCheckpoint writes, and nothing else.
+// DecodeCheckpoint accepts exactly what EncodeCheckpoint writes.
 func DecodeCheckpoint(b []byte) (*crdt.Checkpoint, error) {
 	var w wireCheckpoint
 	if err := Unmarshal(b, MaxCheckpoint, &w); err != nil {
@@ -219,7 +217,7 @@ func (w *wireCheckpoint) decode() (*crdt.Checkpoint, error) {
 	return c, in.err
 }
 
-// logsIn looks up places, and keeps the first that isn't there.
+// logsIn resolves indexes into a table of logs, and remembers the first error.
 type logsIn struct {
 	logs  logTable
 	scope crdt.Scope
@@ -249,6 +247,5 @@ func (in *logsIn) pins(w []wirePin) []crdt.Pin {
 	return pins
 }
 
-// CheckpointHash is what the next checkpoint names as the one before it, given
-// its bytes.
+// CheckpointHash returns the hash of an encoded checkpoint, which the next checkpoint has as its Prev.
 func CheckpointHash(b []byte) crdt.Hash { return tagged("vungxa checkpoint 1", b) }

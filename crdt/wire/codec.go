@@ -26,7 +26,7 @@ func (c Codec) predictor() (_ *predictor, release func()) {
 	}
 	p.reset()
 	return p, func() {
-		clear(p.past) // It has people's words, which may have to be erased.
+		clear(p.past) // It holds personal data, which may have to be erased.
 		c.Pool.Put(p)
 	}
 }

@@ -10,8 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// The columns of a segment. Those of values have more beside them: a class is a
-// column and, above it, the group of the values.
+// The columns of a segment. For values, a class has the column in its low byte and the group of values above it.
 const (
 	colEntries class = iota
 	colTable
@@ -57,9 +56,8 @@ const (
 	colPrev
 )
 
-// walk goes through the columns of a run of entries in one order, and writes them
-// to a stream or reads them from it. Either way the same code says what follows
-// what, so the two can't differ.
+// walk visits the columns of a run of entries in a fixed order, and either writes them to a stream or reads them from
+// it. One piece of code serves both directions, so that they can't disagree.
 type walk struct {
 	stream
 	reading bool
@@ -67,7 +65,7 @@ type walk struct {
 	first   uint64
 	salts   map[uint64]Salt
 	entries []*crdt.Entry
-	before  *crdt.Entry // the one before, which the reader holds; nil: it is sent what it needs
+	before  *crdt.Entry // the previous entry, if the reader has it; otherwise nil
 
 	known       known
 	logs        table[crdt.LogID] // the segment's own, then those that it names
@@ -75,24 +73,24 @@ type walk struct {
 	packs       table[crdt.Pack]
 	collections table[string]
 	records     table[recordAt]
-	places      []int                 // of each operation's record
-	cells       map[cellAt][]crdt.Pos // what the next write of a cell supersedes, if it knows no more
+	places      []int                 // table index of each operation's record
+	cells       map[cellAt][]crdt.Pos // the predicted Over of each cell's next write
 	made        map[uint64]crdt.Pos
-	lastSeq     map[uint64]uint64      // of foreign logs, as they were last named
-	pins        map[crdt.Pos]crdt.Hash // the last of each that was sent
+	lastSeq     map[uint64]uint64      // the seq last named in each other log
+	pins        map[crdt.Pos]crdt.Hash // the hash last sent for each position
 
-	budget int // bytes that what is read may still take, in carried form
+	budget int // bytes that the decoded entries may still take in carried form
 	err    error
 }
 
-// known is how many rows of the tables the entry before a segment gives.
+// known counts the table rows that come from the entry before the segment, and so aren't sent.
 type known struct{ logs, officers, packs, collections int }
 
 // recordAt is a record of the segment's table.
 type recordAt struct {
 	collection uint64
 	ref        crdt.Ref
-	log        uint64 // of its dot, by place
+	log        uint64 // table index of its dot's log
 }
 
 type cellAt struct {
@@ -100,7 +98,7 @@ type cellAt struct {
 	field  uint32
 }
 
-// newWalk is a walk that reads, once entries are set it writes.
+// newWalk returns a walk over a stream. The caller sets entries to write, or reading to read.
 func newWalk(s stream, log crdt.LogID, first uint64, salts map[uint64]Salt) *walk {
 	w := &walk{
 		stream: s, log: log, first: first, salts: salts, budget: MaxSegmentBody,
@@ -111,7 +109,7 @@ func newWalk(s stream, log crdt.LogID, first uint64, salts map[uint64]Salt) *wal
 	return w
 }
 
-// onto lets the walk begin with what the entry before names.
+// onto seeds the tables with what the previous entry names.
 func (w *walk) onto(before *crdt.Entry) {
 	if before == nil {
 		return
@@ -124,8 +122,7 @@ func (w *walk) onto(before *crdt.Entry) {
 	w.known = known{len(w.logs.rows), len(w.officers.rows), len(w.packs.rows), len(w.collections.rows)}
 }
 
-// writeColumns gives a segment's entries to a stream. It refuses what columns
-// can't hold.
+// writeColumns writes a segment's entries to a stream. It refuses what columns can't represent.
 func writeColumns(s stream, seg *Segment, entries []*crdt.Entry, before *crdt.Entry) error {
 	w := newWalk(s, seg.Log, seg.First, seg.Salts)
 	w.entries = entries
@@ -181,7 +178,7 @@ func (w *walk) fail(what string, n uint64) {
 	}
 }
 
-// spend takes from the budget what something read will take at least.
+// spend charges the minimum size of something decoded to the budget, and reports whether the walk can go on.
 func (w *walk) spend(n int) bool {
 	if w.budget -= n; w.budget < 0 {
 		w.fail("columns of more bytes than", MaxSegmentBody)
@@ -189,7 +186,7 @@ func (w *walk) spend(n int) bool {
 	return w.broken() == nil
 }
 
-// columns is the walk.
+// columns codes all the columns in order.
 func (w *walk) columns() {
 	n := uint64(len(w.entries))
 	if w.num(colEntries, &n); w.reading {
@@ -213,8 +210,7 @@ func (w *walk) columns() {
 	w.values()
 }
 
-// prev is the hash before the first entry, unless there is none, or the reader
-// holds that entry.
+// prev codes the hash before the first entry, unless there is none or the reader has that entry.
 func (w *walk) prev() {
 	switch {
 	case w.first == 1:
@@ -230,7 +226,7 @@ func (w *walk) prev() {
 	}
 }
 
-// rawBytes are hashes, keys and names, which no model would guess.
+// rawBytes codes incompressible bytes, such as hashes, keys and ids.
 func (w *walk) rawBytes(b []byte) {
 	for i := range b {
 		v := uint64(b[i])
@@ -239,7 +235,7 @@ func (w *walk) rawBytes(b []byte) {
 	}
 }
 
-// small is a number of at most most.
+// small codes a number that can't exceed most.
 func (w *walk) small(c class, v *uint64, most uint64) {
 	if w.num(c, v); *v > most && w.reading {
 		w.fail("a number that is too large:", *v)
@@ -247,7 +243,7 @@ func (w *walk) small(c class, v *uint64, most uint64) {
 	}
 }
 
-// delta is a number as its distance from another, near ones small, either side.
+// delta codes a number as its zigzag-encoded difference from another.
 func (w *walk) delta(c class, v *uint64, from uint64) {
 	d := int64(*v - from)
 	z := uint64(d<<1) ^ uint64(d>>63)
@@ -261,8 +257,7 @@ func (w *walk) name(s *string) {
 	*s = string(b)
 }
 
-// collect makes the tables of what is to be written, each in an order that
-// depends on nothing else: by first appearance, records sorted.
+// collect builds the tables for writing, in a deterministic order: records sorted, the rest by first appearance.
 func (w *walk) collect() {
 	for _, e := range w.entries {
 		w.names(e)
@@ -273,7 +268,7 @@ func (w *walk) collect() {
 	w.records.sort(compareRecords)
 }
 
-// names adds what an entry names.
+// names adds an entry's officer, pack, collections and logs to the tables.
 func (w *walk) names(e *crdt.Entry) {
 	w.officers.add(e.Officer)
 	w.packs.add(e.Pack)
@@ -338,8 +333,8 @@ func (w *walk) tables() {
 	}
 }
 
-// grown codes the length of a table above the rows that are known, and makes one
-// to read into. Each row takes some bytes at least.
+// grown codes how many rows a table has beyond the known ones, and allocates them when reading. Each row takes at least
+// each bytes of the budget.
 func grown[T any](w *walk, rows []T, known, each int) []T {
 	n := uint64(len(rows) - known)
 	w.num(colTable, &n)
@@ -353,8 +348,7 @@ func grown[T any](w *walk, rows []T, known, each int) []T {
 	return append(rows[:known:known], make([]T, n)...)
 }
 
-// record codes a row of the table: kind 0 is named by a key, others by a dot of
-// the log at the place below.
+// record codes a row of the record table. Kind 0 is named by a key, and kind n by a dot in the log at index n-1.
 func (w *walk) record(i int) {
 	r, before := &w.records.rows[i], recordAt{}
 	if i > 0 {
@@ -382,8 +376,8 @@ func (w *walk) record(i int) {
 	r.ref.Dot.Log, r.ref.Dot.Index = w.logs.rows[r.log], uint16(index)
 }
 
-// stamps: of each entry the milliseconds since the one before, whose low bits
-// nothing could guess, and the counter, as far as it isn't what a clock gives.
+// stamps codes each stamp as the milliseconds since the previous one, with the unpredictable low bits raw, and the
+// counter's difference from what a clock would give.
 func (w *walk) stamps() {
 	rest := w.entries
 	if w.before == nil {
@@ -401,7 +395,7 @@ func (w *walk) stamps() {
 	}
 }
 
-// stampBefore is the one from which the first distance goes.
+// stampBefore returns the stamp from which the first difference is taken.
 func (w *walk) stampBefore() crdt.Stamp {
 	if w.before != nil {
 		return w.before.Stamp
@@ -439,8 +433,7 @@ func sinceMS(s, before crdt.Stamp) uint64 {
 	return (uint64(s>>16) - uint64(before>>16)) & (1<<48 - 1)
 }
 
-// lowBits chooses how many bits of a stamp's distance are raw: all but the
-// highest few of a usual one.
+// lowBits chooses and codes how many bits of a stamp's difference are raw: all but the top two of the median.
 func (w *walk) lowBits(rest []*crdt.Entry) uint64 {
 	var all []int
 	if !w.reading {
@@ -463,7 +456,7 @@ func (w *walk) lowBits(rest []*crdt.Entry) uint64 {
 	return low
 }
 
-// heads: what else an entry says of itself.
+// heads codes each entry's officer, pack, epoch, cited checkpoint and number of operations.
 func (w *walk) heads() {
 	var epoch uint64
 	var cites crdt.Cite
@@ -501,7 +494,7 @@ func (w *walk) cites(e *crdt.Entry, last *crdt.Cite) {
 	*last = e.Cites
 }
 
-// operations: which cell each writes.
+// operations codes the cell that each operation writes.
 func (w *walk) operations() {
 	for _, e := range w.entries {
 		var before recordAt
@@ -531,7 +524,7 @@ func (w *walk) operations() {
 	}
 }
 
-// nextRecord: most often an entry's operations are on one record.
+// nextRecord codes an operation's record, which is usually that of the previous operation.
 func (w *walk) nextRecord(at *recordAt, before recordAt) {
 	other := uint64(0)
 	if *at != before {

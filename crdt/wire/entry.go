@@ -23,14 +23,13 @@ type logName struct {
 type wireEntry struct {
 	_      struct{} `cbor:",toarray"`
 	Format uint
-	Keys   cbor.RawMessage // byte string of 16: the entry's. Array: of the operations that stay
+	Keys   cbor.RawMessage // the entry's key (16 bytes), or an array of the operations' keys after an erasure
 	Body   wireBody
 }
 
-// wireBody is an entry without its keys. In the carried form operations have
-// payloads, in the structure, which is hashed, commitments. Logs lists every log
-// that the body names, sorted, and Records every record, in the order in which
-// operations first name them; all else names them by their places.
+// wireBody is an entry without its keys. Its operations have payloads in the carried form, and commitments in the
+// structure that is hashed. Logs lists every log that the body names, sorted, and Records every record in order of
+// first use. Everything else refers to them by index.
 type wireBody struct {
 	_       struct{} `cbor:",toarray"`
 	Scope   string
@@ -91,8 +90,8 @@ type wireDot struct {
 	Index uint16
 }
 
-// EncodeEntry gives the carried form of an entry. It refuses an entry that
-// Validate refuses or that exceeds crdt.MaxEntry.
+// EncodeEntry returns an entry's carried form, which nodes store and send. It refuses an entry that fails Validate or
+// exceeds crdt.MaxEntry.
 func EncodeEntry(e *crdt.Entry) ([]byte, error) {
 	if err := valid(e); err != nil {
 		return nil, err
@@ -121,8 +120,8 @@ func EncodeEntry(e *crdt.Entry) ([]byte, error) {
 	return b, nil
 }
 
-// MaxErased is the size in bytes of an entry of which operations were erased: each
-// brings a commitment or a key of its own, so that any entry can be erased.
+// MaxErased is the largest size in bytes of an entry with erased operations. It has room for a commitment or a key for
+// each operation, so that any entry can be erased.
 const MaxErased = crdt.MaxEntry + 32*crdt.MaxOps
 
 func sizeLimit(e *crdt.Entry) int {
@@ -132,8 +131,7 @@ func sizeLimit(e *crdt.Entry) int {
 	return crdt.MaxEntry
 }
 
-// valid is Validate, and that payloads come with a key: a commitment under a key
-// that everyone knows would tell what was erased.
+// valid calls Validate, and checks that the entry has a key: a commitment under a known key would reveal erased values.
 func valid(e *crdt.Entry) error {
 	if err := e.Validate(); err != nil {
 		return err
@@ -144,7 +142,7 @@ func valid(e *crdt.Entry) error {
 	return nil
 }
 
-// validValues holds values and elements to what a reader takes.
+// validValues checks that the entry's values and elements are canonical CBOR, as a decoder requires.
 func validValues(e *crdt.Entry) error {
 	for i := range e.Ops {
 		op := &e.Ops[i]
@@ -193,7 +191,7 @@ func encodeKeys(e *crdt.Entry) (cbor.RawMessage, error) {
 	return Marshal(keys)
 }
 
-// bodyOf is the entry as its body, with what in the place of each payload.
+// bodyOf returns an entry's body, with the result of what in place of each payload.
 func bodyOf(e *crdt.Entry, what func(*crdt.Entry, int) []byte) (wireBody, error) {
 	t := newLogTable(namedLogs(e))
 	w := wireBody{
@@ -233,7 +231,7 @@ func continuesRecord(e *crdt.Entry, i int) bool {
 	return i > 0 && recordNameOf(&e.Ops[i]) == recordNameOf(&e.Ops[i-1])
 }
 
-// recordName is what an operation says of its record.
+// recordName is how an operation identifies its record.
 type recordName struct {
 	collection string
 	ref        crdt.Ref
@@ -285,8 +283,7 @@ func namedLogs(e *crdt.Entry) map[crdt.LogID]bool {
 	return logs
 }
 
-// DecodeEntry reads what EncodeEntry writes, and nothing else: the one encoding
-// of a valid entry.
+// DecodeEntry accepts exactly what EncodeEntry writes: the canonical encoding of a valid entry.
 func DecodeEntry(b []byte) (*crdt.Entry, error) {
 	var w wireEntry
 	if err := Unmarshal(b, MaxErased, &w); err != nil {
@@ -305,7 +302,7 @@ func DecodeEntry(b []byte) (*crdt.Entry, error) {
 	if len(b) > sizeLimit(e) {
 		return nil, fmt.Errorf("entry: %w: %d bytes; at most %d", ErrFormat, len(b), sizeLimit(e))
 	}
-	// The bytes are canonical; that leaves the tables, which have one form too.
+	// The CBOR is canonical. Check that the tables are too.
 	if body, err := bodyOf(e, carriedPayload); err != nil || !sameTables(&body, &w.Body) {
 		return nil, fmt.Errorf("entry: %w: its tables are not those of what it names", ErrFormat)
 	}
@@ -349,7 +346,7 @@ func (w *wireEntry) decode() (*crdt.Entry, error) {
 	return e, nil
 }
 
-// validClasses: entries are of logs, and name branches of them too.
+// validClasses checks that the entry is in an ordinary log, and names only ordinary logs or their branches.
 func (b *wireBody) validClasses() error {
 	if b.Log.Class > crdt.ClassBulk || slices.ContainsFunc(b.Logs, func(l logName) bool { return !isClass(l.Class) }) {
 		return fmt.Errorf("%w: %w: it is of, or names, a log of a class that there isn't", ErrFormat, crdt.ErrEntry)
@@ -357,8 +354,7 @@ func (b *wireBody) validClasses() error {
 	return nil
 }
 
-// decodeKeys sets the entry's key, or gives those of its operations, of which an
-// erased one has none.
+// decodeKeys sets the entry's key or, after an erasure, returns the operations' keys, empty for an erased one.
 func (w *wireEntry) decodeKeys(e *crdt.Entry) (keys [][]byte, err error) {
 	if major(w.Keys) == majorBytes {
 		return nil, Unmarshal(w.Keys, 1+len(e.Key), &e.Key)
@@ -426,9 +422,8 @@ func sameTables(a, b *wireBody) bool {
 		})
 }
 
-// Hash is the chain hash of an entry: of its structure, in which commitments
-// stand for payloads. It holds the hash before it, so it covers the log's whole
-// prefix, and an erasure doesn't change it. The entry must be valid.
+// Hash returns an entry's chain hash, computed with commitments in place of payloads so that erasure doesn't change it.
+// It includes the previous hash, and so covers the whole log up to the entry. The entry must be valid.
 func Hash(e *crdt.Entry) (crdt.Hash, error) {
 	body, err := bodyOf(e, committed)
 	if err != nil {
@@ -441,8 +436,7 @@ func Hash(e *crdt.Entry) (crdt.Hash, error) {
 	return tagged("vungxa entry 1", b), nil
 }
 
-// ChainHash is Hash of an entry in its carried form. Bytes that are no entry
-// hash too, to what no entry does.
+// ChainHash is like Hash, for an entry in carried form. Invalid bytes get a hash that no entry can have.
 func ChainHash(entry []byte) crdt.Hash {
 	e, err := DecodeEntry(entry)
 	if err != nil {

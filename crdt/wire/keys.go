@@ -11,12 +11,11 @@ import (
 // SpanEntries is how many entries of a log share a salt.
 const SpanEntries = 256
 
-// Salt is the secret of one span of one log, 16 random bytes: whoever holds it
-// can open the commitments of the span's entries. It travels beside them, is
-// never hashed, and is dropped when an entry of the span is erased.
+// Salt is the random secret from which the commitment keys of one span of a log are derived. It travels with the span's
+// entries, is never hashed, and is dropped when one of them is erased.
 type Salt [16]byte
 
-// Span is the number of the span that a seq lies in.
+// Span returns the number of the span, a run of SpanEntries entries, that contains seq.
 func Span(seq uint64) uint64 { return (seq - 1) / SpanEntries }
 
 // EntryKey derives the commitment key of an entry from its span's salt.
@@ -59,8 +58,7 @@ func keyed(key []byte, parts ...[]byte) crdt.Hash {
 	return sha256.Sum256(append(padded(outerPad), inner[:]...))
 }
 
-// payload is what an operation commits to: the value of an assign, the array
-// [element, present] of a set.
+// payload returns what an operation commits to: the value of an assignment, or [element, present] for a set.
 func payload(op *crdt.Op) []byte {
 	if op.Kind == crdt.Assign {
 		return op.Value
@@ -69,7 +67,7 @@ func payload(op *crdt.Op) []byte {
 	return append(b, op.Value...)
 }
 
-// splitPayload is the other way. A set's value is the one byte after its element.
+// splitPayload is the inverse of payload. A set's value is the one byte after its element.
 func splitPayload(kind crdt.Kind, b []byte) (elem, value []byte) {
 	if kind == crdt.Assign || len(b) < 3 || b[0] != 0x82 {
 		return nil, b
@@ -77,7 +75,7 @@ func splitPayload(kind crdt.Kind, b []byte) (elem, value []byte) {
 	return b[1 : len(b)-1], b[len(b)-1:]
 }
 
-// opKey is the key of the i-th operation, wherever the entry has it.
+// opKey returns the i-th operation's own key, or else derives it from the entry's.
 func opKey(e *crdt.Entry, i int) crdt.Key {
 	if k := e.Ops[i].Key; k != (crdt.Key{}) {
 		return k
@@ -85,8 +83,8 @@ func opKey(e *crdt.Entry, i int) crdt.Key {
 	return OpKey(e.Key, i)
 }
 
-// Commitment is what stands for the payload of the entry's i-th operation in the
-// structure that is hashed, whether the payload is there or was erased.
+// Commitment returns the keyed hash that represents the payload of the entry's i-th operation in the chain hash. It is
+// the same before and after the payload is erased.
 func Commitment(e *crdt.Entry, i int) crdt.Hash {
 	if h := e.Ops[i].Erased; h != (crdt.Hash{}) {
 		return h
@@ -95,10 +93,9 @@ func Commitment(e *crdt.Entry, i int) crdt.Hash {
 	return keyed(key[:], payload(&e.Ops[i]))
 }
 
-// Erase drops the payload of the entry's i-th operation and keeps its
-// commitment, and for the others keys of their own in place of the entry's, from
-// which the erased one's could be derived. The chain hash stays what it was.
-// Whoever erases also drops the salt of the entry's span.
+// Erase returns a copy of the entry in which the i-th operation's payload is replaced by its commitment. The other
+// operations get keys of their own, because the entry's key would yield the erased one's. The chain hash doesn't
+// change. The caller must also drop the salt of the entry's span.
 func Erase(e *crdt.Entry, i int) *crdt.Entry {
 	erased := *e
 	erased.Ops = make([]crdt.Op, len(e.Ops))
@@ -115,7 +112,7 @@ func Erase(e *crdt.Entry, i int) *crdt.Entry {
 	return &erased
 }
 
-// EraseOp is Erase of an entry in its carried form.
+// EraseOp is like Erase, for an entry in carried form.
 func EraseOp(entry []byte, i int) ([]byte, error) {
 	e, err := DecodeEntry(entry)
 	if err != nil {

@@ -12,18 +12,18 @@ package wire
 
 const (
 	contextsMax = 6
-	inputs      = contextsMax + 1 // the last is the match's
+	inputs      = contextsMax + 1 // the last input is the match model
 	tableBits   = 16
 	maxCount    = 127
 	learning    = 24
 	firstWeight = 1 << 16 * 34 / 100
 	weightSets  = 12
-	firstGuess  = 1 << 31        // a half, asked never
-	firstTrust  = 15 << 28       // of a match: 15 of 16
-	matchBits   = 12             // of the table of where bytes were seen
-	matchBytes  = 5              // that must be the same
+	firstGuess  = 1 << 31        // probability 1/2, count 0
+	firstTrust  = 15 << 28       // that a match predicts correctly: 15/16
+	matchBits   = 12             // size of the match hash table
+	matchBytes  = 5              // shortest match
 	matchMax    = 16             // bytes looked back
-	oneHalf     = int32(1) << 11 // of a guess
+	oneHalf     = int32(1) << 11 // probability 1/2
 )
 
 // squashAt is the logistic function at -8 to 8 in halves, in 1/4096.
@@ -32,7 +32,7 @@ var squashAt = [33]int32{
 	2549, 2994, 3348, 3607, 3785, 3901, 3975, 4022, 4050, 4068, 4079, 4085, 4089, 4092, 4093, 4094,
 }
 
-// squash gives the probability, in 1/4096, of a weight of evidence in 1/256.
+// squash returns the probability, in 1/4096, for log-odds in 1/256.
 func squash(d int32) int32 {
 	switch {
 	case d > 2047:
@@ -58,8 +58,7 @@ var stretch = func() (t [4096]int16) {
 	return t
 }()
 
-// rates are how far a guess moves towards a bit, by how often it was asked, in
-// 1/65536.
+// rates are how far a slot's probability moves towards an observed bit, in 1/65536, indexed by the slot's count.
 var rates = func() (t [maxCount + 1]int64) {
 	for i := range t {
 		t[i] = 10 * 65536 / int64(10*i+12)
@@ -78,14 +77,14 @@ const (
 type predictor struct {
 	slots   [contextsMax][1 << tableBits]uint32
 	weights [2][weightSets][inputs]int32
-	trust   [matchMax]uint32 // in a match, by its length
+	trust   [matchMax]uint32 // how reliable a match is, by its length
 	past    []byte
-	seen    [1 << matchBits]int32 // where in past, by the bytes before
-	match   int                   // where in past the bytes before were seen
-	length  int                   // how many of them are the same; 0: no match
+	seen    [1 << matchBits]int32 // positions in past, by the hash of the preceding bytes
+	match   int                   // position in past of the byte that the match predicts
+	length  int                   // length of the match; 0 if there is none
 }
 
-// unprimed knows nothing.
+// unprimed returns an untrained predictor.
 func unprimed() *predictor {
 	p := &predictor{}
 	for i := range p.slots {
@@ -106,7 +105,7 @@ func unprimed() *predictor {
 	return p
 }
 
-// primed has read the dictionary. It is copied and never changed.
+// primed is the predictor after training on the dictionary. It is only copied, never changed.
 var primed = func() *predictor {
 	p := unprimed()
 	prime(p, dictionary)
@@ -134,7 +133,7 @@ func (p *predictor) reset() {
 	p.past = past
 }
 
-// question is one guess: the slots asked, and what came of it.
+// question is the prediction of one bit: the slots that were consulted, and the result.
 type question struct {
 	slots   [inputs]*uint32
 	evident [inputs]int32
@@ -144,7 +143,7 @@ type question struct {
 	guess   int32 // that the bit is 1, in 1/4096
 }
 
-// ask makes the guess of contexts at a node. The question is the caller's, because there is one for every bit.
+// ask predicts the bit at a node from the contexts. The caller supplies q, to avoid an allocation for every bit.
 func (p *predictor) ask(q *question, of int, contexts []uint32, node uint32, expects int) {
 	q.n, q.expects = len(contexts), expects
 	set := 0
@@ -168,7 +167,7 @@ func (p *predictor) ask(q *question, of int, contexts []uint32, node uint32, exp
 	q.guess = squash(int32(min(max(sum>>16, -2047), 2047)))
 }
 
-// learn tells what the bit was.
+// learn updates the weights and slots with the actual bit.
 func (q *question) learn(bit uint32) {
 	miss := (int32(bit)<<12 - q.guess) * learning
 	for i := range q.n {
@@ -183,8 +182,7 @@ func (q *question) learn(bit uint32) {
 	}
 }
 
-// expects is the next bit of a text, if the byte that followed a match begins as
-// the node does.
+// expects returns the bit that the match predicts, or -1 if there is no match or its byte disagrees with node.
 func (p *predictor) expects(node uint32, place int) int {
 	if p.length == 0 {
 		return -1
@@ -196,7 +194,7 @@ func (p *predictor) expects(node uint32, place int) int {
 	return int(next >> place & 1)
 }
 
-// saw notes a byte of text, and looks where the last ones were seen before.
+// saw appends a byte of text to the history, and extends the match or looks for a new one.
 func (p *predictor) saw(b byte) {
 	p.past = append(p.past, b)
 	n := len(p.past)
@@ -220,7 +218,7 @@ func (p *predictor) saw(b byte) {
 	*at = int32(n)
 }
 
-// alike is how many bytes before two places are the same; 0 if they are few.
+// alike returns how many bytes before positions a and b are equal, or 0 if that is fewer than matchBytes.
 func (p *predictor) alike(a, b int) int {
 	n := 0
 	for n < matchMax && n < a && p.past[a-1-n] == p.past[b-1-n] {

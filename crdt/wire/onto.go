@@ -9,10 +9,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// wireOnto is a segment for a reader who holds the entry before it: that says the
-// log, the first seq and its hash, the tables of the columns begin with what it
-// names, stamps and epochs go on from its own, and the salt of its span isn't sent
-// again.
+// wireOnto is a segment for a reader that has the previous entry. That entry supplies the log, the first seq, the
+// previous hash, the first table rows, and the base for stamps and epochs. Its span's salt isn't sent again.
 type wireOnto struct {
 	_      struct{} `cbor:",toarray"`
 	Format uint
@@ -23,11 +21,11 @@ type wireOnto struct {
 	Body   []byte
 }
 
-// ErrNotOnto is for a segment that doesn't follow the entry that it should.
+// ErrNotOnto means that a segment doesn't directly follow the given entry.
 var ErrNotOnto = errors.New("segment: it doesn't follow that entry")
 
-// EncodeSegmentOnto is EncodeSegment for a reader who holds the entry before the
-// segment, and of its span the salt, if the segment has it.
+// EncodeSegmentOnto is like EncodeSegment, but omits what the reader can take from the entry before the segment. The
+// reader must also have the salt of that entry's span, if the segment has it.
 func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 	return Codec{}.EncodeSegmentOnto(s, before)
 }
@@ -51,10 +49,9 @@ func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error)
 	return withinLimit(w)
 }
 
-// DecodeSegmentOnto reads what EncodeSegmentOnto writes, for who holds the entry
-// before, and its span's salt; without that one, what needs it is ErrNotHeld.
-// Where the entry is of another branch than the sender's, all hashes are others,
-// and the seal doesn't verify.
+// DecodeSegmentOnto decodes what EncodeSegmentOnto writes, given the previous entry and its span's salt. It returns
+// ErrNotHeld if the salt is needed and nil. If before is on another side of a fork than the sender's entry, all hashes
+// differ and the seal won't verify.
 func DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (*Segment, error) {
 	d, err := Codec{}.DecodeSegmentOnto(b, before, salt)
 	return d.Segment, err

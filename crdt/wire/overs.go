@@ -6,9 +6,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// overs: what each operation supersedes, and which existence it saw. Most often
-// it is what the segment itself tells: the cell's last write here and what that
-// superseded, or else, of a record named by a dot, the entry that created it.
+// overs codes each operation's Over and Made. Over is usually predictable: the cell's last write in the segment and
+// what that superseded, or else the entry that created the record, if it is named by a dot.
 func (w *walk) overs() {
 	if w.broken() != nil {
 		return
@@ -49,8 +48,7 @@ func (w *walk) over(e *crdt.Entry, op *crdt.Op, record uint64) {
 	}
 }
 
-// creation is what the first write here of a cell supersedes, if its record's
-// creation wrote the cell and nothing did since.
+// creation predicts the Over of a cell's first write in the segment: the entry that created the record.
 func creation(e *crdt.Entry, op *crdt.Op) []crdt.Pos {
 	d := op.Record.Dot
 	if op.Record.ByKey() || d.Log == e.Log && d.Seq >= e.Seq {
@@ -59,7 +57,7 @@ func creation(e *crdt.Entry, op *crdt.Op) []crdt.Pos {
 	return []crdt.Pos{{Log: d.Log, Seq: d.Seq}}
 }
 
-// after is what was superseded, and the write that did.
+// after returns over extended by the write at at.
 func after(over []crdt.Pos, at crdt.Pos) []crdt.Pos {
 	i, own := slices.BinarySearchFunc(over, at.Log, func(p crdt.Pos, l crdt.LogID) int { return p.Log.Compare(l) })
 	if !own {
@@ -88,8 +86,7 @@ func (w *walk) explicitOver(e *crdt.Entry, op *crdt.Op) {
 	}
 }
 
-// pos is a place in a log: of the own one how far back, of another how far from
-// where it was last named.
+// pos codes a position, relative to the entry in its own log, and to the seq last named in any other.
 func (w *walk) pos(e *crdt.Entry, p *crdt.Pos) {
 	at := place(w, colOverLog, &w.logs, &p.Log)
 	if at == 0 {
@@ -100,7 +97,7 @@ func (w *walk) pos(e *crdt.Entry, p *crdt.Pos) {
 	w.lastSeq[uint64(at)] = p.Seq
 }
 
-// madeBy: the existence that was seen of a record named by a key.
+// madeBy codes Op.Made for a record with a natural key.
 func (w *walk) madeBy(e *crdt.Entry, op *crdt.Op, record uint64) {
 	how, last := uint64(2), w.made[record]
 	switch op.Made {

@@ -6,8 +6,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// keys: an entry's key derives from its span's salt, or is sent. Of an erased
-// entry the keys of those operations are sent that stay.
+// keys codes each entry's key, unless it derives from the span's salt. An erased entry has its operations' keys
+// instead.
 func (w *walk) keys() {
 	for _, e := range w.entries {
 		derived, salted := w.derived(e.Seq)
@@ -64,8 +64,7 @@ func (w *walk) opKeys(e *crdt.Entry) {
 	}
 }
 
-// pinned: of each foreign log that an entry names, the hash that it is pinned by,
-// if it is.
+// pinned codes the pin, if any, for each other log that an entry names.
 func (w *walk) pinned() {
 	if w.broken() != nil {
 		return

@@ -6,7 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// MaxPositions is the size of encoded positions in bytes: some 25,000 logs.
+// MaxPositions is the largest size in bytes of an encoded list of positions, enough for some 25,000 logs.
 const MaxPositions = 1 << 20
 
 type wirePositions struct {
@@ -17,7 +17,7 @@ type wirePositions struct {
 	Seqs   []uint64
 }
 
-// EncodePositions gives the bytes of a list of positions: what a reader has seen.
+// EncodePositions encodes a list of positions, such as how far a reader has seen each log.
 func EncodePositions(ps []crdt.Pos) ([]byte, error) {
 	if err := validPositions(ps); err != nil {
 		return nil, fmt.Errorf("positions: %w", err)
@@ -57,8 +57,7 @@ func DecodePositions(b []byte) ([]crdt.Pos, error) {
 	return ps, nil
 }
 
-// validPositions holds positions to their order, each log once, and each to what
-// names a place in a log.
+// validPositions checks that positions are well formed and sorted by log, without duplicates.
 func validPositions(ps []crdt.Pos) error {
 	for i, p := range ps {
 		switch {

@@ -1,6 +1,6 @@
 package wire
 
-// rangeCoder narrows an interval by each bit. Only one of its directions is used.
+// rangeCoder is a binary arithmetic coder. Each one is used either for writing or for reading.
 type rangeCoder struct {
 	low, high uint32
 	out       []byte // what was written
@@ -60,8 +60,7 @@ func (r *rangeCoder) narrow(bit, split uint32) {
 	}
 }
 
-// end gives what was written, with the fewest bytes after it which, followed by
-// zeros, lie in the interval.
+// end returns the output, finished with the fewest bytes that lie in the interval when padded with zeros.
 func (r *rangeCoder) end() []byte {
 	for n := range 4 {
 		mask := uint32(1<<32-1) >> (8 * n)

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// MaxRecord is the size of an encoded record in bytes.
+// MaxRecord is the largest size of an encoded record, in bytes.
 const MaxRecord = 1<<20 - 1
 
 // wireRecord is a record as a store keeps it. Cells are sorted by field, those of
@@ -30,7 +30,7 @@ type wireRecord struct {
 type wireCell struct {
 	_       struct{} `cbor:",toarray"`
 	Field   uint32
-	Elem    []byte // of a set; empty: the cell is an assign's
+	Elem    []byte // a set's element; empty for an assignment
 	Writes  []wireWrite
 	Over    []wirePos
 	Pending []wireClaim
@@ -56,7 +56,7 @@ type wireClaim struct {
 	Cite wireCite
 }
 
-// recordTables are what the cells of a record name by place.
+// recordTables hold the logs and officers that a record's cells refer to by index.
 type recordTables struct {
 	scope    crdt.Scope
 	logs     logTable
@@ -86,8 +86,7 @@ func cellsOf(r *crdt.Record) []namedCell {
 	return cells
 }
 
-// EncodeRecord gives the bytes of a record: equal states give equal bytes. It
-// refuses a record that DecodeRecord wouldn't read again.
+// EncodeRecord encodes a record deterministically. It refuses a record that DecodeRecord couldn't read back.
 func EncodeRecord(r *crdt.Record) ([]byte, error) {
 	cells := cellsOf(r)
 	t := tablesOf(r, cells)
@@ -160,8 +159,8 @@ func (t recordTables) dot(d crdt.Dot) wireDot {
 	return wireDot{Log: t.logs.place(d.Log), Seq: d.Seq, Index: d.Index}
 }
 
-// DecodeRecord reads what EncodeRecord writes. It comes from a store and not
-// from a stranger, so its form is checked and its canonicity is not.
+// DecodeRecord reads what EncodeRecord writes. Its input comes from the local store, so it checks the form but not that
+// the encoding is canonical.
 func DecodeRecord(b []byte) (*crdt.Record, error) {
 	var w wireRecord
 	if len(b) > MaxRecord {

@@ -15,7 +15,7 @@ type Seal struct {
 	Signature [ed25519.SignatureSize]byte
 }
 
-// Head is what the seal vouches for.
+// Head returns the head that the seal signs.
 func (s Seal) Head() crdt.Head { return crdt.Head{Seq: s.Seq, Hash: s.Hash} }
 
 type sealed struct {
@@ -43,7 +43,7 @@ func Sign(log crdt.LogID, h crdt.Head, sign func(message []byte) []byte) (Seal, 
 	return Seal{Seq: h.Seq, Hash: h.Hash, Signature: [ed25519.SignatureSize]byte(sign(m))}, nil
 }
 
-// Verify says whether the seal is the log's device's own.
+// Verify reports whether the seal is a valid signature for the log under its device's key.
 func (s Seal) Verify(log crdt.LogID, key ed25519.PublicKey) bool {
 	m, err := sealedBytes(log, s.Head())
 	return err == nil && len(key) == ed25519.PublicKeySize && ed25519.Verify(key, m, s.Signature[:])

@@ -13,9 +13,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Limits of a segment. MaxSegment is its encoded size, MaxSegmentBody that of
-// its entries in carried form, as an array, both in bytes. What doesn't compress at
-// all fits too, so that whatever one program took in, any other can send on.
+// Limits of a segment. MaxSegment bounds its encoded bytes, and MaxSegmentBody the bytes of its entries as an array in
+// carried form. Even an incompressible body fits, so any node can forward a segment that another accepted.
 const (
 	MaxSegment        = 256 << 10
 	MaxSegmentBody    = 224 << 10
@@ -29,8 +28,8 @@ type Segment struct {
 	First   uint64 // seq of Entries[0]
 	Entries [][]byte
 	Seal    Seal // of the last entry
-	// Salts of the entries' spans, by Span, as far as the sender has them: those
-	// of which no entry was erased. Keys that they don't give are sent one by one.
+	// Salts are the salts that the sender has of the entries' spans, by Span. A span with an erased entry has none.
+	// Keys that can't be derived from them are sent individually.
 	Salts map[uint64]Salt
 }
 
@@ -43,7 +42,7 @@ type wireSegment struct {
 	Scope  string
 	Log    logName
 	First  uint64
-	Seal   cbor.RawMessage // byte string of 64: the signature alone, of the last entry's hash. Array: a Seal
+	Seal   cbor.RawMessage // a Seal, or just its 64-byte signature if it is of the last entry's hash
 	Salts  [][]byte        // of the spans from the first entry's on; empty where there is none
 	Coding uint
 	Body   []byte
@@ -59,8 +58,7 @@ const (
 // ErrNotHeld is wrapped where a segment needs a salt that its reader doesn't hold.
 var ErrNotHeld = fmt.Errorf("%w: the salt of the segment's first span is not held", ErrFormat)
 
-// EncodeSegment gives a segment's bytes, in the coding that makes them fewest.
-// What DecodeSegment makes of them has been compared with the entries.
+// EncodeSegment encodes a segment in its most compact coding, having checked that it decodes to the same entries.
 func EncodeSegment(s *Segment) ([]byte, error) { return Codec{}.EncodeSegment(s) }
 
 // EncodeSegment is like the function [EncodeSegment].
@@ -117,7 +115,7 @@ func withinLimit(w any) ([]byte, error) {
 	return b, err
 }
 
-// body is what of a segment doesn't say whose it is.
+// body is an encoded segment without its log and first seq.
 type body struct {
 	seal   cbor.RawMessage
 	salts  [][]byte
@@ -125,8 +123,7 @@ type body struct {
 	bytes  []byte
 }
 
-// pack takes the coding that makes the fewest bytes, for a reader who holds the
-// entry before, if that is given.
+// pack encodes a segment's body in its most compact coding. before is the previous entry if the reader has it, or nil.
 func (c Codec) pack(s *Segment, before *crdt.Entry) (*body, error) {
 	array, err := s.entryArray()
 	if err != nil {
@@ -149,8 +146,7 @@ func (s *Segment) entryArray() ([]byte, error) {
 	return array, err
 }
 
-// chooseColumns takes the columns if they are fewer bytes and give back the same
-// entries. Anything else is sent as it is.
+// chooseColumns returns a columnar coding if it is smaller and decodes to the same entries, and otherwise whole.
 func (c Codec) chooseColumns(s *Segment, whole *body, before *crdt.Entry) *body {
 	entries := make([]*crdt.Entry, len(s.Entries))
 	for i, b := range s.Entries {
@@ -182,8 +178,8 @@ func (c Codec) chooseColumns(s *Segment, whole *body, before *crdt.Entry) *body 
 	return best
 }
 
-// withoutErased is the segment without the salts that would open what was erased.
-// Whoever was sent an erased entry of a span may hold the span's salt from before.
+// withoutErased returns the segment without the salts of spans that have an erased entry. A node that received an
+// erased entry may still have the span's salt from earlier.
 func (s *Segment) withoutErased(entries []*crdt.Entry) *Segment {
 	c := *s
 	c.Salts = maps.Clone(s.Salts)
@@ -228,8 +224,8 @@ func (c Codec) columnsAs(s *Segment, coding uint, entries []*crdt.Entry, before 
 	return zstdEncoder.EncodeAll(p.bytes, append(body, p.raw...)), nil
 }
 
-// mixedBytes is how long entries may be, in carried form, for the predictor to be
-// tried: longer ones are more than mixedUnits, as a rule.
+// mixedBytes is the largest size of entries, in carried form, for which the predictor is tried. Larger ones usually
+// exceed mixedUnits.
 const mixedBytes = 96 << 10
 
 var errTooLong = errors.New("too long for the predictor")
@@ -273,7 +269,7 @@ func (c Codec) columns(s *Segment, b *body, before *crdt.Entry) ([]*crdt.Entry, 
 	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 2", ErrFormat, b.coding)
 }
 
-// readBody gives a segment its entries.
+// readBody decodes the body into the segment's entries.
 func (c Codec) readBody(s *Segment, b *body, before *crdt.Entry) (d Decoded, err error) {
 	d.Segment = s
 	if b.coding == codingEntries {
@@ -289,8 +285,7 @@ func (c Codec) readBody(s *Segment, b *body, before *crdt.Entry) (d Decoded, err
 	return d, err
 }
 
-// saltList is the salts of the segment's spans, in order, without what is missing
-// at the end.
+// saltList returns the salts of the segment's spans in order, without trailing empty ones.
 func (s *Segment) saltList() [][]byte {
 	var list [][]byte
 	last := 0
@@ -305,7 +300,7 @@ func (s *Segment) saltList() [][]byte {
 	return list[:last]
 }
 
-// saltMap is the other way, of spans from first's on.
+// saltMap is the inverse of saltList, for a segment that begins at seq first.
 func saltMap(list [][]byte, first uint64) (map[uint64]Salt, error) {
 	salts := map[uint64]Salt{}
 	for i, b := range list {
@@ -320,7 +315,7 @@ func saltMap(list [][]byte, first uint64) (map[uint64]Salt, error) {
 	return salts, nil
 }
 
-// encodeSeal leaves out what the last entry tells.
+// encodeSeal encodes just the signature if the seal's seq and hash are those of the last entry.
 func encodeSeal(s *Segment) (cbor.RawMessage, error) {
 	if n := len(s.Entries); n > 0 && s.Seal.Seq == s.Last() && s.Seal.Hash == ChainHash(s.Entries[n-1]) {
 		return Marshal(s.Seal.Signature[:])
@@ -339,8 +334,7 @@ func (d Decoded) decodeSeal(b []byte) error {
 	return Unmarshal(b, 2+ed25519.SignatureSize, &d.Seal.Signature)
 }
 
-// DecodeSegment reads what EncodeSegment writes. It checks form and limits: the
-// entries are opened, chained and verified by Open.
+// DecodeSegment reads what EncodeSegment writes. It checks only form and limits; [Segment.Open] checks the entries.
 func DecodeSegment(b []byte) (*Segment, error) {
 	d, err := Codec{}.DecodeSegment(b)
 	return d.Segment, err
@@ -366,8 +360,8 @@ func (c Codec) DecodeSegment(b []byte) (Decoded, error) {
 	return c.unpack(s, &body{w.Seal, w.Salts, w.Coding, w.Body}, nil, nil)
 }
 
-// LogOfNewer gives the log of a segment that is of a later format than this program reads:
-// every format begins with the same three elements.
+// LogOfNewer returns the log of a segment whose format is too new for this program. That is possible because every
+// format begins with the same three elements.
 func LogOfNewer(b []byte) (log crdt.LogID, ok bool) {
 	var elements []cbor.RawMessage
 	if err := Unmarshal(b, MaxSegment, &elements); err != nil || len(elements) < 3 {
@@ -380,7 +374,7 @@ func LogOfNewer(b []byte) (log crdt.LogID, ok bool) {
 	return name.in(crdt.Scope(scope)), err == nil && format > Format
 }
 
-// unpack reads a body. A salt may be held of the first span.
+// unpack decodes a body. held may supply the first span's salt.
 func (c Codec) unpack(s *Segment, b *body, before *crdt.Entry, held map[uint64]Salt) (Decoded, error) {
 	var err error
 	if s.Salts, err = saltMap(b.salts, s.First); err != nil {
@@ -408,11 +402,9 @@ func (c Codec) unpack(s *Segment, b *body, before *crdt.Entry, held map[uint64]S
 	return d, nil
 }
 
-// Open decodes a segment's entries and checks that each is the log's, follows
-// the one before it, that the last is the one which the seal names, and that no
-// salt comes with an erased entry of its span. What is
-// left to check is the seal's signature and whether the first entry fits what
-// the receiver holds.
+// Open decodes a segment's entries. It checks that they form a chain in the segment's log that ends at the seal's hash,
+// and that no salt comes with an erased entry of its span. The caller must still verify the seal's signature, and that
+// the first entry follows what it has stored.
 func (s *Segment) Open() ([]*crdt.Entry, error) {
 	entries := make([]*crdt.Entry, len(s.Entries))
 	var hash crdt.Hash

@@ -6,26 +6,24 @@ import (
 	"math/bits"
 )
 
-// class names a column: what stands in one is alike.
+// class identifies a column, which holds values of one kind.
 type class uint32
 
-// stream is a run of numbers, texts and raw bits, to be written or read in one
-// order: what is written from *v by one is read into *v by another.
+// stream is a sequence of numbers, texts and raw bits. A writer takes each from *v, and a reader that makes the same
+// calls stores it in *v.
 type stream interface {
 	num(c class, v *uint64)
 	text(c class, v *[]byte) // of any bytes but 0
-	bits(n int, v *uint64)   // what no model would guess; n is at most 64
+	bits(n int, v *uint64)   // incompressible bits; n is at most 64
 	failed() error
-	ended() error // whether what was read has been read to its end
+	ended() error // fails unless the input was read exactly to its end
 }
 
-// mixedUnits bounds what a mixed stream holds: bytes of texts and numbers, and
-// sixteens of raw bits.
+// mixedUnits bounds the size of a mixed stream. A unit is a byte of text, a number, or 16 raw bits.
 const mixedUnits = 24 << 10
 
-// mixedBits bounds the bits that the predictor guesses: a number is one unit, and
-// of up to 127 of them. An operation whose value is a number of 64 bits has, with
-// all that is said of it beside, fewer than 24 a unit.
+// mixedBits bounds how many bits the predictor may code, since one number can take up to 127. Even an operation with a
+// 64-bit value averages fewer than 24 for each of its units.
 const mixedBits = 24 * mixedUnits
 
 // mixed is a stream through the predictor and the range coder.
@@ -39,8 +37,7 @@ type mixed struct {
 	err     error
 }
 
-// column is what was last seen in one: the last two numbers; or the last four
-// bytes of text, and all of this text.
+// column is a column's context: its last two numbers, or its last four bytes and a hash of the current text.
 type column struct{ last, before uint32 }
 
 func newMixWriter(p *predictor) *mixed {
@@ -65,8 +62,7 @@ func (m *mixed) ended() error {
 	return m.err
 }
 
-// spend counts what was coded, and ends a stream that is too long or, when it is
-// read, that has ended.
+// spend counts coded units, and fails the stream if it is too long or was read past its end.
 func (m *mixed) spend(units int) {
 	m.units += units
 	if m.err == nil && (m.units > mixedUnits || m.guessed > mixedBits || m.coder.short > 4) {
@@ -173,7 +169,7 @@ func (m *mixed) textByte(c class, b uint32) uint32 {
 	return b
 }
 
-// bits codes each bit as a guess of one half.
+// bits codes each bit with probability 1/2.
 func (m *mixed) bits(n int, v *uint64) {
 	if m.spend((n + 15) / 16); m.err != nil {
 		*v = 0
@@ -192,13 +188,12 @@ func (m *mixed) bits(n int, v *uint64) {
 	*v = value
 }
 
-// plain is a stream of varints and texts, to be compressed, beside one of raw
-// bits, which would not be.
+// plain is a stream in two parts: varints and texts, which are then compressed, and raw bits, which are not.
 type plain struct {
 	reading bool
 	bytes   []byte // written, or left to read
 	raw     []byte
-	held    uint // bits of the last byte written, or left of the first to read
+	held    uint // bits used of the current raw byte
 	err     error
 }
 

@@ -2,7 +2,7 @@ package wire
 
 import "slices"
 
-// table gives what entries name again and again a place.
+// table assigns indexes to values that entries repeat.
 type table[T comparable] struct {
 	rows []T
 	at   map[T]int
@@ -19,7 +19,7 @@ func (t *table[T]) add(v T) {
 	t.rows = append(t.rows, v)
 }
 
-// sort is for tables that are to be written.
+// sort orders the rows and renumbers them. It is used only for writing.
 func (t *table[T]) sort(compare func(a, b T) int) {
 	slices.SortFunc(t.rows, compare)
 	for i, v := range t.rows {
@@ -27,7 +27,7 @@ func (t *table[T]) sort(compare func(a, b T) int) {
 	}
 }
 
-// place is where something stands in a table.
+// place codes a value as its index in a table, and returns the index.
 func place[T comparable](w *walk, c class, t *table[T], v *T) int {
 	n := uint64(0)
 	if !w.reading {

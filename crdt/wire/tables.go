@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// logTable gives logs their places in a sorted list.
+// logTable is a sorted list of logs, to which an item refers by index.
 type logTable []logName
 
 func nameOf(l crdt.LogID) logName {
@@ -20,7 +20,7 @@ func (n logName) in(scope crdt.Scope) crdt.LogID {
 	return crdt.LogID{Device: n.Device, Incarnation: n.Incarnation, Scope: scope, Class: n.Class}
 }
 
-// isClass says whether a log of a class, or a branch of one, can be named.
+// isClass reports whether c is the class of a log or of a branch of one.
 func isClass(c crdt.Class) bool { return c&^crdt.ClassBranch <= crdt.ClassBulk }
 
 func compareNames(a, b logName) int { return a.in("").Compare(b.in("")) }

@@ -10,8 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// The shapes of values. A shape says how a value's canonical CBOR comes back from
-// less than itself.
+// The shapes of values. Each shape has a compact coding from which the value's canonical CBOR can be rebuilt.
 const (
 	shapeNull = iota
 	shapeFalse
@@ -22,13 +21,13 @@ const (
 	shapeMinute // an integer that is a time in milliseconds, of a whole minute, near the stamp
 	shapeNumber // another unsigned integer
 	shapeBytes  // a byte string, such as a hash
-	shapeOther  // whole
+	shapeOther  // anything else, byte by byte
 )
 
 const (
 	minuteMS = 60_000
 	dayMS    = 24 * 60 * minuteMS
-	// zoneMS shifts a time to the clock on the office's wall: days begin there.
+	// zoneMS is Vietnam's offset from UTC, so that days begin at local midnight.
 	zoneMS = 7 * 60 * minuteMS
 	// nearDays is how far from its stamp a time may lie to be written as a day.
 	nearDays = 200 * 366
@@ -36,7 +35,7 @@ const (
 	maxDigits = 24
 )
 
-// value is a payload to be coded: of an assign the value, of a set the element.
+// value is a payload to be coded: an assignment's value, or a set's element.
 type value struct {
 	entry *crdt.Entry
 	op    *crdt.Op
@@ -44,7 +43,7 @@ type value struct {
 	field uint32
 }
 
-// values: payloads by collection and field, so that like stands beside like.
+// values codes the payloads by collection and field, so that similar values are adjacent.
 func (w *walk) values() {
 	if w.broken() != nil {
 		return
@@ -67,8 +66,7 @@ func (w *walk) values() {
 	}
 }
 
-// grouped sorts what has a payload by collection and field, otherwise in the
-// order of the log.
+// grouped returns the operations that have a payload, sorted by collection and field, then in log order.
 func (w *walk) grouped() []value {
 	var all []value
 	n := -1
@@ -92,7 +90,7 @@ func (w *walk) grouped() []value {
 	return all
 }
 
-// present is what a set says of its element: one byte, true or false.
+// present codes whether a set operation adds or removes its element.
 func (w *walk) present(v value) {
 	b := uint64(crdt.True)
 	if len(v.op.Value) == 1 {
@@ -183,8 +181,8 @@ func isDigits(text []byte) bool {
 	return len(text) > 0 && len(text) <= maxDigits
 }
 
-// digitsItem is a code, or a number of a person or a telephone: two to four digits
-// that may be alike, and beyond them three by three, raw.
+// digitsItem codes a string of digits, such as an identity or phone number. The first two to four digits, which often
+// repeat, are modelled; the rest are raw, in groups of three.
 func (w *walk) digitsItem(v value, b *[]byte) {
 	text, _, _ := textOf(*b)
 	n := uint64(len(text))
@@ -224,7 +222,7 @@ func putDecimal(digits []byte, n uint64) {
 	}
 }
 
-// textsItem joins texts, each with a 1 behind it.
+// textsItem codes an array of texts as one text, each followed by a byte 1.
 func (w *walk) textsItem(v value, b *[]byte) {
 	joined, _ := textsOf(*b)
 	w.text(v.group|colTexts, &joined)
@@ -242,7 +240,7 @@ func (w *walk) textsItem(v value, b *[]byte) {
 	}
 }
 
-// minuteItem is a time as days from the stamp's day, hour and minute.
+// minuteItem codes a time as days from the stamp's day, hour and minute.
 func (w *walk) minuteItem(v value, b *[]byte) {
 	n, _ := unsigned(*b)
 	stampDay := uint64(v.entry.Stamp.Millis()+zoneMS) / dayMS
@@ -255,7 +253,7 @@ func (w *walk) minuteItem(v value, b *[]byte) {
 		w.fail("no time of a day:", day)
 		return
 	}
-	n = day*dayMS + hour*60*minuteMS + minute*minuteMS - zoneMS // of day 0 it may wrap, and is near nothing
+	n = day*dayMS + hour*60*minuteMS + minute*minuteMS - zoneMS // may wrap on day 0, which the next check refuses
 	if _, near := dayFrom(n, v.entry.Stamp); !near {
 		w.fail("no time near its stamp, on day", day)
 		return
@@ -263,7 +261,7 @@ func (w *walk) minuteItem(v value, b *[]byte) {
 	*b = head(0, n)
 }
 
-// wholeItem is bytes: of a byte string raw, of anything else one by one.
+// wholeItem codes a byte string as raw bits, and any other value byte by byte through the model.
 func (w *walk) wholeItem(v value, b *[]byte, shape uint64) {
 	body := *b
 	if shape == shapeBytes {
@@ -291,8 +289,7 @@ func (w *walk) wholeItem(v value, b *[]byte, shape uint64) {
 	*b = body
 }
 
-// dayFrom is how many days a time in milliseconds lies from a stamp's, and
-// whether that is near, and no earlier than times begin.
+// dayFrom returns how many days a time in milliseconds is from a stamp, and whether it can be coded as shapeMinute.
 func dayFrom(ms uint64, stamp crdt.Stamp) (days int64, near bool) {
 	if ms > 1<<60 {
 		return 0, false
@@ -301,7 +298,7 @@ func dayFrom(ms uint64, stamp crdt.Stamp) (days int64, near bool) {
 	return days, ms >= dayMS && days > -nearDays && days < nearDays
 }
 
-// head is the canonical head of a CBOR item.
+// head returns the canonical head of a CBOR item.
 func head(major byte, n uint64) []byte {
 	major <<= 5
 	switch {
@@ -349,7 +346,7 @@ func textOf(b []byte) (text, rest []byte, ok bool) {
 	return rest[:n], rest[n:], true
 }
 
-// textsOf is an array of texts, joined, each with a 1 behind it.
+// textsOf joins a CBOR array of texts, each followed by a byte 1.
 func textsOf(b []byte) (joined []byte, ok bool) {
 	major, n, rest, ok := cutHead(b)
 	if !ok || major != 4 || n > uint64(len(rest)) {

@@ -24,8 +24,8 @@ import (
 	"github.com/fxamacker/cbor/v2"
 )
 
-// Format is the number that begins every item. What is written under 1 is read
-// for ever; 0 was never promised, and nothing reads it any more.
+// Format is the version number that begins every item. Format 1 stays readable for ever. Format 0 was never stable, and
+// is no longer read.
 const Format = 1
 
 // ErrFormat is wrapped by every error of a decoder.
@@ -45,15 +45,14 @@ var (
 	}.DecMode())
 )
 
-// encOptions are the core deterministic ones; a list with nothing in it has one
-// form too, the empty array.
+// encOptions returns the core deterministic options, with a nil list encoded as an empty one.
 func encOptions() cbor.EncOptions {
 	o := cbor.CoreDetEncOptions()
 	o.NilContainers = cbor.NilContainerAsEmpty
 	return o
 }
 
-// must is for modes built from constants, when the program starts.
+// must panics on an error. It is for values built from constants at start-up.
 func must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -61,7 +60,7 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// Marshal gives the canonical encoding of v.
+// Marshal returns the canonical encoding of v.
 func Marshal(v any) ([]byte, error) {
 	b, err := encMode.Marshal(v)
 	if err != nil {
@@ -70,8 +69,7 @@ func Marshal(v any) ([]byte, error) {
 	return b, nil
 }
 
-// Unmarshal reads one item into v, at most limit bytes of it, and refuses any
-// encoding of it but the canonical one.
+// Unmarshal decodes one item of at most limit bytes into v. It refuses any encoding but the canonical one.
 func Unmarshal(b []byte, limit int, v any) error {
 	if len(b) > limit {
 		return fmt.Errorf("%w: %d bytes; at most %d", ErrFormat, len(b), limit)
@@ -89,8 +87,7 @@ func Unmarshal(b []byte, limit int, v any) error {
 	return nil
 }
 
-// checkFormat refuses an item of another format, in words for who looks after the
-// machine.
+// checkFormat refuses an item of another format, with a message for the machine's administrator.
 func checkFormat(format uint) error {
 	switch {
 	case format == Format:

@@ -13,8 +13,8 @@ var (
 		zstd.WithDecodeAllCapLimit(true)))
 )
 
-// maxWindow is what RFC 8878, section 3.1.1.1.2, asks every decoder to take. None
-// of it is allocated: what is unpacked is its own window.
+// maxWindow is the window that RFC 8878, section 3.1.1.1.2, asks every decoder to support. It is never allocated: the
+// output serves as the window.
 const maxWindow = 8 << 20
 
 // maxBlock is what one compressed block of zstd unpacks to at most.
@@ -45,8 +45,7 @@ func decompress(b []byte) ([]byte, error) {
 	return out, nil
 }
 
-// oneFrame walks the blocks of a zstd frame (RFC 8878, section 3.1.1.2), and
-// refuses anything before or after it. It gives how much may come out at most.
+// oneFrame checks that b is exactly one zstd frame (RFC 8878, section 3.1.1.2), and returns a bound on its output size.
 func oneFrame(b []byte) (unpacked int, err error) {
 	var h zstd.Header
 	if err := h.Decode(b); err != nil {
@@ -64,7 +63,7 @@ func oneFrame(b []byte) (unpacked int, err error) {
 		last = block&1 == 1
 		size := int(block >> 3)
 		switch block >> 1 & 3 {
-		case 1: // one byte again and again
+		case 1: // a run of one byte
 			unpacked, size = unpacked+size, 1
 		case 2:
 			unpacked += maxBlock
