@@ -5,10 +5,9 @@ import (
 	"time"
 )
 
-// Calendar says which month an instant lies in: the Gregorian calendar in a zone
-// of fixed offset.
+// Calendar maps instants to Gregorian months in a time zone with a fixed offset.
 type Calendar struct {
-	OffsetMinutes int // east of UTC, and within a day of it, as every zone is
+	OffsetMinutes int // east of UTC; less than a day
 }
 
 // Vietnam is +07:00 all year: Asia/Ho_Chi_Minh in the IANA time zone database,

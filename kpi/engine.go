@@ -5,36 +5,32 @@ import (
 	"slices"
 )
 
-// Engine holds the figures of many groups. Make one with New.
+// Engine keeps the monthly figures of many groups of records up to date. Make one with New.
 //
-// It is a view: it can be dropped and built again at any time by Advance to now and
-// Apply(nil, fact) for every record, in any order.
+// It holds only derived data. To rebuild it, call Advance and then Apply(nil, fact) for every record, in any order.
 type Engine struct {
 	calendar Calendar
-	now      int64 // everything up to it is in the sums, everything after it waits
+	now      int64 // steps up to now are in the sums; later ones are queued
 	groups   map[string]*group
 	waiting  queue
 }
 
-// Change says that a group's answers for this measure are no longer the same, for
-// one month or more.
+// Change reports that a group's value for a measure has changed in at least one month.
 type Change struct {
 	Group   string
 	Measure Measure
 }
 
-// New returns an engine without records, whose clock stands before all time: it
-// knows nothing until the first Advance. Advance it before loading records, or each
-// of their dates waits in the queue until then.
+// New returns an empty engine, which has no figures until the first Advance. Call Advance before loading records, or
+// all their dates are queued until then.
 func New(c Calendar) *Engine {
 	return &Engine{calendar: c, now: beforeAll, groups: map[string]*group{}}
 }
 
-// Apply takes in one change of one record: what it said before and says after; nil
-// where it is not there (created, deleted). Before must be what was given as after
-// the last time, for no trace of single records is kept.
+// Apply updates the figures for a change to one record. before is nil for a new record, and after for a deleted one.
+// before must equal the after of the record's previous change, because nothing is kept per record.
 //
-// It returns what changed in any answer, sorted; nothing when only the future did.
+// It returns the changed figures, sorted. A change that only affects the future returns nothing.
 func (e *Engine) Apply(before, after *Fact) []Change {
 	moved := map[step]int64{}
 	e.steps(before, -1, moved)
@@ -42,7 +38,7 @@ func (e *Engine) Apply(before, after *Fact) []Change {
 	landed := map[place]int64{}
 	for s, n := range moved {
 		switch {
-		case n == 0: // as before
+		case n == 0: // unchanged
 		case s.at <= e.now:
 			landed[e.place(s)] += n
 		default:
@@ -52,12 +48,10 @@ func (e *Engine) Apply(before, after *Fact) []Change {
 	return e.settle(landed)
 }
 
-// Advance moves the clock and lets what falls due by then take effect. The clock
-// never goes back: an earlier now, or a missing one, does nothing. A clock that had
-// leapt ahead and was corrected therefore needs a new Engine.
+// Advance moves the clock forward and applies the steps that have come due. An earlier or missing now does nothing, so
+// a clock that jumped ahead and was corrected needs a new Engine.
 //
-// It returns what changed in any answer, sorted. When a month begins, that is every
-// measure of every group: of that month nothing was known before.
+// It returns the changed figures, sorted. When a new month begins, that is every measure of every group.
 func (e *Engine) Advance(now Instant) []Change {
 	if !now.known || now.ms <= e.now {
 		return nil
@@ -78,9 +72,8 @@ func (e *Engine) Advance(now Instant) []Change {
 // Now returns the engine's clock: missing before the first Advance.
 func (e *Engine) Now() Instant { return At(e.now) }
 
-// Next returns before when time alone changes no answer: the moment of the next
-// step that waits, or of the next month. A caller may sleep until then, and Advance.
-// It is missing before the first Advance.
+// Next returns the earliest moment at which time alone can change a figure: the next queued step, or the next month. A
+// caller may sleep until then and call Advance. It is missing before the first Advance.
 func (e *Engine) Next() Instant {
 	if e.now == beforeAll {
 		return Instant{}
@@ -88,9 +81,8 @@ func (e *Engine) Next() Instant {
 	return At(min(e.waiting.next(), e.calendar.start(e.current()+1)))
 }
 
-// Answer returns a group's figures for a month; see the package comment for as of
-// when. A group that was never named has no records, and that is known.
-// Its cost grows with the years in which the group has records, not with records.
+// Answer returns a group's figures for a month, as of the month's end or, in the current month, the clock. An unknown
+// group has zeros. The cost grows with the number of years that have records, not with the number of records.
 func (e *Engine) Answer(name string, month Month) Figures {
 	if month > e.current() || month < e.calendar.month(minMS) {
 		return Figures{Month: month, Lacking: 1}
@@ -103,10 +95,10 @@ func (e *Engine) Answer(name string, month Month) Figures {
 	}
 }
 
-// current is the month of the clock; before the first Advance, one before all.
+// current returns the clock's month, which precedes all valid months until the first Advance.
 func (e *Engine) current() Month { return e.calendar.month(e.now) }
 
-// steps adds n times what a fact does to the sums, and when.
+// steps adds a fact's steps, multiplied by n, to a map.
 func (e *Engine) steps(f *Fact, n int64, to map[step]int64) {
 	if f == nil {
 		return
@@ -138,7 +130,7 @@ func (e *Engine) group(name string) *group {
 	return g
 }
 
-// place is where a step lands once its time has come.
+// place identifies the sum to which a step is added when it comes due.
 type place struct {
 	group *group
 	month Month
@@ -147,8 +139,7 @@ type place struct {
 
 func (e *Engine) place(s step) place { return place{s.group, e.calendar.month(s.at), s.slot} }
 
-// settle adds to the sums and tells what that changed. A sum that changes anywhere
-// changes the answer for that month at least.
+// settle adds to the sums and returns the changed figures. Any changed sum changes at least its own month's figure.
 func (e *Engine) settle(landed map[place]int64) []Change {
 	var changes []Change
 	for p, n := range landed {

@@ -1,8 +1,7 @@
 package kpi
 
-// The years 1 to 9999, in milliseconds since 1970-01-01T00:00:00Z: what RFC 3339
-// and every calendar library can hold. Two sentinels lie outside: beforeAll in an
-// earlier month in any zone, never right after.
+// minMS and maxMS bound the years 1 to 9999 in Unix milliseconds, which RFC 3339 and every calendar library can hold.
+// Two sentinels lie outside: beforeAll is in an earlier month in any zone, and never is just after the end.
 const (
 	minMS = -62135596800000
 	maxMS = 253402300799999
@@ -20,8 +19,8 @@ type Instant struct {
 	known bool
 }
 
-// At returns the instant ms milliseconds after 1970-01-01T00:00:00Z. Outside the
-// years 1 to 9999 it is no date that a person can have meant, and so missing.
+// At returns the instant ms milliseconds after 1970-01-01T00:00:00Z. Outside the years 1 to 9999 the instant is
+// missing, since nobody can have meant such a date.
 func At(ms int64) Instant {
 	if ms < minMS || ms > maxMS {
 		return Instant{}
@@ -33,7 +32,7 @@ func At(ms int64) Instant {
 // means nothing, when the instant is missing.
 func (i Instant) MS() (ms int64, ok bool) { return i.ms, i.known }
 
-// orNever reads a missing instant as one that doesn't come.
+// orNever returns the instant's milliseconds, or never if it is missing.
 func (i Instant) orNever() int64 {
 	if !i.known {
 		return never
@@ -41,11 +40,11 @@ func (i Instant) orNever() int64 {
 	return i.ms
 }
 
-// Fact is what one record says to the figures. Any date may be missing.
+// Fact is the part of a record that the figures depend on. Any date may be missing.
 type Fact struct {
 	Group    string  // what is counted together: the caller's key for (scope, collection)
-	Received Instant // when the office took it in
+	Received Instant // when the office received it
 	Resolved Instant // when it was done; missing while it is open
 	Due      Instant // the last moment that is still on time, as stored with the record
-	Closed   bool    // it is done, also where nobody knows since when
+	Closed   bool    // it is done, even if Resolved is missing
 }

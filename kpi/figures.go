@@ -2,12 +2,10 @@ package kpi
 
 import "fmt"
 
-// Figure is the value of one measure. Of a count, Num is the count and Den is 0;
-// a ratio is Num out of Den.
+// Figure is the value of one measure. A ratio is Num out of Den; a count is Num, with Den 0.
 type Figure struct{ Num, Den int64 }
 
-// Share returns a ratio's value, from 0 to 1. With nothing to take a share of,
-// ok is false: there is no share, rather than 0.
+// Share returns a ratio's value, from 0 to 1. If the denominator is 0, the share is undefined and ok is false.
 func (f Figure) Share() (share float64, ok bool) {
 	if f.Den == 0 {
 		return 0, false
@@ -17,12 +15,12 @@ func (f Figure) Share() (share float64, ok bool) {
 
 func (f Figure) plus(g Figure) Figure { return Figure{f.Num + g.Num, f.Den + g.Den} }
 
-// Figures is the answer for one month, of one group or of several merged.
+// Figures holds all measures for one month, of one group or of several merged.
 type Figures struct {
 	Month   Month
-	AsOf    Instant  // the moment that they describe; of a merge, the earliest; missing when nothing is known
-	Covered int      // how many groups are in it
-	Lacking int      // how many should be in it, of which nothing is known
+	AsOf    Instant  // the moment they describe, the earliest if merged; missing if nothing is known
+	Covered int      // number of groups included
+	Lacking int      // number of groups whose figures are unknown
 	Values  []Figure // indexed by Measure; nil when nothing is known
 }
 
@@ -34,13 +32,11 @@ func (f Figures) Get(m Measure) (v Figure, ok bool) {
 	return f.Values[m], true
 }
 
-// Merge adds up the figures of several groups for one month: counts add, and so do
-// both halves of ratios (a mean of shares would be another number). What is not
-// known of a part is not taken for 0: Lacking counts it. It fails when a part is of
-// another month or of another set of measures.
+// Merge adds up the figures of several groups for one month. For ratios it adds numerators and denominators, rather
+// than averaging shares. A part with unknown figures is counted in Lacking, not as 0. Merge fails if a part is for
+// another month or has another set of measures.
 //
-// Order and nesting don't matter, so communes may be merged into provinces and
-// those into the country.
+// Order and nesting don't matter, so communes may be merged into provinces and those into the country.
 func Merge(month Month, parts ...Figures) (Figures, error) {
 	sum := Figures{Month: month}
 	for i, p := range parts {

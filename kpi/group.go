@@ -5,14 +5,14 @@ import (
 	"sort"
 )
 
-// slot is a half of a measure: numerator and denominator in turn.
+// slot indexes a sum: 2*m is the numerator of measure m, and 2*m+1 its denominator.
 type slot uint8
 
 const slots = 2 * measures
 
 func (s slot) measure() Measure { return Measure(s / 2) }
 
-// sums is what steps add up to.
+// sums holds a total for each slot.
 type sums [slots]int64
 
 func (s *sums) add(t *sums) {
@@ -21,15 +21,14 @@ func (s *sums) add(t *sums) {
 	}
 }
 
-// group is the steps of one group whose time has come. It is never dropped: there
-// are as many as offices times collections.
+// group holds the sums of one group's past steps. Groups are never dropped: there is one per office and collection.
 type group struct {
 	name  string
 	years []*year // ascending; only those in which something changed
 }
 
-// year adds the steps of its months up once more, so that odd dates (a record in
-// every month since the year 1) make neither a change nor an answer slow.
+// year holds the sums of twelve months and their total, so that even a record in every month since the year 1 doesn't
+// slow down updates or queries.
 type year struct {
 	number int
 	whole  sums
@@ -41,7 +40,7 @@ func (g *group) find(number int) int {
 	return sort.Search(len(g.years), func(i int) bool { return g.years[i].number >= number })
 }
 
-// add changes one sum. A year whose sums are all 0 leaves nothing behind.
+// add changes one sum, and drops the year if all its sums are then 0.
 func (g *group) add(month Month, s slot, n int64) {
 	number, index := month.split()
 	i := g.find(number)
@@ -76,7 +75,7 @@ func (g *group) upTo(month Month) (all, alone sums) {
 	return all, alone
 }
 
-// figures reads the sums as each measure is read. A nil group has no records.
+// figures returns the value of every measure for a month. A nil group has no records.
 func (g *group) figures(month Month) []Figure {
 	var all, alone sums
 	if g != nil {

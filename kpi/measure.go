@@ -3,8 +3,7 @@ package kpi
 // Measure names one of the figures. It indexes Figures.Values and Definitions.
 type Measure int
 
-// The measures. Undated is not a result of the office: it says how many records
-// Received cannot count.
+// The measures. Undated isn't a measure of performance: it counts the records that Received can't, for lack of a date.
 const (
 	Received Measure = iota
 	Resolved
@@ -18,24 +17,22 @@ const (
 // Kind says how a figure's value is read and merged.
 type Kind string
 
-// Counts add up; of ratios, the two halves do.
+// The kinds. Merging adds counts, and adds the numerators and denominators of ratios.
 const (
 	Count Kind = "count"
 	Ratio Kind = "ratio"
 )
 
-// Reads says what time a figure is about.
+// Reads is whether a figure covers a period or a single moment.
 type Reads string
 
-// A figure is about what happened in the month, or about what stood at its end
-// (in the current month: now).
+// InMonth counts what happened during the month. AtMoment counts the state at its end, or now in the current month.
 const (
 	InMonth  Reads = "month"
 	AtMoment Reads = "moment"
 )
 
-// Definition describes a measure to whoever shows it. ID and Unit are stable:
-// other programs may store them.
+// Definition describes a measure for display. ID and Unit are stable, so other programs may store them.
 type Definition struct {
 	Measure Measure
 	ID      string
@@ -52,8 +49,8 @@ func (m Measure) String() string { return definitions[m].ID }
 // Definitions returns the description of every measure, in the order of Measure.
 func Definitions() []Definition { return append([]Definition(nil), definitions[:]...) }
 
-// definitions is all there is to a measure: a row here is all that a new one needs.
-// What reads InMonth must have a span without end: it counts the spans that began.
+// definitions defines the measures; a new one needs only a row here. An InMonth measure counts the spans that began in
+// the month, so its spans must have no end.
 var definitions = [measures]Definition{
 	{Measure: Received, ID: "received", Unit: "records", Kind: Count, Reads: InMonth, num: sinceReceived},
 	{Measure: Resolved, ID: "resolved", Unit: "records", Kind: Count, Reads: InMonth, num: sinceResolved},
@@ -63,8 +60,7 @@ var definitions = [measures]Definition{
 	{Measure: Undated, ID: "undated", Unit: "records", Kind: Count, Reads: AtMoment, num: ifUndated},
 }
 
-// span is when a record belongs to a set: [from, until), and not at all when that
-// is empty.
+// span is the interval [from, until) during which a record is counted. It may be empty.
 type span struct{ from, until int64 }
 
 var nowhere = span{never, never}
@@ -88,7 +84,7 @@ func (f Fact) openSince() int64 {
 	return f.Received.ms
 }
 
-// unknownEnd is of what is done, nobody knows when: it was never seen open.
+// unknownEnd reports whether the record is done but has no resolved date. It never counts as open.
 func (f Fact) unknownEnd() bool { return f.Closed && !f.Resolved.known }
 
 // whileOverdue begins after the due millisecond, which is still on time.
@@ -113,7 +109,7 @@ func sinceResolvedOnTime(f Fact) span {
 	return sinceResolved(f)
 }
 
-// ifUndated is for all time: a record without a date belongs to no month.
+// ifUndated counts a record without a received date at all times, since it belongs to no month.
 func ifUndated(f Fact) span {
 	if f.Received.known {
 		return nowhere

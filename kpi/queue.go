@@ -2,15 +2,15 @@ package kpi
 
 import "container/heap"
 
-// step is one kind of change of a group's sums at one moment.
+// step identifies a change to one of a group's sums at one moment.
 type step struct {
 	at    int64
 	group *group
 	slot  slot
 }
 
-// queue holds the steps to come, with how often each is due, the earliest first.
-// A step that is taken away again leaves nothing behind. The zero queue is empty.
+// queue holds future steps with their amounts, earliest first. A step whose amount returns to 0 is removed. The zero
+// queue is empty.
 type queue struct {
 	byStep map[step]*waiting
 	order  byTime
@@ -22,7 +22,7 @@ type waiting struct {
 	index int   // in order
 }
 
-// add changes by n how often a step is due.
+// add adds n to a step's amount.
 func (q *queue) add(s step, n int64) {
 	w := q.byStep[s]
 	if w == nil {
@@ -61,7 +61,7 @@ func (q *queue) next() int64 {
 	return q.order[0].at
 }
 
-// byTime is a heap.Interface. Steps of one moment come in any order: they add up.
+// byTime is a heap.Interface. The order of simultaneous steps doesn't matter, since they are only added up.
 type byTime []*waiting
 
 func (h byTime) Len() int           { return len(h) }

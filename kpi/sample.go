@@ -1,10 +1,8 @@
 package kpi
 
-// Sample returns the i-th of any number of made-up, believable facts, always the
-// same for the same i and now: received in the 180 days before now, due 5 to 35
-// days later to the millisecond (so that none share a moment in the queue, which is
-// the hard case), and four in five resolved within 30 days. It is what benchmarks
-// load, here and in `vungxa bench kpi`, so that both measure one thing.
+// Sample returns the i-th synthetic fact for benchmarks, here and in `vungxa bench kpi`. It is deterministic in i and
+// now. Facts are received in the 180 days before now, and four in five are resolved within 30 days. They are due 5 to
+// 35 days after receipt, to the millisecond, so that none share a moment in the queue, which is the worst case.
 func Sample(group string, i int, now Instant) Fact {
 	h := scatter(uint64(i))
 	part := func(shift, below uint64) int64 { return int64(h >> shift % below) }
@@ -16,8 +14,7 @@ func Sample(group string, i int, now Instant) Fact {
 	return f
 }
 
-// scatter is the finaliser of SplitMix64 (Steele, Lea and Flood, 2014): neighbours
-// become unlike each other, the same every time.
+// scatter hashes x with the finaliser of SplitMix64 (Steele, Lea and Flood, 2014).
 func scatter(x uint64) uint64 {
 	x += 0x9e3779b97f4a7c15
 	x = (x ^ x>>30) * 0xbf58476d1ce4e5b9

@@ -6,24 +6,23 @@ import (
 	"slices"
 )
 
-// State is an Engine as plain data, to be kept and taken up again by Resume. It is
-// a function of the facts that the engine holds and of its clock: two engines that
-// came to the same facts on different ways have equal States.
+// State is a snapshot of an Engine as plain data, which Resume restores. It depends only on the engine's facts and
+// clock, not on the order of the changes that led to them.
 type State struct {
-	NowMS  int64 // the engine's clock; meaningless before its first Advance, when it holds nothing
+	NowMS  int64 // the engine's clock; valid only if Begun
 	Begun  bool  // the clock was advanced
 	Groups []GroupState
 }
 
-// GroupState is one group: what its sums are, and what waits for its time.
+// GroupState is a snapshot of one group's sums and queued steps.
 type GroupState struct {
 	Name   string
 	Months []MonthState // ascending, only those in which something changed
-	// Waiting is triples (moment in ms, place among the sums, how much), ascending.
+	// Waiting lists the queued steps as ascending triples: time in ms, index into the sums, amount.
 	Waiting []int64
 }
 
-// MonthState is what came into the sums in one month.
+// MonthState holds what was added to a group's sums in one month.
 type MonthState struct {
 	Month Month
 	Sums  []int64
@@ -64,8 +63,7 @@ func (g *group) state() (months []MonthState) {
 	return months
 }
 
-// Resume returns the engine that a State is of. It fails when the state can't be
-// one of this version's.
+// Resume restores an engine from a State. It fails if this version can't have written the state.
 func Resume(c Calendar, s State) (*Engine, error) {
 	e := New(c)
 	if s.Begun {

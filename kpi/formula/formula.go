@@ -44,7 +44,7 @@ type Formula func(slots []Value) Value
 // MaxLength is the longest formula, in bytes.
 const MaxLength = 2000
 
-// Compile checks a formula that has to give the wanted type.
+// Compile parses and type-checks a formula, whose result must have the type want.
 func Compile(source string, want Type, names Names) (Formula, error) {
 	if len(source) > MaxLength {
 		return nil, fmt.Errorf("the formula is longer than %d bytes; split it into several figures", MaxLength)
@@ -63,7 +63,7 @@ func Compile(source string, want Type, names Names) (Formula, error) {
 type term struct {
 	kind    Type
 	eval    Formula
-	literal *string // of a text in quotes
+	literal *string // set for a quoted text
 	takes   func(string) bool
 }
 

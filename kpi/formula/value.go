@@ -2,10 +2,10 @@ package formula
 
 import "math"
 
-// State tells a value from the two ways of having none.
+// State distinguishes a known value from an unknown or inapplicable one.
 type State uint8
 
-// The states. Zero is a known value.
+// The states. The number zero is a Known value.
 const (
 	Unknown       State = iota // a field is empty, a period hasn't begun, or nobody records it
 	Known                      // there is a value
@@ -23,7 +23,7 @@ type Value struct {
 	Text      string
 }
 
-// Exactly returns a number that is not in doubt.
+// Exactly returns a known number whose bounds both equal n.
 func Exactly(n float64) Value { return Between(n, n, n) }
 
 // Between returns a number whose true value lies between two bounds.
@@ -40,10 +40,10 @@ func Between(n, low, high float64) Value {
 // Unbounded returns a number whose true value may be anything.
 func Unbounded(n float64) Value { return Between(n, math.Inf(-1), math.Inf(1)) }
 
-// Saying returns a text.
+// Saying returns a Value that holds a text.
 func Saying(text string) Value { return Value{State: Known, Text: text} }
 
-// Whether returns true or false.
+// Whether returns a Value that holds a boolean.
 func Whether(b bool) Value {
 	if b {
 		return Value{State: Known, N: 1}
@@ -101,8 +101,8 @@ func divide(a, b Value) Value {
 	return corners(a.N/b.N, a.Low/b.Low, a.Low/b.High, a.High/b.Low, a.High/b.High)
 }
 
-// share is a part of a whole in percent. A record moves a share furthest by changing sides,
-// not by joining or leaving the whole, so the doubt about the part alone bounds it.
+// share returns part as a percentage of whole. A record moves a share most by changing sides, not by joining or leaving
+// the whole, so the part's bounds alone bound the result.
 func share(part, whole Value) Value {
 	if whole.N == 0 {
 		return inapplicable(whole.Low == whole.High)

@@ -35,11 +35,11 @@ type Measure struct {
 // Number returns what an amount, or a sum of amounts, stands for.
 func (m *Measure) Number(amount int64) float64 { return float64(amount) / math.Pow10(m.Places) }
 
-// Row is a record as figures see it.
+// Row is a record reduced to the keys and values that measures need.
 type Row struct {
 	Register *Register
 	Scope    string
-	Keys     [len(Dimensions)]string // empty where the record doesn't say
+	Keys     [len(Dimensions)]string // by dimension; empty if the record has no value
 	Values   []formula.Value         // by the slots of the register's formulas
 }
 

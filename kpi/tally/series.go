@@ -2,9 +2,8 @@ package tally
 
 import "slices"
 
-// series holds sums by key, in order. To keep an office's years within a few megabytes, an
-// entry is one word: the key, then a signed sum of sumBits. A sum too large for one entry
-// continues in further entries with the same key.
+// series holds sums by key, in order. To keep years of an office's data within a few megabytes, an entry is one uint64:
+// the key, then a signed sum of sumBits. A larger sum continues in further entries with the same key.
 type series []uint64
 
 const (

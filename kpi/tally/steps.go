@@ -35,7 +35,7 @@ func (t *Table) Steps(m *Measure, scopes []string) map[Day]int64 {
 	return steps
 }
 
-// AddStep takes in a step of another table, whose records aren't here.
+// AddStep adds n to a measure on a day. It imports a step from another table, whose records aren't available here.
 func (t *Table) AddStep(m *Measure, scope string, day Day, n int64) {
 	t.book(&Row{Register: m.Register, Scope: scope}).Total[m.Index].add(int32(day), n)
 }

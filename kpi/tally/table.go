@@ -55,8 +55,8 @@ func (t *Table) Clock() Clock { return t.clock }
 // Splits reports whether sums are kept by dimension.
 func (t *Table) Splits() bool { return t.split }
 
-// Apply takes in a change of one record. Before is nil for a new record and after for a deleted
-// one. Before must equal the after of the record's previous change.
+// Apply updates the sums for a change to one record. before is nil for a new record, and after for a deleted one.
+// before must equal the after of the record's previous change.
 func (t *Table) Apply(before, after *Row) {
 	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope && before.Keys == after.Keys {
 		t.move(after, before, after)
@@ -110,10 +110,10 @@ func (b *book) group(dimension int, key string) []series {
 	return group
 }
 
-// lengthBits is the room, in a key of Places, for the binary length of a span's days.
+// lengthBits is how many bits of a key in Places hold the bit length of a span's duration in days.
 const lengthBits = 5
 
-// placed reports whether the measure's own sums fail to tell on which days its records are.
+// placed reports whether the measure needs Places, because its sums don't show on which days its records are.
 func (m *Measure) placed() bool { return m.Stock || m.Sum != nil }
 
 func (t *Table) add(b *book, groups [][]series, m *Measure, s span, sign int64) {
@@ -212,7 +212,7 @@ func (t *Table) SumBy(m *Measure, r Range, scopes []string, dimension int) map[s
 	return sums
 }
 
-// Days returns, in order, days among which is the Date of every record that Sum counts.
+// Days returns, in order, the days on which to look for the records that Sum counts. It may include extra days.
 func (t *Table) Days(m *Measure, r Range, scopes []string) (days []Day) {
 	last := min(r.To, t.clock.Today())
 	for _, scope := range scopes {
