@@ -17,42 +17,42 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Exchange writes and takes half sessions; a *replica.Replica does.
+// Exchange produces and consumes the one-way sync sessions that bundles contain. A *replica.Replica implements it.
 type Exchange interface {
-	// Write writes down what readers lack, and remembers nothing of it.
+	// Write returns the messages with what the recipients lack, without recording that they were sent.
 	Write(context.Context, replica.Order) (*replica.Written, error)
-	// Carry remembers what was written: it is durable on what carries it.
+	// Carry records that w is durably on a drive, in transit to the recipients.
 	Carry(to []crdt.Device, w *replica.Written) error
-	// Carried is how many entries are on their way to a device, not known to be there.
+	// Carried returns how many entries are in transit to a device and not yet confirmed.
 	Carried(to crdt.Device) (uint64, error)
-	// Take takes in what a device wrote; it is durable when this returns. A
-	// *reconcile.Refusal says why it isn't taken; any other error is this node's own.
+	// Take imports what a device wrote, which is durable when it returns. A *reconcile.Refusal means that the bundle
+	// was refused; any other error is a failure of this node.
 	Take(context.Context, replica.Carrying) (replica.Took, error)
 }
 
 // Config is what Bundles needs.
 type Config struct {
 	Certificate []byte
-	Key         *ecdh.PrivateKey    // opens bundles; nil: the certificate names none
+	Key         *ecdh.PrivateKey    // decrypts bundles; nil if the certificate has no such key
 	Sign        func([]byte) []byte // with the seal key
 	Directory   *identity.Directory
 	Exchange    Exchange
-	Waiting     string // a directory for parts that rest on what hasn't come; "": none
+	Waiting     string // directory for parts that depend on missing ones; empty to keep none
 }
 
-// Bundles is what a node does with sticks, one at a time.
+// Bundles runs a node's imports from and exports to USB drives, one at a time.
 type Bundles struct {
 	cfg  Config
 	own  crdt.Device
 	name namer
 
-	mu sync.Mutex // held while a stick is worked on
+	mu sync.Mutex // held while a drive is in use
 }
 
-// ErrNoKey says that a certificate was issued before there were bundles.
+// ErrNoKey means that a certificate predates bundles, and has no key to encrypt them to.
 var ErrNoKey = errors.New("the certificate names no key for bundles")
 
-// New makes the bundles of a node.
+// New returns a node's Bundles, after verifying its certificate.
 func New(cfg Config) (*Bundles, error) {
 	own, err := cfg.Directory.Verify(cfg.Certificate)
 	if err != nil {
@@ -61,18 +61,16 @@ func New(cfg Config) (*Bundles, error) {
 	return &Bundles{cfg: cfg, own: own.Device, name: newNamer(cfg.Sign([]byte("vungxa bundle names 1")))}, nil
 }
 
-// Both is the result of one press of the button: what the stick brought, and what was
-// written on it for each reader.
+// Both is the result of Swap: what was imported from the drive, and what was exported for each recipient.
 type Both struct {
 	Imported
 	Exported map[crdt.Device]Exported
-	Failed   map[crdt.Device]error // why nothing was written for a reader
+	Failed   map[crdt.Device]error // why the export for a recipient failed
 }
 
-// Swap takes in what is for this device. Then it writes one bundle for each device that
-// sent something, with the answer, and for each device of to, with what it lacks. It stops at
-// the first failure of this node; a full or write-protected stick is reported for each
-// reader. With after, it writes what didn't fit on the last stick.
+// Swap imports the drive's bundles for this device. It then exports a reply to each sender, and a bundle for each
+// device in to. It stops at the first failure of this node; a full or write-protected drive is reported per recipient.
+// With after, it exports only what didn't fit on the previous drive.
 func (b *Bundles) Swap(ctx context.Context, s *Stick, to []crdt.Device, after bool) (out Both, err error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -103,10 +101,9 @@ func (b *Bundles) Swap(ctx context.Context, s *Stick, to []crdt.Device, after bo
 	return out, b.removeArrived(s, &out)
 }
 
-// removeArrived removes bundles of this device that are known to have arrived, the last
-// part first, as removeFrom does. A bundle without entries never counts as carried, so it
-// is kept unless something was just written for its readers and there was nothing to say
-// in it.
+// removeArrived removes this device's bundles that are known to have arrived, last part first like removeFrom. A bundle
+// without entries never counts as in transit, so it is removed only if an export for its recipients has just succeeded
+// without rewriting it.
 func (b *Bundles) removeArrived(s *Stick, out *Both) error {
 	var ours []*File
 	for i := range out.Files {
@@ -123,7 +120,7 @@ func (b *Bundles) removeArrived(s *Stick, out *Both) error {
 		if !arrived {
 			continue
 		}
-		if err := s.Remove(f.Name); err == nil { // a stick may be for reading only
+		if err := s.Remove(f.Name); err == nil { // the drive may be read-only
 			f.State = Arrived
 		}
 	}

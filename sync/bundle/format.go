@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Limits. Sizes are in bytes, the others count.
+// Limits of a bundle: its size in bytes, and its number of recipients.
 const (
 	MaxFile    = 4<<20 + 64<<10
 	MaxReaders = 16
@@ -31,22 +31,21 @@ const (
 	keySize   = 32 // of X25519, and of ChaCha20-Poly1305
 	tagSize   = 16
 	headSize  = 9 + keySize                 // with the first reader
-	moreSize  = keySize + keySize + tagSize // of each more
-	bodyInfo  = "vungxa bundle 1"           // of HPKE, and what the signature is over
-	keyInfo   = "vungxa bundle 1 key"       // of what is exported
+	moreSize  = keySize + keySize + tagSize // for each further reader
+	bodyInfo  = "vungxa bundle 1"           // HPKE info, and the signature's domain
+	keyInfo   = "vungxa bundle 1 key"       // HPKE exporter context
 	minCipher = ed25519.SignatureSize + tagSize
 )
 
-// Errors of Open. They are told apart as far as that is possible without a key.
+// Errors of Parse and Open, distinguished as far as possible without a key.
 var (
-	// ErrFormat: no bundle, or of a format that this program doesn't know.
+	// ErrFormat means that the file isn't a bundle, or has an unknown format.
 	ErrFormat = errors.New("not a bundle of format 1")
-	// ErrShort: the end is missing: a stick that was pulled, a copy that broke off.
+	// ErrShort means that the file is truncated, as after a drive was pulled out or a copy was interrupted.
 	ErrShort = errors.New("a bundle whose end is missing")
-	// ErrForeign: none of the keys opens it. It is for others, or damaged.
+	// ErrForeign means that this device's key doesn't open the bundle: it is for others, or damaged.
 	ErrForeign = errors.New("not for this device, or damaged")
-	// ErrAltered: this device's key opens it, and what it holds is not what was
-	// written: damaged, or with a reader added by someone else.
+	// ErrAltered means that the bundle is for this device but was changed: damaged, or given an extra reader.
 	ErrAltered = errors.New("damaged, or altered on the way")
 )
 
@@ -54,10 +53,10 @@ var (
 type Content struct {
 	By          crdt.Device
 	Certificate []byte // of By; empty if the readers are known to have it
-	Counter     uint64 // of what By wrote for these readers; parts have the same
+	Counter     uint64 // numbers By's bundles for these readers; equal in all parts
 	Part        uint64 // from 0
 	Last        bool   // no part follows
-	Entries     uint64 // how many entries are in it, by the writer's word
+	Entries     uint64 // number of entries, as the writer states it
 	Scopes      []crdt.Scope
 	Messages    [][]byte // of a session; package reconcile
 }
@@ -75,14 +74,13 @@ type body struct {
 	Messages    [][]byte
 }
 
-// Overhead is how many bytes a file has at most besides messages and scopes, for so many
-// readers and without a certificate.
+// Overhead returns the most bytes that a file for this many readers needs besides messages, scopes and a certificate.
 func Overhead(readers int) int {
 	return headSize + (readers-1)*moreSize + 64 + ed25519.SignatureSize + tagSize
 }
 
-// Seal makes a bundle for its readers. sign signs with the seal key of c.By. The
-// randomness is that of the standard library's HPKE.
+// Seal signs a bundle and encrypts it to its readers. sign uses the seal key of c.By. Randomness comes from the
+// standard library's HPKE.
 func Seal(c *Content, readers []*ecdh.PublicKey, sign func([]byte) []byte) ([]byte, error) {
 	if len(readers) == 0 || len(readers) > MaxReaders {
 		return nil, fmt.Errorf("bundle for %d readers; at most %d", len(readers), MaxReaders)
@@ -122,9 +120,8 @@ func flag(b bool) uint8 {
 	return 0
 }
 
-// sealHead makes the head, which lets the readers in without naming them, and the key of
-// the rest. The key comes from the first reader's HPKE context, and is sealed for each of
-// the others.
+// sealHead returns the header, which gives the readers access without naming them, and the cipher for the body. The key
+// is exported from the first reader's HPKE context, and encrypted to each other reader.
 func sealHead(readers []*ecdh.PublicKey, rest int) ([]byte, cipher.AEAD, error) {
 	first, err := hpke.NewDHKEMPublicKey(readers[0])
 	if err != nil {
@@ -156,21 +153,20 @@ func sealHead(readers []*ecdh.PublicKey, rest int) ([]byte, cipher.AEAD, error) 
 	return head, key, err
 }
 
-// signed is what the writer signs: the whole head, so that nobody adds a reader, and
-// the body.
+// signed returns what the writer signs: the body and the whole header, so that nobody can add a reader.
 func signed(head, body []byte) []byte {
 	h, b := sha256.Sum256(head), sha256.Sum256(body)
 	return append(append([]byte(bodyInfo+"\x00"), h[:]...), b[:]...)
 }
 
-// Sealed is the outside of a bundle: what anyone can see.
+// Sealed is a parsed bundle that is still encrypted.
 type Sealed struct {
 	Readers int
 	head    []byte
 	rest    []byte
 }
 
-// Parse reads the outside of a bundle: ErrFormat, ErrShort.
+// Parse reads a bundle's unencrypted header. Its errors are ErrFormat and ErrShort.
 func Parse(b []byte) (*Sealed, error) {
 	if len(b) < len(magic) && bytes.HasPrefix([]byte(magic), b) {
 		return nil, ErrShort
@@ -195,9 +191,8 @@ func Parse(b []byte) (*Sealed, error) {
 	return &Sealed{Readers: n, head: b[:head], rest: b[head:]}, nil
 }
 
-// Open reads what a bundle holds with a reader's key, and verifies that the device that
-// it names wrote it, for these readers alone: ErrForeign, ErrAltered, or an error about
-// the writer's certificate (identity.ErrCertificate). dir isn't changed.
+// Open decrypts a bundle with a reader's key, and verifies that its stated author signed it for exactly these readers.
+// Its errors wrap ErrForeign, ErrAltered or, for the author's certificate, identity.ErrCertificate. dir isn't changed.
 func (s *Sealed) Open(key *ecdh.PrivateKey, dir *identity.Directory) (*Content, error) {
 	private, err := hpke.NewDHKEMPrivateKey(key)
 	if err != nil {
@@ -224,7 +219,7 @@ func (s *Sealed) Open(key *ecdh.PrivateKey, dir *identity.Directory) (*Content, 
 	}, nil
 }
 
-// sorted says whether the scopes are in the order that a session requires.
+// sorted reports whether the scopes are valid and in the order that a session requires.
 func (m *body) sorted() bool {
 	for i, s := range m.Scopes {
 		if len(s) == 0 || len(s) > crdt.MaxScope || i > 0 && m.Scopes[i-1] >= s {
@@ -234,8 +229,8 @@ func (m *body) sorted() bool {
 	return len(m.Scopes) > 0 && len(m.Scopes) <= identity.MaxScopes
 }
 
-// writer returns the key with which the writer signs, from the certificate that the
-// bundle brings or that is known here, and sets m.Certificate to the one that counts.
+// writer returns the author's seal key, from the bundle's certificate or else from dir. It sets m.Certificate to the
+// certificate used.
 func (m *body) writer(dir *identity.Directory) (ed25519.PublicKey, error) {
 	if len(m.Certificate) > 0 {
 		c, err := dir.Verify(m.Certificate)
@@ -252,8 +247,7 @@ func (m *body) writer(dir *identity.Directory) (ed25519.PublicKey, error) {
 	return c.SealKey, nil
 }
 
-// decrypt tries the key in every place. The first place gives the key of the rest, the
-// others contain it sealed.
+// decrypt tries the key in each reader's slot. The first slot yields the body's key; the others contain it encrypted.
 func (s *Sealed) decrypt(private hpke.PrivateKey) ([]byte, error) {
 	first, err := hpke.NewRecipient(s.head[9:headSize], private, hpke.HKDFSHA256(), hpke.ChaCha20Poly1305(), []byte(bodyInfo))
 	if err == nil {

@@ -13,46 +13,46 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// State is what a file on a stick is.
+// State is the status of a file on a USB drive.
 type State string
 
-// The states.
+// The states of a file.
 const (
-	Ready     State = "ready"     // for this device, and not looked into yet
-	Taken     State = "taken"     // all that it has is held here
-	Waiting   State = "waiting"   // some of it rests on a part that hasn't come; it is kept
-	NoRoom    State = "no-room"   // the same, and too much waits already: it is to be brought again
-	Refused   State = "refused"   // not taken; Refusal says why
-	Ours      State = "ours"      // written here, and under way
+	Ready     State = "ready"     // for this device, and not imported yet
+	Taken     State = "taken"     // completely imported
+	Waiting   State = "waiting"   // depends on a missing part, and is kept for later
+	NoRoom    State = "no-room"   // like Waiting, but too much is kept already; bring it again
+	Refused   State = "refused"   // not imported; Refusal says why
+	Ours      State = "ours"      // written here, and in transit
 	Arrived   State = "arrived"   // written here, has arrived, and was removed
 	Foreign   State = "foreign"   // for others, or damaged
-	Partial   State = "partial"   // what was left when a stick was pulled
+	Partial   State = "partial"   // left over from an interrupted write
 	Short     State = "short"     // its end is missing
 	Altered   State = "altered"   // damaged, or altered on the way
 	Unknown   State = "unknown"   // no bundle, or of a later format
 	Irregular State = "irregular" // a directory, a link, a device
-	Stranger  State = "stranger"  // for this device, by one that this authority hasn't certified
-	Unread    State = "unread"    // the stick gives an error
-	Stuck     State = "stuck"     // not on the stick: it waits here, and this device's disk gives an error; it is kept
+	Stranger  State = "stranger"  // for this device, from one without a trusted certificate
+	Unread    State = "unread"    // the drive returned an error
+	Stuck     State = "stuck"     // a kept part that this device's own disk fails to read; it stays
 )
 
-// File is a bundle on a stick, and what is known of it.
+// File describes a bundle on a USB drive.
 type File struct {
 	Found
 	State   State
 	By      crdt.Device   // who wrote it
-	To      []crdt.Device // for whom, of one that was written here
-	Readers int           // how many
+	To      []crdt.Device // its recipients, if it was written here
+	Readers int           // number of recipients
 	Counter uint64
 	Part    uint64
 	Last    bool
-	Entries uint64 // that it carries, by the writer's word
+	Entries uint64 // number of entries, as the writer states it
 	Scopes  []crdt.Scope
-	Took    replica.Took // what came of it
+	Took    replica.Took // the result of importing it
 	Refusal *reconcile.Refusal
 }
 
-// Inspect looks at what is on a stick, and changes nothing.
+// Inspect lists the bundles on a drive with their states, and changes nothing.
 func (b *Bundles) Inspect(s *Stick) ([]File, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -73,10 +73,9 @@ func (b *Bundles) inspect(s *Stick) ([]File, error) {
 	return files, nil
 }
 
-// recognise finds, among the files that this device can't open, those that it wrote
-// itself, by their names. What opens is for this device, whatever its name: a name has
-// only 30 bits, so another device may use the same. To claim as few files as possible, it
-// takes only parts that follow each other, which is how they are written and removed.
+// recognise identifies by name which of the files that this device can't decrypt are its own. A file that decrypts is
+// for this device whatever its name, because names have only 30 bits and can collide. To claim as few files as
+// possible, it accepts only consecutive parts, which is how they are written and removed.
 func (b *Bundles) recognise(files []File) {
 	if !slices.ContainsFunc(files, unopened) {
 		return
@@ -100,8 +99,8 @@ func (b *Bundles) recognise(files []File) {
 
 func unopened(f File) bool { return f.State == Foreign || f.State == Short || f.State == Unknown }
 
-// audiences are the groups of readers for whom this device may have written: each reader,
-// all of them, and where they are few, any two.
+// audiences returns the sets of recipients that this device may have written for: each device and, if there are few,
+// each pair and all together.
 func (b *Bundles) audiences() (all [][]crdt.Device) {
 	var devices []crdt.Device
 	for _, c := range b.cfg.Directory.All() {
@@ -125,7 +124,7 @@ func (b *Bundles) audiences() (all [][]crdt.Device) {
 	return all
 }
 
-// look finds out what a file is, and returns its content if it is for this device.
+// look sets a file's state, and returns its content if it is for this device.
 func (b *Bundles) look(s *Stick, f *File) *Content {
 	switch {
 	case f.Irregular:

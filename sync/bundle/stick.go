@@ -19,21 +19,20 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// Stick is a directory with bundles in it, such as a USB stick's root. Only regular files
-// directly in it are read, if they begin like a bundle or have the name of one, and files
-// are written only under fixed names.
+// Stick is a directory of bundles, usually the root of a USB drive. It reads only regular files at the top level that
+// have a bundle's name or magic number, and writes only under fixed names.
 type Stick struct{ root *os.Root }
 
-// Limits of a stick.
+// Limits on a drive's contents.
 const (
 	maxNames = 1 << 16 // in the directory
 	maxFiles = 4096    // bundles that are looked at
-	maxLooks = 4096    // files of other names that are looked at: somebody renamed a bundle
+	maxLooks = 4096    // files with other names that are checked, in case a bundle was renamed
 	// answerRoom is left free, so that the receipt has room on the way back.
 	answerRoom = 64 << 10
 )
 
-// Names fit FAT's 8.3, in capitals, and say nothing.
+// File names fit FAT's 8.3 format, are in capitals, and reveal nothing.
 var (
 	isWhole   = regexp.MustCompile(`^(?i)VX[A-Z2-7]{6}\.VXB$`)
 	isPartial = regexp.MustCompile(`^(?i)VX[A-Z2-7]{6}\.TMP$`)
@@ -44,18 +43,18 @@ const (
 	endPartial = ".TMP"
 )
 
-// Why nothing is written.
+// Errors of writing to a drive.
 var (
-	// ErrFull: there is no room on the stick for a whole part.
+	// ErrFull means that the drive has no room for a whole part.
 	ErrFull = errors.New("no room on the stick")
-	// ErrReadOnly: it is write-protected, or another user's.
+	// ErrReadOnly means that the drive is write-protected, or belongs to another user.
 	ErrReadOnly = errors.New("the stick can't be written on")
 )
 
-// ErrNotDirectory says that a path names a file.
+// ErrNotDirectory means that the path given to OpenStick names a file.
 var ErrNotDirectory = errors.New("not a directory")
 
-// OpenStick opens a directory.
+// OpenStick opens a directory of bundles, such as the root of a USB drive.
 func OpenStick(dir string) (*Stick, error) {
 	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
 		return nil, fmt.Errorf("open the stick: %w", ErrNotDirectory)
@@ -75,8 +74,8 @@ type Found struct {
 	Name      string
 	Size      int64
 	Modified  time.Time
-	Partial   bool // being written, or what was left when the stick was pulled
-	Irregular bool // no file: a directory, a link, a device
+	Partial   bool // still being written, or left over from an interrupted write
+	Irregular bool // a directory, link or device
 }
 
 // List returns the files that have a bundle's name or beginning, ordered by name.
@@ -101,7 +100,7 @@ func (s *Stick) List() (all []Found, err error) {
 		f := Found{Name: e.Name(), Partial: partial}
 		info, err := s.root.Lstat(e.Name())
 		if err != nil {
-			continue // gone since
+			continue // removed meanwhile
 		}
 		f.Size, f.Modified, f.Irregular = info.Size(), info.ModTime(), !info.Mode().IsRegular()
 		if !named {
@@ -115,24 +114,23 @@ func (s *Stick) List() (all []Found, err error) {
 	return all, nil
 }
 
-// begins says whether a file with another name begins like a bundle.
+// begins reports whether a file starts with a bundle's magic number.
 func (s *Stick) begins(name string, info fs.FileInfo) bool {
 	if info.Size() < int64(len(magic)) || info.Size() > MaxFile {
 		return false
 	}
 	f, err := s.open(name, info)
 	if err != nil {
-		return false // of no concern here
+		return false // unreadable files with other names are ignored
 	}
 	b := make([]byte, len(magic))
 	_, err = io.ReadFull(f, b)
 	return errors.Join(err, f.Close()) == nil && string(b) == magic
 }
 
-// errIrregular: the name is not a file's.
 var errIrregular = errors.New("not a regular file")
 
-// Read reads a whole file; ErrFormat if it is longer than a bundle can be.
+// Read reads a whole file. It returns ErrFormat if the file is too large for a bundle.
 func (s *Stick) Read(name string) (b []byte, err error) {
 	before, err := s.root.Lstat(name)
 	if err != nil {
@@ -156,7 +154,7 @@ func (s *Stick) Read(name string) (b []byte, err error) {
 	return b, err
 }
 
-// open opens the regular file that was seen under a name, and nothing else.
+// open opens a regular file, and fails if it isn't the same file as seen.
 func (s *Stick) open(name string, seen fs.FileInfo) (*os.File, error) {
 	if !seen.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s: %w", name, errIrregular)
@@ -230,7 +228,7 @@ func (s *Stick) Remove(name string) error {
 	return errors.Join(ignoreGone(s.root.Remove(name)), s.sync())
 }
 
-// Has says whether there is something with this name.
+// Has reports whether the directory has an entry with this name.
 func (s *Stick) Has(name string) bool {
 	_, err := s.root.Lstat(name)
 	return err == nil
@@ -246,7 +244,7 @@ func newNamer(secret []byte) namer {
 	return namer{h.Sum(nil)}
 }
 
-// name is the name of a part for these readers, who are sorted.
+// name returns the file name of a part for these readers, which must be sorted.
 func (n namer) name(readers []crdt.Device, part uint64) string {
 	h := hmac.New(sha256.New, n.key)
 	for _, r := range readers {

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// noFollow opens no link, and waits for nobody who might write into a pipe.
+// noFollow makes open refuse symbolic links, and not block on a named pipe.
 const noFollow = syscall.O_NOFOLLOW | syscall.O_NONBLOCK
 
 func isFull(err error) bool {
@@ -21,7 +21,7 @@ func isReadOnly(err error) bool {
 	return errors.Is(err, syscall.EROFS) || errors.Is(err, syscall.EACCES) || errors.Is(err, syscall.EPERM)
 }
 
-// sync makes names durable.
+// sync makes the directory's entries durable.
 func (s *Stick) sync() error {
 	d, err := s.root.Open(".")
 	if err != nil {
@@ -30,7 +30,7 @@ func (s *Stick) sync() error {
 	return errors.Join(d.Sync(), d.Close())
 }
 
-// Free is how many bytes may be written.
+// Free returns the free space on the drive, in bytes.
 func (s *Stick) Free() int64 {
 	d, err := s.root.Open(".")
 	if err != nil {
@@ -39,7 +39,7 @@ func (s *Stick) Free() int64 {
 	var st unix.Statfs_t
 	err = errors.Join(unix.Fstatfs(int(d.Fd()), &st), d.Close())
 	if err != nil {
-		return math.MaxInt64 // the write will tell
+		return math.MaxInt64 // unknown; let the write fail
 	}
 	return int64(min(uint64(st.Bavail)*uint64(st.Bsize), math.MaxInt64))
 }

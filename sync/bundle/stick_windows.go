@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// noFollow: Windows' links are found by comparing what was there before opening.
+// noFollow is 0 on Windows, where open detects links by comparing the file with its earlier Lstat.
 const noFollow = 0
 
 func isFull(err error) bool { return oserr.Is(err, syscall.ENOSPC) }
@@ -23,7 +23,7 @@ func isReadOnly(err error) bool {
 // sync makes the names on the drive durable.
 func (s *Stick) sync() error { return osfile.SyncDir(s.root.Name()) }
 
-// Free is how many bytes may be written.
+// Free returns the free space on the drive, in bytes.
 func (s *Stick) Free() int64 {
 	name, err := windows.UTF16PtrFromString(s.root.Name())
 	if err != nil {
@@ -31,7 +31,7 @@ func (s *Stick) Free() int64 {
 	}
 	var free uint64
 	if err := windows.GetDiskFreeSpaceEx(name, &free, nil, nil); err != nil {
-		return math.MaxInt64 // the write will tell
+		return math.MaxInt64 // unknown; let the write fail
 	}
 	return int64(min(free, math.MaxInt64))
 }

@@ -16,30 +16,29 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Bounds of what waits for what it rests on.
+// Limits on the parts that are kept until an earlier part arrives.
 const (
 	maxWaiting      = 64
 	maxWaitingBytes = 128 << 20
 )
 
-// Imported says what a stick brought.
+// Imported is the result of importing from a drive.
 type Imported struct {
 	Files             []File
 	Entries, Receipts int
-	// Answers are what is to be said to those whose bundles were taken.
+	// Answers holds the reply that is owed to each sender whose bundles were imported.
 	Answers map[crdt.Device]reconcile.Answer
 }
 
-// Import takes in everything for this device, from the stick and from the parts that wait
-// here, and changes nothing on the stick. It may be repeated any number of times. An
-// error means that this node failed; what was taken before it is durable.
+// Import imports all bundles for this device, from the drive and from the kept parts, and changes nothing on the drive.
+// It may be repeated. An error means that this node failed; what was imported before it is durable.
 func (b *Bundles) Import(ctx context.Context, s *Stick) (Imported, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	return b.imports(ctx, s)
 }
 
-// source is a file and the stick it is on.
+// source is a file and the directory it is in.
 type source struct {
 	*File
 	on *Stick
@@ -77,8 +76,7 @@ func (b *Bundles) imports(ctx context.Context, s *Stick) (out Imported, err erro
 	return out, b.keepWaiting(s, kept, &out, waiting)
 }
 
-// takeAll takes in what it can, in the order in which it was written. It tries again as
-// long as something has come on which other parts may rest.
+// takeAll imports files in the order in which they were written. It retries waiting parts while it makes progress.
 func (b *Bundles) takeAll(ctx context.Context, all []source, out *Imported) error {
 	all = slices.DeleteFunc(all, func(f source) bool { return f.State != Ready })
 	order.Stable(all, func(a, b source) int {
@@ -108,7 +106,7 @@ func (b *Bundles) takeAll(ctx context.Context, all []source, out *Imported) erro
 }
 
 func (b *Bundles) take(ctx context.Context, f source) (replica.Took, error) {
-	c := b.look(f.on, f.File) // once more: nothing that was read before is relied on
+	c := b.look(f.on, f.File) // read and verify it again, in case it has changed
 	if c == nil {
 		return replica.Took{}, nil
 	}
@@ -138,9 +136,8 @@ func (b *Bundles) openWaiting() (*Stick, error) {
 	return OpenStick(b.cfg.Waiting)
 }
 
-// keepWaiting keeps the parts that rest on something missing, and removes those that
-// don't wait any more. A part that can't be read at the moment is kept and reported, and
-// written again when a stick brings it again.
+// keepWaiting stores the parts that depend on something missing, and removes those that no longer do. A kept part that
+// can't be read stays and is reported, and is rewritten when a drive brings it again.
 func (b *Bundles) keepWaiting(s, kept *Stick, out *Imported, waiting []File) error {
 	if kept == nil {
 		return nil

@@ -16,28 +16,28 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Order says what to write, and for whom.
+// Order is a request to export a bundle.
 type Order struct {
-	To []crdt.Device // all of them can read all of it: only scopes that all share are in it
-	// After goes on where what is on its way ends: what had no room on the last stick.
+	To []crdt.Device // the recipients; only scopes that they all share are exported
+	// After continues from what is already in transit, to export what didn't fit on the previous drive.
 	After  bool
-	Reply  bool             // what is written answers something, so it goes even if no entry is in it
-	Part   int              // bytes of a part at most; 0: MaxFile
-	Heads  bool             // say also what is held here
-	Answer reconcile.Answer // to what the only reader wrote
+	Reply  bool             // this is a reply, so write it even without entries
+	Part   int              // largest part in bytes; 0 means MaxFile
+	Heads  bool             // also state this node's heads
+	Answer reconcile.Answer // the reply to the single recipient's bundle
 }
 
-// Exported says what was written.
+// Exported is the result of an export.
 type Exported struct {
 	Files   []string
 	Bytes   int64
-	Entries uint64 // that the readers aren't known to hold
-	Whole   int    // attachments, to their end
-	More    bool   // there was no room for all
+	Entries uint64 // entries that the recipients aren't known to have
+	Whole   int    // attachments that were written to their end
+	More    bool   // not everything fitted
 }
 
-// Export writes what the readers lack, in parts, as far as there is room. Parts that the
-// answer names are durable, even if it comes with an error.
+// Export writes what the recipients lack, in parts, as far as there is room. The files in the result are durable, even
+// if there is also an error.
 func (b *Bundles) Export(ctx context.Context, s *Stick, o Order) (Exported, error) {
 	b.mu.Lock()
 	defer b.mu.Unlock()
@@ -51,7 +51,7 @@ func (b *Bundles) export(ctx context.Context, s *Stick, o Order) (out Exported, 
 	}
 	part := uint64(0)
 	for o.After && s.Has(b.name.name(o.To, part)) {
-		part++ // what an earlier stick's rest is stays there
+		part++ // keep the parts that are already there
 	}
 	order := replica.Order{To: o.To, After: o.After, Heads: o.Heads, Answer: o.Answer}
 	for {
@@ -87,19 +87,18 @@ func (b *Bundles) export(ctx context.Context, s *Stick, o Order) (out Exported, 
 	return out, b.removeFrom(s, o.To, part)
 }
 
-// ended says whether there is nothing to continue with: the last stick had room for
-// everything, and nothing is new.
+// ended reports whether a continuation has nothing to write: everything fitted on the previous drive, and nothing is
+// new.
 func (o *Order) ended(w *replica.Written) bool {
 	return o.After && !o.Reply && !w.Unfinished && w.Entries == 0
 }
 
-// repeats says whether the next item doesn't fit: another part would contain only what
-// goes into every part.
+// repeats reports whether the next item doesn't fit, so that another part would make no progress.
 func repeats(order replica.Order, w *replica.Written) bool {
 	return order.From != nil && w.Full && maps.Equal(w.Sent, order.From) && slices.Equal(w.Enclosed, order.Enclosed)
 }
 
-// room is how many bytes of messages a part may have.
+// room returns how many bytes of messages a part may have.
 func (b *Bundles) room(s *Stick, o Order, readers int) int {
 	most := int64(MaxFile)
 	if o.Part > 0 {
@@ -150,11 +149,11 @@ func (b *Bundles) writePart(s *Stick, to []crdt.Device, keys []*ecdh.PublicKey, 
 	return nil
 }
 
-// removeFrom removes older parts that a complete new bundle replaces, the last first, so
-// that a stick that is pulled out meanwhile is left with parts that follow each other.
+// removeFrom removes the older parts that a complete new bundle replaces. It removes the last first, so that the parts
+// stay consecutive if the drive is pulled out.
 func (b *Bundles) removeFrom(s *Stick, to []crdt.Device, part uint64) error {
 	if part == 0 {
-		return nil // nothing was written: what is there may be under way
+		return nil // nothing was written, and the old parts may still be in transit
 	}
 	end := part
 	for s.Has(b.name.name(to, end)) {

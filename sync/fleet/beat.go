@@ -9,32 +9,32 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Beat is how a machine was at a moment, by its own word. A zero value is nothing, none or
-// unknown, and takes no byte.
+// Beat is a heartbeat: a machine's report of its own state at one moment. A zero field means none or unknown, and isn't
+// encoded.
 type Beat struct {
 	AtMin     uint64 // minutes since 1970, by the machine's clock
 	UpMin     uint64 // for how long the program had run
 	Starts    uint64 // how often it has been started
-	Cuts      uint64 // how many of the starts followed an end without a last word, the machine having been off
+	Cuts      uint64 // starts after a power cut: no goodbye, and the machine had been off
 	OffMin    uint64 // how long the machine had been off before this start, to about an hour
-	Bye       uint64 // 1: this is the last word before it stops
+	Bye       uint64 // 1 if this is the goodbye, the last heartbeat before it stops
 	Unsent    uint64 // saves that the province isn't known to have
 	OldestMin uint64 // how old the oldest of them is
 	Full      uint64 // how much of the disk is used, in percent
-	FreeMiB   uint64 // what is free there
+	FreeMiB   uint64 // free disk space
 	BackupDay uint64 // the age of the newest backup in days, from 1; 0: there is none
 	Keys      Keys   // what opens the store
 	Conflicts uint64 // records in which a person has to choose
-	Refused   uint64 // logs that another machine doesn't take
+	Refused   uint64 // logs that another machine refuses
 	Saves     uint64 // saves of this machine's own, sent or not
 	Version   string // of the program, at most VersionMax bytes
 	Single    uint64 // 1: none of its own unsent saves changes more than one record that figures count
 }
 
-// VersionMax is how much of a version a beat has room for.
+// VersionMax is the longest version string in a heartbeat, in bytes.
 const VersionMax = 16
 
-// Keys is what opens a machine's store, from the weakest to the strongest.
+// Keys is the way in which a machine's store is unlocked, from the weakest to the strongest.
 type Keys uint64
 
 // The classes of protection. A later program may know more.
@@ -72,7 +72,7 @@ func (k Keys) Class() Keys {
 	return k
 }
 
-// fields are the values of a beat by their number on the wire. New ones are added at the end.
+// fields returns pointers to the fields, indexed by their number on the wire. Add new ones at the end.
 func (b *Beat) fields() []any {
 	return []any{
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
@@ -80,11 +80,11 @@ func (b *Beat) fields() []any {
 	}
 }
 
-// BeganMin is when the program was started, by the machine's clock.
+// BeganMin returns when the program started, in minutes since 1970 by the machine's clock.
 func (b Beat) BeganMin() uint64 { return b.AtMin - min(b.AtMin, b.UpMin) }
 
-// News says whether a beat says more than that time has passed since another. What is free
-// of the disk changes all the time, and counts by percents.
+// News reports whether a heartbeat differs from an earlier one by more than the passing of time. Free disk space
+// changes constantly, so only its percentage is compared.
 func (b Beat) News(before Beat) bool {
 	for _, x := range []*Beat{&b, &before} {
 		x.AtMin, x.UpMin, x.OldestMin, x.FreeMiB = 0, 0, 0, 0
@@ -92,10 +92,10 @@ func (b Beat) News(before Beat) bool {
 	return b != before
 }
 
-// written is a beat as numbers of fields and their values.
+// written is a heartbeat's encoded fields, by field number.
 type written map[uint64]cbor.RawMessage
 
-// none marks a field that the beat before had and this one hasn't.
+// none marks a field that the previous heartbeat had and this one doesn't.
 var none = cbor.RawMessage{0xf4} // false, which no field has
 
 func (b Beat) write() (written, error) {
@@ -113,7 +113,7 @@ func (b Beat) write() (written, error) {
 	return out, nil
 }
 
-// read takes the fields that this program knows.
+// read decodes the fields that this version knows.
 func (w written) read() (b Beat, err error) {
 	for n, f := range b.fields() {
 		if value, there := w[uint64(n)]; there {
@@ -125,7 +125,7 @@ func (w written) read() (b Beat, err error) {
 	return b, nil
 }
 
-// since leaves out what is as in the beat before.
+// since returns the fields that differ from the previous heartbeat.
 func (w written) since(before written) written {
 	out := written{}
 	for n, value := range w {
@@ -141,7 +141,7 @@ func (w written) since(before written) written {
 	return out
 }
 
-// onto puts back what since has left out.
+// onto is the inverse of since.
 func (w written) onto(before written) written {
 	out := written{}
 	for n, value := range before {

@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// Contract says when an office is expected to be in touch, and how long it may be silent.
+// Contract says when an office is expected to connect, and how long it may be silent.
 type Contract struct {
-	// Days are the weekdays on which it is expected, Monday the lowest bit; 0: no certain ones.
+	// Days is a bit set of the weekdays on which it is expected, with Monday lowest; 0 means no fixed days.
 	Days uint8 `json:"days"`
 	// From and To are the hours of these days within which it is expected.
 	From int `json:"from"`
@@ -16,11 +16,10 @@ type Contract struct {
 	SilentHours int `json:"silent_hours"`
 }
 
-// Usual is what holds for an office of which nothing is known yet: on working days, by the
-// afternoon.
+// Usual is the contract for an office without a history: it is expected during working hours on working days.
 var Usual = Contract{Days: 0b0011111, From: 7, To: 17, SilentHours: 72}
 
-// Good says whether a contract has a meaning.
+// Good reports whether a contract's values are valid.
 func (c Contract) Good() bool {
 	return c.Days < 1<<7 && c.From >= 0 && c.From < c.To && c.To <= 24 && c.SilentHours >= 1 && c.SilentHours <= keepHours
 }
@@ -29,8 +28,8 @@ func (c Contract) on(t time.Time) bool {
 	return c.Days>>((int(t.Weekday())+6)%7)&1 == 1
 }
 
-// What a proposal rests on: at least two weeks, and days on which an office came in at
-// least so many of ten weeks. What it does once in twenty times isn't its habit.
+// A proposal needs two weeks of history, and uses up to ten. A weekday is expected if the office connected on it in
+// ofTen out of ten weeks. What happens only once in twenty times is ignored.
 const (
 	proposeDays  = 14
 	proposeWeeks = 10 * 7
@@ -39,17 +38,16 @@ const (
 	morning      = 7 // o'clock
 )
 
-// Propose reads from an office's hours what may be expected of it, in the zone of now. on are
-// the hours in which the province itself ran: nobody is in touch with one that doesn't.
-// False: too little is known. The weeks that count end with the last contact, so a silence
-// never changes the contract that it is judged by.
+// Propose derives a contract from the hours in which an office connected, in the time zone of now. on is the hours in
+// which the province's server ran; no contact is expected in the others. It returns false if too little is known. Only
+// the weeks up to the last contact count, so a silence never changes the contract that it is judged by.
 func Propose(touched, on Hours, now time.Time) (Contract, bool) {
 	end, ok := touched.last(hourOf(now))
 	if !ok {
 		return Contract{}, false
 	}
 	_, offset := now.Zone()
-	var first [7][]int // by weekday, the hours at which the office came first
+	var first [7][]int // by weekday, the hour of each day's first contact
 	gaps := make([]int, 0, proposeWeeks*24)
 	var begun, before, day int64
 	for hour := max(touched.First, end-proposeWeeks*24); hour <= end; hour++ {
@@ -84,21 +82,20 @@ func Propose(touched, on Hours, now time.Time) (Contract, bool) {
 		slices.Sort(hours)
 		c.From = hours[len(hours)/20]
 		c.To = min(24, hours[(len(hours)-1)*ofHundred/100]+1)
-		if c.To <= morning { // its line holds all night, or it comes by night: who would ask then?
+		if c.To <= morning { // it is always connected, or connects at night, when nobody would follow up
 			c.From, c.To = morning, morning+2
 		}
 	}
 	slices.Sort(gaps)
 	longest := gaps[(len(gaps)-1)*ofHundred/100]
-	if c.Days != 0 { // its nights and weekends are gaps too, but few among many
+	if c.Days != 0 { // nights and weekends are too rare among the gaps to reach the percentile
 		longest = max(longest, c.longestPause())
 	}
 	c.SilentHours = min(keepHours, max(24, longest+longest/4))
 	return c, true
 }
 
-// hoursOn is how many hours lie between two in which the province ran, all of them where
-// nothing is known of it.
+// hoursOn counts the hours in (after, until] in which the province's server ran. Unknown hours count as running.
 func hoursOn(on Hours, after, until int64) (n int) {
 	if len(on.Bits) == 0 {
 		return int(until - after)
@@ -111,7 +108,7 @@ func hoursOn(on Hours, after, until int64) (n int) {
 	return n
 }
 
-// longestPause is how long an office that keeps to its days is silent, in hours.
+// longestPause returns the longest silence, in hours, of an office that connects on all its days.
 func (c Contract) longestPause() (longest int) {
 	last := -1
 	for n := range 14 {
@@ -130,8 +127,8 @@ func dateOf(t time.Time) time.Time {
 	return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, t.Location())
 }
 
-// Next is when the office is expected after it was last in touch: on the next of its days. False:
-// on no certain day.
+// Next returns the hours in which the office is expected on its first contract day after last. ok is false if the
+// contract has no fixed days.
 func (c Contract) Next(last time.Time) (from, to time.Time, ok bool) {
 	for n := 1; n <= 7; n++ {
 		day := dateOf(last).AddDate(0, 0, n)

@@ -5,12 +5,12 @@ import (
 	"slices"
 )
 
-// Day is what a machine said on a day.
+// Day summarises a machine's heartbeats of one day.
 type Day struct {
 	Day     uint64 `json:"day"`      // since 1970, by UTC and the machine's clock
-	AtMin   uint64 `json:"at_min"`   // of the last beat in it
-	Unsent  uint64 `json:"unsent"`   // the most
-	FreeMiB uint64 `json:"free_mib"` // at last
+	AtMin   uint64 `json:"at_min"`   // of the day's last heartbeat
+	Unsent  uint64 `json:"unsent"`   // the day's maximum
+	FreeMiB uint64 `json:"free_mib"` // in the last heartbeat
 }
 
 const dayMin = 24 * 60
@@ -28,7 +28,7 @@ func withDay(days []Day, b Beat) []Day {
 	return days[max(0, len(days)-KeepDays):]
 }
 
-// UnsentOn is what a machine had not sent on a day, as far as is known: what it said last.
+// UnsentOn returns a machine's unsent saves on a day, or on the latest earlier day that has a heartbeat.
 func (m Machine) UnsentOn(day uint64) uint64 {
 	at, found := slices.BinarySearchFunc(m.Days, day, func(d Day, day uint64) int { return cmp.Compare(d.Day, day) })
 	switch {
@@ -40,14 +40,14 @@ func (m Machine) UnsentOn(day uint64) uint64 {
 	return m.Days[at-1].Unsent
 }
 
-// How many days of a disk's filling say something of those to come, and how far that goes.
+// DiskDays needs fillingDays of history, and forecasts at most fillingMost days.
 const (
 	fillingDays = 3
 	fillingMost = 60
 )
 
-// DiskDays is in how many days the machine's disk is full if it fills on as in the last weeks.
-// False: it doesn't, or too little is known.
+// DiskDays estimates in how many days the machine's disk will be full at its recent rate. ok is false if it isn't
+// filling up soon, or too little is known.
 func (m Machine) DiskDays() (days int, ok bool) {
 	if len(m.Days) < 2 {
 		return 0, false

@@ -15,37 +15,37 @@ type Cause string
 // The causes, in the order in which they are tried.
 const (
 	CauseNotice   Cause = "notice"   // works or a storm that the administrator has entered
-	CauseProvince Cause = "province" // nobody is heard: the province's own line
+	CauseProvince Cause = "province" // no office is heard: the province's own connection
 	CausePower    Cause = "power"    // offices on one feeder
-	CauseLine     Cause = "line"     // offices on one line
+	CauseLine     Cause = "line"     // offices on one network link
 	CauseVersion  Cause = "version"  // offices that had just got the same program
-	CauseTogether Cause = "together" // offices that broke off at once, with nothing known in common
+	CauseTogether Cause = "together" // offices that dropped out together, with nothing known in common
 	CauseBye      Cause = "bye"      // switched off on purpose
 )
 
-// Sureness is how far a reason can be trusted.
+// Sureness is the confidence in a Reason.
 type Sureness string
 
-// The degrees.
+// The levels of confidence.
 const (
 	Sure     Sureness = "sure"
 	Likely   Sureness = "likely"
 	Possible Sureness = "possible"
 )
 
-// Witness is what one office, silent or not, contributes to explanations.
+// Witness is the evidence that one office, silent or not, gives to Explain.
 type Witness struct {
 	Code         string
-	Feeder, Line string    // empty if unknown
+	Feeder, Line string    // its power feeder and network link; empty if unknown
 	Last         time.Time // its last contact
 	Missed       time.Time // the first deadline that it missed; zero if none
 	Dropped      bool      // see Known.Dropped
-	Bye          bool      // its last word was a goodbye outside its routine
+	Bye          bool      // its last heartbeat was a goodbye at an unusual time
 	Version      string    // of the machine that was heard last
 	Updated      time.Time // when that machine got it
 }
 
-// Notice is an outage that people know of.
+// Notice is an announced outage, which affects the offices in Codes.
 type Notice struct {
 	ID          string
 	From, Until time.Time
@@ -60,14 +60,14 @@ type Reason struct {
 }
 
 const (
-	atOnce     = 30 * time.Minute    // a line that holds is only noted every 20 minutes
+	atOnce     = 30 * time.Minute    // a steady connection is only recorded every 20 minutes
 	lingers    = 2 * time.Hour       // a battery may outlast the power by this much
 	justAfter  = 24 * time.Hour      // an update is suspected this long
 	guessLasts = 14 * 24 * time.Hour // then somebody should ask, whatever was inferred
 	several    = 3                   // so many at once are no coincidence
 )
 
-// failedBy ends the time, beginning at Last, within which the office must have failed.
+// failedBy returns the latest time at which the office can have failed; the earliest is Last.
 func (w Witness) failedBy() time.Time {
 	if w.Dropped {
 		return w.Last.Add(atOnce)
@@ -204,7 +204,7 @@ func (q inquiry) bySupply() {
 	}
 }
 
-// outagesBy tolerates a few offices that are still heard: they may have a generator or a stick.
+// outagesBy tolerates a few offices that are still heard: they may have a generator or use a USB drive.
 func (q inquiry) outagesBy(cause Cause, name func(Witness) string) (found []outage) {
 	groups := groupBy(q.all, name)
 	for _, key := range slices.Sorted(maps.Keys(groups)) {

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// KeepDays is how long beats and hours are kept.
+// KeepDays is how many days heartbeats and Hours are kept.
 const KeepDays = 90
 
 const (
@@ -13,7 +13,7 @@ const (
 	weekHours = 7 * 24
 )
 
-// Hours are the hours in which something was so, within the last KeepDays days: one bit each.
+// Hours is a set of hours within the last KeepDays days, as a bitmap.
 type Hours struct {
 	_     struct{} `cbor:",toarray"`
 	First int64    // the hour of the first bit, since 1970, a multiple of 8
@@ -22,7 +22,7 @@ type Hours struct {
 
 func hourOf(t time.Time) int64 { return t.Unix() / 3600 }
 
-// Mark notes the hour of a time. It says whether that is new.
+// Mark adds the hour that contains t, and reports whether it is new.
 func (h *Hours) Mark(t time.Time) bool {
 	hour := hourOf(t)
 	if len(h.Bits) == 0 {
@@ -47,7 +47,7 @@ func (h *Hours) Mark(t time.Time) bool {
 	return fresh
 }
 
-// Has says whether the hour of a time is marked.
+// Has reports whether the hour that contains t is marked.
 func (h Hours) Has(t time.Time) bool { return h.has(hourOf(t)) }
 
 func (h Hours) has(hour int64) bool {
@@ -64,7 +64,7 @@ func (h Hours) Each(f func(time.Time)) {
 	}
 }
 
-// With are the hours that are marked in one of two.
+// With returns the union of two sets of hours.
 func (h Hours) With(other Hours) (out Hours) {
 	if len(h.Bits) > 0 && (len(other.Bits) == 0 || h.First <= other.First) {
 		h, other = other, h

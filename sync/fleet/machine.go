@@ -8,17 +8,17 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Machine is what is kept of a machine, beside its beats. It is written as JSON, so that a later
-// program may add to it.
+// Machine is a summary of a machine's heartbeats and contacts. It is stored as JSON, so that later versions can add to
+// it.
 type Machine struct {
-	Held     Spans    `json:"held"`     // the numbers of the beats that are here
-	Last     Heard    `json:"last"`     // the newest; number 0: there is none
+	Held     Spans    `json:"held"`     // numbers of the heartbeats received
+	Last     Heard    `json:"last"`     // the newest; its Number is 0 if none
 	Troubles Troubles `json:"troubles"` // of the newest
-	CutsMin  []uint64 `json:"cuts_min"` // when the newest power cuts were told of, in minutes since 1970
-	Days     []Day    `json:"days"`     // of the last KeepDays days those of which there are beats, in order
-	Touched  Hours    `json:"touched"`  // when it was in touch
-	TouchMS  int64    `json:"touch_ms"` // ... the last time
-	FirstMS  int64    `json:"first_ms"` // ... and the first
+	CutsMin  []uint64 `json:"cuts_min"` // when the latest power cuts were reported
+	Days     []Day    `json:"days"`     // days with heartbeats, in order; at most KeepDays
+	Touched  Hours    `json:"touched"`  // hours with a contact
+	TouchMS  int64    `json:"touch_ms"` // the last contact
+	FirstMS  int64    `json:"first_ms"` // the first contact
 
 	ByesMin   []uint64 `json:"byes_min,omitempty"`   // when it said its latest goodbyes
 	UpdatedMS int64    `json:"updated_ms,omitempty"` // when it first reported another version than before
@@ -27,14 +27,14 @@ type Machine struct {
 	Checkpoints map[crdt.Scope]crdt.Cite `json:"checkpoints,omitempty"`
 }
 
-// A machine whose power went away so often within so many days needs a hand.
+// powerCuts outages within powerDays days raise TroublePower.
 const (
 	powerCuts = 3
 	powerDays = 7
 )
 
-// Take takes a verified run in. It gives the machine as it is then, and the beats that are new,
-// whose machine brought them itself or not.
+// Take adds a verified run of heartbeats. It returns the updated machine and the heartbeats that are new. direct is
+// whether the machine delivered the run itself.
 func (m Machine) Take(r *Run, now time.Time, direct bool) (Machine, []Heard) {
 	held, fresh := m.Held.Add(r.From, r.To())
 	if !fresh {
@@ -61,7 +61,7 @@ func (m Machine) Take(r *Run, now time.Time, direct bool) (Machine, []Heard) {
 	return m, news
 }
 
-// follow makes a beat the newest.
+// follow makes a heartbeat the newest.
 func (m *Machine) follow(h Heard) {
 	if m.Last.Number > 0 && h.Cuts > m.Last.Cuts {
 		m.CutsMin = keepLast(m.CutsMin, h.GotMin, powerCuts)
@@ -73,7 +73,7 @@ func (m *Machine) follow(h Heard) {
 		m.ByesMin = keepLast(m.ByesMin, h.AtMin, byesKept)
 	}
 	if !h.Direct && !m.Last.impossible() {
-		h.AheadMin = m.Last.AheadMin // a carried beat can't show a small error, so the last reading stands
+		h.AheadMin = m.Last.AheadMin // a relayed heartbeat can't show a small clock error, so keep the last
 	}
 	m.Troubles, m.Last = m.Troubles.Then(h), h
 }
@@ -105,7 +105,7 @@ func (s Spans) has(n uint64) bool {
 	return slices.ContainsFunc(s, func(x Span) bool { return x.First <= n && n <= x.Last })
 }
 
-// Gone notes that a machine hasn't some of its beats any more.
+// Gone records that the machine no longer has some missing heartbeats, so that they aren't requested again.
 func (m Machine) Gone(g Gone) Machine {
 	if first, last := m.Held.Gap(); first != 0 && g.First >= first && g.Last <= last {
 		m.Held, _ = m.Held.Add(g.First, g.Last)
@@ -113,7 +113,7 @@ func (m Machine) Gone(g Gone) Machine {
 	return m
 }
 
-// Touch notes that the machine is in touch. It says whether that is worth keeping: once an hour.
+// Touch records a contact with the machine. It reports whether the change is worth storing, which is once an hour.
 func (m *Machine) Touch(now time.Time) bool {
 	if m.FirstMS == 0 {
 		m.FirstMS = now.UnixMilli()
@@ -122,7 +122,7 @@ func (m *Machine) Touch(now time.Time) bool {
 	return m.Touched.Mark(now)
 }
 
-// Needs are the machine's troubles at a time.
+// Needs returns the machine's troubles as of now, including repeated power cuts.
 func (m Machine) Needs(now time.Time) Troubles {
 	out := maps.Clone(m.Troubles)
 	if len(m.CutsMin) == powerCuts && msOf(m.CutsMin[0]) > now.AddDate(0, 0, -powerDays).UnixMilli() {
@@ -134,8 +134,8 @@ func (m Machine) Needs(now time.Time) Troubles {
 	return out
 }
 
-// FarewellMS is when the machine said that it stops, if that is the last that it said; else 0. What
-// it does afterwards shows in its being in touch.
+// FarewellMS returns when the machine's goodbye arrived, in Unix milliseconds. It returns 0 if the last heartbeat
+// wasn't a goodbye, or the machine has connected since.
 func (m Machine) FarewellMS() int64 {
 	if m.Last.Bye == 0 || m.TouchMS > msOf(m.Last.GotMin+2) {
 		return 0

@@ -90,7 +90,7 @@ func (m Machine) WithContacts(other Machine) Machine {
 	return m
 }
 
-// HoldsCheckpoint notes that the machine holds a checkpoint, and reports whether that is news.
+// HoldsCheckpoint records that the machine has a checkpoint, and reports whether it is newer than the last.
 func (m *Machine) HoldsCheckpoint(scope crdt.Scope, at crdt.Cite) bool {
 	if at.Compare(m.Checkpoints[scope]) <= 0 {
 		return false

@@ -11,25 +11,25 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Limits of a word between two machines.
+// Limits of a heartbeat message.
 const (
-	MaxWord  = 1100 // bytes; it fits a frame of the session in which it travels
-	MaxBeats = 256  // of one run
+	MaxWord  = 1100 // bytes; it fits one frame of a sync session
+	MaxBeats = 256  // heartbeats in one run
 )
 
-// ErrWord is wrapped by what is wrong with a word.
+// ErrWord is wrapped by the errors for a malformed heartbeat message.
 var ErrWord = errors.New("malformed word about how a machine is")
 
-// Run is a machine's beats in a row, signed by its seal key.
+// Run is a sequence of a machine's consecutive heartbeats, signed with its seal key.
 type Run struct {
 	Device crdt.Device
 	From   uint64 // the number of the first; they count from 1
 	AgoMin uint64 // how long before the signature the last was measured, by the machine's clock
 	Beats  []Beat
-	Bytes  []byte // as it was signed, for who passes it on
+	Bytes  []byte // the signed encoding, for relaying
 }
 
-// To is the number of the last beat.
+// To returns the number of the last heartbeat.
 func (r *Run) To() uint64 { return r.From + uint64(len(r.Beats)) - 1 }
 
 // signedRun is what the signature covers.
@@ -44,14 +44,14 @@ type signedRun struct {
 
 const runDomain = "vungxa beats 1"
 
-// The words, by their first element. Others belong to later programs and are passed over.
+// The message types, which are a message's first element. Unknown ones come from later versions, and are ignored.
 const (
 	wordRun  = 0
 	wordHeld = 1
 	wordGone = 2
 )
 
-// wireRun names no device where that is the sender.
+// wireRun is the encoding of a Run. Device is empty if it is the sender.
 type wireRun struct {
 	_         struct{} `cbor:",toarray"`
 	Word      uint64
@@ -62,13 +62,13 @@ type wireRun struct {
 	Signature []byte
 }
 
-// Sign makes a run of as many beats as fit a word: at least one. sign is Ed25519 under the
-// device's seal key.
+// Sign makes a run of as many heartbeats as fit in one message, and at least one. sign is Ed25519 with the device's
+// seal key.
 func Sign(device crdt.Device, from, agoMin uint64, beats []Beat, sign func([]byte) []byte) (*Run, error) {
 	r := &Run{Device: device, From: from, AgoMin: agoMin}
 	w := wireRun{Word: wordRun, Device: device[:], From: from, Ago: agoMin}
 	var before written
-	size := ed25519.SignatureSize + 64 // what is around the beats, at most
+	size := ed25519.SignatureSize + 64 // upper bound of the envelope
 	for _, b := range beats[:min(len(beats), MaxBeats)] {
 		b.Version = b.Version[:min(len(b.Version), VersionMax)]
 		now, err := b.write()
@@ -86,7 +86,7 @@ func Sign(device crdt.Device, from, agoMin uint64, beats []Beat, sign func([]byt
 		before, w.Beats, r.Beats = now, append(w.Beats, row), append(r.Beats, b)
 	}
 	if len(r.Beats) < len(beats) {
-		w.Ago, r.AgoMin = 0, 0 // it is told of the newest alone
+		w.Ago, r.AgoMin = 0, 0 // the age is known only for the newest heartbeat
 	}
 	message, err := wire.Marshal(signedRun{Domain: runDomain, Device: device, From: w.From, Ago: w.Ago, Beats: w.Beats})
 	if err != nil {
@@ -97,7 +97,7 @@ func Sign(device crdt.Device, from, agoMin uint64, beats []Beat, sign func([]byt
 	return r, err
 }
 
-// Word is the run for a peer. The device itself needn't name itself.
+// Word encodes the run as a message sent by the device by. It omits the run's device if that is the sender.
 func (r *Run) Word(by crdt.Device) ([]byte, error) {
 	if by != r.Device {
 		return r.Bytes, nil
@@ -110,28 +110,28 @@ func (r *Run) Word(by crdt.Device) ([]byte, error) {
 	return wire.Marshal(w)
 }
 
-// Held says which beats of a machine the sender holds.
+// Held is a message that says which of a machine's heartbeats the sender has.
 type Held struct {
 	Device crdt.Device
 	To     uint64 // the newest
-	// First and Last are a gap below it that the reader is asked to fill; zeros: there is none.
+	// First and Last are a gap below To that the recipient is asked to fill, or both 0.
 	First, Last uint64
 }
 
 type wireHeld struct {
 	_           struct{} `cbor:",toarray"`
 	Word        uint64
-	Device      []byte // none: the reader's own
+	Device      []byte // empty for the recipient
 	To          uint64
 	First, Last uint64
 }
 
-// Word is the statement for a peer.
+// Word encodes h as a message for the device to.
 func (h Held) Word(to crdt.Device) ([]byte, error) {
 	return wire.Marshal(wireHeld{Word: wordHeld, Device: unless(h.Device, to), To: h.To, First: h.First, Last: h.Last})
 }
 
-// Gone answers Held: the sender hasn't these beats of its own any more.
+// Gone is a reply to Held: the sender no longer has these heartbeats of its own.
 type Gone struct{ First, Last uint64 }
 
 type wireGone struct {
@@ -140,7 +140,7 @@ type wireGone struct {
 	First, Last uint64
 }
 
-// Word is the answer.
+// Word encodes g as a message.
 func (g Gone) Word() ([]byte, error) {
 	return wire.Marshal(wireGone{Word: wordGone, First: g.First, Last: g.Last})
 }
@@ -152,8 +152,8 @@ func unless(d, known crdt.Device) []byte {
 	return d[:]
 }
 
-// Read reads a word that a peer said to a device: a *Run, which is still to be verified, a
-// *Held or a *Gone; nil for a word of a later program.
+// Read decodes a message that the device by sent to the device to. It returns a *Run, which the caller must verify, a
+// *Held or a *Gone, or nil for a message type from a later version.
 func Read(word []byte, by, to crdt.Device) (any, error) {
 	var elements []cbor.RawMessage
 	if err := wire.Unmarshal(word, MaxWord, &elements); err != nil {
@@ -215,10 +215,10 @@ func readRun(word []byte, by crdt.Device) (*Run, error) {
 	return r, err
 }
 
-// maxNumber keeps sums of numbers within their type.
+// maxNumber bounds heartbeat numbers, so that sums can't overflow.
 const maxNumber = 1 << 40
 
-// Verify says whether a run that was read has the signature of its device's seal key.
+// Verify reports whether a decoded run was signed with its device's seal key.
 func (r *Run) Verify(seal ed25519.PublicKey) bool {
 	var w wireRun
 	if err := wire.Unmarshal(r.Bytes, MaxWord+16, &w); err != nil {

@@ -6,20 +6,20 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// Span is a row of numbers, both ends included.
+// Span is an inclusive range of heartbeat numbers.
 type Span struct {
 	_           struct{} `cbor:",toarray"`
 	First, Last uint64
 }
 
-// Spans are the numbers of the beats that are held of a machine, or known to be gone, in
-// order and apart from each other.
+// Spans lists the numbers of a machine's heartbeats that were received or are known to be lost, as sorted, disjoint
+// ranges.
 type Spans []Span
 
 // maxSpans bounds the gaps that are remembered: the oldest are given up.
 const maxSpans = 64
 
-// Add notes a span. It says whether any of it is new.
+// Add returns s with a range added, and reports whether any of it is new.
 func (s Spans) Add(first, last uint64) (Spans, bool) {
 	if slices.ContainsFunc(s, func(x Span) bool { return x.First <= first && last <= x.Last }) {
 		return s, false
@@ -41,7 +41,7 @@ func (s Spans) Add(first, last uint64) (Spans, bool) {
 	return out, true
 }
 
-// To is the highest number; 0: there is none.
+// To returns the highest number, or 0 if s is empty.
 func (s Spans) To() uint64 {
 	if len(s) == 0 {
 		return 0
@@ -49,7 +49,7 @@ func (s Spans) To() uint64 {
 	return s[len(s)-1].Last
 }
 
-// Gap is the lowest numbers that are missing below the highest; zeros: none is.
+// Gap returns the lowest range of missing numbers below the highest, or zeros if there is none.
 func (s Spans) Gap() (first, last uint64) {
 	switch {
 	case len(s) == 0:

@@ -2,37 +2,37 @@ package fleet
 
 import "time"
 
-// State is how it stands with an office that belongs to the province.
+// State is the province's assessment of whether an office is connecting as expected.
 type State string
 
-// The states, as people are told them.
+// The states of an office.
 const (
 	Well      State = "well"
 	Due       State = "due"       // it is expected now
-	Late      State = "late"      // it was expected, and may still be silent
-	Explained State = "explained" // missed, and there is a reason
-	Silent    State = "silent"    // silent for longer than it may be, without one
-	CutOff    State = "cut"       // by the province
-	New       State = "new"       // it hasn't been in touch yet, or not for long enough to know it
+	Late      State = "late"      // overdue, but within its allowed silence
+	Explained State = "explained" // missing for a known reason
+	Silent    State = "silent"    // silent for longer than allowed, without a known reason
+	CutOff    State = "cut"       // revoked by the province
+	New       State = "new"       // it hasn't connected yet, or joined too recently to judge
 )
 
 // Known is what the province knows of an office's contacts.
 type Known struct {
-	Joined time.Time // when it came to the province
-	Last   time.Time // when it was last in touch; zero: never
-	Cut    time.Time // when its last machine was cut off; zero: it wasn't
-	// Reason is since when there is a reason for its silence; zero: there is none.
+	Joined time.Time // when it joined the province
+	Last   time.Time // its last contact; zero if none
+	Cut    time.Time // when its last machine was revoked; zero if it wasn't
+	// Reason is the time from which its silence is explained; zero if it isn't.
 	Reason time.Time
-	// Set: people have said what is expected, or it follows from what the office did.
+	// Set is whether the office has a contract of its own, entered by a person or derived from its history.
 	Set bool
 	// DaysOff are public holidays, as "2026-09-02". Nobody is expected on them.
 	DaysOff map[string]bool
-	// Touched are the hours in which the office was in touch, and Ran those in which the province ran.
+	// Touched is the hours in which the office connected, and Ran those in which the province's server ran.
 	Touched, Ran Hours
 }
 
-// Standing is a state and since when it holds. It follows from the last contact and the
-// contract alone, so that a line that comes and goes changes nothing within a day.
+// Standing is an office's State and the time when it began. It depends only on the last contact and the contract, so a
+// flapping connection doesn't change it within a day.
 type Standing struct {
 	State State
 	Since time.Time
@@ -41,7 +41,7 @@ type Standing struct {
 // newDays is how long an office counts as new while all goes well.
 const newDays = 7
 
-// Judge says how it stands with an office, in the zone of now.
+// Judge returns an office's state under the contract, in the time zone of now.
 func (c Contract) Judge(k Known, now time.Time) Standing {
 	if !k.Cut.IsZero() {
 		return Standing{CutOff, k.Cut}
@@ -65,7 +65,7 @@ func (c Contract) judge(k Known, last, now time.Time) Standing {
 	silent := c.silentFrom(k, last, now)
 	from, to, ok := c.nextChance(k, last, now)
 	if ok && to.After(silent) {
-		silent = to // while it may still come in time, nobody asks
+		silent = to // it isn't silent before its next expected hours have passed
 	}
 	switch {
 	case !now.Before(silent):
@@ -78,8 +78,8 @@ func (c Contract) judge(k Known, last, now time.Time) Standing {
 	return Standing{Late, to}
 }
 
-// excused reports whether the office had no chance on a day: it was a holiday, or the province
-// itself was down during the office's hours.
+// excused reports whether the office couldn't connect on a day: it was a holiday, or the province's server was down
+// during the office's hours.
 func (c Contract) excused(k Known, day, now time.Time) bool {
 	from, to := hourOf(day)+int64(c.From), hourOf(day)+int64(c.To)
 	return k.DaysOff[day.Format(time.DateOnly)] || to <= hourOf(now) && hoursOn(k.Ran, from-1, to-1) == 0
@@ -108,7 +108,7 @@ func (c Contract) silentFrom(k Known, last, now time.Time) time.Time {
 	return end
 }
 
-// Deadline is when an office that could be reached at a given time should have been in touch again.
+// Deadline returns the time by which an office that was reachable at after should have connected again.
 func (c Contract) Deadline(k Known, after, now time.Time) time.Time {
 	after = after.In(now.Location())
 	if _, to, ok := c.nextChance(k, after, now); ok {

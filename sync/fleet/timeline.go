@@ -7,28 +7,28 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// Kind says what is known of a machine for a while.
+// Kind is what is known of a machine during a Stretch.
 type Kind string
 
-// What may be known.
+// The kinds of Stretch.
 const (
 	On      Kind = "on"      // it ran, and said so within two hours
 	OnLate  Kind = "on-late" // it ran, and that became known later
 	Off     Kind = "off"     // it was off
-	Nothing Kind = "nothing" // nobody knows: beats are missing, or it has said nothing since
+	Nothing Kind = "nothing" // unknown: heartbeats are missing, or none has come since
 )
 
-// Stretch is a while in which the same is known, in minutes since 1970.
+// Stretch is a period of a machine's timeline with a single Kind. Its times are in minutes since 1970.
 type Stretch struct {
 	Kind              Kind
 	FromMin, UntilMin uint64
 }
 
-// silentMin is how long an unchanged machine says nothing at most.
+// silentMin is the longest interval between the heartbeats of a running machine, in minutes.
 const silentMin = 25 * 60
 
-// Timeline says what is known of a machine from its first beat until now; it was in touch last at
-// touchMin. A machine whose clock goes back has what it said last.
+// Timeline returns when a machine was on or off, from its first heartbeat until now. touchMin is its last contact.
+// Heartbeats count in the order of their numbers, even if the machine's clock went back.
 func Timeline(beats []Heard, touchMin, nowMin uint64) (all []Stretch) {
 	beats = slices.Clone(beats)
 	order.Sort(beats, func(a, b Heard) int { return cmp.Compare(a.Number, b.Number) })

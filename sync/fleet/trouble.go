@@ -2,44 +2,44 @@ package fleet
 
 import "time"
 
-// Trouble is something of a machine that needs a hand.
+// Trouble is a problem with a machine that needs a person's attention.
 type Trouble string
 
 // The troubles, the most urgent first.
 const (
 	TroubleDisk    Trouble = "disk"    // it is nearly full
-	TroubleRefused Trouble = "refused" // another machine doesn't take its saves
+	TroubleRefused Trouble = "refused" // another machine refuses its saves
 	TroubleClock   Trouble = "clock"   // it is wrong
-	TroublePower   Trouble = "power"   // the power goes away again and again
+	TroublePower   Trouble = "power"   // repeated power cuts
 	TroubleBackup  Trouble = "backup"  // the newest is old
 )
 
-// Troubles are those that a machine has, and since when.
+// Troubles maps each of a machine's current troubles to when it began.
 type Troubles map[Trouble]int64 // ms
 
-// Heard is a beat as it came to whoever keeps it.
+// Heard is a received heartbeat, with its number and how it arrived.
 type Heard struct {
 	Beat
 	Number uint64
 	GotMin uint64 // when it came, in minutes since 1970
-	// AheadMin is how far the machine's clock was ahead of this one, where it brought the beat
-	// itself as soon as it was signed or gave an impossible time. Direct says whether it did.
+	// AheadMin is how far the machine's clock was ahead of the receiver's. Direct is set if that was measured on this
+	// heartbeat: the machine delivered it right after signing it, or its time was impossible.
 	AheadMin int64
 	Direct   bool
 }
 
-// Late says whether a beat came long after it was measured.
+// Late reports whether the heartbeat arrived more than two hours after it was measured.
 func (h Heard) Late() bool { return h.GotMin > h.AtMin+lateMin }
 
 const lateMin = 120
 
-// earliestMin is the start of 2024. No beat is older, so an earlier time is a clock without a battery.
+// earliestMin is the start of 2024. No heartbeat is older, so an earlier time means a clock without a battery.
 const earliestMin = 28_401_120
 
-// impossible reports whether the beat's time is wrong however long it was carried.
+// impossible reports whether the heartbeat's time is wrong, however long it was in transit.
 func (h Heard) impossible() bool { return h.AtMin < earliestMin || h.AtMin > h.GotMin+lateMin }
 
-// Dated returns the beat with an impossible time replaced by the time of its arrival.
+// Dated returns the heartbeat with an impossible time replaced by the time of its arrival.
 func (h Heard) Dated() Heard {
 	if h.impossible() {
 		h.AtMin = h.GotMin
@@ -52,7 +52,7 @@ func (h Heard) BackupTime() (time.Time, bool) {
 	return time.UnixMilli(msOf(h.Dated().AtMin)).Add(-time.Duration(h.BackupDay-1) * 24 * time.Hour), h.BackupDay > 0
 }
 
-// bounds say where a trouble begins, and where it ends. What lies between leaves it as it is.
+// bounds are the thresholds at which a trouble begins and ends. A value between them changes nothing.
 type bounds struct {
 	trouble    Trouble
 	value      func(Heard) int64
@@ -66,10 +66,10 @@ var allBounds = []bounds{
 	{TroubleBackup, func(h Heard) int64 { return int64(h.BackupDay) }, 46, 30},
 }
 
-// Order is that of the troubles, the most urgent first.
+// Order lists the troubles, the most urgent first.
 var Order = []Trouble{TroubleDisk, TroubleRefused, TroubleClock, TroublePower, TroubleBackup}
 
-// Then gives a machine's troubles after its next beat.
+// Then returns a machine's troubles after its next heartbeat.
 func (t Troubles) Then(h Heard) Troubles {
 	out := Troubles{}
 	for name, since := range t {

@@ -11,9 +11,9 @@ import (
 	wal "github.com/hashicorp/raft-wal"
 )
 
-// In a group raft sends what it has stored to members that have other keys. So there it handles
-// commands and snapshots unsealed, and they are sealed on their way to the disk. What lies there
-// is the same as for a member that is alone.
+// In a group, Raft sends what it has stored to members that have other keys. It therefore handles commands and
+// snapshots in plain text, and the stores in this file encrypt them on their way to the disk. The files are the same as
+// those of a single member.
 
 // unsealed is the Sealer that does nothing.
 type unsealed struct{}
@@ -26,8 +26,8 @@ type sealedLog struct {
 	sealer Sealer
 }
 
-// GetLog gives nothing of before the log's beginning, as raft-wal does while that lies in its last
-// file: a new member would be filled from there, and lack all that only the snapshot has.
+// GetLog refuses an index before the log's first. raft-wal would serve it if it is still in the last file, and a new
+// member would then be filled from the log and miss what only the snapshot has.
 func (s sealedLog) GetLog(index uint64, l *raft.Log) error {
 	first, err := s.FirstIndex()
 	if err != nil {
@@ -97,11 +97,11 @@ func (s *sealingSink) Close() error {
 }
 
 func (s *sealingSink) Cancel() error {
-	_ = s.end() // it is cut short
+	_ = s.end() // the snapshot is incomplete anyway
 	return s.SnapshotSink.Cancel()
 }
 
-// Open reads a snapshot twice: raft says how long it is before it sends it.
+// Open reads the snapshot twice, because Raft announces its decrypted size before sending it.
 func (s sealedSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	var size counter
 	meta, source, err := s.SnapshotStore.Open(id)

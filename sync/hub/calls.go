@@ -14,26 +14,26 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// A call is one stream: a message there and one back, each after its length (four bytes, big
-// endian). The caller then hangs up.
+// A call between members uses one stream for a request and its reply, each preceded by its length (four bytes, big
+// endian). The caller then closes the stream.
 
-// MaxCalls is how many calls a member has under way to another at once.
+// MaxCalls is how many concurrent calls a member makes to another.
 const MaxCalls = 32
 
 const (
 	maxCall     = MaxCommand + 1024
 	aboutOrder  = "order"
-	dialTimeout = 30 * time.Second // long: one that runs out ends the whole connection, which may only be busy
+	dialTimeout = 30 * time.Second // long, because a timeout closes the whole connection, which may only be busy
 )
 
 type message struct {
 	_     struct{} `cbor:",toarray"`
 	Epoch uint64
-	Text  string // what the question is about; of an answer, why there is none
+	Text  string // a request's topic, or a reply's error
 	Body  []byte
 }
 
-// Call asks another member, whose Group.Answer answers.
+// Call sends a request on the topic about to another member, and returns the reply from its Group.Answer.
 func (h *Hub) Call(ctx context.Context, member, about string, question []byte) ([]byte, error) {
 	g := h.group
 	if g == nil {
@@ -54,7 +54,7 @@ func (h *Hub) Call(ctx context.Context, member, about string, question []byte) (
 	}
 	var answer message
 	ended := make(chan error, 1)
-	go func() { // a dial knows no context
+	go func() { // Dial takes no context
 		defer func() { <-calls }()
 		ended <- g.exchange(ctx, member, message{Epoch: h.epoch, Text: about, Body: question}, &answer)
 	}()
@@ -77,7 +77,7 @@ func (g *group) exchange(ctx context.Context, member string, question message, a
 	if err != nil {
 		return err
 	}
-	hangUp := func() { _ = conn.Close() } // all was said, or nobody waits for it
+	hangUp := func() { _ = conn.Close() } // the call is finished or abandoned
 	defer hangUp()
 	defer context.AfterFunc(ctx, hangUp)()
 	if err := send(conn, question); err != nil {
@@ -117,7 +117,7 @@ func (g *group) answer(conn net.Conn) {
 		answer.Text = err.Error()
 	}
 	if send(conn, answer) == nil {
-		_, _ = conn.Read(make([]byte, 1)) // until the caller hangs up: closing drops what is under way
+		_, _ = conn.Read(make([]byte, 1)) // wait for the caller to close: closing first drops unsent data
 	}
 }
 

@@ -6,12 +6,11 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// MaxCommand is the size of a command in bytes: room for several segments, and
-// still small beside a member's memory, which holds commandsAhead of them.
+// MaxCommand is the largest size of a Raft command in bytes. It fits several segments, yet a member can keep
+// commandsAhead commands in memory.
 const MaxCommand = 1 << 20
 
-// commandOverhead bounds what a command adds to its segments: its own head, and
-// that of each byte string.
+// Upper bounds on the encoding overhead of a command, and of each segment in it.
 const (
 	commandOverhead = 16
 	segmentOverhead = 5
@@ -19,8 +18,8 @@ const (
 
 // Kinds of commands.
 const (
-	kindSegments = 1 // to be applied
-	kindItem     = 2 // to be written (items.go)
+	kindSegments = 1 // log segments
+	kindItem     = 2 // a shared item (items.go)
 )
 
 type command struct {
@@ -58,8 +57,7 @@ func encodeCommands(segments []*wire.Segment) ([][]byte, error) {
 	return commands, flush()
 }
 
-// decodeCommand reads what encodeCommands writes, and nothing else. Its errors
-// wrap ErrCommand.
+// decodeCommand accepts exactly what encodeCommands writes. Its errors wrap ErrCommand.
 func decodeCommand(b []byte) ([]*wire.Segment, error) {
 	var c command
 	if err := wire.Unmarshal(b, MaxCommand, &c); err != nil {

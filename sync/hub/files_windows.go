@@ -37,8 +37,8 @@ func (files) Delete(dir, name string) error {
 	return osfile.SyncDir(dir)
 }
 
-// newMeta is the small database of raft-wal, which is made here: its making ends with a sync
-// of the directory, refused when all is there. Any other error comes again when it is loaded.
+// newMeta creates raft-wal's metadata database in advance. Creating it ends with a directory sync that Windows refuses,
+// after all else is done. Any other error recurs when raft-wal loads it.
 func newMeta(dir string) *metadb.BoltMetaDB {
 	m := &metadb.BoltMetaDB{}
 	_, _ = m.Load(dir)

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// fsm is raft's state machine: it hands commands to the store, once each.
+// fsm is Raft's state machine. It hands each command to the store once.
 type fsm struct {
 	store   Store
 	items   Items
@@ -24,19 +24,19 @@ type fsm struct {
 
 	applying atomic.Bool // the store is at work on committed commands
 
-	moved   signal       // applied has
-	changed signal       // who leads, or what follows
+	moved   signal       // signalled when applied changes
+	changed signal       // signalled when the leader, stuck or filling changes
 	stuck   atomic.Int32 // how many wait for room on the disk
 	filling atomic.Bool  // raft's log was found empty, and hasn't caught up yet
-	waits   bool         // for room while a snapshot is restored too: not while the hub is being opened
+	waits   bool         // a restore waits for disk space too; false while the hub is being opened
 
 	once   sync.Once
 	err    error         // set before broken closes
 	broken chan struct{} // closed at the first failure; nothing is applied after it
 	fatal  chan error    // gets err
 
-	again   time.Duration // after which a command is tried again that the store can't take now
-	closing chan struct{} // closed when the hub ends, and nothing is waited for any more
+	again   time.Duration // retry interval while the store is read-only
+	closing chan struct{} // closed when the hub closes, which ends all waiting
 }
 
 const tryAgain = 250 * time.Millisecond
@@ -143,8 +143,7 @@ func (f *fsm) reached(index uint64) {
 	f.moved.tell()
 }
 
-// patiently has the store make something durable. While it can't store anything (ErrReadOnly)
-// the command waits, and all that come after it: it is raft's to keep them.
+// patiently retries put while the store returns ErrReadOnly. Later commands wait too, safe in Raft's log.
 func (f *fsm) patiently(put func() error) error {
 	err := put()
 	if errors.Is(err, ErrReadOnly) {
@@ -160,7 +159,7 @@ func (f *fsm) patiently(put func() error) error {
 	return err
 }
 
-// sticks notes that something waits for room, until what it returns is called.
+// sticks counts an operation as waiting for disk space, until the returned function is called.
 func (f *fsm) sticks() (over func()) {
 	f.stuck.Add(1)
 	f.changed.tell()
@@ -170,7 +169,7 @@ func (f *fsm) sticks() (over func()) {
 	}
 }
 
-// open unseals a command and reads it: segments, or an item.
+// open decrypts and decodes a command, which holds either segments or an item.
 func (f *fsm) open(sealed []byte) ([]*wire.Segment, *change, error) {
 	b, err := f.sealer.Open(aboutCommand, sealed)
 	if err != nil {
@@ -183,7 +182,7 @@ func (f *fsm) open(sealed []byte) ([]*wire.Segment, *change, error) {
 	return segments, nil, err
 }
 
-// fail keeps the first failure and tells of it.
+// fail records the first failure, and reports it through Fatal.
 func (f *fsm) fail(err error) error {
 	f.once.Do(func() {
 		f.err = err
@@ -193,7 +192,7 @@ func (f *fsm) fail(err error) error {
 	return f.err
 }
 
-// failure is the first failure, or nil.
+// failure returns the first failure, or nil.
 func (f *fsm) failure() error {
 	select {
 	case <-f.broken:

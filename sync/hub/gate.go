@@ -12,11 +12,11 @@ var errAbstains = errors.New("this member takes no part in that now: it is being
 
 var errUnreachable = errors.New("the member doesn't answer, so it isn't filled yet")
 
-// gate is raft's transport for a member that must hold back at times.
+// gate wraps Raft's transport so that a member can abstain.
 //
-// One whose log was wiped has forgotten what it acknowledged: with its vote a member that lacks
-// a committed command could win. So it neither votes nor stands until it has caught up. One whose
-// disk takes nothing would lead for ever and commit nothing: it falls silent, and another is elected.
+// A member whose log was wiped has forgotten what it acknowledged, and its vote could elect a member that lacks a
+// committed command. So it neither votes nor stands until it has caught up. A leader with a full disk would lead for
+// ever and commit nothing, so it stops sending and another is elected.
 type gate struct {
 	*raft.NetworkTransport
 	fsm     *fsm

@@ -13,36 +13,36 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Group is what a member needs to be one of several. Their names are their raft addresses.
+// Group configures a member of a hub that has several. Members' names are their Raft addresses.
 type Group struct {
-	Calls raft.StreamLayer // carries what members ask of each other
-	// Admits says whether who calls may ask about something.
+	Calls raft.StreamLayer // carries calls between members
+	// Admits reports whether a caller may make calls on a topic.
 	Admits func(caller, about string) bool
 	// Answer answers another member's Call.
 	Answer func(ctx context.Context, about string, question []byte) ([]byte, error)
-	// Committed says whether a segment is held here by raft's doing.
+	// Committed reports whether Raft has already applied a segment here.
 	Committed func(*wire.Segment) bool
 }
 
-// patience is how long a member tries to have something committed: some elections.
+// patience is how long a member tries to get a command committed. It spans several elections.
 const patience = 8 * time.Second
 
 // busyPatience is how long it tries while it is applying earlier commands, as when many offices bring their backlogs.
 const busyPatience = 2 * time.Minute
 
-// logsCached is how many commands the leader has at hand, unsealed.
+// logsCached is how many decrypted commands the leader caches.
 const logsCached = 2 * commandsAhead
 
 type group struct {
 	Group
 	h     *Hub
-	calls sync.Map // by member, a channel with one for each that is under way
+	calls sync.Map // by member, a channel that limits concurrent calls
 
 	ctx  context.Context // ends with the hub
 	stop context.CancelFunc
 }
 
-// together makes a hub that is being opened a member of a group, and gives raft's stores.
+// together sets up a hub that is being opened as a member of a group, and returns Raft's stores.
 func (h *Hub) together(c Config, snapshots raft.SnapshotStore) (raft.LogStore, raft.SnapshotStore, error) {
 	h.group = &group{Group: *c.Group, h: h}
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
@@ -62,13 +62,13 @@ func (g *group) end() error {
 	return g.Calls.Close()
 }
 
-// fill gives a member its vote, once it has all that was committed before it asked.
+// fill lets this member vote again once it has everything that was committed before it asked.
 func (g *group) fill() {
 	for g.h.fsm.filling.Load() && g.ctx.Err() == nil {
 		asking, stop := context.WithTimeout(g.ctx, patience)
 		d, err := g.once(asking, &order{})
 		stop()
-		// However long it takes: who asks again on a busy province is always behind.
+		// Wait without a timeout: on a busy hub, a member that asked again would always be behind.
 		if err == nil && g.reach(g.ctx, d) == nil && g.h.wal.SetUint64([]byte(keyFilling), 0) == nil {
 			g.h.fsm.filling.Store(false)
 			g.h.fsm.changed.tell()
@@ -88,22 +88,22 @@ func (g *group) pause(ctx context.Context, until <-chan struct{}, most time.Dura
 	}
 }
 
-// order is what the leader is asked to commit; without a command, to say how far all is.
+// order is a request to the leader to commit a command. Without a command, it asks for the leader's position.
 type order struct {
 	_       struct{} `cbor:",toarray"`
 	Command []byte
 	Offered bool
 }
 
-// done is its answer.
+// done is the leader's reply to an order.
 type done struct {
 	_       struct{} `cbor:",toarray"`
-	Applied uint64   // the command that the member has to have applied
-	Logged  uint64   // the entry that its log has to have as committed; 0: any
+	Applied uint64   // the command that the member must have applied
+	Logged  uint64   // the log entry that it must know as committed; 0 for any
 	Changed bool     // ErrChanged
 }
 
-// submit has the leader do an order, and waits for its effect here. It may be done twice.
+// submit sends an order to the leader, and waits for its effect here. A retry may execute it twice.
 func (g *group) submit(ctx context.Context, o *order) (uint64, error) {
 	index := g.h.Index()
 	trying, stop := patientContext(ctx, func() bool {
@@ -158,7 +158,7 @@ func patientContext(ctx context.Context, busy func() bool) (context.Context, con
 	return ctx, stop
 }
 
-// once asks who leads now, for as long as it does.
+// once sends an order to the current leader, and gives up if the leader changes.
 func (g *group) once(ctx context.Context, o *order) (d done, err error) {
 	before := g.h.Standing()
 	if before.Leader == "" {
@@ -187,7 +187,7 @@ func (g *group) once(ctx context.Context, o *order) (d done, err error) {
 	return d, err
 }
 
-// lead does an order as the leader.
+// lead executes an order on the leader.
 func (g *group) lead(ctx context.Context, o *order) (d done, err error) {
 	h := g.h
 	if !h.Leads() {
@@ -208,7 +208,7 @@ func (g *group) lead(ctx context.Context, o *order) (d done, err error) {
 		}
 		return done{Applied: h.Index(), Logged: <-logged}, nil
 	}
-	// A command that this program can't read would end it, and every member that is as old.
+	// A command that this version can't read would stop this member, and all others of the same version.
 	segments, _, err := h.fsm.open(o.Command)
 	if err != nil {
 		return d, err
@@ -223,7 +223,7 @@ func (g *group) lead(ctx context.Context, o *order) (d done, err error) {
 	return d, err
 }
 
-// reach waits until this member is as far as the leader has said.
+// reach waits until this member has caught up with the leader's reply.
 func (g *group) reach(ctx context.Context, d done) error {
 	for {
 		moved := g.h.fsm.moved.next()
@@ -235,6 +235,6 @@ func (g *group) reach(ctx context.Context, d done) error {
 		case ctx.Err() != nil:
 			return fmt.Errorf("this member lags behind: %w", ctx.Err())
 		}
-		g.pause(ctx, moved, groupCommit) // nobody tells of entries that are no commands
+		g.pause(ctx, moved, groupCommit) // poll, because entries other than commands aren't signalled
 	}
 }

@@ -35,35 +35,30 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Store is where the effects of commands go. The engine is one.
+// Store keeps the effects of committed commands. The node's engine implements it.
 type Store interface {
-	// Applied is the highest index given to ApplySegments whose effect is durable;
-	// 0 at first.
+	// Applied returns the highest index given to ApplySegments whose effect is durable, or 0 at first.
 	Applied() (uint64, error)
 
-	// ApplySegments makes the effect of the command at index durable: the segments,
-	// and then, or together with them, the index. Entries that are held already are
-	// passed over, and so is what doesn't fit: the same on every member, and never
-	// an error. An error that wraps ErrReadOnly means that the store can't store just
-	// now: it is asked again, with the same. Any other is final; nothing is applied after
-	// it. Indices come in order; Restore repeats one.
+	// ApplySegments durably stores a command's segments and, with or after them, its index. It skips entries that it
+	// already has or that don't fit, in the same way on every member and without an error. After an error that wraps
+	// ErrReadOnly, the call is retried. Any other error is fatal, and nothing more is applied. Indexes come in order,
+	// except that a restore repeats one.
 	ApplySegments(index uint64, segments []*wire.Segment) error
 
-	// Segments calls yield with everything that is stored, logs from their
-	// beginning. It may run while ApplySegments does, and may miss what that adds.
-	// An error that wraps ErrHole says that some of it can't be read: what was
-	// yielded is not all, and the store goes on storing.
+	// Segments calls yield with every stored log from its beginning. It may run concurrently with ApplySegments, and
+	// may miss what that adds. An error that wraps ErrHole means that some entries were unreadable, so the result is
+	// incomplete, but the store still works.
 	Segments(yield func(*wire.Segment) error) error
 }
 
-// Sealer keeps what raft writes to the disk from who reads the disk: raft itself
-// encrypts nothing. Each member has keys of its own: between members the line encrypts.
+// Sealer encrypts what Raft writes to the disk, which Raft doesn't do itself. Each member has its own keys; between
+// members, the connection encrypts.
 type Sealer interface {
-	// Seal encrypts and authenticates plain, together with what it is about. It adds
-	// at most SealOverhead bytes.
+	// Seal encrypts plain and authenticates it along with the label about. It adds at most SealOverhead bytes.
 	Seal(about string, plain []byte) ([]byte, error)
 
-	// Open gives what Seal was given with the same about, or an error.
+	// Open decrypts what Seal returned for the same label, or fails.
 	Open(about string, sealed []byte) ([]byte, error)
 }
 
@@ -88,17 +83,17 @@ var (
 
 // Config says how a hub is opened.
 type Config struct {
-	Dir    string           // raft's own, made if it isn't there
-	Member string           // this member's name in the group, for ever the same
-	Store  Store            //
+	Dir    string           // Raft's directory, created if missing
+	Member string           // this member's name in the group, which must never change
+	Store  Store            // receives the committed segments
 	Sealer Sealer           // seals commands and snapshots
 	Layer  raft.StreamLayer // carries raft between members; nil for one member alone
 	Items  Items            // where shared items go; nil: there are none
-	Group  *Group           // nil: the member is alone. It needs a Layer
+	Group  *Group           // nil for a single member; requires Layer and Items
 	Epoch  uint64           // hub epoch of a directory that is empty; 1 when 0
 	Log    *slog.Logger     // slog.Default() when nil
 
-	vfs types.VFS // what raft's log is kept in, for tests
+	vfs types.VFS // file system for Raft's log, set by tests
 }
 
 // Hub is a member of a raft group.
@@ -119,7 +114,7 @@ type Hub struct {
 
 	closing sync.Mutex // guards closed, and that nothing is added to work after it
 	closed  bool
-	work    sync.WaitGroup // what waits for raft, which leaves those who wait at its end waiting
+	work    sync.WaitGroup // goroutines that wait for Raft; its shutdown would leave them blocked
 }
 
 type transport interface {
@@ -127,13 +122,13 @@ type transport interface {
 	Close() error
 }
 
-// Times of a group. One member waits for nobody (lead), and has to look seldom whether
-// it still leads; members in several places need patience.
+// Raft's timeouts. A single member elects itself at once (see lead), and rarely needs to check that it still leads.
+// Members at different sites need generous timeouts.
 const (
 	aloneTimeout = 5 * time.Second
 	groupTimeout = 1000 * time.Millisecond
 	groupLease   = 1000 * time.Millisecond
-	groupCommit  = 25 * time.Millisecond // after which followers hear of a commit that nothing follows
+	groupCommit  = 25 * time.Millisecond // how soon followers learn of a commit that no other follows
 	rpcTimeout   = 10 * time.Second
 )
 
@@ -218,8 +213,7 @@ func (h *Hub) open(c Config) error {
 	return h.lead()
 }
 
-// lead has a member that is alone stand for election at once: raft looks for a leader
-// anew as soon as it is told to wait for one less long.
+// lead makes a single member start an election at once, which Raft does when its heartbeat timeout is lowered.
 func (h *Hub) lead() error {
 	times := h.raft.ReloadableConfig()
 	times.HeartbeatTimeout = aloneTimeout
@@ -238,7 +232,7 @@ func raftConfig(c Config) *raft.Config {
 		return config
 	}
 	config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = 2*aloneTimeout, 2*aloneTimeout, aloneTimeout
-	config.TrailingLogs = 0 // they are for members that lag behind; what was erased would stay in them
+	config.TrailingLogs = 0 // they only help lagging members, and would keep erased values
 	return config
 }
 
@@ -288,8 +282,8 @@ func (h *Hub) Propose(ctx context.Context, segments []*wire.Segment) (uint64, er
 	return h.propose(ctx, segments, false)
 }
 
-// Offer is Propose for segments that another member may have proposed already: what the leader
-// knows to be committed (Group.Committed) takes no place in raft's log.
+// Offer is like Propose, for segments that another member may have proposed already. The leader skips a command whose
+// segments are all committed (see Group.Committed).
 func (h *Hub) Offer(ctx context.Context, segments []*wire.Segment) (uint64, error) {
 	return h.propose(ctx, segments, true)
 }
@@ -341,8 +335,8 @@ func (h *Hub) commitHere(ctx context.Context, commands [][]byte) (uint64, error)
 	return <-index, nil
 }
 
-// aboutCommand is what a sealed command is about. Its index isn't known before raft
-// has it; a command that is moved within the log or repeated has its effect once.
+// aboutCommand is the label under which commands are sealed. It can't include the index, which Raft assigns later, but
+// a command that is moved or repeated in the log still takes effect only once.
 const aboutCommand = "command"
 
 func (h *Hub) sealed(commands [][]byte) (_ [][]byte, err error) {
@@ -354,7 +348,7 @@ func (h *Hub) sealed(commands [][]byte) (_ [][]byte, err error) {
 	return commands, nil
 }
 
-// apply sends all commands off and then waits for each.
+// apply submits all commands to Raft, and then waits for each.
 func (h *Hub) apply(commands [][]byte) (uint64, error) {
 	index := h.Index()
 	futures := make([]raft.ApplyFuture, len(commands))
@@ -373,7 +367,7 @@ func (h *Hub) apply(commands [][]byte) (uint64, error) {
 	return index, nil
 }
 
-// await runs f, which ends as long as raft runs, and waits for it or for ctx.
+// await runs f and waits for it or for ctx. f must finish provided that Raft is running.
 func (h *Hub) await(ctx context.Context, f func() error) error {
 	done := make(chan error, 1)
 	if !h.begin(func() { done <- f() }) {
@@ -387,7 +381,7 @@ func (h *Hub) await(ctx context.Context, f func() error) error {
 	}
 }
 
-// begin runs f in a goroutine that Close waits for, unless it has begun.
+// begin runs f in a goroutine that Close waits for. It returns false without running f if Close was called.
 func (h *Hub) begin(f func()) bool {
 	h.closing.Lock()
 	defer h.closing.Unlock()
@@ -397,19 +391,17 @@ func (h *Hub) begin(f func()) bool {
 	return !h.closed
 }
 
-// Index is the index of the last command whose effect is durable here; 0 before
-// the first.
+// Index returns the index of the last command whose effect is durable here, or 0 before the first.
 func (h *Hub) Index() uint64 { return h.fsm.applied.Load() }
 
-// Epoch is the hub epoch of this directory: it goes into receipts beside Index.
+// Epoch returns the hub epoch of this directory, which receipts state along with Index.
 func (h *Hub) Epoch() uint64 { return h.epoch }
 
-// Fatal gives the error after which nothing is applied any more. Whoever runs the
-// hub must stop the node: only another start, after the cause is gone, helps.
+// Fatal delivers the error after which nothing more is applied. The caller must then stop the node; only a restart
+// after fixing the cause helps.
 func (h *Hub) Fatal() <-chan error { return h.fsm.fatal }
 
-// Snapshot writes a snapshot now, beside those that raft writes by itself, and
-// lets raft shorten its log.
+// Snapshot takes a snapshot now, in addition to Raft's periodic ones, so that Raft can shorten its log.
 func (h *Hub) Snapshot() error {
 	if err := h.raft.Snapshot().Error(); err != nil {
 		return fmt.Errorf("hub: snapshot: %w", err)
@@ -417,9 +409,8 @@ func (h *Hub) Snapshot() error {
 	return nil
 }
 
-// Close lets what was proposed finish, but for what waits for a store that can't be
-// written, stops raft and closes its log. The store
-// stays open.
+// Close waits for pending proposals, except those blocked on an unwritable store, then stops Raft and closes its log.
+// The store stays open.
 func (h *Hub) Close() error {
 	h.closing.Lock()
 	if !h.closed && h.fsm != nil {

@@ -9,24 +9,24 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Item is something that all members hold alike and that is in no log: an invitation, say.
+// Item is a named value that all members replicate outside the logs, such as an invitation.
 type Item struct {
 	_          struct{} `cbor:",toarray"`
 	Kind, Name string
 	Value      []byte
 }
 
-// MaxItem is the size of an item in bytes: a snapshot has it in the place of a segment.
+// MaxItem is the largest size of an item in bytes. It must fit where a snapshot has a segment.
 const MaxItem = 200 << 10
 
-// Items is where they are kept. Errors are as those of Store.
+// Items stores the shared items. Its errors have the same meaning as those of Store.
 type Items interface {
-	// Item is a value; nil where there is none.
+	// Item returns an item's value, or nil if there is none.
 	Item(kind, name string) ([]byte, error)
-	// Knows says whether Items gives those of a kind. One that doesn't is a later program's, and ends the
-	// hub (ErrCommand): whoever is filled from this member's snapshot would lack it.
+	// Knows reports whether Items yields the items of a kind. An unknown kind comes from a later version and stops the
+	// hub with ErrCommand, because a member filled from this one's snapshot would lack it.
 	Knows(kind string) bool
-	// PutItem makes one durable. It may be repeated.
+	// PutItem stores an item durably. It may be repeated.
 	PutItem(Item) error
 	// Items calls yield with all of them.
 	Items(yield func(Item) error) error
@@ -38,12 +38,12 @@ type change struct {
 	Format uint
 	Kind   uint
 	Item   Item
-	Over   []byte // SHA-256 of the value that it replaces; empty: any
+	Over   []byte // SHA-256 of the value that it replaces; empty for any
 }
 
-// decodeChange is nil for another command.
+// decodeChange decodes a change, or returns nil for any other command.
 func decodeChange(b []byte) *change {
-	const head = 0x84 // an array of four: segments aren't decoded twice
+	const head = 0x84 // an array of four; checked first to avoid decoding segments twice
 	c := &change{}
 	if len(b) == 0 || b[0] != head || wire.Unmarshal(b, MaxCommand, c) != nil || c.Format != wire.Format || c.Kind != kindItem {
 		return nil
@@ -54,7 +54,7 @@ func decodeChange(b []byte) *change {
 // Share writes an item on every member. It returns as Propose does.
 func (h *Hub) Share(ctx context.Context, i Item) error { return h.change(ctx, i, []byte{}) }
 
-// Swap is Share where the item still has the value that was read; else its error wraps ErrChanged.
+// Swap is like Share, but only if the item's value still equals read. Otherwise its error wraps ErrChanged.
 func (h *Hub) Swap(ctx context.Context, i Item, read []byte) error {
 	sum := sha256.Sum256(read)
 	return h.change(ctx, i, sum[:])
@@ -93,14 +93,14 @@ func (f *fsm) write(c *change) (written bool, err error) {
 	return true, f.items.PutItem(c.Item)
 }
 
-// kept is an item as a snapshot has it.
+// kept encodes an item for a snapshot.
 func (i Item) kept() ([]byte, error) {
 	i.Value = append([]byte{}, i.Value...)
 	b, err := wire.Marshal(i)
 	return append([]byte{0}, b...), err
 }
 
-// keptItem is nil for a segment.
+// keptItem decodes an item from a snapshot, or returns nil for a segment.
 func keptItem(b []byte) *Item {
 	i := &Item{}
 	if len(b) == 0 || b[0] != 0 || wire.Unmarshal(b[1:], wire.MaxSegment, i) != nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// signal wakes all who wait for it.
+// signal wakes all goroutines that wait for it.
 type signal struct {
 	mu sync.Mutex // guards c
 	c  chan struct{}
@@ -32,26 +32,26 @@ func (s *signal) tell() {
 	}
 }
 
-// Standing is how a member stands in its group.
+// Standing is a member's status in its Raft group.
 type Standing struct {
-	Leader  string // its name; "": none is known
-	Filling bool   // it is new or was wiped, and has no vote before it holds all that was committed
-	Stuck   bool   // its disk takes nothing, so it doesn't lead
+	Leader  string // the leader's name; empty if unknown
+	Filling bool   // this member is new or was wiped, and can't vote until it has caught up
+	Stuck   bool   // this member's disk can't be written, so it doesn't lead
 }
 
-// Standing says it. Who wants to miss no change asks for Changed first.
+// Standing returns this member's status. To miss no change, call Changed first.
 func (h *Hub) Standing() Standing {
 	_, leader := h.raft.LeaderWithID()
 	return Standing{Leader: string(leader), Filling: h.fsm.filling.Load(), Stuck: h.fsm.stuck.Load() > 0}
 }
 
-// Changed gives a channel that is closed when Standing may differ.
+// Changed returns a channel that is closed when Standing may have changed.
 func (h *Hub) Changed() <-chan struct{} { return h.fsm.changed.next() }
 
-// Alone says whether the hub was opened without a Group.
+// Alone reports whether the hub was opened without a Group.
 func (h *Hub) Alone() bool { return h.group == nil }
 
-// Leads says whether this member leads. One that is alone always does.
+// Leads reports whether this member is the leader. A single member always is.
 func (h *Hub) Leads() bool {
 	return h.Alone() || h.raft.State() == raft.Leader && h.fsm.stuck.Load() == 0
 }
@@ -60,7 +60,7 @@ func (h *Hub) Leads() bool {
 // until ctx ends or the job returns by itself. The job's context ends with the term.
 func (h *Hub) WhileLeading(ctx context.Context, job func(context.Context) error) error {
 	if h.Alone() {
-		if h.Ready(ctx) != nil { // who waits for Fatal tells why
+		if h.Ready(ctx) != nil { // the reader of Fatal reports the cause
 			return nil
 		}
 		return job(ctx)
@@ -83,7 +83,7 @@ func (h *Hub) WhileLeading(ctx context.Context, job func(context.Context) error)
 	return nil
 }
 
-// forTerm runs a job until it returns. over says that it didn't by itself.
+// forTerm runs a job during the current term. over reports that it stopped because the term or ctx ended.
 func (h *Hub) forTerm(ctx context.Context, job func(context.Context) error) (over bool, err error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()

@@ -13,23 +13,22 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// patient makes the next file of raft's log as soon as the disk lets it. raft-wal asks
-// once: it then refuses every append until it is opened again, or goes on in a file that
-// the next start removes.
+// patient is a file system that retries creating the next file of Raft's log until the disk allows it. raft-wal tries
+// only once, and then refuses every append until it is reopened, or continues in a file that the next start removes.
 type patient struct {
 	types.VFS
-	fsm *fsm // nil while the log is being opened: whoever opens it is told
+	fsm *fsm // nil while the log is being opened, when errors are returned at once
 }
 
-// Create implements types.VFS. Appends wait for it. Close doesn't, and as raft-wal can't be
-// trusted from then on, nothing is applied any more.
+// Create implements types.VFS. Appends block until it succeeds. Close aborts it and, since raft-wal can't be trusted
+// after that, nothing more is applied.
 func (p *patient) Create(dir, name string, size uint64) (types.WritableFile, error) {
 	for first := true; ; first = false {
 		f, err := p.VFS.Create(dir, name, size)
 		if err == nil {
 			return f, nil
 		}
-		_ = p.Delete(dir, name) // a file without its room would be in the way
+		_ = p.Delete(dir, name) // a file left without its space would block the retry
 		if p.fsm == nil {
 			return nil, err
 		}
@@ -44,16 +43,16 @@ func (p *patient) Create(dir, name string, size uint64) (types.WritableFile, err
 	}
 }
 
-// filer opens a log that ended between filling a file and beginning the next, of which
-// raft-wal would take no append any more, ever.
+// filer recovers a log that stopped between filling one file and creating the next. raft-wal would refuse to append to
+// it for ever.
 type filer struct {
 	*segment.Filer
 	dir string
 	vfs types.VFS
 }
 
-// RecoverTail implements types.SegmentFiler. A last file that is full is written anew, as
-// one that takes another append: then raft-wal begins the next.
+// RecoverTail implements types.SegmentFiler. It rewrites a full last file as one that accepts another append, after
+// which raft-wal creates the next file.
 func (f filer) RecoverTail(info types.SegmentInfo) (types.SegmentWriter, error) {
 	w, err := f.Filer.RecoverTail(info)
 	if err != nil {
@@ -72,7 +71,7 @@ func (f filer) RecoverTail(info types.SegmentInfo) (types.SegmentWriter, error) 
 	return f.Filer.RecoverTail(info)
 }
 
-// entriesOf reads a file of the log. What was cut off its beginning stays as empty places.
+// entriesOf reads a file of the log. Entries truncated from its beginning are returned without data.
 func entriesOf(info types.SegmentInfo, w types.SegmentWriter) (entries []types.LogEntry, err error) {
 	for i := info.BaseIndex; i <= w.LastIndex(); i++ {
 		e := types.LogEntry{Index: i}

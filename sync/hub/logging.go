@@ -19,7 +19,7 @@ func newLogger(to *slog.Logger) hclog.Logger {
 	return l
 }
 
-// unreachable is what raft says several times a second while a member is away.
+// unreachable lists the messages that Raft logs several times a second while a member is down.
 var unreachable = []string{
 	"failed to heartbeat", "failed to appendEntries", "failed to make requestVote", "failed to decode incoming command", "failed to flush response", "failed to contact",
 }
@@ -29,8 +29,7 @@ var notable = []string{"entering leader state", "updating configuration", "Insta
 
 type slogSink struct{ to *slog.Logger }
 
-// Accept takes a message of raft or of its log. None has anything personal in it:
-// commands are never logged.
+// Accept logs a message from Raft or raft-wal. None has personal data, because commands are never logged.
 func (s slogSink) Accept(name string, level hclog.Level, msg string, args ...any) {
 	begins := func(prefix string) bool { return strings.HasPrefix(msg, prefix) }
 	// A leader that lacks an old entry sends a snapshot instead, as it does to every new member.
@@ -45,8 +44,8 @@ func (s slogSink) Accept(name string, level hclog.Level, msg string, args ...any
 	s.to.With("of", name).Log(context.Background(), slogLevel(level), "raft: "+msg, args...)
 }
 
-// slogLevel passes on raft's errors as they are. What it warns of (an election
-// that begins, at every start) is ordinary, and told as information.
+// slogLevel keeps Raft's errors, and lowers its warnings to information: they are routine, such as each start's
+// election.
 func slogLevel(l hclog.Level) slog.Level {
 	switch {
 	case l >= hclog.Error:

@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// Members says of each member that raft knows here whether it votes.
+// Members returns the members in this member's Raft configuration, and whether each votes.
 func (h *Hub) Members() map[string]bool {
 	votes := map[string]bool{}
 	for _, s := range h.raft.GetConfiguration().Configuration().Servers {
@@ -21,8 +21,8 @@ func (h *Hub) Members() map[string]bool {
 	return votes
 }
 
-// Admit has the leader fill a new member, which doesn't vote yet. It is filled from a snapshot:
-// the store may hold what raft's log never did, from a backup or from when it was alone.
+// Admit adds a new member without a vote, and must be called on the leader. The member is filled from a snapshot,
+// because the store may have data that was never in Raft's log, from a backup or from before the group.
 func (h *Hub) Admit(ctx context.Context, member string) error {
 	return h.await(ctx, func() error {
 		if err := h.raft.Barrier(0).Error(); err != nil {
@@ -35,20 +35,20 @@ func (h *Hub) Admit(ctx context.Context, member string) error {
 	})
 }
 
-// Promote has the leader give a member its vote.
+// Promote gives a member its vote. It must be called on the leader.
 func (h *Hub) Promote(ctx context.Context, member string) error {
 	return h.await(ctx, func() error {
 		return h.raft.AddVoter(raft.ServerID(member), raft.ServerAddress(member), 0, patience).Error()
 	})
 }
 
-// Dismiss has the leader take a member out, itself too: then the others elect one of them.
+// Dismiss removes a member, and must be called on the leader. If that removes itself, the others elect a new one.
 func (h *Hub) Dismiss(ctx context.Context, member string) error {
 	return h.await(ctx, func() error { return h.raft.RemoveServer(raft.ServerID(member), 0, patience).Error() })
 }
 
-// Drain applies all that the log of a closed member holds, committed or not, before its group is
-// given up: what it had only logged may have been acknowledged by a leader that is gone.
+// Drain applies every command in a closed member's log, committed or not, before its group is abandoned. A leader that
+// is gone may have acknowledged commands that this member had only logged.
 func Drain(c Config) (err error) {
 	if _, err := os.Stat(c.Dir); errors.Is(err, fs.ErrNotExist) {
 		return nil

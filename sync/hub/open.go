@@ -24,9 +24,8 @@ const (
 	keyFilling = "vungxa filling"
 )
 
-// openLog opens raft's log, and fills an empty one with the group of this member
-// alone. A bootstrap that a crash cut short left a term and no entry, which raft
-// takes for a member that waits to be told its group: it is begun again.
+// openLog opens Raft's log, and bootstraps an empty one with this member alone. A crash during bootstrap leaves a term
+// but no entry, which Raft takes for a member waiting to join, so the bootstrap is then redone.
 func (h *Hub) openLog(c Config, config *raft.Config, snapshots raft.SnapshotStore) error {
 	if err := h.openWAL(c, config); err != nil {
 		return err
@@ -45,7 +44,7 @@ func (h *Hub) openLog(c Config, config *raft.Config, snapshots raft.SnapshotStor
 		h.epoch, err = h.wal.GetUint64([]byte(keyEpoch))
 		return errors.Join(err, fillingErr)
 	}
-	if c.Group != nil { // the leader tells it its group
+	if c.Group != nil { // the leader will send the configuration
 		h.epoch = c.Epoch
 		h.fsm.filling.Store(true)
 		return errors.Join(h.wal.SetUint64([]byte(keyFilling), 1), h.wal.SetUint64([]byte(keyEpoch), h.epoch))
@@ -66,8 +65,7 @@ func (h *Hub) openWAL(c Config, config *raft.Config) (err error) {
 	if c.vfs == nil {
 		files.VFS = newFiles()
 	}
-	// Every append is fsynced before it counts: raft-wal has no other way. Its small
-	// database is ours to close: the log leaves it open, and so locked.
+	// raft-wal always fsyncs each append. It leaves its metadata database open, and so locked, so we close that.
 	h.meta = newMeta(dir)
 	h.wal, err = wal.Open(dir, wal.WithLogger(config.Logger), wal.WithMetaStore(h.meta), wal.WithSegmentFiler(filer{segment.NewFiler(dir, files), dir, files}))
 	files.fsm = h.fsm
@@ -101,10 +99,9 @@ func (h *Hub) bootstrap(c Config, config *raft.Config, snapshots raft.SnapshotSt
 	return raft.BootstrapCluster(config, h.wal, h.wal, snapshots, h.transport, alone)
 }
 
-// settle compares the store with raft's directory. A store that is ahead of it
-// would pass over new commands, taking them for repeated ones: refused. A store
-// that lacks commands which raft will not repeat, since a snapshot covers them, is
-// filled from the snapshot, unless that is a marker.
+// settle compares the store with Raft's directory. It refuses a store that is ahead, which would skip new commands as
+// repeats. If the store lacks commands that a snapshot covers, which Raft won't replay, it is filled from the snapshot,
+// unless that is a marker.
 func (h *Hub) settle(c Config, snapshots raft.SnapshotStore) error {
 	list, err := snapshots.List()
 	if err != nil {
@@ -188,9 +185,8 @@ func (h *Hub) startEmpty(c Config, snapshots []*raft.SnapshotMeta) error {
 	return errors.Join(osfile.SyncDir(dir), os.RemoveAll(h.filler.dir))
 }
 
-// commandAbove says whether there is, or may be, a command above one index and up
-// to another. Entries that the log no longer has may be any; those that raft adds
-// at every start are none.
+// commandAbove reports whether the log has, or may have had, a command with an index in (from, to]. Truncated entries
+// may have been commands; those that Raft adds at every start aren't.
 func (h *Hub) commandAbove(from, to uint64) (bool, error) {
 	first, err := h.wal.FirstIndex()
 	if err != nil {
@@ -211,7 +207,7 @@ func (h *Hub) commandAbove(from, to uint64) (bool, error) {
 	return false, nil
 }
 
-// makeDir makes a directory that a power cut doesn't take away again.
+// makeDir creates a directory durably.
 func makeDir(dir string) error {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return err

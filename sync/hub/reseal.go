@@ -14,9 +14,8 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Reseal copies the directory of a member that is closed to an empty one, with
-// everything that open opens sealed anew by seal. Indices, terms, votes and the hub
-// epoch stay. Where there is no directory there is nothing to do.
+// Reseal copies a closed member's directory to an empty one, decrypting with open and encrypting with seal. Indexes,
+// terms, votes and the hub epoch are kept. It does nothing if from doesn't exist.
 func Reseal(from, to string, open, seal Sealer, log *slog.Logger) (err error) {
 	if _, err := os.Stat(from); errors.Is(err, fs.ErrNotExist) {
 		return nil

@@ -36,8 +36,8 @@ type snapshotHeader struct {
 	Applied uint64 // index of the last command whose effect is in it
 }
 
-// aboutSegment and aboutEnd name the places of a snapshot, so that none of its items
-// can be moved, left out, or taken from another snapshot.
+// aboutSegment and aboutEnd return the labels under which a snapshot's items are sealed. They include the position, so
+// that no item can be moved, left out, or taken from another snapshot.
 func (h snapshotHeader) aboutSegment(i uint64) string {
 	return fmt.Sprintf("snapshot of %d/%d, segment %d", h.Epoch, h.Applied, i)
 }
@@ -48,7 +48,7 @@ func (h snapshotHeader) aboutEnd() string {
 
 func (h snapshotHeader) isMarker() bool { return h.Domain == markerDomain }
 
-// snapshot is a promise to write one. It holds no data, since the store may be read while commands are applied to it.
+// snapshot is a snapshot yet to be written. It holds no data, since the store can be read while commands are applied.
 type snapshot struct {
 	fsm    *fsm
 	sealer Sealer
@@ -56,8 +56,7 @@ type snapshot struct {
 	items  func(yield func([]byte) error) error // gives the shared items, encoded
 }
 
-// Snapshot notes how far the store is. A store that failed is not worth one: raft
-// would drop commands that it hasn't got.
+// Snapshot records the store's index. It refuses after a failure, when Raft would drop commands that the store lacks.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	if err := f.failure(); err != nil {
 		return nil, err
@@ -69,8 +68,7 @@ func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 
 func (s *snapshot) Release() {}
 
-// Persist writes the snapshot. What the store gets meanwhile may be in it too:
-// whoever restores it passes over what he holds when its command comes.
+// Persist writes the snapshot. It may include later commands' effects, which are skipped when they are applied again.
 func (s *snapshot) Persist(sink raft.SnapshotSink) error {
 	// An older program can't read a marker, and tries to if the store's index is below Raft's and the log is empty.
 	// Members compare their indexes, so only a single server can raise its own.
@@ -101,7 +99,7 @@ func (s *snapshot) write(w io.Writer) error {
 	})
 	switch {
 	case sinkErr != nil, errors.Is(err, ErrHole):
-		return fmt.Errorf("hub: snapshot: %w", err) // raft tells of it, tries again later, and keeps its log until then
+		return fmt.Errorf("hub: snapshot: %w", err) // Raft logs it, keeps its log and retries later
 	case err != nil:
 		return s.fsm.fail(fmt.Errorf("hub: snapshot: store: %w", err))
 	}
@@ -111,7 +109,7 @@ func (s *snapshot) write(w io.Writer) error {
 	return s.writeItem(w, s.header.aboutEnd(), binary.BigEndian.AppendUint64(nil, count))
 }
 
-// each gives all that a snapshot holds, encoded.
+// each yields the snapshot's items and segments, encoded.
 func (s *snapshot) each(yield func([]byte) error) error {
 	if err := s.items(yield); err != nil || s.header.isMarker() {
 		return err
@@ -125,7 +123,7 @@ func (s *snapshot) each(yield func([]byte) error) error {
 	})
 }
 
-// eachItem gives the shared items as they are now, encoded.
+// eachItem yields the current shared items, encoded.
 func (f *fsm) eachItem(yield func([]byte) error) error {
 	if f.items == nil {
 		return nil
@@ -161,10 +159,8 @@ func (s *snapshot) writeItem(w io.Writer, about string, plain []byte) error {
 	return err
 }
 
-// Restore adds a snapshot to the store. Raft asks to discard what was there
-// before: that is a part of the snapshot, since logs only grow, so it stays. The
-// store's index moves when all is in: a crash before leaves it where it was, and
-// the next start restores again.
+// Restore adds a snapshot to the store. Raft expects the old state to be discarded, but logs only grow, so the snapshot
+// includes it and it can stay. The store's index moves last, so that after a crash the next start restores again.
 func (f *fsm) Restore(rc io.ReadCloser) error {
 	r := bufio.NewReader(rc)
 	header, err := f.readHeader(r)
@@ -250,7 +246,7 @@ func (f *fsm) restoreSegments(r io.Reader, header snapshotHeader) error {
 	}
 }
 
-// readItem gives the next item, or nil at the end of the list.
+// readItem returns the next item, or nil at the end of the list.
 func (f *fsm) readItem(r io.Reader, about string, limit uint32) ([]byte, error) {
 	var length [4]byte
 	if _, err := io.ReadFull(r, length[:]); err != nil {

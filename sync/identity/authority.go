@@ -22,10 +22,10 @@ const (
 
 var authorityStatement = statement{"authority certificate", authorityType, authorityExternalAAD}
 
-// AuthorityRole says whose key certifies. A key may certify keys of the roles below its own.
+// AuthorityRole is the level of a certificate authority. An authority may certify those of lower levels.
 type AuthorityRole string
 
-// The roles of authorities, from below.
+// The roles of authorities, lowest first.
 const (
 	AuthorityOffice   AuthorityRole = "office" // certifies the office's own machines, and no hub
 	AuthorityProvince AuthorityRole = "province"
@@ -34,11 +34,11 @@ const (
 
 var authorityRoles = []AuthorityRole{AuthorityOffice, AuthorityProvince, AuthorityCentre}
 
-// Authority is what a key says of another one that certifies: of an office's, say, by its
-// province's. The key of an office that was founded alone says it of itself.
+// Authority is the content of a certificate authority's own certificate, such as an office's that its province has
+// signed. An office that was founded alone has a self-signed one.
 type Authority struct {
-	Issuer string   // the name of who signs
-	Name   string   // of who holds the key: an office or a province, never a person
+	Issuer string   // the signer's name
+	Name   string   // the key holder's name: an office or a province, never a person
 	ID     [16]byte // random, names this certificate (cti)
 	Key    ed25519.PublicKey
 	Scopes []crdt.Scope // for which it may certify; sorted, each once
@@ -57,7 +57,7 @@ type wireAuthority struct {
 	Epoch   uint64       `cbor:"-70003,keyasint"`
 }
 
-// IssueAuthority certifies a key that certifies, under one above it or itself.
+// IssueAuthority signs an authority's certificate with the key above, which may be the authority's own.
 func IssueAuthority(above ed25519.PrivateKey, a Authority) ([]byte, error) {
 	if err := a.validate(); err != nil {
 		return nil, fmt.Errorf("issue an authority: %w: %w", ErrCertificate, err)
@@ -113,10 +113,10 @@ func (a *Authority) validate() error {
 	return validateScopes(a.Scopes)
 }
 
-// rank is the place among the roles, from below.
+// rank returns the role's level, from 0 for an office.
 func (a *Authority) rank() int { return slices.Index(authorityRoles, a.Role) }
 
-// mayCertify says whether the key may sign for the scopes.
+// mayCertify checks that the authority may sign for the scopes.
 func (a *Authority) mayCertify(scopes []crdt.Scope) error {
 	for _, s := range scopes {
 		if _, found := slices.BinarySearch(a.Scopes, s); !found {
@@ -126,7 +126,7 @@ func (a *Authority) mayCertify(scopes []crdt.Scope) error {
 	return nil
 }
 
-// mayCertifyDevice says whether the key may sign a device's certificate.
+// mayCertifyDevice checks that the authority may sign a device's certificate.
 func (a *Authority) mayCertifyDevice(c *Claims) error {
 	if a.Role == AuthorityOffice && c.Role == RoleHub {
 		return errors.New("an office's key certifies no hub")
@@ -134,7 +134,7 @@ func (a *Authority) mayCertifyDevice(c *Claims) error {
 	return a.mayCertify(c.Scopes)
 }
 
-// mayCertifyGroup says whether the key may name the members of a hub's group.
+// mayCertifyGroup checks that the authority may name the members of a hub's group.
 func (a *Authority) mayCertifyGroup(g *Group) error {
 	if a.Role == AuthorityOffice {
 		return errors.New("an office's key certifies no hub's group")
@@ -142,7 +142,7 @@ func (a *Authority) mayCertifyGroup(g *Group) error {
 	return a.mayCertify(g.Scopes)
 }
 
-// mayCertifyKey says whether the key may sign that of another authority.
+// mayCertifyKey checks that the authority may certify another authority.
 func (a *Authority) mayCertifyKey(other *Authority) error {
 	if other.rank() >= a.rank() {
 		return fmt.Errorf("the key of a %s certifies none of a %s", a.Role, other.Role)
@@ -150,11 +150,10 @@ func (a *Authority) mayCertifyKey(other *Authority) error {
 	return a.mayCertify(other.Scopes)
 }
 
-// IsAuthority says whether a certificate is one for AddAuthority. Whether it is to be
-// believed, it doesn't say.
+// IsAuthority reports whether a certificate has the type that AddAuthority takes. It doesn't verify it.
 func IsAuthority(cert []byte) bool { return typeOf(cert) == authorityType }
 
-// typeOf is what a certificate says that it is; "" where it can't be read.
+// typeOf returns the type that a certificate declares, or "" if it can't be parsed.
 func typeOf(cert []byte) string {
 	var m cose.Sign1Message
 	if len(cert) > MaxCertificate || m.UnmarshalCBOR(cert) != nil {
@@ -164,9 +163,8 @@ func typeOf(cert []byte) string {
 	return typ
 }
 
-// ReadOwn reads what a key says of itself: that of an office which was founded alone, say.
-// Whether the holder is who it says there, is for the reader to judge. Its errors wrap
-// ErrCertificate.
+// ReadOwn reads a self-signed authority certificate, such as that of an office founded alone. The caller must decide
+// whether to trust its holder. Its errors wrap ErrCertificate.
 func ReadOwn(cert []byte) (Authority, error) {
 	var m cose.Sign1Message
 	if len(cert) > MaxCertificate || m.UnmarshalCBOR(cert) != nil {
@@ -188,7 +186,7 @@ type authorityRecord struct {
 	cert   []byte
 }
 
-// signer is the key of an id: the root's, or that of an authority that is believed.
+// signer returns the key of the root or of a trusted authority by its id, or nil.
 func (d *Directory) signer(id []byte) ed25519.PublicKey {
 	if root := d.rootOnly(id); root != nil {
 		return root
@@ -201,8 +199,7 @@ func (d *Directory) signer(id []byte) ed25519.PublicKey {
 	return nil
 }
 
-// vouches finds the certificate under which a key may have signed something; nil for the
-// root, which needs none.
+// vouches returns a certificate of key that passes the check may. It returns nil for the root, which needs none.
 func (d *Directory) vouches(key ed25519.PublicKey, may func(*Authority) error) (cert []byte, err error) {
 	if key.Equal(d.root) {
 		return nil, nil
@@ -217,7 +214,7 @@ func (d *Directory) vouches(key ed25519.PublicKey, may func(*Authority) error) (
 	return nil, err
 }
 
-// verifyAuthority also gives the certificate under which it was signed.
+// verifyAuthority verifies an authority's certificate, and also returns that of its signer.
 func (d *Directory) verifyAuthority(cert []byte) (a Authority, above []byte, err error) {
 	payload, key, err := authorityStatement.open(d.signer, cert)
 	if err == nil {
@@ -235,9 +232,8 @@ func (d *Directory) verifyAuthority(cert []byte) (a Authority, above []byte, err
 	return a, above, nil
 }
 
-// AddAuthority verifies the certificate of a key that certifies and keeps it: what that key
-// signs for its scopes is believed from now on. Of several for one key each stands; a key
-// that is to certify less is replaced by another. Its errors wrap ErrCertificate.
+// AddAuthority verifies and stores an authority's certificate, so that what its key signs for its scopes is trusted.
+// All certificates of one key stay valid, so narrowing an authority takes a new key. Its errors wrap ErrCertificate.
 func (d *Directory) AddAuthority(cert []byte) (Authority, error) {
 	a, _, err := d.verifyAuthority(cert)
 	if err != nil {
@@ -253,8 +249,7 @@ func (d *Directory) AddAuthority(cert []byte) (Authority, error) {
 	return a, nil
 }
 
-// Authorities gives the certificates of authorities that are believed, so that who adds them
-// in this order believes them too.
+// Authorities returns the certificates of the trusted authorities, in an order in which another directory can add them.
 func (d *Directory) Authorities() (certs [][]byte) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -271,7 +266,7 @@ func (d *Directory) Authorities() (certs [][]byte) {
 	return certs
 }
 
-// Above gives the authorities of a role that are believed, besides the pinned one.
+// Above returns the trusted authorities that have a role, other than the pinned root.
 func (d *Directory) Above(role AuthorityRole) (all []Authority) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -309,9 +304,8 @@ func (d *Directory) Learn(cert []byte) (err error) {
 	return err
 }
 
-// Way gives the certificates of authorities that lead from a device's certificate, or a group's,
-// to the root, that of the root's side first: who adds them in this order believes it. It
-// is empty where the root itself has signed.
+// Way returns the authorities' certificates between the root and a device's or group's certificate. They start at the
+// root's end, the order in which they must be added. The result is empty if the root itself signed cert.
 func (d *Directory) Way(cert []byte) (way [][]byte, err error) {
 	var above []byte
 	if IsGroup(cert) {

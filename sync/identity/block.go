@@ -79,7 +79,7 @@ func (d *Directory) mayBlock(key ed25519.PublicKey, b Block) error {
 	return nil
 }
 
-// ObeyBlocks tells the directory which devices are blocked. Like a revoked one, such a device is nobody's peer.
+// ObeyBlocks sets the function that reports blocked devices. Like revoked ones, they are never accepted as peers.
 func (d *Directory) ObeyBlocks(blocked func(crdt.Device) bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -12,9 +12,8 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// What is signed beside the payload. The type and the external data are those of
-// device certificates only, so a signature over one can't be passed off as one
-// over anything else that the authority signs.
+// The type and external data that are signed along with the payload. Only device certificates use them, so that the
+// signature can't be passed off as one on anything else that the authority signs.
 const (
 	deviceType        = "application/vnd.vungxa.device+cwt"
 	deviceExternalAAD = "vungxa device certificate 1"
@@ -36,7 +35,7 @@ type coseKey struct {
 	X     []byte `cbor:"-2,keyasint"`
 }
 
-// agreementKey is a COSE_Key that signs nothing: it has no algorithm of its own.
+// agreementKey is a COSE_Key for key agreement, which names no algorithm.
 type agreementKey struct {
 	Type  int    `cbor:"1,keyasint"`
 	Curve int    `cbor:"-1,keyasint"`
@@ -59,14 +58,13 @@ type wireClaims struct {
 	Epoch   uint64       `cbor:"-70003,keyasint"`
 	Peer    coseKey      `cbor:"-70004,keyasint"`
 	Name    string       `cbor:"-70005,keyasint"`
-	// Absent from certificates issued before there were these carriers.
+	// Absent from certificates that predate the thin link and bundles.
 	Noise *agreementKey `cbor:"-70006,keyasint,omitempty"`
 	HPKE  *agreementKey `cbor:"-70007,keyasint,omitempty"`
 }
 
-// Issue certifies a device under the authority's key. It refuses what Verify
-// would refuse. Whether the device holds its keys, and whether its people may
-// have what they ask for, is for enrolment to find out before.
+// Issue signs a device's certificate with an authority's key. It refuses claims that Verify would refuse. The caller
+// must already have checked that the device holds its keys and is entitled to its scopes.
 func Issue(root ed25519.PrivateKey, c Claims) ([]byte, error) {
 	if err := c.validate(); err != nil {
 		return nil, fmt.Errorf("issue: %w: %w", ErrCertificate, err)
@@ -154,7 +152,7 @@ func agreementOf(k *ecdh.PublicKey) *agreementKey {
 	return &agreementKey{Type: keyTypeOKP, Curve: curveX25519, X: k.Bytes()}
 }
 
-// x25519 is nil for a claim that isn't there.
+// x25519 returns the public key, or nil if the claim is absent.
 func (k *agreementKey) x25519() (*ecdh.PublicKey, error) {
 	if k == nil {
 		return nil, nil

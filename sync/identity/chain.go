@@ -10,24 +10,23 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// MaxChain is the size of an encoded chain in bytes: it travels as one item.
+// MaxChain is the largest size of an encoded chain in bytes. A chain is sent as one item.
 const MaxChain = wire.MaxCheckpoint - 64
 
 const chainDomain = "vungxa checkpoint"
 
-// ErrCheckpoint is wrapped by what is wrong with a chain of checkpoints: its form, or
-// who has signed it.
+// ErrCheckpoint is wrapped by the errors for a chain of checkpoints that is malformed or not properly signed.
 var ErrCheckpoint = errors.New("checkpoint refused")
 
-// Chain is checkpoints of one scope, each naming the one before it, and the signatures
-// of members of the hub's group over the last, which so cover all of them.
+// Chain is a run of consecutive checkpoints of one scope, with hub members' signatures on the last. Each checkpoint has
+// the hash of the previous one, so the signatures cover them all.
 type Chain struct {
 	Epoch       uint64 // of the group that has signed
 	Checkpoints [][]byte
 	Signatures  []MemberSignature // sorted by member, each once
 }
 
-// MemberSignature is a member's, by its seal key.
+// MemberSignature is one hub member's signature on a chain, made with its seal key.
 type MemberSignature struct {
 	_         struct{} `cbor:",toarray"`
 	Member    crdt.Device
@@ -50,8 +49,8 @@ type signedChain struct {
 	Hash   crdt.Hash
 }
 
-// Read gives the checkpoints and their hashes, after checking that they follow each
-// other. Its errors wrap ErrCheckpoint.
+// Read decodes the checkpoints, checks that they are consecutive, and returns them with their hashes. It doesn't verify
+// signatures. Its errors wrap ErrCheckpoint.
 func (c *Chain) Read() (all []*crdt.Checkpoint, hashes []crdt.Hash, err error) {
 	for i, b := range c.Checkpoints {
 		checkpoint, err := wire.DecodeCheckpoint(b)
@@ -95,7 +94,7 @@ func (c *Chain) signedBytes() ([]byte, error) {
 	return wire.Marshal(signedChain{Domain: chainDomain, Format: wire.Format, Epoch: c.Epoch, Hash: hash})
 }
 
-// Encode gives the chain's bytes.
+// Encode returns the chain's canonical encoding.
 func (c *Chain) Encode() ([]byte, error) {
 	b, err := wire.Marshal(wireChain{Format: wire.Format, Epoch: c.Epoch, Checkpoints: c.Checkpoints, Signatures: c.Signatures})
 	if err == nil && len(b) > MaxChain {
@@ -107,8 +106,8 @@ func (c *Chain) Encode() ([]byte, error) {
 	return b, err
 }
 
-// DecodeChain reads what Encode writes, and nothing else. VerifyChain is still to be
-// called. Its errors wrap ErrCheckpoint.
+// DecodeChain accepts exactly what Encode writes. The caller must still call VerifyChain. Its errors wrap
+// ErrCheckpoint.
 func DecodeChain(b []byte) (*Chain, error) {
 	var w wireChain
 	if err := wire.Unmarshal(b, MaxChain, &w); err != nil {
@@ -133,9 +132,8 @@ func (c *Chain) validate() error {
 	return nil
 }
 
-// Signed says whether a chain for a scope carries the signatures of most of the members
-// of a group. Its errors wrap ErrCheckpoint. Signatures that aren't a member's, or don't
-// fit, count for nothing.
+// Signed checks that a majority of the group has signed a chain for a scope. It ignores signatures that are invalid or
+// not by a member. Its errors wrap ErrCheckpoint.
 func (g *Group) Signed(c *Chain, scope crdt.Scope) error {
 	if err := c.validate(); err != nil {
 		return err
@@ -162,8 +160,8 @@ func (g *Group) Signed(c *Chain, scope crdt.Scope) error {
 	return nil
 }
 
-// VerifyChain reads a chain of checkpoints, if most members of the group that counts
-// for its scope have signed it. Its errors wrap ErrCheckpoint.
+// VerifyChain returns a chain's checkpoints and their hashes, if a majority of the scope's current group has signed it.
+// Its errors wrap ErrCheckpoint.
 func (d *Directory) VerifyChain(c *Chain) ([]*crdt.Checkpoint, []crdt.Hash, error) {
 	all, hashes, err := c.Read()
 	if err != nil {

@@ -7,22 +7,20 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// ErrCut is wrapped by what is refused since a device, or the key of an authority, was cut off.
+// ErrCut is wrapped by the errors for anything refused because a device or an authority's key was revoked.
 var ErrCut = errors.New("it was cut off")
 
-// ObeyCuts has the directory ask who was cut off, by the checkpoints that are held. Such a
-// device is nobody's peer any more, on whatever line. A key that certifies is asked for by the
-// name that a device with it as its seal key would have (DeviceOf): nothing further that it
-// signs is believed, and what is held stays. So who has stolen an office's key gets in under
-// no new name.
+// ObeyCuts sets the function that reports which devices the checkpoints have revoked. Those are never accepted as
+// peers. An authority's key is looked up by its [DeviceOf]. Once it is revoked, its certificates that are already
+// stored stay valid but new ones are refused, so a thief of an office's key can't add a device.
 func (d *Directory) ObeyCuts(cut func(crdt.Device) bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.cut = cut
 }
 
-// ObeyNames has the directory ask whose logs the checkpoints name. The province knows such a device,
-// so its first certificate is believed although the key that has signed it was cut off since.
+// ObeyNames sets the function that reports whether checkpoints name a device's logs. The province knows such a device,
+// so its first certificate is accepted even if the key that signed it has since been revoked.
 func (d *Directory) ObeyNames(named func(crdt.Device) bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -36,7 +34,7 @@ func (d *Directory) isNamed(device crdt.Device) bool {
 	return named != nil && named(device)
 }
 
-// IsCut says whether a device was cut off.
+// IsCut reports whether a device was revoked.
 func (d *Directory) IsCut(device crdt.Device) bool {
 	d.mu.RLock()
 	cut := d.cut
@@ -44,8 +42,7 @@ func (d *Directory) IsCut(device crdt.Device) bool {
 	return cut != nil && cut(device)
 }
 
-// mayAdd says whether a certificate by a key is believed: the key was not cut off, or the
-// certificate came before.
+// mayAdd refuses a certificate signed by a revoked key, unless it is already held.
 func (d *Directory) mayAdd(key []byte, held bool) error {
 	if id := crdt.Device(keyID(key)); !held && d.IsCut(id) {
 		return fmt.Errorf("the key %s that has signed it: %w", id, ErrCut)
@@ -53,9 +50,9 @@ func (d *Directory) mayAdd(key []byte, held bool) error {
 	return nil
 }
 
-// CheckFrom is Check for a certificate that a peer has handed over. Whoever has stolen a key could
-// certify a named device again, with peer keys of his own. So such a certificate isn't taken from a
-// stranger, nor from a machine of that key's, which may not have heard of the cut.
+// CheckFrom is like Check, for a certificate received from a peer. A thief of a revoked key could certify a known
+// device again with other peer keys. So a new certificate by a revoked key isn't accepted from an unknown peer, nor
+// from one certified by a revoked key, which may not have heard of the revocation.
 func (d *Directory) CheckFrom(peer crdt.Device, cert []byte) error {
 	if err := d.Check(cert); err != nil || !d.byCutKey(cert) {
 		return err
@@ -67,7 +64,7 @@ func (d *Directory) CheckFrom(peer crdt.Device, cert []byte) error {
 	return fmt.Errorf("%w: the key that has signed it: %w", ErrCertificate, ErrCut)
 }
 
-// byCutKey says whether a device's certificate was signed by a key that is cut off.
+// byCutKey reports whether a device's certificate was signed by a revoked key.
 func (d *Directory) byCutKey(cert []byte) bool {
 	_, key, err := deviceStatement.open(d.signer, cert)
 	return err == nil && d.mayAdd(key, false) != nil

@@ -14,23 +14,22 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// Directory is what a node believes about devices: the certificates it has
-// accepted under one pinned authority key, and those that it vouches for. What it answers is a function of the
-// set of certificates added, not of their order. It is safe for concurrent use.
+// Directory is a node's trust store: the certificates it has accepted under one pinned root key and the authorities
+// below it. Its answers depend on the set of certificates added, not on their order. It is safe for concurrent use.
 type Directory struct {
 	root ed25519.PublicKey
 
 	mu       sync.RWMutex             // guards the maps
-	byDevice map[crdt.Device][]record // the newest, which counts, first
+	byDevice map[crdt.Device][]record // newest first, which is the current one
 	byPeer   map[[ed25519.PublicKeySize]byte]crdt.Device
 	byNoise  map[[32]byte]crdt.Device
 	groups   map[crdt.Scope]groupRecord
 
 	authorities map[string][]authorityRecord // by key id; not the root
 
-	cut     func(crdt.Device) bool // says who was cut off; nil: nobody
-	named   func(crdt.Device) bool // says whose logs a checkpoint names; nil: nobody's
-	blocked func(crdt.Device) bool // reports who is blocked by its office; nil: nobody
+	cut     func(crdt.Device) bool // reports revoked devices; may be nil
+	named   func(crdt.Device) bool // reports devices whose logs a checkpoint names; may be nil
+	blocked func(crdt.Device) bool // reports devices that their office has blocked; may be nil
 }
 
 type record struct {
@@ -38,7 +37,7 @@ type record struct {
 	cert   []byte
 }
 
-// New is a directory with no device in it, under an authority's public key.
+// New returns an empty directory that trusts the root authority's public key.
 func New(root ed25519.PublicKey) (*Directory, error) {
 	if len(root) != ed25519.PublicKeySize {
 		return nil, fmt.Errorf("authority key of %d bytes; want %d", len(root), ed25519.PublicKeySize)
@@ -57,7 +56,7 @@ func (d *Directory) Verify(cert []byte) (Claims, error) {
 	return c, err
 }
 
-// verify also gives the certificate of the authority that has signed; nil for the root.
+// verify also returns the certificate of the signing authority, or nil for the root.
 func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 	payload, key, err := deviceStatement.open(d.signer, cert)
 	if err == nil {
@@ -67,9 +66,9 @@ func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 		above, err = d.vouches(key, func(by *Authority) error { return by.mayCertifyDevice(&c) })
 	}
 	if err == nil && d.mayAdd(key, d.holds(c.Device, cert)) != nil {
-		// Who takes an office's place needs its machines' certificates for what they wrote. One that was
-		// cut off gains nothing by being known, and one that a checkpoint names is no new name. A cut
-		// key must not replace a known certificate.
+		// An office's replacement needs the old machines' certificates to verify what they wrote. Knowing a revoked
+		// device gives it nothing, and one that a checkpoint names isn't new. But a revoked key must not replace a
+		// known certificate.
 		_, known := d.ByDevice(c.Device)
 		err = d.mayAdd(key, !known && (d.IsCut(c.Device) || d.isNamed(c.Device)))
 	}
@@ -79,10 +78,9 @@ func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 	return c, above, nil
 }
 
-// Add verifies a certificate and keeps it. Of two certificates of one device the
-// one with the higher epoch counts; of two in one epoch, the one whose bytes sort
-// last. The others are kept for what the device wrote in scopes that the newer don't
-// cover (Writer). A peer key belongs to one device, and so does a Noise key.
+// Add verifies and stores a device's certificate. The current one is that with the highest epoch, then the one whose
+// bytes sort last. Older ones are kept for what the device wrote in scopes it no longer has (see Writer). A peer key or
+// Noise key can belong to only one device.
 func (d *Directory) Add(cert []byte) (Claims, error) {
 	c, err := d.Verify(cert)
 	if err != nil {
@@ -118,7 +116,7 @@ func (d *Directory) Add(cert []byte) (Claims, error) {
 	return c, nil
 }
 
-// holds says whether a certificate of a device was added.
+// holds reports whether this certificate of a device was added.
 func (d *Directory) holds(device crdt.Device, cert []byte) bool {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -129,7 +127,7 @@ func newestFirst(a, b record) int {
 	return cmp.Or(cmp.Compare(b.claims.Epoch, a.claims.Epoch), bytes.Compare(b.cert, a.cert))
 }
 
-// pointOf is zero without a key, which is no key.
+// pointOf returns a key's bytes, or for nil zeros, which are never a valid key.
 func pointOf(k *ecdh.PublicKey) (p [32]byte) {
 	if k != nil {
 		copy(p[:], k.Bytes())
@@ -137,8 +135,7 @@ func pointOf(k *ecdh.PublicKey) (p [32]byte) {
 	return p
 }
 
-// ByNoiseKey gives the claims of the device that proves itself with the X25519 key
-// on the thin link, unless it was cut off.
+// ByNoiseKey returns the claims of the device with this X25519 key on the thin link, unless it is revoked or blocked.
 func (d *Directory) ByNoiseKey(key []byte) (Claims, bool) {
 	if len(key) != 32 {
 		return Claims{}, false
@@ -149,7 +146,7 @@ func (d *Directory) ByNoiseKey(key []byte) (Claims, bool) {
 	return d.peer(device, ok)
 }
 
-// peer gives the claims of a device that has proved a key.
+// peer returns the claims of an authenticated device, unless it is revoked or blocked.
 func (d *Directory) peer(device crdt.Device, known bool) (Claims, bool) {
 	if !known || d.IsCut(device) || d.IsBlocked(device) {
 		return Claims{}, false
@@ -157,8 +154,7 @@ func (d *Directory) peer(device crdt.Device, known bool) (Claims, bool) {
 	return d.ByDevice(device)
 }
 
-// ByDevice gives the claims that count for a device. What it returns is shared:
-// don't write to its slices.
+// ByDevice returns the claims of a device's current certificate. The caller must not modify their slices.
 func (d *Directory) ByDevice(device crdt.Device) (Claims, bool) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -169,10 +165,9 @@ func (d *Directory) ByDevice(device crdt.Device) (Claims, bool) {
 	return all[0].claims, true
 }
 
-// Writer gives the newest certificate under which a device may write in a scope, or may
-// have written: who was certified anew for other scopes leaves there what it wrote, and only
-// a cut ends its logs. If none covers the scope, it is the one that counts. What it returns is
-// shared: don't write to it.
+// Writer returns a device's newest certificate that covers a scope, or else its current one. What a device wrote stays
+// valid after it is certified for other scopes; only a revocation ends its logs. The caller must not modify the
+// results.
 func (d *Directory) Writer(device crdt.Device, scope crdt.Scope) (c Claims, cert []byte, ok bool) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -184,7 +179,7 @@ func (d *Directory) Writer(device crdt.Device, scope crdt.Scope) (c Claims, cert
 	return all[i].claims, all[i].cert, true
 }
 
-// ByPeerKey gives the claims of the device that connects with the key, unless it was cut off.
+// ByPeerKey returns the claims of the device that connects with the key, unless it is revoked or blocked.
 func (d *Directory) ByPeerKey(peer ed25519.PublicKey) (Claims, bool) {
 	if len(peer) != ed25519.PublicKeySize {
 		return Claims{}, false
@@ -195,14 +190,13 @@ func (d *Directory) ByPeerKey(peer ed25519.PublicKey) (Claims, bool) {
 	return d.peer(device, ok)
 }
 
-// Allows says whether a connection with the key belongs to a certified device that wasn't cut
-// off.
+// Allows reports whether a peer key belongs to a certified device that is neither revoked nor blocked.
 func (d *Directory) Allows(peer ed25519.PublicKey) bool {
 	_, ok := d.ByPeerKey(peer)
 	return ok
 }
 
-// Certificate gives the bytes of the certificate that counts for a device.
+// Certificate returns a device's current certificate.
 func (d *Directory) Certificate(device crdt.Device) ([]byte, bool) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -213,7 +207,7 @@ func (d *Directory) Certificate(device crdt.Device) ([]byte, bool) {
 	return bytes.Clone(all[0].cert), true
 }
 
-// All gives the claims of every device, sorted by name of device.
+// All returns the current claims of every device, sorted by device.
 func (d *Directory) All() []Claims {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -225,8 +219,8 @@ func (d *Directory) All() []Claims {
 	return all
 }
 
-// member gives the claims of a device that may write in a scope, or might once. Its errors wrap
-// ErrUnknown or ErrScope.
+// member returns the claims under which a device may, or once could, write in a scope. Its errors wrap ErrUnknown or
+// ErrScope.
 func (d *Directory) member(device crdt.Device, scope crdt.Scope) (Claims, error) {
 	c, _, ok := d.Writer(device, scope)
 	if !ok {
@@ -238,9 +232,8 @@ func (d *Directory) member(device crdt.Device, scope crdt.Scope) (Claims, error)
 	return c, nil
 }
 
-// VerifySeal checks that a seal is the log's device's own and that the device is
-// certified for the log's scope. Its errors wrap ErrSeal, and ErrUnknown or
-// ErrScope where that is why.
+// VerifySeal checks that the log's device signed a seal and is certified for the log's scope. Its errors wrap ErrSeal,
+// and also ErrUnknown or ErrScope if that is the cause.
 func (d *Directory) VerifySeal(log crdt.LogID, s wire.Seal) error {
 	c, err := d.member(log.Device, log.Scope)
 	if err != nil {

@@ -22,28 +22,28 @@ const (
 
 var groupStatement = statement{"hub group certificate", groupType, groupExternalAAD}
 
-// Group is what an authority, a province's or the centre's, says of a hub's cluster: who its
-// members are. They sign checkpoints of its scopes, with their seal keys; what most of them
-// have signed is believed. A change of members is a new certificate of a higher epoch.
+// Group is the content of the certificate in which a province or the centre lists a hub's members. They sign its
+// scopes' checkpoints with their seal keys, and what a majority has signed is trusted. Changing the members takes a new
+// certificate with a higher epoch.
 type Group struct {
 	Issuer  string   // the authority's name
-	Name    string   // the group's name, for people: of machines, never of a person
+	Name    string   // a display name, never a person's
 	ID      [16]byte // random, names this certificate (cti)
 	Epoch   uint64   // from 1
 	Scopes  []crdt.Scope
 	Members []ed25519.PublicKey // their seal keys, sorted by bytes, each once
 }
 
-// Majority is how many members have to sign.
+// Majority returns how many members have to sign a checkpoint.
 func (g *Group) Majority() int { return len(g.Members)/2 + 1 }
 
-// Covers says whether the group signs checkpoints of a scope.
+// Covers reports whether the group signs the checkpoints of a scope.
 func (g *Group) Covers(scope crdt.Scope) bool {
 	_, found := slices.BinarySearch(g.Scopes, scope)
 	return found
 }
 
-// Member is the key of a member; nil if the device is none.
+// Member returns a member's seal key, or nil if the device isn't a member.
 func (g *Group) Member(d crdt.Device) ed25519.PublicKey {
 	for _, m := range g.Members {
 		if DeviceOf(m) == d {
@@ -131,7 +131,7 @@ func (g *Group) validate() error {
 	return validateScopes(g.Scopes)
 }
 
-// IsGroup says whether a certificate is one for AddGroup, believed or not.
+// IsGroup reports whether a certificate has the type that AddGroup takes. It doesn't verify it.
 func IsGroup(cert []byte) bool { return typeOf(cert) == groupType }
 
 type groupRecord struct {
@@ -146,7 +146,7 @@ func (d *Directory) VerifyGroup(cert []byte) (Group, error) {
 	return g, err
 }
 
-// verifyGroup also gives the certificate of the authority that has signed; nil for the root.
+// verifyGroup also returns the certificate of the signing authority, or nil for the root.
 func (d *Directory) verifyGroup(cert []byte) (g Group, above []byte, err error) {
 	payload, key, err := groupStatement.open(d.signer, cert)
 	if err == nil {
@@ -161,7 +161,7 @@ func (d *Directory) verifyGroup(cert []byte) (g Group, above []byte, err error) 
 	return g, above, nil
 }
 
-// rootOnly is the pinned authority's key, where that is what the id names.
+// rootOnly returns the pinned root key if id names it, and otherwise nil.
 func (d *Directory) rootOnly(id []byte) ed25519.PublicKey {
 	if bytes.Equal(id, keyID(d.root)) {
 		return d.root
@@ -169,9 +169,8 @@ func (d *Directory) rootOnly(id []byte) ed25519.PublicKey {
 	return nil
 }
 
-// AddGroup verifies a group's certificate and keeps it. Of two for one scope the one
-// with the higher epoch counts; of two in one epoch, the one whose bytes sort last. So
-// a scope goes to another group by a certificate of that in a higher epoch.
+// AddGroup verifies and stores a group's certificate. For each scope, the current one is that with the highest epoch,
+// then the one whose bytes sort last. So a higher epoch can move a scope to another group.
 func (d *Directory) AddGroup(cert []byte) (Group, error) {
 	g, err := d.VerifyGroup(cert)
 	if err != nil {
@@ -188,8 +187,7 @@ func (d *Directory) AddGroup(cert []byte) (Group, error) {
 	return g, nil
 }
 
-// Group gives the group that counts for a scope. What it returns is shared: don't write
-// to its slices.
+// Group returns a scope's current hub group. The caller must not modify its slices.
 func (d *Directory) Group(scope crdt.Scope) (Group, bool) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
@@ -197,8 +195,7 @@ func (d *Directory) Group(scope crdt.Scope) (Group, bool) {
 	return r.group, ok
 }
 
-// GroupCertificate gives the bytes of the certificate that counts for a scope; nil if
-// there is none.
+// GroupCertificate returns the certificate of a scope's current hub group, or nil if there is none.
 func (d *Directory) GroupCertificate(scope crdt.Scope) []byte {
 	d.mu.RLock()
 	defer d.mu.RUnlock()

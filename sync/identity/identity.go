@@ -55,7 +55,7 @@ const (
 	RoleHub    Role = "hub"    // a member of a province's or the centre's cluster
 )
 
-// Claims are what an authority says of a device.
+// Claims are the contents of a device's certificate.
 type Claims struct {
 	Issuer  string   // the authority's name
 	Name    string   // the device's name: of a machine, never of a person
@@ -66,8 +66,8 @@ type Claims struct {
 	Scopes  []crdt.Scope // sorted, each once
 	Role    Role
 	Epoch   uint64 // the authority epoch that the issuer cites
-	// X25519, either nil in a certificate of a time before its carrier: without
-	// NoiseKey there is no thin link to the device, without HPKEKey no bundle for it.
+	// The X25519 keys are nil in older certificates. Without NoiseKey the device can't use the thin link, and without
+	// HPKEKey it can't receive bundles.
 	NoiseKey *ecdh.PublicKey
 	HPKEKey  *ecdh.PublicKey
 }
@@ -94,12 +94,11 @@ type Keys struct {
 	// certifies the office's machines.
 	Office ed25519.PrivateKey
 
-	// NoiseBefore is the key that the certificate before this one named; nil: none. Who
-	// holds that certificate still calls the device by it.
+	// NoiseBefore is the Noise key of the previous certificate, or nil. Peers that only have that one still use it.
 	NoiseBefore *ecdh.PrivateKey
 }
 
-// NewKeys draws a device's keys from rand, which must be cryptographically random.
+// NewKeys generates a device's keys from rand, which must be cryptographically random.
 func NewKeys(rand io.Reader) (Keys, error) {
 	seal, err := NewKey(rand)
 	if err != nil {
@@ -117,7 +116,7 @@ func NewKeys(rand io.Reader) (Keys, error) {
 	return Keys{Seal: seal, Peer: peer, Noise: noise, HPKE: hpke}, err
 }
 
-// NewKey draws one Ed25519 key from 32 bytes of rand.
+// NewKey generates an Ed25519 key from 32 bytes of rand.
 func NewKey(rand io.Reader) (ed25519.PrivateKey, error) {
 	var seed [ed25519.SeedSize]byte
 	if _, err := io.ReadFull(rand, seed[:]); err != nil {
@@ -126,7 +125,7 @@ func NewKey(rand io.Reader) (ed25519.PrivateKey, error) {
 	return ed25519.NewKeyFromSeed(seed[:]), nil
 }
 
-// NewAgreementKey draws one X25519 key from 32 bytes of rand.
+// NewAgreementKey generates an X25519 key from 32 bytes of rand.
 func NewAgreementKey(rand io.Reader) (*ecdh.PrivateKey, error) {
 	var secret [32]byte
 	if _, err := io.ReadFull(rand, secret[:]); err != nil {
@@ -135,7 +134,7 @@ func NewAgreementKey(rand io.Reader) (*ecdh.PrivateKey, error) {
 	return ecdh.X25519().NewPrivateKey(secret[:])
 }
 
-// Certify puts the public halves of the keys into claims, and the device's name.
+// Certify fills in the device's id and public keys in c.
 func (k Keys) Certify(c *Claims) {
 	c.Device, c.SealKey, c.PeerKey = k.Device(), Public(k.Seal), Public(k.Peer)
 	if k.Noise != nil {
@@ -146,8 +145,7 @@ func (k Keys) Certify(c *Claims) {
 	}
 }
 
-// Fit says whether a certificate's claims are for these keys: all that it names, and
-// no others.
+// Fit reports whether a certificate's claims name exactly these keys.
 func (k Keys) Fit(c *Claims) bool {
 	var own Claims
 	k.Certify(&own)
@@ -155,28 +153,28 @@ func (k Keys) Fit(c *Claims) bool {
 	return own.SealKey.Equal(c.SealKey) && own.PeerKey.Equal(c.PeerKey) && same(own.NoiseKey, c.NoiseKey) && same(own.HPKEKey, c.HPKEKey)
 }
 
-// Device is the name that the seal key gives.
+// Device returns the device's id, which is derived from its seal key.
 func (k Keys) Device() crdt.Device { return DeviceOf(Public(k.Seal)) }
 
-// Public is the public half of a key.
+// Public returns the public half of a key.
 func Public(key ed25519.PrivateKey) ed25519.PublicKey {
 	return key.Public().(ed25519.PublicKey)
 }
 
-// DeviceOf names the device of a seal key.
+// DeviceOf returns the id of the device that has this seal key.
 func DeviceOf(seal ed25519.PublicKey) crdt.Device {
 	h := sha256.Sum256(seal)
 	return crdt.Device(h[:16])
 }
 
-// Covers says whether the device may write in the scope and receive it. Scopes
-// are listed one by one: "p/04" says nothing about the communes of p/04.
+// Covers reports whether the device may write and receive a scope. Scopes don't nest: "p/04" doesn't include the
+// province's communes.
 func (c *Claims) Covers(scope crdt.Scope) bool {
 	_, found := slices.BinarySearch(c.Scopes, scope)
 	return found
 }
 
-// validate holds claims to what a certificate promises, whoever signed it.
+// validate checks that claims are well formed, whoever signed them.
 func (c *Claims) validate() error {
 	switch {
 	case len(c.SealKey) != ed25519.PublicKeySize || len(c.PeerKey) != ed25519.PublicKeySize:
@@ -199,8 +197,7 @@ func (c *Claims) validate() error {
 	return validateScopes(c.Scopes)
 }
 
-// x25519 says whether a key that may be absent is of the curve. With the point zero
-// every secret would be zero.
+// x25519 reports whether k is nil or an X25519 key other than zero, with which every shared secret would be zero.
 func x25519(k *ecdh.PublicKey) bool {
 	return k == nil || k.Curve() == ecdh.X25519() && [32]byte(k.Bytes()) != [32]byte{}
 }
@@ -220,7 +217,7 @@ func validateScopes(scopes []crdt.Scope) error {
 	return nil
 }
 
-// GoodName says whether a certificate can carry a name, of a machine or an authority.
+// GoodName reports whether s is valid as a machine's or an authority's name in a certificate.
 func GoodName(s string) bool {
 	return s != "" && len(s) <= MaxName && utf8.ValidString(s) &&
 		!strings.ContainsFunc(s, func(r rune) bool { return !unicode.IsPrint(r) })

@@ -6,8 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Signed is a checkpoint that is held, and who has signed it: nobody, where it came as
-// a part of a chain.
+// Signed is a stored checkpoint with its members' signatures. It has none if it arrived in the middle of a chain.
 type Signed struct {
 	Bytes      []byte
 	Prev       crdt.Hash
@@ -15,18 +14,16 @@ type Signed struct {
 	Signatures []MemberSignature
 }
 
-// chainOverhead is what a chain takes beside its checkpoints, and each of them beside
-// its bytes.
+// The encoding overhead of a chain, and of each checkpoint in it, in bytes.
 const (
 	chainOverhead      = 32 + MaxMembers*88
 	checkpointOverhead = 5
 )
 
-// ChainTo makes the chain that leads from a checkpoint which somebody holds (by the
-// first bytes of its hash) to another, as far as it takes at most so many bytes and ends
-// with what most of a group have signed. Where the one that is held doesn't lead there,
-// it begins where the two have parted, or at the first. nil: there is none. get gives a
-// checkpoint that is held, or nil.
+// ChainTo builds the chain to send to a peer whose newest checkpoint has the hash prefix from. The chain leads towards
+// to, takes at most most bytes, and ends with a checkpoint that a majority of g has signed. If from isn't an ancestor
+// of to, it begins where they diverge, or at the first checkpoint. The result is nil if there is no such chain. get
+// returns a stored checkpoint or nil, and find completes a hash prefix.
 func ChainTo(g *Group, scope crdt.Scope, to crdt.Hash, from [16]byte, most int, get func(crdt.Hash) *Signed, find func([16]byte) (crdt.Hash, bool)) *Chain {
 	passed := map[crdt.Hash]bool{}
 	if h, ok := find(from); ok {

@@ -18,7 +18,7 @@ const (
 
 const receiptDomain = "vungxa receipt"
 
-// LogHead is how far a log goes.
+// LogHead is a log and its head.
 type LogHead struct {
 	Log  crdt.LogID
 	Head crdt.Head
@@ -30,7 +30,7 @@ type LogHead struct {
 type Receipt struct {
 	Signer    crdt.Device
 	Scope     crdt.Scope
-	HubEpoch  uint64    // counts restores of the hub from backup; the first is 1
+	HubEpoch  uint64    // the hub's epoch, from 1; a restore from backup raises it
 	Index     uint64    // of raft, applied and durable on the signer; 0 before the first
 	Heads     []LogHead // sorted by log, each once
 	Signature [ed25519.SignatureSize]byte
@@ -79,9 +79,8 @@ func (r *Receipt) Sign(sign func(message []byte) []byte) error {
 	return nil
 }
 
-// Verify checks the receipt's form, that its signer is certified for its scope,
-// that only a hub speaks of epoch and index, and the signature. Its errors wrap
-// ErrReceipt, and ErrUnknown or ErrScope where that is why.
+// Verify checks the receipt's form and signature, that its signer is certified for its scope, and that only a hub
+// states an epoch and index. Its errors wrap ErrReceipt, and also ErrUnknown or ErrScope if that is the cause.
 func (r *Receipt) Verify(d *Directory) error {
 	m, err := r.signedBytes()
 	if err != nil {
@@ -100,14 +99,14 @@ func (r *Receipt) Verify(d *Directory) error {
 	return nil
 }
 
-// Covers says whether the signer held the operation. It compares seqs only: that
-// the hash at a head is the asker's own is for whoever keeps the log to check.
+// Covers reports whether the signer had stored the operation. It compares only seqs: the caller must check that the
+// head's hash matches its own copy of the log.
 func (r *Receipt) Covers(dot crdt.Dot) bool {
 	h, ok := r.Head(dot.Log)
 	return ok && dot.Seq > 0 && dot.Seq <= h.Seq
 }
 
-// Head is how far the signer held a log.
+// Head returns the signer's head of a log, if the receipt lists it.
 func (r *Receipt) Head(log crdt.LogID) (crdt.Head, bool) {
 	i, ok := slices.BinarySearchFunc(r.Heads, log, func(h LogHead, l crdt.LogID) int { return h.Log.Compare(l) })
 	if !ok {
@@ -116,7 +115,7 @@ func (r *Receipt) Head(log crdt.LogID) (crdt.Head, bool) {
 	return r.Heads[i].Head, true
 }
 
-// Encode gives the receipt's bytes.
+// Encode returns the receipt's canonical encoding.
 func (r *Receipt) Encode() ([]byte, error) {
 	if err := r.validate(); err != nil {
 		return nil, fmt.Errorf("%w: %w", ErrReceipt, err)
@@ -127,8 +126,7 @@ func (r *Receipt) Encode() ([]byte, error) {
 	})
 }
 
-// DecodeReceipt reads what Encode writes, and nothing else. Verify is still to
-// be called.
+// DecodeReceipt accepts exactly what Encode writes. The caller must still call Verify.
 func DecodeReceipt(b []byte) (*Receipt, error) {
 	var w wireReceipt
 	if err := wire.Unmarshal(b, MaxReceipt, &w); err != nil {

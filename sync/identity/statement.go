@@ -10,9 +10,8 @@ import (
 	"github.com/veraison/go-cose"
 )
 
-// statement is a kind of thing that an authority signs: a COSE_Sign1 message of a type
-// and with external data of its own, so that a signature over one can't be passed off
-// as one over another.
+// statement is a kind of COSE_Sign1 message that an authority signs. Each kind has its own type and external data, so
+// that a signature on one can't be passed off as another.
 type statement struct{ name, typ, aad string }
 
 // sign makes a statement of a payload.
@@ -22,7 +21,7 @@ func (st statement) sign(root ed25519.PrivateKey, payload []byte) ([]byte, error
 		return nil, err
 	}
 	m := st.message(Public(root), payload, nil)
-	if err := m.Sign(nil, []byte(st.aad), signer); err != nil { // Ed25519 draws nothing
+	if err := m.Sign(nil, []byte(st.aad), signer); err != nil { // Ed25519 needs no randomness
 		return nil, err
 	}
 	b, err := m.MarshalCBOR()
@@ -32,8 +31,7 @@ func (st statement) sign(root ed25519.PrivateKey, payload []byte) ([]byte, error
 	return b, err
 }
 
-// open gives the payload of a statement, and the key that has signed it: one that signer
-// knows by its id.
+// open verifies a statement, and returns its payload and the signing key, which it looks up by id with signer.
 func (st statement) open(signer func(id []byte) ed25519.PublicKey, b []byte) ([]byte, ed25519.PublicKey, error) {
 	if len(b) > MaxCertificate {
 		return nil, nil, fmt.Errorf("%d bytes; at most %d", len(b), MaxCertificate)
@@ -60,7 +58,7 @@ func (st statement) open(signer func(id []byte) ed25519.PublicKey, b []byte) ([]
 	return m.Payload, key, st.checkOneForm(key, &m, b)
 }
 
-// message is the only form that a statement has.
+// message builds a statement in its canonical form.
 func (st statement) message(root ed25519.PublicKey, payload, signature []byte) *cose.Sign1Message {
 	return &cose.Sign1Message{
 		Headers: cose.Headers{

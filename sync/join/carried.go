@@ -11,11 +11,11 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Carried is how many letters a code has that proves what goes by stick: 59 bits. Who finds the
-// stick can try codes for as long as he likes, so each try costs him 64 MiB and a tenth of a second.
+// Carried is the length of a code that authenticates files on a USB drive: 12 letters, or 59 bits. Whoever finds the
+// drive can guess offline, so each guess costs 64 MiB and a tenth of a second.
 const Carried = 12
 
-// carried is an item in a file.
+// carried is the file format of Carry.
 type carried struct {
 	_      struct{} `cbor:",toarray"`
 	Format uint64
@@ -26,8 +26,8 @@ type carried struct {
 
 const saltBytes = 16
 
-// Carry makes a file of an item, proved by a code that isn't in it. purpose keeps one kind of file
-// from being taken for another.
+// Carry encodes v as a file for a USB drive, authenticated by a code that isn't in the file. purpose keeps one kind of
+// file from being taken for another.
 func Carry(rand io.Reader, code, purpose string, v any) ([]byte, error) {
 	item, err := wire.Marshal(v)
 	if err != nil {
@@ -43,7 +43,7 @@ func Carry(rand io.Reader, code, purpose string, v any) ([]byte, error) {
 	return wire.Marshal(c)
 }
 
-// Read reads an item of a file; ErrWrong if another code has made it, or somebody has changed it.
+// Read decodes a file made by Carry into v. It returns ErrWrong if the code is different or the file was changed.
 func Read(b []byte, code, purpose string, v any) error {
 	var c carried
 	if err := wire.Unmarshal(b, MaxItem, &c); err != nil {

@@ -17,23 +17,22 @@ const (
 	Long  = 20 // 99 bits, printed; enough by itself
 )
 
-// letters are those of codes: none can be taken for another.
+// letters is the alphabet of codes, which has no look-alike characters.
 const letters = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 
 // group is how many letters are written together. The first group is a code's ID.
 const group = 4
 
-// ErrMistyped says that a text can't be a code.
+// ErrMistyped means that a text isn't a well-formed code.
 var ErrMistyped = errors.New("not a code")
 
-// Code is an invitation as it is typed or scanned.
+// Code is a parsed invitation code.
 type Code struct {
 	ID     [4]byte // finds the invitation, and is no secret: the first four letters
 	Secret []byte  // proves that the whole code is known
 }
 
-// NewCode draws a code of so many letters, written in groups of four. taken says of an ID that
-// another invitation has it.
+// NewCode generates a code of length letters, written in groups of four. taken reports whether an ID is in use.
 func NewCode(rand io.Reader, length int, taken func(id [4]byte) bool) (string, error) {
 	for {
 		drawn, err := draw(rand, length)
@@ -52,7 +51,7 @@ func draw(rand io.Reader, length int) ([]byte, error) {
 		if _, err := io.ReadFull(rand, b); err != nil {
 			return nil, fmt.Errorf("draw a code: %w", err)
 		}
-		if most := 256 / len(letters) * len(letters); int(b[0]) < most { // each letter is as likely
+		if most := 256 / len(letters) * len(letters); int(b[0]) < most { // avoids modulo bias
 			out = append(out, letters[int(b[0])%len(letters)])
 		}
 	}
@@ -78,7 +77,7 @@ func ParseCode(text string) (c Code, err error) {
 	return c, err
 }
 
-// plain are the letters of a code that has one of these lengths.
+// plain returns a code's letters in capitals without separators, and checks that it has one of the lengths.
 func plain(text string, lengths ...int) (string, error) {
 	typed := strings.Map(func(r rune) rune {
 		if r == '-' || unicode.IsSpace(r) || unicode.Is(unicode.Pd, r) {

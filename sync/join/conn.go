@@ -13,13 +13,13 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// MaxItem is how long an item may be, encoded.
+// MaxItem is the largest size of an encoded message, in bytes.
 const MaxItem = 1 << 20
 
-// Patience is how long one item may take at first, there or back.
+// Patience is the default timeout for sending or receiving one message.
 const Patience = 30 * time.Second
 
-// Conn is the line to the other machine. One goroutine may send while another receives.
+// Conn is an encrypted pairing connection. One goroutine may send while another receives.
 type Conn struct {
 	line          net.Conn
 	id            [4]byte
@@ -29,16 +29,16 @@ type Conn struct {
 	stop          func() bool // on the caller's side
 }
 
-// Words are the same on both machines if nobody stands between them.
+// Words returns four words for people to compare. They match on both machines unless there is a man in the middle.
 func (c *Conn) Words() [4]string { return c.words }
 
-// ID is that of the code.
+// ID returns the ID of the invitation code that was used.
 func (c *Conn) ID() [4]byte { return c.id }
 
-// Wait changes how long an item may take from here on: where the other side asks a person.
+// Wait sets the timeout for later messages, for example while the other side asks a person.
 func (c *Conn) Wait(most time.Duration) { c.patience = most }
 
-// Close hangs up.
+// Close closes the connection.
 func (c *Conn) Close() error {
 	if c.stop != nil {
 		c.stop()
@@ -72,7 +72,7 @@ func (c *Conn) Send(v any) error {
 	return nil
 }
 
-// Receive waits for one item.
+// Receive waits for one item, and decodes it into v.
 func (c *Conn) Receive(v any) error {
 	if err := c.line.SetReadDeadline(time.Now().Add(c.patience)); err != nil {
 		return err
@@ -96,10 +96,10 @@ func (c *Conn) Receive(v any) error {
 	return wire.Unmarshal(b, MaxItem, v)
 }
 
-// piece is how much of an item is sealed at once.
+// piece is how many bytes of an item are encrypted at a time.
 const piece = 32 << 10
 
-// write seals a piece. Both sides know how long it is.
+// write encrypts and sends a piece. Both sides know its length.
 func (c *Conn) write(b []byte) error {
 	sealed, err := c.send.Encrypt(nil, nil, b)
 	if err != nil {

@@ -11,13 +11,13 @@ import (
 	"github.com/vungxa/vungxa/sync/link/mdns"
 )
 
-// beacon is what an invitation is announced by: it takes the place of a device's key.
+// beacon returns the value that announces an invitation over mDNS, in place of a device's key.
 func beacon(id [4]byte) ed25519.PublicKey {
 	sum := sha256.Sum256(append([]byte("vungxa join beacon 1"), id[:]...))
 	return sum[:]
 }
 
-// Announce lets who has the code find this machine on the local network until ctx ends.
+// Announce lets a machine that has the code find this one on the local network, until ctx ends.
 func Announce(ctx context.Context, id [4]byte, port uint16, rand io.Reader, log *slog.Logger) error {
 	return mdns.Run(ctx, mdns.Config{
 		Key: beacon(id), Port: port, Rand: rand, Log: log,
@@ -25,8 +25,8 @@ func Announce(ctx context.Context, id [4]byte, port uint16, rand io.Reader, log 
 	})
 }
 
-// Find looks for who has given out a code, on the local network; ErrUnknown if nobody was found
-// when ctx ended.
+// Find returns the address of the machine on the local network that issued a code. It returns ErrUnknown if ctx ends
+// first.
 func Find(ctx context.Context, id [4]byte, rand io.Reader, log *slog.Logger) (address string, err error) {
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()

@@ -18,7 +18,7 @@ import (
 	"time"
 )
 
-// Errors of Dial. Each has its own answer on the page.
+// Errors of Dial. The page has a message for each.
 var (
 	ErrUnknown   = errors.New("nobody there has given out this code, or it is over")
 	ErrWrong     = errors.New("the code is wrong")
@@ -30,7 +30,7 @@ var (
 	ErrUnreachable = errors.New("nobody can be called there")
 )
 
-// answers are what a host says to a greeting; the first lets the caller in.
+// answers maps the host's reply byte to an error. The first admits the caller.
 var answers = []error{nil, ErrUnknown, ErrWrong, ErrVoid, ErrBusy, ErrFormat}
 
 func answerOf(err error) byte {
@@ -42,18 +42,18 @@ func answerOf(err error) byte {
 	return 0
 }
 
-// Tries are how many wrong codes end an invitation whose code is Short.
+// Tries is how many wrong attempts void an invitation with a Short code.
 const Tries = 10
 
 const (
 	maxCallers = 16 // at once
 
-	greeting = 10 * time.Second // until both have met
+	greeting = 10 * time.Second // timeout for the handshake
 
-	noRoom = 100 * time.Millisecond // until the next is accepted
+	noRoom = 100 * time.Millisecond // pause after a failed Accept
 )
 
-// host is what one Serve knows.
+// host is the state of one call to Serve.
 type host struct {
 	invited func(id [4]byte) (secret []byte, ok bool)
 	tries   int
@@ -63,11 +63,10 @@ type host struct {
 	wrong map[[sha256.Size]byte]int // tries, by invitation
 }
 
-// Serve answers callers until ctx ends, which is no error, and closes the listener. invited
-// gives the secret of an invitation that still holds, which so many tries with a wrong code end;
-// 0: none do, since nobody finds a Long one by trying, and who mistypes it, or has only seen its
-// ID, would shut an office out. meet speaks with who knows the secret, and the line is closed when
-// it returns.
+// Serve accepts callers until ctx ends, then closes the listener and returns nil. invited returns the secret of a valid
+// invitation. After tries wrong codes an invitation is void. Pass 0, for no limit, with Long codes: they can't be
+// guessed, and typos or someone who saw only the ID could lock an office out. meet handles each caller that knows the
+// secret, and the connection is closed when it returns.
 func Serve(ctx context.Context, l net.Listener, invited func(id [4]byte) (secret []byte, ok bool), tries int, meet func(context.Context, *Conn)) error {
 	h := &host{invited: invited, tries: tries, meet: meet, wrong: map[[sha256.Size]byte]int{}}
 	stop := context.AfterFunc(ctx, func() { l.Close() }) // ends Accept
@@ -83,7 +82,7 @@ func Serve(ctx context.Context, l net.Listener, invited func(id [4]byte) (secret
 		if errors.Is(err, net.ErrClosed) {
 			return fmt.Errorf("wait for who joins: %w", err)
 		}
-		if err != nil { // the system has no room for another line, say
+		if err != nil { // out of file descriptors, for example
 			select {
 			case <-time.After(noRoom):
 			case <-ctx.Done():
@@ -102,7 +101,7 @@ func Serve(ctx context.Context, l net.Listener, invited func(id [4]byte) (secret
 	}
 }
 
-// answer speaks with one caller.
+// answer handles one caller.
 func (h *host) answer(ctx context.Context, line net.Conn) {
 	defer line.Close()
 	defer context.AfterFunc(ctx, func() { line.Close() })()
@@ -114,7 +113,7 @@ func (h *host) answer(ctx context.Context, line net.Conn) {
 	h.meet(ctx, c)
 }
 
-// refuse says why, where there is a reason to say, and hangs up.
+// refuse sends the reason, if it is one of answers, and closes the connection.
 func refuse(line net.Conn, why error) {
 	defer line.Close()
 	n := answerOf(why)
@@ -122,14 +121,14 @@ func refuse(line net.Conn, why error) {
 		return
 	}
 	if _, err := line.Write([]byte{n, Format}); err == nil {
-		io.CopyN(io.Discard, line, unread) //nolint:errcheck // closed with bytes unread, a line loses what it was told
+		io.CopyN(io.Discard, line, unread) //nolint:errcheck // closing with unread input can discard the reply
 	}
 }
 
-// unread is more than a caller says before it hears an answer.
+// unread is more bytes than a caller sends before it reads the reply.
 const unread = 1 << 10
 
-// secretOf is the secret of an invitation that may still be tried.
+// secretOf returns the secret of an invitation that may still be tried, and counts the attempt.
 func (h *host) secretOf(id [4]byte) (secret []byte, name [sha256.Size]byte, err error) {
 	secret, ok := h.invited(id)
 	if !ok {
@@ -141,18 +140,18 @@ func (h *host) secretOf(id [4]byte) (secret []byte, name [sha256.Size]byte, err 
 	if h.tries > 0 && h.wrong[name] >= h.tries {
 		return nil, name, ErrVoid
 	}
-	h.wrong[name]++ // counted before the try, so that many at once are no more tries
+	h.wrong[name]++ // counted in advance, so that parallel attempts can't exceed the limit
 	return secret, name, nil
 }
 
-// right takes a try back that was none.
+// right uncounts an attempt that had the right code.
 func (h *host) right(name [sha256.Size]byte) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
 	h.wrong[name]--
 }
 
-// Dial calls the machine that has given the code out.
+// Dial connects to the machine that issued the code.
 func Dial(ctx context.Context, address string, code Code) (*Conn, error) {
 	line, err := (&net.Dialer{Timeout: greeting}).DialContext(ctx, "tcp", address)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// MachineFormat is the version of what a machine and an office say to each other.
+// MachineFormat is the version of the messages with which a machine joins an office.
 const MachineFormat = 1
 
 // ProtectedFormat takes its place in the [Office] of a protected office. A program that can't protect a machine then
@@ -31,7 +31,7 @@ type MachineRequest struct {
 	PeerProof []byte
 }
 
-// NewMachineRequest asks for the device that has these keys.
+// NewMachineRequest returns the signed request for the device that has these keys.
 func NewMachineRequest(k identity.Keys, name string) (r MachineRequest, err error) {
 	r = MachineRequest{
 		Format: MachineFormat, Name: name, Seal: identity.Public(k.Seal), Peer: identity.Public(k.Peer),
@@ -42,12 +42,12 @@ func NewMachineRequest(k identity.Keys, name string) (r MachineRequest, err erro
 	return r, err
 }
 
-// signed are the bytes that both keys sign.
+// signed returns the bytes that both keys sign.
 func (r *MachineRequest) signed() ([]byte, error) {
 	return wire.Marshal([]any{"vungxa machine request", r.Format, r.Name, r.Seal, r.Peer, r.Noise, r.HPKE})
 }
 
-// Claims are those of a certificate for the machine, as far as it says them itself.
+// Claims verifies the request's signatures, and returns certificate claims with the machine's name and keys.
 func (r *MachineRequest) Claims() (c identity.Claims, err error) {
 	signed, err := r.signed()
 	if err != nil {
@@ -67,37 +67,37 @@ func (r *MachineRequest) Claims() (c identity.Claims, err error) {
 	return c, nil
 }
 
-// Office is what a machine is told of the office before anybody agrees.
+// Office describes the office to a joining machine, before anyone has confirmed.
 type Office struct {
 	_         struct{} `cbor:",toarray"`
 	Format    uint64
-	NowMS     int64  // by the clock of who tells it
+	NowMS     int64  // by the sender's clock
 	Authority []byte // the office's public key
 	Commune   string // its code in the national list
 	Name      string // of the commune
 }
 
-// MachineAnswer makes a machine one of the office's.
+// MachineAnswer is the office's final reply to a MachineRequest: the machine's certificate, or a refusal.
 type MachineAnswer struct {
 	_           struct{} `cbor:",toarray"`
-	Refused     uint64   // why; 0: all of the rest is there
+	Refused     uint64   // a Refused constant; 0 if the other fields are set
 	Office      Office
 	Certificate []byte   // the machine's
-	Others      [][]byte // certificates of the office's machines; the first is whose answer it is
-	Port        uint64   // where that one is called by the others
-	Entries     uint64   // how many there are to come
+	Others      [][]byte // certificates of the office's machines, the sender's first
+	Port        uint64   // the port on which the sender listens
+	Entries     uint64   // how many entries the machine will receive
 }
 
-// Welcome is the office's answer to a request over the line.
+// Welcome is the office's first reply to a MachineRequest over the network.
 type Welcome struct {
 	_        struct{} `cbor:",toarray"`
-	Refused  uint64   // why; 0: it goes on
-	Admitted bool     // people have agreed already, and the line broke: the answer follows at once
+	Refused  uint64   // a Refused constant; 0 to continue
+	Admitted bool     // already confirmed before the connection broke, so the MachineAnswer follows at once
 	Office   Office
 }
 
-// Agreed is what the person at a new machine says of the words; the office's machine says nothing
-// before it has heard that.
+// Agreed tells the office whether the person at the new machine confirmed the words. The office's machine waits for it
+// before answering.
 type Agreed struct {
 	_    struct{} `cbor:",toarray"`
 	Same bool
@@ -107,6 +107,6 @@ type Agreed struct {
 const (
 	RefusedUsed      = 1 // another machine has joined by this code
 	RefusedBusy      = 2 // another one is just being compared
-	RefusedDifferent = 3 // the words differ, by what the person at the office's machine says
-	RefusedFailed    = 4 // the office's machine couldn't do it, and says why itself
+	RefusedDifferent = 3 // the person at the office's machine says that the words differ
+	RefusedFailed    = 4 // the office's machine failed, and shows the reason itself
 )

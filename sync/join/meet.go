@@ -16,19 +16,19 @@ import (
 	"github.com/flynn/noise"
 )
 
-// Format is the version of what goes over the line. Both need the same.
+// Format is the version of the pairing protocol. Both sides must have the same.
 const Format = 1
 
 const (
 	magic     = "VXJ"
-	chance    = 32 // bytes that each side adds to what the words are made of
+	chance    = 32 // size of each side's nonce, from which the words are derived
 	firstSize = 32 + chance + tag
 	tag       = 16
 )
 
 var suite = noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.HashSHA256)
 
-// greetingOf is what a caller says first, unsealed. It is in the handshake's hash as well.
+// greetingOf returns the caller's first, unencrypted bytes. They are also the handshake's prologue.
 func greetingOf(id [4]byte) []byte {
 	return append([]byte{magic[0], magic[1], magic[2], Format}, id[:]...)
 }
@@ -40,11 +40,10 @@ func handshake(id [4]byte, secret []byte, caller bool) (*noise.HandshakeState, e
 	})
 }
 
-// call meets the host at the other end of a line.
+// call performs the caller's side of the handshake.
 //
-// The caller commits itself to its chance before it learns the host's, and shows it after. So
-// who stands between the two, with a line to each, can't look for chances that make the words
-// equal: it has one try in 2^40.
+// The caller commits to its nonce before it learns the host's, and reveals it afterwards. So a man in the middle can't
+// search for nonces that make the words match, and succeeds once in 2^40.
 func call(line net.Conn, code Code) (*Conn, error) {
 	if err := line.SetDeadline(time.Now().Add(greeting)); err != nil {
 		return nil, err
@@ -72,7 +71,7 @@ func call(line net.Conn, code Code) (*Conn, error) {
 	}
 	theirs, send, receive, err := h.ReadMessage(nil, second)
 	if err != nil {
-		return nil, ErrWrong // who answers doesn't know the code
+		return nil, ErrWrong // the host doesn't know the code
 	}
 	c := &Conn{line: line, id: code.ID, send: send, receive: receive, patience: Patience}
 	c.words = wordsOf(h.ChannelBinding(), mine, theirs)
@@ -91,7 +90,7 @@ func readAnswer(line net.Conn) error {
 	return answers[b[0]]
 }
 
-// greet meets a caller. An error of those in answers is told to it.
+// greet performs the host's side of the handshake. An error that is in answers is sent to the caller.
 func (h *host) greet(line net.Conn) (*Conn, error) {
 	if err := line.SetDeadline(time.Now().Add(greeting)); err != nil {
 		return nil, err
@@ -123,7 +122,7 @@ func (h *host) greet(line net.Conn) (*Conn, error) {
 	return open(line, noise, id, committed)
 }
 
-// open answers a caller who knows the code, and holds it to what it has committed itself to.
+// open finishes the handshake with a caller that knows the code, and checks its nonce against its commitment.
 func open(line net.Conn, h *noise.HandshakeState, id [4]byte, committed []byte) (*Conn, error) {
 	mine := make([]byte, chance)
 	rand.Read(mine) // never fails: crypto/rand
@@ -152,7 +151,7 @@ func open(line net.Conn, h *noise.HandshakeState, id [4]byte, committed []byte) 
 //go:embed words.txt
 var wordList string
 
-// wordsOf are ten bits each of the hash of all that both have said.
+// wordsOf derives the four words, ten bits each, from a hash of the handshake and both nonces.
 func wordsOf(binding, caller, host []byte) (words [4]string) {
 	sum := sha256.New()
 	for _, part := range [][]byte{[]byte("vungxa join words 1"), binding, caller, host} {
