@@ -11,10 +11,10 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
 
-// ErrMissing is wrapped where the machine lacks what an emulated line needs.
+// ErrMissing is wrapped by the error of New if the machine lacks something that the emulator needs.
 var ErrMissing = errors.New("no emulated line on this machine: missing")
 
-// Emulator is two ends and the line between them.
+// Emulator is two network namespaces and the emulated link between them.
 type Emulator struct {
 	A, B *End
 
@@ -28,12 +28,12 @@ type Count struct {
 	Gone           int // packets of these that were lost, or dropped by a full queue
 }
 
-// Sub is what was sent since an earlier count.
+// Sub returns what was sent since an earlier count.
 func (c Count) Sub(before Count) Count {
 	return Count{c.Packets - before.Packets, c.Bytes - before.Bytes, c.Gone - before.Gone}
 }
 
-// New makes the ends, joined by a perfect line.
+// New creates the two ends, joined by a perfect link.
 func New(now func() time.Time) (e *Emulator, err error) {
 	if err := commands(); err != nil {
 		return nil, err
@@ -54,26 +54,25 @@ func New(now func() time.Time) (e *Emulator, err error) {
 	return e, nil
 }
 
-// Shape makes the line another one, from now on; up is from A to B. What is under way
-// still arrives.
+// Shape changes the link's characteristics; Up is from A to B. Packets in flight still arrive.
 func (e *Emulator) Shape(b line.Both, seed uint64) {
 	e.up.shape(b.Up, rand.New(rand.NewPCG(seed, 0)))
 	e.down.shape(b.Down, rand.New(rand.NewPCG(seed, 1)))
 }
 
-// Cut takes the line away, or brings it back: without it every packet is lost.
+// Cut takes the link down, so that every packet is lost, or brings it back up.
 func (e *Emulator) Cut(cut bool) {
 	e.up.cutOff(cut)
 	e.down.cutOff(cut)
 }
 
-// Counts are what A and B have sent since New.
+// Counts returns what A and B have sent since New.
 func (e *Emulator) Counts() (a, b Count) { return e.up.counted(), e.down.counted() }
 
-// Quiet is how long neither end has sent anything.
+// Quiet returns how long it is since either end sent a packet.
 func (e *Emulator) Quiet() time.Duration { return min(e.up.quiet(), e.down.quiet()) }
 
-// Close takes the line and the ends away. What still runs there has no line.
+// Close removes the link and its ends. Programs that still run there lose their connection.
 func (e *Emulator) Close() error {
 	close(e.up.done)
 	close(e.down.done)
@@ -97,7 +96,7 @@ type direction struct {
 	last  time.Time // when a packet came
 }
 
-// packet is one that is to arrive.
+// packet is a packet in flight, with its arrival time.
 type packet struct {
 	at    time.Time
 	bytes []byte
@@ -152,7 +151,7 @@ func (d *direction) take() {
 	}
 }
 
-// send puts a packet on the line.
+// send counts a packet, and returns whether and when it arrives.
 func (d *direction) send(bytes int) (at time.Time, arrives bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -174,7 +173,7 @@ func (d *direction) deliver() {
 	defer timer.Stop()
 	for {
 		for len(waiting) > 0 && !waiting[0].at.After(d.now()) {
-			// A device that is closing takes nothing more, and nobody misses it.
+			// A write fails only when the device is closing.
 			_, _ = d.to.Write(heap.Pop(&waiting).(packet).bytes)
 		}
 		if len(waiting) > 0 {

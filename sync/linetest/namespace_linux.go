@@ -13,7 +13,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// End is one end of a line: a network namespace.
+// End is one end of an emulated link: a network namespace.
 type End struct {
 	Address string // of its device, an IPv4 address
 
@@ -45,10 +45,10 @@ func newEnd(address, other string) (*End, error) {
 	return e, nil
 }
 
-// LAN is two ends on one Ethernet, with no model of a line between them.
+// LAN is two network namespaces on one Ethernet, without any emulated delay or loss.
 type LAN struct{ A, B *End }
 
-// NewLAN joins two ends as a switch does. Its errors wrap ErrMissing as New's do.
+// NewLAN creates two ends joined by a veth pair. Like New, it fails with ErrMissing if the machine can't do that.
 func NewLAN() (l *LAN, err error) {
 	if err := commands(); err != nil {
 		return nil, err
@@ -73,10 +73,10 @@ func NewLAN() (l *LAN, err error) {
 	return l, nil
 }
 
-// Close takes the ends away. What still runs there has no network.
+// Close removes the ends. Programs that still run there lose their network.
 func (l *LAN) Close() error { return errors.Join(l.A.close(), l.B.close()) }
 
-// unshare makes the namespace. The file keeps it.
+// unshare creates the namespace, which the open file keeps alive.
 func (e *End) unshare() error {
 	err := elsewhere(func() error { return unix.Unshare(unix.CLONE_NEWNET) }, func() (err error) {
 		e.space, err = os.Open(threadSpace())
@@ -88,9 +88,8 @@ func (e *End) unshare() error {
 	return nil
 }
 
-// elsewhere goes into another namespace, does something there, and comes back. A thread
-// that can't come back ends with its goroutine; others may not end: processes that they
-// have started might be tied to them.
+// elsewhere runs do on a thread that has entered another namespace, and then moves the thread back. Only a thread that
+// can't return is left to exit, because child processes may be tied to it.
 func elsewhere(enter, do func() error) error {
 	done := make(chan error)
 	go func() {
@@ -118,13 +117,13 @@ func (e *End) path() string { return fmt.Sprintf("/proc/%d/fd/%d", os.Getpid(), 
 // threadSpace names the namespace of the calling thread.
 func threadSpace() string { return fmt.Sprintf("/proc/self/task/%d/ns/net", unix.Gettid()) }
 
-// Do runs f in the namespace: sockets that it opens and processes that it starts
-// belong there for ever. f may not leave that to other goroutines.
+// Do runs f in the namespace, where the sockets and processes that it creates stay. f must create them on its own
+// goroutine.
 func (e *End) Do(f func() error) error {
 	return elsewhere(func() error { return unix.Setns(int(e.space.Fd()), unix.CLONE_NEWNET) }, f)
 }
 
-// Wrap is what to write before a command for it to run at this end.
+// Wrap returns the command prefix that runs a program at this end.
 func (e *End) Wrap() []string {
 	return []string{"nsenter", "--net=" + e.path(), "--"}
 }
@@ -139,9 +138,8 @@ func (e *End) Dial(ctx context.Context, network, address string) (c net.Conn, er
 	return c, err
 }
 
-// configure brings the devices of the calling thread's namespace up. IPv6 goes: its
-// neighbour messages would be counted. What TCP learnt of the line is forgotten with
-// each connection, so that one measurement doesn't help the next.
+// configure brings up the devices of the calling thread's namespace. It disables IPv6, whose neighbour discovery would
+// be counted, and TCP's metrics cache, so that one measurement doesn't help the next.
 func configure(address []string) error {
 	for name, value := range map[string]string{
 		"ipv6/conf/all/disable_ipv6": "1", "ipv6/conf/default/disable_ipv6": "1", "ipv4/tcp_no_metrics_save": "1",
@@ -172,7 +170,7 @@ func ip(args ...string) error {
 	return nil
 }
 
-// commands says which command is missing.
+// commands checks that the required commands are installed.
 func commands() error {
 	for _, name := range []string{"ip", "nsenter"} {
 		if _, err := exec.LookPath(name); err != nil {

@@ -15,13 +15,13 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 )
 
-// MaxFrame is the longest frame, in bytes: it fits a datagram.
+// MaxFrame is the longest frame in bytes, chosen to fit a datagram.
 const MaxFrame = 1200
 
 const (
 	lengthBytes = 2
 	chunkBytes  = 16 << 10  // progress is judged once a chunk
-	windowBytes = 256 << 10 // that suit a line on which TCP runs
+	windowBytes = 256 << 10 // a suitable window for TCP
 )
 
 // streamConn is a Conn over a libp2p stream.
@@ -59,8 +59,7 @@ func (c *streamConn) RemoteAddr() string {
 	return addr.String()
 }
 
-// watch resets the stream when nothing moves for the time that a line may stand
-// still. Every chunk that moves starts the time anew.
+// watch returns a timer that resets the stream after Config.Stall. The caller restarts it after each chunk.
 func (c *streamConn) watch() *time.Timer {
 	return time.AfterFunc(c.host.config.Stall, func() {
 		c.stalled.Store(true)
@@ -83,7 +82,7 @@ func (c *streamConn) ReadFrame() ([]byte, error) {
 
 func (c *streamConn) readFrame() ([]byte, error) {
 	var length [lengthBytes]byte
-	n, err := io.ReadFull(c.stream, length[:1]) // between frames a line may be silent
+	n, err := io.ReadFull(c.stream, length[:1]) // no timeout between frames
 	c.in.Add(uint64(n))
 	if err != nil {
 		return nil, err
@@ -101,7 +100,7 @@ func (c *streamConn) readFrame() ([]byte, error) {
 	return b, c.fill(b, watchdog)
 }
 
-// fill reads all of b. An end within it is unexpected.
+// fill reads all of b, or fails with io.ErrUnexpectedEOF.
 func (c *streamConn) fill(b []byte, watchdog *time.Timer) error {
 	for len(b) > 0 {
 		n, err := io.ReadFull(c.stream, b[:min(len(b), chunkBytes)])
@@ -146,7 +145,7 @@ func (c *streamConn) WriteFrames(frames [][]byte) error {
 	return nil
 }
 
-// why names the cause of an error where the stream only knows that it ended.
+// why adds the cause to an error, since the stream only knows that it ended.
 func (c *streamConn) why(what string, err error) error {
 	switch {
 	case err == io.EOF:
@@ -159,10 +158,10 @@ func (c *streamConn) why(what string, err error) error {
 	return fmt.Errorf("link: %s: %w", what, err)
 }
 
-// longAgo ends a read or write that waits, without asking the clock.
+// longAgo is a past deadline, which interrupts a blocked read or write without reading the clock.
 var longAgo = time.Unix(1, 0)
 
-// Close ends what waits and leaves the rest to finish.
+// Close interrupts blocked calls, and finishes the stream in the background.
 func (c *streamConn) Close() error {
 	if c.closed.Swap(true) {
 		return nil
@@ -178,14 +177,13 @@ func (c *streamConn) Close() error {
 	return nil
 }
 
-// finish says that nothing follows, and waits until the other side has said so
-// too: then it has what was written. Closing the TCP connection before would throw
-// that away. The connection goes with its last stream.
+// finish half-closes the stream and waits until the peer has done the same, and so has read everything. Closing the TCP
+// connection earlier would discard that data. The connection is closed with its last stream.
 func (c *streamConn) finish() {
 	defer c.host.work.Done()
 	watchdog := c.watch()
 	defer watchdog.Stop()
-	c.writing.Lock() // until a WriteFrames that waits has noticed; later ones do at once
+	c.writing.Lock() // waits for a blocked WriteFrames to return
 	err := c.stream.CloseWrite()
 	c.writing.Unlock()
 	c.reading.Lock() // the same for ReadFrame
@@ -196,6 +194,6 @@ func (c *streamConn) finish() {
 	}
 	_ = c.stream.Reset() // no effect on a stream that both sides have closed
 	if conn := c.stream.Conn(); len(conn.GetStreams()) == 0 {
-		_ = conn.Close() // nobody is left to tell
+		_ = conn.Close() // there is no caller to report to
 	}
 }

@@ -66,26 +66,22 @@ var (
 // Conn is an authenticated connection. One goroutine may read and another write.
 // Any error of ReadFrame or WriteFrames is final: close the Conn.
 type Conn interface {
-	// PeerKey is the key that the other side has proved.
+	// PeerKey returns the key with which the other side authenticated.
 	PeerKey() ed25519.PublicKey
-	// ReadFrame gives the next frame. io.EOF: the other side closed between two
-	// frames; io.ErrUnexpectedEOF: within one; ErrFrameSize: it announced too much,
-	// of which nothing was read; ErrStalled: a frame began and stopped.
+	// ReadFrame returns the next frame. It fails with io.EOF if the peer closed between frames, io.ErrUnexpectedEOF
+	// within one, ErrFrameSize (before reading it) for an oversized frame, and ErrStalled if a frame stops midway.
 	ReadFrame() ([]byte, error)
-	// WriteFrames sends frames, in one piece where the line takes that. It blocks
-	// while the other side doesn't read, at most until ErrStalled. That it returns
-	// nil says nothing of arrival.
+	// WriteFrames sends frames, together if the transport can. It blocks while the peer isn't reading, at most until
+	// ErrStalled. A nil result doesn't mean that they arrived.
 	WriteFrames([][]byte) error
-	// Window is how many bytes suit the line, sent and not acknowledged by whoever
-	// reads them.
+	// Window returns how many bytes should be in flight on this transport without the reader's acknowledgement.
 	Window() int
-	// Close lets the frames that WriteFrames took arrive, and reads no more. It
-	// doesn't block. A ReadFrame or WriteFrames that waits returns net.ErrClosed.
+	// Close stops reading, and still delivers the frames that WriteFrames accepted. It doesn't block. A blocked
+	// ReadFrame or WriteFrames returns net.ErrClosed.
 	Close() error
-	// RemoteAddr is the other side's host and port.
+	// RemoteAddr returns the other side's host and port.
 	RemoteAddr() string
-	// Bytes counts what was read and written so far: frames and their lengths,
-	// without what the carrier adds.
+	// Bytes returns the bytes read and written so far: frames and their lengths, without transport overhead.
 	Bytes() (in, out uint64)
 }
 
@@ -93,18 +89,18 @@ type Conn interface {
 type Config struct {
 	Key      ed25519.PrivateKey                // the device's peer key
 	Listen   string                            // host:port; port 0 picks one; "" doesn't listen
-	Allow    func(peer ed25519.PublicKey) bool // asked at every connection, from any goroutine
+	Allow    func(peer ed25519.PublicKey) bool // authorises each connection; called from any goroutine
 	Notices  Notices                           // for peers that Allow refuses; may be nil
 	MaxConns int                               // in all; DefaultMaxConns when 0
 	Streams  int                               // of one peer; 16 when 0
-	Stall    time.Duration                     // how long a line may stand still; DefaultStall when 0
+	Stall    time.Duration                     // timeout without progress; DefaultStall when 0
 	Log      *slog.Logger                      // slog.Default() when nil
 
 	// Tunnel opens a byte stream to an address with a scheme, such as "https://host". It may be nil.
 	Tunnel func(ctx context.Context, address string) (net.Conn, error)
 }
 
-// Host accepts connections and makes them.
+// Host accepts and dials authenticated connections over libp2p.
 type Host struct {
 	config   Config
 	parts    *parts
@@ -119,7 +115,7 @@ type Host struct {
 	work    sync.WaitGroup // streams being negotiated, accepted or closed
 }
 
-// New builds a host and listens. Its error wraps ErrPortTaken where that is why.
+// New builds a host and starts listening. If the port is in use, its error wraps ErrPortTaken.
 func New(c Config) (*Host, error) {
 	if len(c.Key) != ed25519.PrivateKeySize || c.Allow == nil {
 		return nil, errors.New("link: a host needs its peer key and whom to allow")
@@ -192,7 +188,7 @@ func multiaddr(hostport string) (ma.Multiaddr, error) {
 	return addr, nil
 }
 
-// Addr is the host:port that the host listens on, or "".
+// Addr returns the host:port that the host listens on, or "".
 func (h *Host) Addr() string {
 	for _, a := range h.parts.swarm.ListenAddresses() {
 		if n, err := manet.ToNetAddr(a); err == nil {
@@ -214,9 +210,8 @@ func (h *Host) Accept(ctx context.Context) (Conn, error) {
 	}
 }
 
-// Dial connects to a peer, and proves that it is the one that holds the key. Its
-// error wraps ErrNotAllowed, or ErrRefused where the other side hung up on us:
-// after Noise it says no more than that.
+// Dial connects to a peer and verifies that it holds the key. Its error wraps ErrNotAllowed if this host doesn't allow
+// the key, or ErrRefused if the peer dropped the connection, which it does without giving a reason.
 func (h *Host) Dial(ctx context.Context, addr string, key ed25519.PublicKey) (Conn, error) {
 	id, err := peerID(key)
 	if err != nil {
@@ -229,7 +224,7 @@ func (h *Host) Dial(ctx context.Context, addr string, key ed25519.PublicKey) (Co
 	return h.newConn(s)
 }
 
-// dialPeer sets the swarm's memory of failures aside: when to try again is for replica to say.
+// dialPeer dials without the swarm's backoff, because package replica decides when to retry.
 func (h *Host) dialPeer(ctx context.Context, to ma.Multiaddr, id peer.ID) (network.Conn, error) {
 	sw := h.parts.swarm
 	sw.Backoff().Clear(id)
@@ -238,7 +233,7 @@ func (h *Host) dialPeer(ctx context.Context, to ma.Multiaddr, id peer.ID) (netwo
 	return sw.DialPeer(ctx, id)
 }
 
-// open connects to a peer, or takes the connection that there is, and opens a stream on it.
+// open opens a stream to a peer, reusing a connection if there is one.
 func (h *Host) open(ctx context.Context, addr string, id peer.ID, p protocol.ID) (network.Stream, error) {
 	if !h.parts.gate.allows(id) {
 		return nil, ErrNotAllowed
@@ -257,8 +252,7 @@ func (h *Host) open(ctx context.Context, addr string, id peer.ID, p protocol.ID)
 	if ctx.Err() == nil {
 		err = fmt.Errorf("%w: %w", ErrRefused, err)
 	}
-	// A connection on which no stream opens is dead or refused: the next dial
-	// shall not find it again.
+	// A connection on which no stream opens is dead or refused. Close it, so that the next dial doesn't reuse it.
 	return nil, errors.Join(err, conn.Close())
 }
 
@@ -276,8 +270,7 @@ func selectProtocol(ctx context.Context, s network.Stream, p protocol.ID) error 
 	return s.SetProtocol(p)
 }
 
-// negotiate serves a stream that a peer opened. A peer that doesn't say what it
-// wants is cut off.
+// negotiate serves a stream that a peer opened, and resets it if the peer doesn't choose a protocol in time.
 func (h *Host) negotiate(s network.Stream) {
 	if !h.begin() {
 		_ = s.Reset() // the host is closing and takes the connection with it
@@ -292,7 +285,7 @@ func (h *Host) negotiate(s network.Stream) {
 	p, handle, err := offered.Negotiate(s)
 	watchdog.Stop()
 	if err == nil {
-		err = s.SetProtocol(p) // from here on the peer's limits hold, not those of strangers
+		err = s.SetProtocol(p) // switches from the limits for strangers to the peer's own
 	}
 	if err == nil {
 		err = handle(p, s)
@@ -316,8 +309,7 @@ func (h *Host) handleSync(p protocol.ID, rwc io.ReadWriteCloser) error {
 	}
 }
 
-// Disconnect cuts every connection with a peer at once: its certificate is gone,
-// or the line is to be.
+// Disconnect closes every connection with a peer at once, for example after its certificate was revoked.
 func (h *Host) Disconnect(key ed25519.PublicKey) error {
 	id, err := peerID(key)
 	if err != nil {
@@ -326,7 +318,7 @@ func (h *Host) Disconnect(key ed25519.PublicKey) error {
 	return h.parts.swarm.ClosePeer(id)
 }
 
-// begin counts a piece of work that Close waits for, unless the host is closing.
+// begin registers work for Close to wait for. It returns false if the host is closing.
 func (h *Host) begin() bool {
 	h.closing.Lock()
 	defer h.closing.Unlock()
@@ -337,7 +329,7 @@ func (h *Host) begin() bool {
 	return true
 }
 
-// Close cuts every connection and returns when nothing of the host runs.
+// Close closes every connection, and waits for the host's goroutines.
 func (h *Host) Close() error {
 	h.closing.Lock()
 	h.cancel()
@@ -355,7 +347,7 @@ func peerID(key ed25519.PublicKey) (peer.ID, error) {
 	return peer.IDFromPublicKey(k)
 }
 
-// keyOf is the Ed25519 key in a peer id. Other kinds of key are refused.
+// keyOf returns the Ed25519 key in a peer id. Other kinds of key are refused.
 func keyOf(id peer.ID) (ed25519.PublicKey, error) {
 	k, err := id.ExtractPublicKey()
 	if err != nil {

@@ -11,9 +11,8 @@ import (
 	"github.com/libp2p/go-libp2p/core/protocol"
 )
 
-// ServePages gives serve the streams on which other devices ask for a page, with the key
-// that the other side of the line has proved. serve runs in a goroutine of its own, which
-// Close waits for, and closes the stream.
+// ServePages calls serve with each stream on which another device requests a web page, and with that device's
+// authenticated key. serve runs in its own goroutine, which Close waits for, and must close the stream.
 func (h *Host) ServePages(serve func(c net.Conn, from ed25519.PublicKey)) {
 	h.streams.AddHandler(protocolPage, func(_ protocol.ID, rwc io.ReadWriteCloser) error {
 		s := rwc.(network.Stream)
@@ -25,8 +24,8 @@ func (h *Host) ServePages(serve func(c net.Conn, from ed25519.PublicKey)) {
 	})
 }
 
-// DialPage opens such a stream to a peer: on the connection that there is, or else at an
-// address. The connection stays, whatever becomes of the stream.
+// DialPage opens a stream to a peer's ServePages, on an existing connection or else by dialling address. A failure of
+// the stream doesn't close an existing connection.
 func (h *Host) DialPage(ctx context.Context, address string, key ed25519.PublicKey) (net.Conn, error) {
 	id, err := peerID(key)
 	if err != nil {
@@ -56,8 +55,8 @@ func (h *Host) DialPage(ctx context.Context, address string, key ed25519.PublicK
 	return netConn{s}, nil
 }
 
-// Prove speaks Noise over a connection that others may have passed on, and goes on only
-// with who holds the key.
+// Prove runs a Noise handshake as the initiator over a connection that others may be relaying. It succeeds only if the
+// other end holds key.
 func (h *Host) Prove(ctx context.Context, c net.Conn, key ed25519.PublicKey) (net.Conn, error) {
 	id, err := peerID(key)
 	if err != nil {
@@ -66,7 +65,7 @@ func (h *Host) Prove(ctx context.Context, c net.Conn, key ed25519.PublicKey) (ne
 	return h.parts.secure.SecureOutbound(ctx, c, id)
 }
 
-// Proved is the other end of Prove. It gives the key of who has called.
+// Proved is the responder's side of Prove. It also returns the initiator's key.
 func (h *Host) Proved(ctx context.Context, c net.Conn) (net.Conn, ed25519.PublicKey, error) {
 	proved, err := h.parts.secure.SecureInbound(ctx, c, "")
 	if err != nil {

@@ -28,7 +28,7 @@ import (
 	manet "github.com/multiformats/go-multiaddr/net"
 )
 
-// Times and limits of the carrier.
+// Timeouts and limits of the transport.
 const (
 	dialTimeout    = 60 * time.Second // a satellite's round trips, and a busy modem
 	connectTimeout = 30 * time.Second // of these, for TCP alone
@@ -37,7 +37,7 @@ const (
 	connsPerPeer     = 4
 	streamsPerPeer   = 16
 	streamBytesMax   = 2 << 20 // accounted to a stream: its windows
-	unprovedConnsMax = 256     // connections whose key isn't proved yet, and at most half of all
+	unprovedConnsMax = 256     // unauthenticated connections; also at most half of all
 )
 
 // parts are what a libp2p host is assembled from here.
@@ -67,7 +67,7 @@ func assemble(c Config) (*parts, error) {
 	if p.peers, err = pstoremem.NewPeerstore(); err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
-	// The black hole detectors would refuse to dial what failed often: replica's business.
+	// No black hole detection: it would refuse addresses that often failed, which is for package replica to decide.
 	p.swarm, err = swarm.NewSwarm(id, p.peers, eventbus.NewBus(),
 		swarm.WithConnectionGater(p.gate), swarm.WithResourceManager(p.limits),
 		swarm.WithDialTimeout(dialTimeout), swarm.WithDialTimeoutLocal(dialTimeout),
@@ -84,8 +84,8 @@ func assemble(c Config) (*parts, error) {
 	return p, nil
 }
 
-// addTCP adds TCP with Noise and yamux. The port isn't shared with other sockets:
-// then a second copy would listen beside the first, and neither be told.
+// addTCP adds TCP with Noise and yamux. Port reuse is off, or a second copy of the program could silently listen on the
+// same port.
 func (p *parts) addTCP(key crypto.PrivKey, stall time.Duration) error {
 	muxers := []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: newMuxer(stall)}}
 	secure, err := noise.New(noise.ID, key, muxers)
@@ -119,8 +119,7 @@ func (p *parts) addTunnels(stall time.Duration) error {
 	return p.swarm.AddTransport(p.tunnels)
 }
 
-// newYamux is yamux where a write may take as long as a line may stand still, and
-// windows are small, since memory is.
+// newYamux configures yamux with the stall timeout for writes, and with small windows to save memory.
 func newYamux(stall, keepAlive time.Duration) *yamux.Transport {
 	c := *yamux.DefaultTransport.Config()
 	c.ConnectionWriteTimeout = stall
@@ -131,9 +130,8 @@ func newYamux(stall, keepAlive time.Duration) *yamux.Transport {
 	return (*yamux.Transport)(&c)
 }
 
-// newLimits bounds what all peers, each peer, and those that haven't proved their
-// key may take. A whole province may come from behind one address, so addresses
-// get more than libp2p's 8 connections.
+// newLimits sets the resource limits for all peers, for each peer and for unauthenticated connections. A whole province
+// may be behind one address, so an address gets more than libp2p's 8 connections.
 func newLimits(conns int, ofPeer rcmgr.LimitVal) (network.ResourceManager, error) {
 	streams := conns * 2
 	system := rcmgr.ResourceLimits{
@@ -178,7 +176,7 @@ func newRate() *rate.Limiter {
 	}
 }
 
-// Close ends what was assembled so far.
+// Close closes the parts that have been assembled so far.
 func (p *parts) Close() error {
 	var errs []error
 	if p.swarm != nil {
@@ -190,8 +188,8 @@ func (p *parts) Close() error {
 	return errors.Join(append(errs, p.limits.Close())...)
 }
 
-// gate lets a connection live when its key is allowed: before the dial, and again
-// when Noise has proved the key, in both directions.
+// gate admits only connections with allowed keys. It checks before dialling, and in both directions once Noise has
+// authenticated the key.
 type gate struct {
 	config Config
 }
@@ -210,7 +208,7 @@ func (g *gate) admits(id peer.ID) bool {
 func (g *gate) InterceptPeerDial(id peer.ID) bool                 { return g.allows(id) }
 func (g *gate) InterceptAddrDial(id peer.ID, _ ma.Multiaddr) bool { return g.allows(id) }
 
-// InterceptAccept knows no key yet; the limits hold.
+// InterceptAccept accepts all, since no key is known yet. The resource limits still apply.
 func (g *gate) InterceptAccept(network.ConnMultiaddrs) bool { return true }
 
 func (g *gate) InterceptSecured(_ network.Direction, id peer.ID, addrs network.ConnMultiaddrs) bool {

@@ -15,16 +15,14 @@ import (
 	"github.com/libp2p/go-libp2p/core/protocol"
 )
 
-// RaftLayer carries raft between the members of a hub: streams of the host, under
-// their own protocol. A member's raft address is the name of its peer key, so
-// that it can move; member says where it is now, and whether a peer is a member at
-// all: to others, certified or not, the host doesn't speak raft. Closing the layer
-// leaves the host open.
+// RaftLayer returns a Raft transport over the host's streams. A member's Raft address is derived from its peer key, so
+// that the member can move. member returns its current network address, and whether a peer is a member at all; others
+// are refused, even if certified. Closing the layer leaves the host open.
 func (h *Host) RaftLayer(member func(peer ed25519.PublicKey) (addr string, ok bool)) raft.StreamLayer {
 	return h.layer(protocolRaft, member)
 }
 
-// CallLayer is RaftLayer for what members ask of each other beside raft.
+// CallLayer is like RaftLayer, for the members' other calls to each other.
 func (h *Host) CallLayer(member func(peer ed25519.PublicKey) (addr string, ok bool)) raft.StreamLayer {
 	return h.layer(protocolCall, member)
 }
@@ -36,7 +34,7 @@ func (h *Host) layer(p protocol.ID, member func(ed25519.PublicKey) (string, bool
 	return l
 }
 
-// RaftAddress is the raft address of the member with the peer key.
+// RaftAddress returns the Raft address of the member with this peer key.
 func RaftAddress(key ed25519.PublicKey) (raft.ServerAddress, error) {
 	id, err := peerID(key)
 	return raft.ServerAddress(id.String()), err
@@ -115,7 +113,7 @@ func (c netConn) RemoteAddr() net.Addr { return peerAddr(c.Conn().RemotePeer()) 
 
 type raftConn struct{ netConn }
 
-// Close ends both directions: raft's connections have nothing to say at the end.
+// Close resets both directions, since Raft sends nothing at the end.
 func (c raftConn) Close() error { return c.Reset() }
 
 // peerAddr is a peer id as a net.Addr.

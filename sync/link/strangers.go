@@ -13,9 +13,8 @@ import (
 
 var errCrowd = errors.New("too many connections of one address that haven't proved a key")
 
-// strangers are libp2p's limits and one more: of the connections that may not have proved
-// a key yet, an address has a part only. Else one machine that connects and says nothing
-// would keep everybody out.
+// strangers adds a limit to libp2p's: one address gets only a share of the unauthenticated connections. Otherwise one
+// machine that connects and stays silent could lock everyone out.
 type strangers struct {
 	network.ResourceManager
 	most int // of an address
@@ -32,7 +31,7 @@ func (s *strangers) OpenConnection(dir network.Direction, usefd bool, at ma.Mult
 	}
 	address, _ := netip.AddrFromSlice(ip)
 	address = address.Unmap()
-	sender, _ := address.Prefix(min(address.BitLen(), 64)) // the lower half of IPv6 its owner chooses
+	sender, _ := address.Prefix(min(address.BitLen(), 64)) // an IPv6 host chooses its lower 64 bits
 	if !s.enter(sender) {
 		return nil, errCrowd
 	}

@@ -12,8 +12,8 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/muxer/yamux"
 )
 
-// tuned is a secure transport that makes a TCP connection fit for slow lines before it
-// is used. It is where libp2p hands out the connection itself, on both sides.
+// tuned wraps a secure transport to tune each TCP connection for slow links. This is where libp2p exposes the raw
+// connection, on both sides.
 type tuned struct{ sec.SecureTransport }
 
 func (t tuned) SecureInbound(ctx context.Context, c net.Conn, p peer.ID) (sec.SecureConn, error) {
@@ -41,8 +41,8 @@ func tune(c net.Conn) error {
 	return tuneSocket(c)
 }
 
-// Keep-alives: each costs some 200 bytes with its answer. What comes puts the next
-// one off, so that as long as the dialler's come the listener sends none.
+// Keep-alive intervals. Each costs some 200 bytes with its reply. Incoming data postpones the next, so the listener
+// sends none while the dialler's arrive.
 const (
 	keepAliveDialler  = 60 * time.Second
 	keepAliveListener = 90 * time.Second
@@ -50,7 +50,7 @@ const (
 	rttInterval       = 24 * time.Hour   // yamux measures round trips for windows larger than ours
 )
 
-// muxer is yamux for slow lines.
+// muxer is yamux, configured for slow links.
 type muxer struct {
 	dialler, listener *yamux.Transport
 }

@@ -8,17 +8,15 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// unsentBytes is how much the kernel holds of a connection that it has not sent yet.
-// More would be in front of what is urgent: at 64 kbit/s this is two seconds. What yamux
-// holds (up to a stream's window) comes on top.
+// unsentBytes limits the kernel's unsent data, behind which urgent frames must wait. At 64 kbit/s this is two seconds,
+// in addition to what yamux buffers (up to a stream's window).
 const unsentBytes = 16 << 10
 
-// congestion is a congestion control that goes by the line's rate and doesn't take
-// each loss for a full queue: at 5 % loss the usual one uses a part of the line only.
+// congestion is a rate-based congestion control, which doesn't take every loss for a full queue. At 5% loss the default
+// one uses only part of the link.
 const congestion = "bbr"
 
-// tuneSocket sets what only this system has. A kernel without the congestion control
-// goes on with its own.
+// tuneSocket sets Linux's socket options. A kernel without BBR keeps its default.
 func tuneSocket(c net.Conn) error {
 	s, ok := c.(syscall.Conn)
 	if !ok {

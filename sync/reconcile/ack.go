@@ -21,8 +21,7 @@ func (s *Session) takeAck(m *ack) {
 	}
 }
 
-// coming is the item of a lane that the peer is taking in: the oldest that it hasn't
-// counted.
+// coming returns the item that the peer is receiving on a lane: the oldest that it hasn't acknowledged.
 func (o *sending) coming(lane int) *item {
 	i := slices.IndexFunc(o.flight, func(it *item) bool { return it.lane == lane })
 	if i >= 0 {
@@ -31,8 +30,7 @@ func (o *sending) coming(lane int) *item {
 	return o.current[lane]
 }
 
-// ackDue says whether what came is to be acknowledged; alone is at how many bytes
-// while nothing waits to be read, busy while something does.
+// ackDue reports whether an acknowledgement is due: at alone bytes if no frame is waiting, and otherwise at busy bytes.
 func (s *Session) ackDue(alone, busy int) bool {
 	if !s.first || s.stale && !s.busy || s.in.taking || !s.in.other && len(s.in.owed) == 0 {
 		return false
@@ -40,8 +38,7 @@ func (s *Session) ackDue(alone, busy int) bool {
 	return s.in.unacked >= alone && !s.busy || s.in.unacked >= busy
 }
 
-// acknowledge says what was taken and what of unfinished items is durable; that is
-// made so before.
+// acknowledge stages the partly received items, and then acknowledges them along with the completed ones.
 func (s *Session) acknowledge() {
 	for lane := range s.in.lanes {
 		if in := &s.in.lanes[lane]; len(in.Bytes) > in.kept {
@@ -74,9 +71,8 @@ func (s *Session) acknowledge() {
 	s.add(frame)
 }
 
-// drop forgets what was staged of an item that nobody will finish: both hold the same,
-// so it came some other way. Else every contact would begin by telling of it. It says
-// whether there was anything to do.
+// drop discards a staged item that will never be finished: both sides are in sync, so it arrived another way. Otherwise
+// every session would start by announcing it. It reports whether it did anything.
 func (s *Session) drop() bool {
 	if !s.met || !s.first || s.in.taking {
 		return false
@@ -91,8 +87,7 @@ func (s *Session) drop() bool {
 	return false
 }
 
-// counted notes that the peer is told how many items were taken. What came of
-// unfinished ones still has to be acknowledged.
+// counted records that the peer was sent the count of completed items. Partial ones still need an acknowledgement.
 func (s *Session) counted() {
 	for _, in := range s.in.lanes {
 		if in.open {
@@ -107,7 +102,7 @@ func (s *Session) acknowledged() {
 	clear(s.in.owed)
 }
 
-// covered notes that an own receipt says what an acknowledgement would.
+// covered cancels the acknowledgements that a receipt of this device makes unnecessary.
 func (in *receiving) covered(r *identity.Receipt) {
 	maps.DeleteFunc(in.owed, func(log crdt.LogID, seq uint64) bool { return covers(r, log, seq) })
 	if len(in.owed) == 0 && !in.other {

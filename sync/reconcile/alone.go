@@ -6,71 +6,68 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Where there is no line, half a session is written down and carried (sync/bundle): the
-// items that a session would send to a peer that answers nothing, and the words that
-// heal a wrong memory. Reading it is the other half: every item goes through the checks
-// of a session, and whatever a session would answer is gathered, to be carried back.
+// Without a connection, one direction of a session is written to a bundle (sync/bundle): the items that would be sent
+// to a silent peer, and the messages that correct a wrong memory. Reading puts each item through a session's checks,
+// and collects the replies for a bundle in the other direction.
 
-// Answer is what a reader would have said to what it read, had there been a line.
+// Answer collects the replies to a bundle that was read, to be sent back in another bundle.
 type Answer struct {
 	Wants   []Want
 	Refused []Declined
-	Whole   []crdt.Scope // of these the writer's own receipt couldn't be read
-	Unread  int          // items that rest on what isn't held here
-	Asked   []Content    // attachments that the writer lacks, and what it has of them
-	Unsure  [][32]byte   // attachments of which it asks whether the province holds them
-	// Wrong: both should hold the same by now, and don't.
+	Whole   []crdt.Scope // scopes whose delta receipt couldn't be decoded
+	Unread  int          // items that depend on data missing here
+	Asked   []Content    // attachments that the writer lacks, and how much it has
+	Unsure  [][32]byte   // attachments for which it asks whether the province has them
+	// Wrong is set if the two sides' digests should be equal by now, but differ.
 	Wrong bool
 }
 
-// Lacking says whether something of what was read rests on what isn't here: it is to be
-// read again when that has come. A receipt that couldn't be read isn't worth waiting for:
-// it rests on one that was held here, and comes whole with the writer's next word.
+// Lacking reports whether part of the bundle depends on missing data, so that it must be read again later. An
+// undecodable receipt doesn't count: the writer's next bundle brings it in full.
 func (a Answer) Lacking() bool { return len(a.Wants)+a.Unread > 0 }
 
-// Want is a piece of a log that is to come again; To is 0 where all from From on is.
+// Want is a range of a log to be sent again. To is 0 for everything from From on.
 type Want struct {
 	Log      crdt.LogID
 	From, To uint64
 }
 
-// Declined is an item that wasn't taken: of a log, of which the peer takes what is at or
-// below UpTo, or a receipt, where Log is zero.
+// Declined is a refused item. The peer accepts Log only up to UpTo. Log is zero for a receipt.
 type Declined struct {
 	Log     crdt.LogID
 	UpTo    uint64
 	Refusal *Refusal
 }
 
-// alone is what a session has where there is no line.
+// alone is the extra state of a session that writes or reads a bundle.
 type alone struct {
 	s        *Session
 	writing  bool
 	known    bool // the readers know this side's certificate
 	room     int
-	wrote    int // words and items
+	wrote    int // messages written
 	full     bool
-	ended    bool         // the last word is written
-	revoked  bool         // the reader is: it gets the answer to what it wrote, and nothing else
-	signed   []crdt.Scope // of which an own receipt is written
-	old      bool         // what is read
+	ended    bool         // the final level message is written
+	revoked  bool         // the reader is revoked, and gets only the reply to its bundle
+	signed   []crdt.Scope // scopes for which this device's receipt is written
+	old      bool         // a newer bundle was already read
 	several  bool         // others read it too
 	before   Memory
 	enclosed []Content // attachments that are to go along, in order
-	whole    int       // those that did
-	level    *level    // the writer's last word
+	whole    int       // attachments written completely
+	level    *level    // the writer's final digest
 	answer   Answer
 }
 
-// maxAnswer bounds the words of an answer of each kind.
+// maxAnswer bounds the replies of each kind in an Answer.
 const maxAnswer = 64
 
-// usable says whether what is remembered of a reader can still be true.
+// usable reports whether the memory of a reader is still valid.
 func (s *Session) usable(r Reader) bool {
 	return r.Memory != nil && r.Memory.Known && r.Memory.Peer == hashOf(r.Certificate) && r.Memory.Own == s.self()
 }
 
-// believeMemory begins with what is remembered; what is in doubt didn't arrive.
+// believeMemory loads a memory, and assumes that unacknowledged items didn't arrive.
 func (s *Session) believeMemory(m *Memory) {
 	if m == nil {
 		return
@@ -83,9 +80,8 @@ func (s *Session) believeMemory(m *Memory) {
 	s.rebuildSent()
 }
 
-// Carry notes in a memory what was given to a courier: it counts as carried until the
-// peer's word for it comes. Which own receipt the peer has of the scopes that were signed
-// for isn't certain until then: the next one rests on none.
+// Carry records entries as in transit in a bundle, until the peer confirms them. For the scopes in signed it is now
+// uncertain which of our receipts the peer has, so the next one won't be a delta.
 func (m *Memory) Carry(sent map[crdt.LogID]Known, signed []crdt.Scope) {
 	for _, scope := range signed {
 		delete(m.Base, scope)
@@ -100,7 +96,7 @@ func (m *Memory) Carry(sent map[crdt.LogID]Known, signed []crdt.Scope) {
 	}
 }
 
-// Join adds what is to be said to what else the same device wrote.
+// Join combines the answers to two bundles from the same device.
 func (a Answer) Join(b Answer) Answer {
 	return Answer{
 		Wants: append(slices.Clone(a.Wants), b.Wants...), Refused: append(slices.Clone(a.Refused), b.Refused...), Whole: append(slices.Clone(a.Whole), b.Whole...),

@@ -8,35 +8,34 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// A receipt says who holds an entry, and nothing of the attachments that it points to. So a
-// side that doesn't know whether the province has one asks its peer, and is told at once, or
-// when it has come there. Both words are passed over by programs that don't know them.
+// A receipt covers entries, but not the attachments that they refer to. So a side that doesn't know whether the
+// province has an attachment asks its peer, which replies at once or when it arrives. Older versions ignore both
+// messages.
 
-// Tell wants those of the attachments that the province is known to hold and to which records
-// of these scopes point. The answer is Told.
+// Tell asks which of these attachments the province is known to have, among those that records of the scopes refer to.
+// The driver answers with Told.
 type Tell struct {
 	Scopes []crdt.Scope
 	Hashes [][sha256.Size]byte
 }
 
-// Note wants it noted that the province holds these attachments. The answer is Kept.
+// Note asks the driver to record that the province has these attachments. It answers with Kept.
 type Note struct{ Hashes [][sha256.Size]byte }
 
 func (Tell) action() {}
 func (Note) action() {}
 
-// arrivals is what goes on about where attachments have come, both ways.
+// arrivals tracks both sides' questions about whether attachments have reached the province.
 type arrivals struct {
 	open  [][sha256.Size]byte        // to be asked for
 	asked map[[sha256.Size]byte]bool // in this session
 	waits map[[sha256.Size]byte]bool // what the peer is to be told of
 }
 
-// maxTold is how many attachments one word names: it fits a frame.
+// maxTold is how many attachments one message lists, so that it fits a frame.
 const maxTold = 32
 
-// Wonder tells the session of attachments of which this node doesn't know whether the province
-// has them. It asks for each once.
+// Wonder has the session ask the peer, once each, whether the province has these attachments.
 func (s *Session) Wonder(hashes [][sha256.Size]byte) {
 	a := &s.arrivals
 	for _, h := range hashes {
@@ -47,7 +46,7 @@ func (s *Session) Wonder(hashes [][sha256.Size]byte) {
 	}
 }
 
-// wonder asks when both sides hold the same records. It says whether there was anything to do.
+// wonder sends queued questions once the records are in sync. It reports whether it did anything.
 func (s *Session) wonder() bool {
 	a := &s.arrivals
 	if len(a.open) == 0 || !s.inStep() || s.busy || s.stale || s.overBudget() {
@@ -59,7 +58,7 @@ func (s *Session) wonder() bool {
 	return true
 }
 
-// Told answers Tell. The peer is told of the others when they have come there.
+// Told answers Tell with the attachments that the province has. Report the others with Arrived when they get there.
 func (s *Session) Told(there [][sha256.Size]byte) {
 	s.ask, s.asked = nil, false
 	if s.refusal == nil && len(there) > 0 {
@@ -67,7 +66,7 @@ func (s *Session) Told(there [][sha256.Size]byte) {
 	}
 }
 
-// Arrived tells the session that the province holds attachments.
+// Arrived tells the session that the province has these attachments, which it passes on if the peer asked.
 func (s *Session) Arrived(hashes [][sha256.Size]byte) {
 	var some [][sha256.Size]byte
 	for _, h := range hashes {
@@ -97,8 +96,7 @@ func (s *Session) takeArrived(m *arrived) {
 	s.question(Tell{Scopes: s.scopes, Hashes: m.Hashes}, nil)
 }
 
-// readArrived takes the same words where there is no line: who asks is answered by what is
-// written next.
+// readArrived handles these messages in a bundle, where a question is answered by the next bundle written.
 func (s *Session) readArrived(m *arrived) {
 	if m.Kind == kindArrived {
 		s.takeArrived(m)
@@ -108,7 +106,7 @@ func (s *Session) readArrived(m *arrived) {
 	a.Unsure = append(a.Unsure, m.Hashes[:min(len(m.Hashes), maxAsked-min(maxAsked, len(a.Unsure)))]...)
 }
 
-// writeArrived writes them, if there are any.
+// writeArrived writes these messages to a bundle.
 func (s *Session) writeArrived(kind uint8, hashes [][sha256.Size]byte) {
 	for some := range slices.Chunk(hashes, maxTold) {
 		s.wordOf(arrived{Kind: kind, Hashes: some})

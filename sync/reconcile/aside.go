@@ -2,16 +2,15 @@ package reconcile
 
 import "fmt"
 
-// An aside is a word beside the entries that another package specifies (sync/fleet): it is
-// passed on as it is, counted by nobody, and passed over by programs that don't know it. It may
-// go with the first word, so it says nothing that may not be heard twice.
+// An aside is an opaque message of another package, such as a heartbeat (sync/fleet). It isn't counted or acknowledged,
+// and older versions ignore it. It may go with the first message, so it must be safe to replay.
 
-// Aside wants the driver to take the peer's aside. The answer is Kept.
+// Aside hands the driver an opaque message from the peer, such as a heartbeat. The driver answers with Kept.
 type Aside struct{ Word []byte }
 
 func (Aside) action() {}
 
-// maxAside is the longest one: with what is around it, it fits a frame.
+// maxAside is the longest aside, which with its envelope fits a frame.
 const maxAside = MaxFrame - 8
 
 type aside struct {
@@ -27,7 +26,7 @@ func (m *aside) check() error {
 	return nil
 }
 
-// Say says an aside to the peer.
+// Say sends an opaque message, which the peer's driver receives as an [Aside].
 func (s *Session) Say(word []byte) {
 	if s.refusal != nil || len(word) == 0 || len(word) > maxAside {
 		return
@@ -38,7 +37,7 @@ func (s *Session) Say(word []byte) {
 	s.say(aside{Kind: kindAside, Word: word})
 }
 
-// sayAgain repeats what the peer has passed over, as it didn't remember this side.
+// sayAgain repeats the asides that the peer dropped because it didn't remember this side.
 func (s *Session) sayAgain() {
 	for _, word := range s.early {
 		s.say(aside{Kind: kindAside, Word: word})
@@ -46,8 +45,7 @@ func (s *Session) sayAgain() {
 	s.early = nil
 }
 
-// Idle says whether an aside that can wait hinders nothing: both sides hold the same, and the
-// contact may go on.
+// Idle reports whether a low-priority aside would delay nothing: both sides are in sync, and the budget isn't spent.
 func (s *Session) Idle() bool {
 	return s.inStep() && !s.busy && !s.stale && !s.writing && len(s.outbox) == 0 && !s.overBudget()
 }

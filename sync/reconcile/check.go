@@ -156,10 +156,10 @@ func (m *found) check() error   { return nil }
 func (m *get) check() error     { return nil }
 func (m *whole) check() error   { return nil }
 func (m *have) check() error    { return nil }
-func (m *carrier) check() error { return nil } // its item's own package does
-func (m *after) check() error   { return nil } // as here
+func (m *carrier) check() error { return nil } // checked by the item's own package
+func (m *after) check() error   { return nil } // likewise
 
-// rising says whether a list is sorted with nothing in it twice.
+// rising checks that a list is sorted, without duplicates.
 func rising[T any](list []T, compare func(a, b T) int) error {
 	for i := 1; i < len(list); i++ {
 		if compare(list[i-1], list[i]) >= 0 {

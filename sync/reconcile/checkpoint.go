@@ -9,29 +9,25 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Checkpoints go before everything else, behind the certificate of the hub's group that
-// says who signs them. Whoever holds a newer one than its peer passes it on, with all
-// that lead to it and the signatures over it; so a device learns from another what the
-// hub has decided.
+// Checkpoints are sent before everything else, after the certificate of the hub group that signs them. A side with a
+// newer checkpoint sends it with its predecessors and signatures, so devices learn the hub's decisions from each other.
 
-// Named is a checkpoint as a peer names it.
+// Named identifies a checkpoint in messages, by its position and shortened hash.
 type Named struct {
 	At   crdt.Cite
 	Hash Hash
 }
 
-// Chained wants the checkpoints of a scope after the one that the peer holds (the zero
-// one: none), in a chain of at most Max bytes that the peer will believe. The answer is
-// Chain.
+// Chained asks for a signed chain, of at most Max bytes, of a scope's checkpoints that follow After (zero for all). The
+// driver answers with Chain.
 type Chained struct {
 	Scope crdt.Scope
 	After Named
 	Max   int
 }
 
-// Believe wants checkpoints obeyed and kept, with their signatures: most of the group
-// that counts has signed them. The answer, when they are durable, is Stored, or else
-// Declined.
+// Believe asks the driver to apply and store checkpoints that a majority of the current hub group has signed. It
+// answers with Stored once they are durable, or with Declined.
 type Believe struct {
 	Chain       *identity.Chain
 	Checkpoints []*crdt.Checkpoint
@@ -41,18 +37,16 @@ type Believe struct {
 func (Chained) action() {}
 func (Believe) action() {}
 
-// Decided is what is held of a scope's checkpoints: the newest, and the hash of the
-// certificate of the hub's group (zero: none).
+// Decided is a node's newest checkpoint of a scope, and the hash of its hub group's certificate (zero if none).
 type Decided struct {
 	Named
 	Group Hash
 }
 
-// authority is the log of no device that stands for a scope's checkpoints where one is
-// refused.
+// authority returns the pseudo log that represents a scope's checkpoints in refusals.
 func authority(scope crdt.Scope) crdt.LogID { return crdt.LogID{Scope: scope} }
 
-// decided is what is held here of a scope.
+// decided returns this node's newest checkpoint and hub group of a scope.
 func (s *Session) decided(scope crdt.Scope) Decided {
 	h := s.view[scope]
 	d := Decided{Named: Named{At: h.Checkpoint.At, Hash: short(h.Checkpoint.Hash)}}
@@ -62,7 +56,7 @@ func (s *Session) decided(scope crdt.Scope) Decided {
 	return d
 }
 
-// state gives it as heads and digests have it.
+// state returns the form used in heads and digests.
 func (d Decided) state() named {
 	n := named{Epoch: d.At.Epoch, Index: d.At.Index, Hash: d.Hash}
 	if d.Group != (Hash{}) {
@@ -84,13 +78,13 @@ func (n named) check() error {
 	return nil
 }
 
-// lacksGroup says whether the peer is to be sent the group's certificate.
+// lacksGroup reports whether the peer needs the group's certificate.
 func (s *Session) lacksGroup(scope crdt.Scope) bool {
 	group := s.decided(scope).Group
 	return group != (Hash{}) && group != s.out.decided[scope].Group
 }
 
-// lacksCheckpoint says whether the peer is to be sent checkpoints.
+// lacksCheckpoint reports whether the peer needs checkpoints.
 func (s *Session) lacksCheckpoint(scope crdt.Scope) bool {
 	own, its := s.decided(scope), s.out.decided[scope]
 	_, held := s.held[authority(scope)]
@@ -123,7 +117,7 @@ func (s *Session) askChain(scope crdt.Scope) {
 	s.question(Chained{Scope: scope, After: s.out.decided[scope].Named, Max: most}, nil)
 }
 
-// Chain answers Chained; nil: there is none that the peer would believe.
+// Chain answers Chained. c is nil if there is no chain that the peer would accept.
 func (s *Session) Chain(c *identity.Chain) {
 	a, ok := s.ask.(Chained)
 	s.ask, s.asked = nil, false
@@ -151,7 +145,7 @@ func (s *Session) Chain(c *identity.Chain) {
 	s.put(laneControl, &item{bytes: b, decided: map[crdt.Scope]Decided{a.Scope: {Named: last}}})
 }
 
-// onto is what a peer holds once an item has arrived.
+// onto updates a peer's checkpoint state with what the item brings.
 func (it *item) onto(all map[crdt.Scope]Decided) {
 	for scope, d := range it.decided {
 		has := all[scope]
@@ -190,8 +184,8 @@ func (s *Session) takeGroup(cert []byte) {
 	}
 }
 
-// takeCheckpoint checks a chain of checkpoints, and has them obeyed. One that isn't
-// believed is told of, and blocks nothing.
+// takeCheckpoint verifies a chain of checkpoints and has it applied. An unproven chain is refused, and the session goes
+// on.
 func (s *Session) takeCheckpoint(b []byte) {
 	c, err := identity.DecodeChain(b)
 	var all []*crdt.Checkpoint
@@ -238,7 +232,7 @@ func (s *Session) takeCheckpoint(b []byte) {
 // CheckpointsConfirmed counts the chains of checkpoints that the peer has acknowledged in this session.
 func (s *Session) CheckpointsConfirmed() int { return s.out.confirmed }
 
-// learnGroups has the session believe the groups that this node does.
+// learnGroups adds the node's hub groups to the session's directory.
 func (s *Session) learnGroups() {
 	for _, scope := range s.config.Scopes {
 		if cert := s.view[scope].Group; len(cert) > 0 && !s.dir.HasGroupCertificate(scope, cert) {
@@ -249,7 +243,7 @@ func (s *Session) learnGroups() {
 	}
 }
 
-// decidedAnew has what the peer wouldn't take tried again where something has changed.
+// decidedAnew retries sending the checkpoints of scopes whose checkpoint or group has changed.
 func (s *Session) decidedAnew(before View) {
 	for _, scope := range s.scopes {
 		was, now := before[scope], s.view[scope]

@@ -6,25 +6,24 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Attachments go last: a side that has nothing else to take asks for one that its
-// records name and it lacks, piece by piece; each piece is durable before the next
-// is asked for, and the whole is compared with its hash where it is kept.
+// Attachments go last. Once the records are in sync, a side requests those that it lacks, piece by piece. Each piece is
+// durable before the next is requested, and the driver checks the whole against its hash.
 
-// Content is an attachment that is wanted: its SHA-256, and how much of it lies here.
+// Content identifies a wanted attachment by its SHA-256, with how many of its bytes are already stored.
 type Content struct {
 	Hash [sha256.Size]byte
 	Have uint64
 }
 
-// Seek asks for an attachment that is to be fetched, to which records of these scopes
-// point and that isn't one of Except. The answer is Sought.
+// Seek asks for a missing attachment to fetch, which records of these scopes refer to and which isn't in Except. The
+// driver answers with Sought.
 type Seek struct {
 	Scopes []crdt.Scope
 	Except map[[sha256.Size]byte]bool
 }
 
-// Fetch wants a piece of an attachment that this node holds and to which records of
-// these scopes point, at most Max bytes. The answer is Fetched.
+// Fetch asks for up to Max bytes of a stored attachment that records of these scopes refer to. The driver answers with
+// Fetched.
 type Fetch struct {
 	Scopes []crdt.Scope
 	Hash   [sha256.Size]byte
@@ -32,9 +31,8 @@ type Fetch struct {
 	Max    int
 }
 
-// Append wants a piece of an attachment kept durably after those that are there; if
-// it is the last, the whole is compared with its hash. The answer is Kept, or Declined:
-// where that is Unavailable, the node's own trouble, Seek mustn't give it again at once.
+// Append asks the driver to store the next piece of an attachment durably and, after the last, to check its hash. It
+// answers with Kept or Declined. After declining with Unavailable, it must not return that attachment to Seek at once.
 type Append struct {
 	Hash          [sha256.Size]byte
 	Offset, Total uint64
@@ -45,9 +43,9 @@ func (Seek) action()   {}
 func (Fetch) action()  {}
 func (Append) action() {}
 
-// content is what goes on with attachments, both ways.
+// content is the state of attachment transfers in both directions.
 type content struct {
-	asked   []get // of this side, in order
+	asked   []get // the peer's requests, in order
 	wanted  Content
 	began   uint64 // how much of it lay here before this session asked
 	waiting bool   // for a piece of it
@@ -55,21 +53,20 @@ type content struct {
 	except  map[[sha256.Size]byte]bool
 	missing map[[sha256.Size]byte]bool // those of them that the peer hasn't got
 	missed  map[[sha256.Size]byte]bool // that the peer asked for, and that were not here
-	forgot  bool                       // some of those, so the peer is told of all that come
+	forgot  bool                       // missed overflowed, so announce every new attachment
 }
 
-// maxMissed bounds what is kept in mind of what the peer asked for in vain.
+// maxMissed bounds how many of the peer's unmet requests are remembered.
 const maxMissed = 1024
 
 func newContent() content {
 	return content{except: map[[sha256.Size]byte]bool{}, missing: map[[sha256.Size]byte]bool{}, missed: map[[sha256.Size]byte]bool{}}
 }
 
-// MoreContent tells the session that attachments may be wanted that were not before.
+// MoreContent tells the session that there may be new attachments to fetch.
 func (s *Session) MoreContent() { s.content.done = false }
 
-// Came tells the session that this node holds an attachment now. A peer that asked for
-// it in vain is told.
+// Came tells the session that this node now has an attachment. A peer that asked for it earlier is notified.
 func (s *Session) Came(hash [sha256.Size]byte) {
 	if (s.content.missed[hash] || s.content.forgot) && s.refusal == nil {
 		delete(s.content.missed, hash)
@@ -85,8 +82,7 @@ func (s *Session) takeHave(m *have) {
 	}
 }
 
-// seek asks for an attachment when both sides hold the same records. It says whether
-// there was anything to do.
+// seek looks for an attachment to fetch once the records are in sync. It reports whether it did anything.
 func (s *Session) seek() bool {
 	c := &s.content
 	if !s.inStep() || c.waiting || c.done || s.busy || s.stale || s.overBudget() {
@@ -96,7 +92,7 @@ func (s *Session) seek() bool {
 	return true
 }
 
-// Sought answers Seek; nil: there is none.
+// Sought answers Seek with the attachment to fetch, or nil.
 func (s *Session) Sought(wanted *Content) {
 	s.ask, s.asked = nil, false
 	c := &s.content
@@ -121,8 +117,7 @@ func (s *Session) sendContent() {
 	s.question(Fetch{Scopes: s.scopes, Hash: m.Hash, Offset: m.Offset, Max: MaxChunk}, nil)
 }
 
-// Fetched answers Fetch: a piece and how long the whole is; none where the
-// attachment isn't held.
+// Fetched answers Fetch with a piece and the attachment's total size. b is empty if the attachment isn't stored.
 func (s *Session) Fetched(b []byte, total uint64) {
 	s.ask, s.asked = nil, false
 	if s.alone != nil {
@@ -165,11 +160,11 @@ func (s *Session) takeChunk(m *chunk) {
 	s.question(Append{Hash: m.Hash, Offset: m.Offset, Total: m.Total, Bytes: m.Bytes}, func() {
 		c.waiting = false
 		switch {
-		case s.no != nil && s.no.Code == Unavailable: // this node's own trouble: Seek gives it again when that is over
-		case s.no != nil && c.began > 0: // what was here before may have been another's fault
+		case s.no != nil && s.no.Code == Unavailable: // a local failure: Seek returns it again later
+		case s.no != nil && c.began > 0: // earlier pieces may have been another peer's fault
 		case s.no != nil || m.Offset+uint64(len(m.Bytes)) == m.Total:
 			c.except[m.Hash] = true
-		case s.overBudget(): // it goes on at another contact
+		case s.overBudget(): // continue in another session
 			c.done = true
 		default:
 			c.wanted.Have += uint64(len(m.Bytes))
@@ -179,7 +174,7 @@ func (s *Session) takeChunk(m *chunk) {
 	})
 }
 
-// contentRefused: the peer doesn't hold what was asked for.
+// contentRefused handles the peer's reply that it doesn't have a requested attachment.
 func (s *Session) contentRefused(hash [sha256.Size]byte) {
 	if s.content.waiting && s.content.wanted.Hash == hash {
 		s.content.waiting = false

@@ -1,24 +1,22 @@
 package reconcile
 
-// Attachments in a bundle. Nobody asks while one is written, so those go along to which
-// the entries in it point, and those that the reader's last bundle asked for: piece by
-// piece, after everything else. Whoever reads them keeps what goes on from what lies
-// there, and asks in its answer for what is still lacking.
+// A bundle can't wait for requests, so it includes the attachments that its entries refer to, and those that the
+// reader's last bundle asked for. They go in pieces, after everything else. The reader keeps the pieces that continue
+// what it has, and asks for the rest in its reply.
 
-// maxEnclosed bounds the attachments of one writing, and maxAsked what is asked for.
+// maxEnclosed bounds the attachments in one bundle, and maxAsked those that it requests.
 const (
 	maxEnclosed = 4096
 	maxAsked    = 64
 )
 
-// chunkFrame is what a piece takes beside its bytes, at most, and minPiece the least
-// that is worth a message.
+// chunkFrame is the most overhead of a piece, and minPiece the smallest piece that is worth a message.
 const (
 	chunkFrame = MessageFrame + 64
 	minPiece   = 512
 )
 
-// Enclose adds an attachment to a writing, from what the reader is taken to have of it on.
+// Enclose adds an attachment to the bundle being written, starting at the offset c.Have.
 func (s *Session) Enclose(c Content) {
 	a := s.alone
 	if len(a.enclosed) >= maxEnclosed {
@@ -32,14 +30,13 @@ func (s *Session) Enclose(c Content) {
 	a.enclosed = append(a.enclosed, c)
 }
 
-// Enclosed are the attachments of a writing that aren't in it to their end, and from
-// where on they are missing.
+// Enclosed returns the attachments that aren't completely written, each with the offset at which to continue.
 func (s *Session) Enclosed() []Content { return s.alone.enclosed }
 
-// Enclosures is how many attachments a writing has to their end.
+// Enclosures returns how many attachments were written to their end.
 func (s *Session) Enclosures() int { return s.alone.whole }
 
-// enclose writes the next piece. It says whether there was anything to do.
+// enclose writes the next piece, and reports whether there was one.
 func (a *alone) enclose() bool {
 	if len(a.enclosed) == 0 {
 		return false
@@ -54,7 +51,7 @@ func (a *alone) enclose() bool {
 	return true
 }
 
-// fetched writes what Fetch gave. What isn't held here, the reader gets from others.
+// fetched writes the result of Fetch. It skips a missing attachment, which the reader must get elsewhere.
 func (a *alone) fetched(b []byte, total uint64) {
 	if !a.writing || len(a.enclosed) == 0 {
 		return
@@ -78,8 +75,7 @@ func (a *alone) fetched(b []byte, total uint64) {
 	}
 }
 
-// takeChunk keeps a piece. One that goes on from what isn't here yet, or to which
-// nothing here points yet, is to be read again when that has come.
+// takeChunk stores a piece. If the piece before it or the record that refers to it is missing, it must be read again.
 func (a *alone) takeChunk(m *chunk) {
 	s := a.s
 	s.question(Append{Hash: m.Hash, Offset: m.Offset, Total: m.Total, Bytes: m.Bytes}, func() {

@@ -8,17 +8,17 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// probePlaces is how many places of a log one probe names.
+// probePlaces is the most positions in one probe.
 const probePlaces = 24
 
-// parting finds where a log of this side parts from the peer's: one log at a time.
+// parting searches for the point at which a log forks from the peer's copy, one log at a time.
 type parting struct {
 	active bool
 	log    crdt.LogID
-	low    uint64   // a seq at which both are the same; 0 is one
-	high   uint64   // and one at which they are not
+	low    uint64   // a seq at which both agree; may be 0
+	high   uint64   // a seq at which they differ
 	listed []uint64 // asked about
-	next   []Row    // logs that are searched after this one, and where they are not the same
+	next   []Row    // logs to search next, each with a seq at which they differ
 	begun  map[crdt.LogID]int
 	at     map[crdt.LogID]uint64 // the last entry that both hold, where it was found
 
@@ -27,24 +27,22 @@ type parting struct {
 	former   map[crdt.LogID]int  // segments whose refusal says nothing of what is offered now
 }
 
-// maxSearches is how often a session looks for where one log parts: a log may part from
-// more than one.
+// maxSearches is how often a session searches one log, which may have forked more than once.
 const maxSearches = 3
 
 func newParting() parting {
 	return parting{begun: map[crdt.LogID]int{}, at: map[crdt.LogID]uint64{}, insisted: map[crdt.LogID]bool{}, denied: map[crdt.LogID]bool{}, former: map[crdt.LogID]int{}}
 }
 
-// begins says whether one more search may begin.
+// begins reports whether another search of the log is allowed.
 func (p *parting) begins(log crdt.LogID) bool { return p.begun[log] < maxSearches }
 
 func (p *parting) busy(log crdt.LogID) bool {
 	return p.active && (p.log == log || slices.ContainsFunc(p.next, func(r Row) bool { return r.Log == log }))
 }
 
-// probe begins to look for where a log parts, below a seq, now or when the search
-// that is under way has ended. A log that was searched before and still differs is
-// held back.
+// probe starts or queues a search for a log's fork point below high. A log that still differs after maxSearches is held
+// back.
 func (s *Session) probe(log crdt.LogID, high uint64) {
 	if high == 0 || s.parting.busy(log) {
 		return
@@ -53,7 +51,7 @@ func (s *Session) probe(log crdt.LogID, high uint64) {
 		s.holdBack(log, Refuse(Fork, "log %s", log), 0)
 		return
 	}
-	if s.alone != nil { // nobody answers where it parts: what is held here goes whole
+	if s.alone != nil { // a bundle gets no replies, so send the whole log
 		p := &s.parting
 		p.begun[log]++
 		s.partsAt(log, 0)
@@ -81,8 +79,7 @@ func (s *Session) searched() {
 	}
 }
 
-// places lists where to compare next, at doubling distances below the place that
-// differs, or all if they are few.
+// places returns the seqs to compare next: at doubling distances below high, or all if they are few.
 func (p *parting) places() (at []uint64) {
 	if p.high-p.low <= probePlaces {
 		for seq := p.low + 1; seq < p.high; seq++ {
@@ -126,7 +123,7 @@ func (s *Session) probeOn() {
 	})
 }
 
-// takeProbe compares places of the peer's history with what is held here.
+// takeProbe compares positions of the peer's history with the stored log.
 func (s *Session) takeProbe(m *probe) {
 	log, ok := s.resolve(m.Log)
 	if !ok {
@@ -163,7 +160,7 @@ func (s *Session) takeFound(m *found) {
 	s.probeOn()
 }
 
-// partsAt notes the last entry that both hold: what follows here the peer lacks.
+// partsAt records the last entry that both sides share. The peer lacks whatever follows it here.
 func (s *Session) partsAt(log crdt.LogID, seq uint64) {
 	s.parting.at[log] = seq
 	s.out.given[log] = Known{Seq: seq}
@@ -171,8 +168,7 @@ func (s *Session) partsAt(log crdt.LogID, seq uint64) {
 	s.out.whole[log], s.out.plan = true, nil
 }
 
-// holdBack sends the peer no more of a log than it takes. Another history isn't offered
-// again before one of the two has changed.
+// holdBack stops sending a log beyond what the peer accepts. A forked log isn't offered again until one side changes.
 func (s *Session) holdBack(log crdt.LogID, r *Refusal, upTo uint64) {
 	times := s.again[log].Times + 1
 	if r.Code == Fork {
@@ -187,20 +183,18 @@ func (s *Session) holdBack(log crdt.LogID, r *Refusal, upTo uint64) {
 	s.out.plan = nil
 }
 
-// basis stands for what was refused of a log: its device's certificate and what was held.
+// basis fingerprints what was refused of a log: its device's certificate and its head.
 func (s *Session) basis(log crdt.LogID) Hash {
 	cert, head := s.certificate(log.Device), s.head(log).Hash
 	return hashOf(append(cert[:], head[:]...))
 }
 
-// ranks is whose history of a log stands where two are met: the province's, and without it
-// the office's box's.
+// ranks decides whose history wins a fork: the hub's, and failing that the office box's.
 var ranks = map[identity.Role]int{identity.RoleLaptop: 1, identity.RoleBox: 2, identity.RoleHub: 3}
 
-// rivals is how much the two histories of a log count that this side and the peer hold past
-// a seq. The device that wrote them gives way to everybody, since it saves again what it drops;
-// unless someone has signed for what it holds. Then it refuses the other one, which tells
-// the peer as much. A hub has the last word on its own logs too.
+// rivals ranks this side's and the peer's history of a log after a seq. The log's author yields to everyone, since it
+// saves again what it drops, unless another device has signed a receipt for its history. It then refuses the other
+// history, which tells the peer so. A hub wins even on its own logs.
 func (s *Session) rivals(log crdt.LogID, past uint64) (own, peer int) {
 	own, peer = ranks[s.own.Role], ranks[s.peer.Role]
 	if log.Device == s.own.Device && s.own.Role != identity.RoleHub {
@@ -220,9 +214,8 @@ func (s *Session) rivals(log crdt.LogID, past uint64) (own, peer int) {
 	return own, peer
 }
 
-// differs takes a segment of another history than what is held of its log. Where it goes on
-// from an entry that is held, one of the two stands, and else the peer looks for the place
-// where they part.
+// differs handles a segment that conflicts with the stored log. If it follows a stored entry, one history wins.
+// Otherwise it is refused, and the peer searches for the fork point.
 func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	from := seg.First - 1
 	refuse := func() { s.declineLog(seg, Refuse(Fork, "log %s, seq %d", seg.Log, seg.First), from) }
@@ -245,8 +238,8 @@ func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	s.look([]identity.LogHead{{Log: seg.Log, Head: crdt.Head{Seq: from, Hash: prev}}}, choose, refuse)
 }
 
-// insist offers what is held here of a log from where the peer's history leaves it, once. Of
-// equals neither gives way: both leave the log alone until one has met somebody above them.
+// insist offers this side's history from the fork point, once. With equal ranks neither side yields, and both leave the
+// log alone until one has synced with a higher rank.
 func (s *Session) insist(log crdt.LogID, from uint64, equal bool) {
 	switch {
 	case equal:
@@ -260,7 +253,7 @@ func (s *Session) insist(log crdt.LogID, from uint64, equal bool) {
 	}
 }
 
-// giveWay stores a segment in the place of what is held.
+// giveWay replaces the stored history with the peer's segment.
 func (s *Session) giveWay(seg *wire.Segment) {
 	s.question(Ingest{Certificate: s.news(seg.Log.Device), Segment: seg, Instead: true}, func() {
 		if s.no != nil {
@@ -277,8 +270,8 @@ func (s *Session) giveWay(seg *wire.Segment) {
 	})
 }
 
-// branched says whether a segment is of a branch, as programs of before kept one beside its
-// log: they state it under a name made of its first entry.
+// branched reports whether a segment belongs to a losing branch that an older version kept, and lists in its heads
+// under a crdt.BranchName.
 func (s *Session) branched(seg *wire.Segment) bool {
 	for _, raw := range seg.Entries {
 		if _, is := s.out.given[crdt.BranchName(seg.Log, wire.ChainHash(raw))]; is {

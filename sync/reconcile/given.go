@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// takenUpTo notes that the peer has taken so many items.
+// takenUpTo records that the peer has processed the first done items.
 func (s *Session) takenUpTo(done uint64) *Refusal {
 	o := &s.out
 	if done > o.count {
@@ -35,7 +35,7 @@ func (s *Session) peerTook(it *item) {
 	}
 }
 
-// peerHolds notes that the peer says it has stored a log up to a head.
+// peerHolds records that the peer has stored a log up to a head.
 func (s *Session) peerHolds(log crdt.LogID, k Known) {
 	s.gotPast(log, k.Seq)
 	if s.out.given[log].Seq < k.Seq {
@@ -48,8 +48,7 @@ func (s *Session) peerHolds(log crdt.LogID, k Known) {
 	s.out.flight = slices.DeleteFunc(s.out.flight, func(it *item) bool { return it.row.Seq > 0 && it.row.Log == log && it.row.Seq <= k.Seq })
 }
 
-// gotPast ends holding a log back of which this side has compacted what the peer lacked: that
-// has got there by another way.
+// gotPast stops holding back a compacted log once the peer has got the compacted part elsewhere.
 func (s *Session) gotPast(log crdt.LogID, seq uint64) {
 	if h, held := s.held[log]; held && h.Code == Compacted && seq > h.UpTo {
 		delete(s.held, log)
@@ -57,8 +56,7 @@ func (s *Session) gotPast(log crdt.LogID, seq uint64) {
 	}
 }
 
-// unsend drops what was sent of a log and is to be sent anew or not at all. It gives how many
-// items the peer has yet to answer.
+// unsend forgets the unacknowledged segments of a log, and returns how many the peer has yet to answer.
 func (s *Session) unsend(log crdt.LogID) (unanswered int) {
 	o := &s.out
 	for _, it := range slices.Concat(o.flight, o.current[:]) {
@@ -71,8 +69,7 @@ func (s *Session) unsend(log crdt.LogID) (unanswered int) {
 	return unanswered
 }
 
-// rebuildSent works out what the peer will hold from what it holds and what is on
-// its way.
+// rebuildSent recomputes what the peer will have, from what it has and what is in flight.
 func (s *Session) rebuildSent() {
 	o := &s.out
 	o.sent, o.plan = maps.Clone(o.given), nil

@@ -10,12 +10,10 @@ import (
 
 const headsAll = 1
 
-// maxHealed is how often in a session heads are stated because the digests differ
-// and nobody knows why.
+// maxHealed is how often a session exchanges heads because of an unexplained difference in the digests.
 const maxHealed = 2
 
-// certificate is the hash of the one that counts on this node for a device; zero
-// if none is stored.
+// certificate returns the hash of a device's current certificate, or zero if none is stored.
 func (s *Session) certificate(d crdt.Device) Hash {
 	cert, ok := s.config.Known(d)
 	if !ok {
@@ -24,7 +22,7 @@ func (s *Session) certificate(d crdt.Device) Hash {
 	return hashOf(cert)
 }
 
-// devices are those that what is held of a scope is of, sorted.
+// devices returns the authors of a scope's stored logs and receipts, sorted.
 func (s *Session) devices(scope crdt.Scope) []crdt.Device {
 	seen := map[crdt.Device]bool{}
 	for log := range s.view[scope].Heads {
@@ -36,8 +34,7 @@ func (s *Session) devices(scope crdt.Scope) []crdt.Device {
 	return sortedDevices(seen)
 }
 
-// standing is what is held of a scope. As the peer should have it: without what is
-// held back from it.
+// standing returns the heads of a scope. With asPeer, it leaves out what is held back from the peer.
 func (s *Session) standing(scope crdt.Scope, asPeer bool) scopeHeads {
 	h := s.view[scope]
 	rows := map[crdt.LogID]Known{}
@@ -75,7 +72,7 @@ func (s *Session) standing(scope crdt.Scope, asPeer bool) scopeHeads {
 	return m
 }
 
-// rows writes heads and weights as a message has them.
+// rows converts heads and receipt weights to their message form.
 func (s *Session) rows(scope crdt.Scope, rows map[crdt.LogID]Known, weights map[crdt.Device]uint64) scopeHeads {
 	m := scopeHeads{Scope: string(scope)}
 	byDevice := map[crdt.Device][]crdt.LogID{}
@@ -106,8 +103,8 @@ type digested struct {
 	Scopes       []scopeHeads
 }
 
-// digest is 16 bytes of the hash of all that is held of the shared scopes, as the
-// peer should have it: equal digests are equal states.
+// digest returns a 16-byte hash of the shared scopes' state, without what is held back from the peer. Equal digests
+// mean equal states.
 func (s *Session) digest() Hash {
 	d := digested{Certificates: [2]Hash{hashOf(s.config.Own), s.certificate(s.peer.Device)}}
 	slices.SortFunc(d.Certificates[:], func(a, b Hash) int { return slices.Compare(a[:], b[:]) })
@@ -122,7 +119,7 @@ func (s *Session) digest() Hash {
 	return Hash(h[:16])
 }
 
-// state makes the heads of everything shared the next item.
+// state queues the heads of all shared scopes as the next item.
 func (s *Session) state() {
 	s.out.heads = 0
 	m := heads{Kind: kindHeads, Done: s.in.done}
@@ -138,7 +135,7 @@ func (s *Session) state() {
 	s.put(laneControl, &item{bytes: b})
 }
 
-// takeHeads notes what the peer states that it holds, also downwards.
+// takeHeads replaces what is known of the peer with its stated heads, even if they are lower.
 func (s *Session) takeHeads(m *heads) {
 	for _, sc := range m.Scopes {
 		if !slices.Contains(s.scopes, crdt.Scope(sc.Scope)) {
@@ -228,9 +225,8 @@ func (s *Session) takeLevel(m *level) {
 	s.answering = true // it doesn't know yet that both hold the same
 }
 
-// speak says how this side stands, when it has nothing more to send and that has
-// changed since its last word; and finds out from the peer's whether both hold the
-// same. It says whether there was anything to do.
+// speak sends a level message when there is nothing more to send and the state has changed since the last one. It
+// compares the peer's digest to find out whether both are in sync, and reports whether it did anything.
 func (s *Session) speak() bool {
 	if s.met && !s.answering || !s.first || !s.informed || s.busy || s.stale || s.in.taking || s.unsettled() {
 		return false
@@ -238,7 +234,7 @@ func (s *Session) speak() bool {
 	s.answering = false
 	now := word{valid: true, digest: s.digest(), done: s.in.done}
 	agreed := s.theirs.digest == now.digest
-	promised := s.ours.more && s.out.count == 0 // and nothing came of it
+	promised := s.ours.more && s.out.count == 0 // resume promised items, but none were sent
 	if !s.ours.valid || s.ours.digest != now.digest || s.ours.done != now.done || promised {
 		s.ours = now
 		s.counted()
@@ -264,13 +260,13 @@ func (s *Session) speak() bool {
 	return false
 }
 
-// unsettled says whether something is to be sent yet, or waits for an answer.
+// unsettled reports whether anything is still to be sent, or awaits a reply.
 func (s *Session) unsettled() bool {
 	if s.parting.active {
 		return true
 	}
 	if s.overBudget() {
-		return true // what is left waits for another contact
+		return true // the rest waits for another session
 	}
 	for lane := range laneContent {
 		if s.due(lane) {

@@ -9,12 +9,11 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// A scope can come to hold more logs than are taken: a device's own are never refused, and
-// two sessions may each take the last one. That ends nothing. Heads, digests and receipts
-// speak of as many as they may, on both sides of the same.
+// A scope can exceed MaxLogs, because a device's own logs are never refused and two sessions may each accept the last
+// one. That isn't fatal: heads, digests and receipts list as many as they may, and both sides choose the same.
 
-// spoken are the logs of which is spoken, sorted: those that were (said; nil: none), then the
-// first of each device, the second of each, and so on, so that none hides the others'.
+// spoken returns up to MaxLogs logs to list, sorted. It prefers those in the receipt said, which may be nil, then each
+// device's first log, then each one's second and so on, so that no device crowds out the others.
 func spoken[V any](logs map[crdt.LogID]V, said *identity.Receipt) []crdt.LogID {
 	all := slices.SortedFunc(maps.Keys(logs), crdt.LogID.Compare)
 	if len(all) <= MaxLogs {
@@ -33,8 +32,8 @@ func spoken[V any](logs map[crdt.LogID]V, said *identity.Receipt) []crdt.LogID {
 	return all
 }
 
-// full says why no further log is taken of a device; nil: it is. A device
-// that makes log after log fills its own share of the scope, and not the others'.
+// full returns a refusal if a device may not add another log to a scope. A device that keeps creating logs fills only
+// its own share.
 func (s *Session) full(log crdt.LogID) *Refusal {
 	logs, own := 0, 0
 	count := func(held crdt.LogID) {

@@ -9,53 +9,52 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Memory is what a node remembers of a peer between sessions. It saves bytes and
-// round trips and is never trusted: a memory that is wrong in any way costs an
-// exchange of heads. Only the counters are for more: whoever keeps them durably
-// before a session begins finds that a second machine speaks with the peer's key.
+// Memory is what a node remembers of a peer between sessions. It saves bytes and round trips and is never trusted: a
+// wrong memory only costs an exchange of heads. The session counters also detect a second machine that uses the peer's
+// key, if they are stored durably before each session.
 type Memory struct {
-	Mine, Its uint64 // contacts: this node's with the peer, and the peer's own count
+	Mine, Its uint64 // session counters: this node's and the peer's
 
-	Known                  bool // the rest was said by the peer
-	Peer, Own              Hash // the peer's certificate, and what this side was then
-	Scopes                 []crdt.Scope
-	Given                  map[crdt.LogID]Known // how far the peer holds each log
-	Receipts               map[crdt.Scope]map[crdt.Device]uint64
-	Certificates           map[crdt.Device]Hash
-	Base                   map[crdt.Scope]*identity.Receipt // own receipts that the peer has
-	Decided                map[crdt.Scope]Decided           // the newest checkpoints that the peer has
-	Held                   map[crdt.LogID]Held
-	Took, Count, Acked     uint64 // items since both said hello: taken, sent, known to be taken
-	Doubt                  []Doubt
-	Unfinished             map[uint8]Span       // segments that were being sent, by lane
-	Carried                map[crdt.LogID]Known // given to a courier or a bundle, not known to have arrived
-	Live                   bool                 // written while the session ran: all that is new is in doubt
-	CounterBack, Forgotten bool                 // what the last session noticed: a count that went back, a peer without a memory
+	Known              bool // the fields below are valid
+	Peer, Own          Hash // hashes of the peer's certificate and of this side's identity
+	Scopes             []crdt.Scope
+	Given              map[crdt.LogID]Known // how far the peer holds each log
+	Receipts           map[crdt.Scope]map[crdt.Device]uint64
+	Certificates       map[crdt.Device]Hash
+	Base               map[crdt.Scope]*identity.Receipt // this device's receipts that the peer has
+	Decided            map[crdt.Scope]Decided           // the newest checkpoints that the peer has
+	Held               map[crdt.LogID]Held
+	Took, Count, Acked uint64 // items since the last hello: received, sent, acknowledged
+	Doubt              []Doubt
+	Unfinished         map[uint8]Span       // segments that were being sent, by lane
+	Carried            map[crdt.LogID]Known // sent in a bundle, and not yet confirmed
+	Live               bool                 // saved during a session, so anything newer is in doubt
+	// the last session found the peer's counter gone back, or its memory lost
+	CounterBack, Forgotten bool
 }
 
-// Beside is what was learnt from a bundle, where contacts over a line may have gone on
-// meanwhile: what they counted stays as they left it.
+// Beside returns this memory, learnt from a bundle, with the counters of line, which network sessions may have advanced
+// meanwhile.
 func (m Memory) Beside(line *Memory) *Memory {
 	m.Mine, m.Its, m.Took, m.Count, m.Acked = line.Mine, line.Its, line.Took, line.Count, line.Acked
 	m.Doubt, m.Unfinished, m.Live = line.Doubt, line.Unfinished, line.Live
 	return &m
 }
 
-// Known is a head as far as it is remembered of a peer. The zero hash is unknown.
+// Known is a peer's head of a log, with a shortened hash. A zero Hash is unknown.
 type Known struct {
 	Seq  uint64
 	Hash Hash
 }
 
-// Held is why a log is held back from a peer, until the log grows or its device's
-// certificate changes. It is tried again in the next sessions, since what was refused
-// may have been damaged on the way, and then no more.
+// Held records why a log is held back from a peer, until the log grows or its device's certificate changes. It is
+// retried in a few more sessions, since what was refused may have been damaged in transit.
 type Held struct {
 	Times  uint64
 	Code   Code
 	Reason Text
 	Where  string
-	UpTo   uint64 // what the peer takes of it
+	UpTo   uint64 // how far the peer accepts it
 	Own    uint64 // how far this node held it when it was refused
 	Of     Hash   // what was refused (basis)
 
@@ -63,26 +62,26 @@ type Held struct {
 	Certificate Hash
 }
 
-// Doubt is an item that was sent and not acknowledged: a segment up to a row, a
-// receipt (and the weight of the one that the peer had before), or a certificate.
+// Doubt is an item that was sent but not acknowledged: a segment up to Row, a receipt (with the weight of the one that
+// the peer had Before), or a certificate.
 type Doubt struct {
 	Ordinal uint64
 	Row     Row
 	Scope   crdt.Scope
 	Signer  crdt.Device
 	Before  uint64
-	Own     *identity.Receipt // if it is the newest own one
+	Own     *identity.Receipt // set for this device's newest receipt
 	Device  crdt.Device       // of a certificate
 }
 
-// Span is a segment of a log.
+// Span is the range of a log's entries with seqs in (After, To].
 type Span struct {
 	Log       crdt.LogID
 	After, To uint64
 }
 
-// self stands for what this side is to a peer: its certificate, and where it serves fewer
-// scopes, which. A peer that knew it otherwise is to hear of it.
+// self hashes this side's certificate and, if it serves fewer scopes than that covers, its scopes. A change invalidates
+// the memory, so that the peer hears of it.
 func (s *Session) self() Hash {
 	if len(s.config.Scopes) == len(s.own.Scopes) {
 		return hashOf(s.config.Own)
@@ -90,7 +89,7 @@ func (s *Session) self() Hash {
 	return hashOf(fmt.Appendf(slices.Clone(s.config.Own), "%q", s.config.Scopes))
 }
 
-// recall begins with what is remembered, if it can still be true.
+// recall loads the memory, if it is still valid.
 func (s *Session) recall() {
 	m := s.config.Memory
 	if m == nil {
@@ -150,8 +149,8 @@ func (s *Session) remember(m *Memory) {
 	s.out.doubt = m.Doubt
 }
 
-// settleDoubts takes the peer's word for how many items it took. It says whether
-// that is what this side remembers.
+// settleDoubts resolves the items in doubt by the peer's count of those it received. It reports whether the count fits
+// this side's memory.
 func (s *Session) settleDoubts(took uint64) bool {
 	m := &s.memory
 	remembered := took >= m.Acked && took <= m.Count
@@ -183,8 +182,7 @@ func (s *Session) settleDoubt(d Doubt, taken bool) {
 	}
 }
 
-// Memory gives what is to be remembered of the peer now. While the session runs
-// it is Live.
+// Memory returns what to remember of the peer now. It is marked Live while the session runs.
 func (s *Session) Memory() *Memory {
 	m := s.memory
 	m.Live = !s.closed
@@ -217,19 +215,17 @@ func (s *Session) Memory() *Memory {
 	return &m
 }
 
-// violated says whether the session ended because one side broke the protocol: what
-// is remembered may be the reason.
+// violated reports whether the session ended in a protocol violation, which the memory may have caused.
 func (s *Session) violated() bool { return s.refusal != nil && s.refusal.violates() }
 
-// violates: a limit is reached by logs that were refused, among others, and whoever forgot
-// which they are would reach it again in each session.
+// violates reports whether a refusal discards the memory. Limit doesn't: refused logs count towards it, and forgetting
+// them would reach it again in every session.
 func (r *Refusal) violates() bool {
 	return r.Code != Cut && r.Code != Unavailable && r.Code != Budget && r.Code != Limit
 }
 
-// untaken are the logs that the peer doesn't take: those that are held back, and those of
-// which this session had yet to find out whether it still refuses them. Checkpoints go first,
-// so of them it has.
+// untaken returns the logs that the peer refuses: those held back, and those that this session hasn't retried yet.
+// Checkpoints go first, so they have always been retried.
 func (s *Session) untaken() map[crdt.LogID]Held {
 	all := maps.Clone(s.again)
 	maps.DeleteFunc(all, func(log crdt.LogID, h Held) bool { return log == authority(log.Scope) || s.out.given[log].Seq >= h.Own })
@@ -237,7 +233,7 @@ func (s *Session) untaken() map[crdt.LogID]Held {
 	return all
 }
 
-// names says whether anything that is held or was given is a device's.
+// names reports whether the peer has any log or receipt of a device.
 func (s *Session) names(d crdt.Device) bool {
 	for log := range s.out.given {
 		if log.Device == d {
@@ -252,8 +248,7 @@ func (s *Session) names(d crdt.Device) bool {
 	return false
 }
 
-// End notes that the connection has ended, and gives what is to be remembered, and
-// kept of items that have come in part.
+// End tells the session that the connection has ended. It returns the memory and the partly received items to store.
 func (s *Session) End() (*Memory, []Staged) {
 	s.closed = true
 	var rest []Staged
@@ -265,8 +260,7 @@ func (s *Session) End() (*Memory, []Staged) {
 	return s.Memory(), rest
 }
 
-// doubts are the items that were sent and may not have arrived, and the segments of
-// which a part was.
+// doubts returns the unacknowledged items, and the segments that were partly sent.
 func (s *Session) doubts() (doubts []Doubt, unfinished map[uint8]Span) {
 	unfinished = maps.Clone(s.out.unfinished)
 	doubts = slices.Clone(s.out.doubt)

@@ -11,13 +11,13 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// MaxMemory is the size of an encoded memory in bytes.
+// MaxMemory is the largest size of an encoded Memory, in bytes.
 const MaxMemory = 1 << 20
 
 const memoryFormat = 2
 
-// The bytes of a memory are a node's own business. They are canonical CBOR, so that
-// equal memories are equal bytes.
+// wireMemory is the encoding of a Memory, which never leaves the node. It is canonical, so equal memories have equal
+// bytes.
 type wireMemory struct {
 	_            struct{} `cbor:",toarray"`
 	Format       uint
@@ -118,7 +118,7 @@ const (
 	flagForgotten
 )
 
-// Encode gives a memory's bytes.
+// Encode encodes a memory for local storage.
 func (m *Memory) Encode() ([]byte, error) {
 	w := wireMemory{Format: memoryFormat, Mine: m.Mine, Its: m.Its, Peer: m.Peer, Own: m.Own, Scopes: m.Scopes}
 	for i, set := range []bool{m.Known, m.Live, m.CounterBack, m.Forgotten} {
@@ -189,8 +189,7 @@ func sortedDevices[V any](m map[crdt.Device]V) []crdt.Device {
 	return slices.SortedFunc(maps.Keys(m), func(a, b crdt.Device) int { return cmp.Compare(string(a[:]), string(b[:])) })
 }
 
-// DecodeMemory reads what Encode writes. Whoever can't read a memory goes on with
-// none.
+// DecodeMemory reads what Encode writes. After an error, the caller should continue without a memory.
 func DecodeMemory(b []byte) (*Memory, error) {
 	var w wireMemory
 	if err := wire.Unmarshal(b, MaxMemory, &w); err != nil {
@@ -259,7 +258,7 @@ type wireStaged struct {
 	Bytes []byte
 }
 
-// Encode gives the bytes of what is staged.
+// Encode encodes a partly received item for local storage.
 func (p Staged) Encode() ([]byte, error) {
 	return wire.Marshal(wireStaged{Lane: p.Lane, Name: p.Name, Total: p.Total, Bytes: p.Bytes})
 }

@@ -18,7 +18,7 @@ const Version = 1
 // Limits. Sizes are in bytes, the others count.
 const (
 	MaxFrame        = 1200
-	MaxItem         = 1 << 20                 // a message before it is cut into parts, on lane 0
+	MaxItem         = 1 << 20                 // a whole message on lane 0, before it is split
 	MaxSegmentItem  = wire.MaxSegment + 64    // the same on lanes 1 to 3
 	MaxLogs         = identity.MaxReceiptLogs // of a scope
 	MaxDeviceLogs   = MaxLogs / 4             // of one device
@@ -28,12 +28,11 @@ const (
 	MaxReason       = 384                     // of each language
 	MaxWhere        = 256
 	MaxContent      = 256 << 20 // an attachment
-	MaxChunk        = 16 << 10  // of one, in one item
+	MaxChunk        = 16 << 10  // a piece of an attachment
 	MinWindow       = 8 << 10
 )
 
-// Lanes is how many streams of items go each way: control, the classes 1 to 3,
-// and attachments.
+// Lanes is how many streams of items go in each direction: control, the log classes 1 to 3, and attachments.
 const Lanes = 5
 
 const (
@@ -41,15 +40,15 @@ const (
 	laneContent = 4
 )
 
-// The kinds of message. Those from 16 to 31, and those that a later format may
-// have from 96 on, are items: they are counted, and may be cut into parts.
+// The kinds of message. Those from 16 to 31, and future ones from 96 on, are items: they are counted, and may be split
+// into parts.
 const (
 	kindHello       uint8 = 0
 	kindResume      uint8 = 1
 	kindPart        uint8 = 2
 	kindAck         uint8 = 3
 	kindLevel       uint8 = 4
-	kindRefuse      uint8 = 5 // of this form in every format
+	kindRefuse      uint8 = 5 // has the same form in every version
 	kindWant        uint8 = 6
 	kindRefused     uint8 = 7
 	kindProbe       uint8 = 8
@@ -78,8 +77,8 @@ const (
 
 func isItem(kind uint8) bool { return kind >= 16 && kind < 32 || kind >= kindsItems }
 
-// Hash is the beginning of a chain hash or of another SHA-256: enough to tell two
-// histories of a log apart, also if one device has made both.
+// Hash is the first 16 bytes of a SHA-256, such as a chain hash. That is enough to tell two histories of a log apart,
+// even if one device made both.
 type Hash [16]byte
 
 func short(h crdt.Hash) Hash { return Hash(h[:16]) }
@@ -99,8 +98,8 @@ type hello struct {
 	Counter     uint64
 }
 
-// vouched is a hello whose certificate isn't by an authority that everybody has pinned: with
-// those that lead there. Who doesn't know the last element passes over it.
+// vouched is a hello with the authorities' certificates that lead from the root to the sender's. Older versions ignore
+// that last element.
 type vouched struct {
 	_           struct{} `cbor:",toarray"`
 	Kind        uint8
@@ -174,8 +173,8 @@ type want struct {
 	To   uint64 // 0: all that there is
 }
 
-// refused says that an item was not taken, and why. Of is the name of a log, or
-// the device (16) whose receipt, or the hash (32) of the attachment it was.
+// refused says that an item was refused, and why. Of is a log's name, a receipt's signer (16 bytes) or an attachment's
+// hash (32 bytes).
 type refused struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  uint8
@@ -214,15 +213,14 @@ type get struct {
 	Offset uint64
 }
 
-// have says that an attachment which the reader asked for in vain is here now.
+// have announces an attachment that was missing when the peer asked for it.
 type have struct {
 	_    struct{} `cbor:",toarray"`
 	Kind uint8
 	Hash [32]byte
 }
 
-// arrived names attachments that the province holds; of the kind kindWonder it asks which of
-// them that are.
+// arrived lists attachments that the province has. With kindWonder, it asks which of them the province has.
 type arrived struct {
 	_      struct{} `cbor:",toarray"`
 	Kind   uint8
@@ -248,7 +246,7 @@ type staged struct {
 	Bytes uint64
 }
 
-// whole wants the sender's own receipt of a scope, not as a delta.
+// whole asks for the peer's own receipt of a scope in full, not as a delta.
 type whole struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  uint8
@@ -263,7 +261,7 @@ type carrier struct {
 	Item []byte
 }
 
-// after is a segment onto an entry (crdt/wire): First names the seq after that.
+// after is a segment encoded by wire.EncodeSegmentOnto. First is its first seq.
 type after struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  uint8
@@ -272,9 +270,8 @@ type after struct {
 	Item  []byte
 }
 
-// delta is the sender's own receipt, as what is new since the newest that its
-// reader has: pairs of a log and by how much it grew. A log is a place in that
-// receipt, or a name.
+// delta is the sender's own receipt, as its difference from the newest one that the peer has. Grown has pairs of a log
+// and how much it grew. A log is an index into that receipt, or a name.
 type delta struct {
 	_         struct{} `cbor:",toarray"`
 	Kind      uint8
@@ -340,7 +337,7 @@ type fullName struct {
 
 type message interface{ check() error }
 
-// encode writes a message. One that may not be cut into parts must fit a frame.
+// encode encodes a message. One that can't be split into parts must fit a frame.
 func encode(m any) ([]byte, error) {
 	b, err := wire.Marshal(m)
 	if err != nil {
@@ -459,7 +456,7 @@ func blank(kind uint8, b []byte) message {
 	return nil
 }
 
-// read decodes the elements that m has, and passes over those that follow.
+// read decodes the elements that m has, and ignores any that follow.
 func read(b []byte, m message) error {
 	var elements []cbor.RawMessage
 	if err := wire.Unmarshal(b, MaxItem, &elements); err != nil {

@@ -22,7 +22,7 @@ func tagOf(log crdt.LogID) (tag [4]byte) {
 	return tag
 }
 
-// tagged are the logs held here by their tags; two logs of one tag have none.
+// tagged returns the stored logs by tag. A tag that two logs share maps to the zero LogID.
 func (s *Session) tagged() map[[4]byte]crdt.LogID {
 	if s.tags != nil {
 		return s.tags
@@ -47,8 +47,7 @@ func (s *Session) tagged() map[[4]byte]crdt.LogID {
 	return s.tags
 }
 
-// name is how a log is named to the peer: by its tag if the peer holds something
-// of it, else in full.
+// name returns a log's name for messages: its tag if the peer has some of it, and otherwise its full name.
 func (s *Session) name(log crdt.LogID) cbor.RawMessage {
 	tag := tagOf(log)
 	if s.out.sent[log].Seq > 0 && !s.plain && s.tagged()[tag] == log {
@@ -63,8 +62,7 @@ func (s *Session) fullName(log crdt.LogID) cbor.RawMessage {
 	})
 }
 
-// resolve is the other way; false where it is no name, or names nothing that is
-// held here.
+// resolve is the inverse of name. It returns false for a malformed name or an unknown tag.
 func (s *Session) resolve(name cbor.RawMessage) (crdt.LogID, bool) {
 	if len(name) == 0 {
 		return crdt.LogID{}, false

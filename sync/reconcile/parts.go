@@ -2,7 +2,7 @@ package reconcile
 
 func (s *Session) takeFirst(m *firstPart, size int) {
 	if !s.first && m.Lane != laneControl {
-		return // it is dropped, or out of order, which the first word will show
+		return // dropped, or out of order, which the first message will show
 	}
 	in := s.incoming(int(m.Lane))
 	switch {
@@ -48,7 +48,7 @@ func (s *Session) takePart(lane int, b []byte, size int) {
 	s.takeWholeItem(whole.Bytes, lane)
 }
 
-// incoming is what comes on a lane.
+// incoming returns the item being received on a lane.
 func (s *Session) incoming(lane int) *incoming {
 	if !s.first {
 		return &s.in.hello
@@ -56,7 +56,7 @@ func (s *Session) incoming(lane int) *incoming {
 	return &s.in.lanes[lane]
 }
 
-// takeWholeItem takes a message in that came in parts: an item, or a long hello.
+// takeWholeItem handles a message reassembled from parts: an item, or a long hello.
 func (s *Session) takeWholeItem(b []byte, lane int) {
 	m, refusal := decode(b)
 	if refusal != nil {

@@ -24,8 +24,8 @@ type plan struct {
 	weighed  bool // receipts is up to date
 }
 
-// planned works out what the peer lacks, most urgent first; of a lane a segment that was
-// begun, then what was never refused.
+// planned works out what the peer lacks, most urgent first. Within a lane, an unfinished segment comes first, and logs
+// that were refused before come last.
 func (s *Session) planned() *plan {
 	p := &plan{scopes: s.scopes}
 	if old := s.out.plan; old != nil && !old.outdated {

@@ -12,8 +12,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// WrittenUnder gives the incarnation under which messages were written; zero where they
-// don't say it, as those of older programs.
+// WrittenUnder returns the incarnation under which a bundle's messages were written, or zero for an older version's.
 func WrittenUnder(messages [][]byte) crdt.Incarnation {
 	if len(messages) == 0 {
 		return crdt.Incarnation{}
@@ -25,18 +24,17 @@ func WrittenUnder(messages [][]byte) crdt.Incarnation {
 	return m.Incarnation
 }
 
-// Reading is what is known of what a device wrote before it is read.
+// Reading describes a bundle that is to be read.
 type Reading struct {
-	By     []byte       // its certificate; that it wrote this has been verified
-	Scopes []crdt.Scope // of which it says that it wrote, sorted
-	// Old: something that it wrote later was read. Items are taken as ever; how things
-	// stood when this was written is of no interest any more.
+	By     []byte       // the author's certificate; its signature has been verified
+	Scopes []crdt.Scope // the scopes that the bundle lists, sorted
+	// Old is set if a later bundle of the author's was already read. Items are imported, but its status is ignored.
 	Old bool
-	// Several: others read it too. It lists what all of them may read, not all that is served.
+	// Several is set if the bundle has other readers. Scopes is then what all may read, not all that the author serves.
 	Several bool
 }
 
-// NewReading begins a session that reads what a device wrote, and answers nothing.
+// NewReading starts a session that imports a bundle's messages and sends nothing.
 func NewReading(config Config, view View, r Reading) (*Session, error) {
 	s, err := open(config, view)
 	if err != nil {
@@ -70,7 +68,7 @@ func NewReading(config Config, view View, r Reading) (*Session, error) {
 		s.memory = *config.Memory
 	}
 	s.alone.before = s.memory
-	if m == nil { // what it said and counted was with another certificate, or never
+	if m == nil { // the counters belong to another certificate, or don't exist
 		s.alone.before.Scopes = nil
 		s.alone.before.Took, s.alone.before.Count, s.alone.before.Acked, s.alone.before.Doubt, s.alone.before.Unfinished = 0, 0, 0, nil, nil
 	}
@@ -80,7 +78,7 @@ func NewReading(config Config, view View, r Reading) (*Session, error) {
 	return s, nil
 }
 
-// Take takes the next message of a reading, as Receive does a frame.
+// Take handles a bundle's next message, as Receive does a frame.
 func (s *Session) Take(b []byte) {
 	if s.refusal != nil {
 		return
@@ -121,15 +119,15 @@ func (s *Session) Take(b []byte) {
 	s.taken()
 }
 
-// partly says whether the writer serves scopes that this side doesn't.
+// partly reports whether the writer serves scopes that this side doesn't.
 func (a *alone) partly() bool { return len(a.s.listed) > len(a.s.scopes) }
 
-// concerns says whether a message is of a scope that is served here, and leaves of heads what is.
+// concerns reports whether a message is for a scope served here. It removes other scopes from heads.
 func (a *alone) concerns(m message) bool {
 	served := func(scope crdt.Scope) bool { return a.s.lanes[scope] != nil }
 	log := func(name cbor.RawMessage) bool {
 		log, ok := a.s.resolve(name)
-		return served(log.Scope) || !ok && !a.old // it may come yet, unless it is written anew since
+		return served(log.Scope) || !ok && !a.old // an unknown log may still arrive, unless this bundle is outdated
 	}
 	place := func(i uint) bool { return i >= uint(len(a.s.listed)) || served(a.s.listed[i]) }
 	switch m := m.(type) {
@@ -152,7 +150,7 @@ func (a *alone) concerns(m message) bool {
 	return true
 }
 
-// scope is that of an item; false where it is of none, or can't be read.
+// scope returns an item's scope, or false if it has none or can't be decoded.
 func (m *carrier) scope() (crdt.Scope, bool) {
 	switch m.Kind {
 	case kindSegment:
@@ -173,7 +171,7 @@ func (m *carrier) scope() (crdt.Scope, bool) {
 	return "", false
 }
 
-// note gathers what a session would have answered.
+// note collects a reply that a connected session would have sent.
 func (a *alone) note(m any) {
 	switch m := m.(type) {
 	case want:
@@ -193,7 +191,7 @@ func (a *alone) note(m any) {
 	}
 }
 
-// Answer is what came of a reading, after the last view was given to it.
+// Answer returns the replies to the bundle that was read. Call it after the last call to Changed.
 func (s *Session) Answer() Answer {
 	a := s.alone.answer
 	if l := s.alone.level; l != nil && !a.Lacking() && len(a.Whole)+len(a.Refused) == 0 && !s.unsettled() {
@@ -202,14 +200,13 @@ func (s *Session) Answer() Answer {
 	return a
 }
 
-// Learned is what is to be remembered of the one that wrote what was read. What was
-// counted over lines stays as it was.
+// Learned returns what to remember of the bundle's author. The counters of network sessions are unchanged.
 func (s *Session) Learned() *Memory {
 	m, was := s.Memory(), s.alone.before
 	m.Mine, m.Its, m.Live = was.Mine, was.Its, was.Live
 	if s.alone.old || s.alone.several {
 		m.Scopes = was.Scopes
-	} else { // what couriers have of other scopes isn't awaited there
+	} else { // the author doesn't expect data of other scopes
 		maps.DeleteFunc(m.Carried, func(log crdt.LogID, _ Known) bool { return !slices.Contains(m.Scopes, log.Scope) })
 	}
 	m.Took, m.Count, m.Acked, m.Doubt, m.Unfinished = was.Took, was.Count, was.Acked, was.Doubt, was.Unfinished

@@ -19,10 +19,9 @@ func weight(r *identity.Receipt) (entries uint64) {
 	return entries
 }
 
-// Newer says whether a receipt takes the place of the one held of the same
-// signer and scope (nil: none): it covers all that the other does, and more. A
-// signer never goes back; if it seems to, its store was restored, and what it
-// said before stands until it says more.
+// Newer reports whether a receipt replaces held, the stored one of the same signer and scope, which may be nil. It must
+// cover all that held does, and more. A signer that seems to go back was restored, and its earlier receipt stays until
+// it covers more.
 func Newer(r, held *identity.Receipt) bool {
 	if held == nil {
 		return true
@@ -31,11 +30,9 @@ func Newer(r, held *identity.Receipt) bool {
 	return weight(r) > weight(held) && !slices.ContainsFunc(held.Heads, lost)
 }
 
-// Owes gives what a device is to sign a receipt for: all the heads that it
-// holds, if there are entries of others among them that its own receipt doesn't
-// name. Nobody needs its word for what it writes itself; what lies under another incarnation
-// of its device may be a copy's, whose word is another's. What it said before stands,
-// also of a log that has a hole now: that is being filled, and claims nothing new.
+// Owes returns the heads for this device's next receipt, and whether one is due because it has others' entries that its
+// last receipt doesn't cover. Its own writes need no receipt, but those under another of its incarnations may be a
+// copy's, and do. Heads never go back, even for a log that now has a hole being filled.
 func (h Holding) Owes(own crdt.Device) ([]identity.LogHead, bool) {
 	said := h.receipt(own)
 	standing := maps.Clone(h.Heads)
@@ -99,8 +96,7 @@ func (s *Session) receiptsDue() []*identity.Receipt {
 	return p.receipts
 }
 
-// next is the signer's receipt to pass on: the one that has waited, or else the
-// newest.
+// next returns the signer's receipt to send: the one that has been waiting, or else the newest.
 func (l *lane) next(newest *identity.Receipt) *identity.Receipt {
 	r := l.due[newest.Signer]
 	if r == nil || weight(r) <= l.given[newest.Signer] {
@@ -110,10 +106,9 @@ func (l *lane) next(newest *identity.Receipt) *identity.Receipt {
 	return r
 }
 
-// stands says whether a receipt is spoken of with the peer. That of a device that was cut
-// isn't any more: a thief's box may sign for what it never kept. What came before the cut
-// was known stays where it is. In scopes that reach every commune the word of hubs is passed
-// on alone, and each side gives its own: else all would sign for each entry, to all.
+// stands reports whether a receipt is exchanged with the peer. A revoked device's isn't, since a stolen box could sign
+// for what it never stored; those received earlier stay stored. In scopes that reach every commune, only hubs' receipts
+// and the two sides' own are, or every device would send one for each entry to all others.
 func (s *Session) stands(r *identity.Receipt) bool {
 	if s.isCut(r.Signer, r.Scope) {
 		return false
@@ -125,9 +120,8 @@ func (s *Session) stands(r *identity.Receipt) bool {
 	return c.Role == identity.RoleHub
 }
 
-// takeable is a receipt as the peer can check it. An own one that names what is held back
-// from the peer is signed anew for it, or no receipt of this device would reach it any more;
-// until then it has no signature.
+// takeable returns a receipt in a form that the peer can check. If this device's own covers entries that are held back,
+// it returns a reduced, unsigned copy; otherwise none of its receipts would reach the peer again.
 func (s *Session) takeable(r *identity.Receipt) *identity.Receipt {
 	if r.Signer != s.own.Device || !s.blocked(r) {
 		return r
@@ -144,8 +138,8 @@ func (s *Session) takeable(r *identity.Receipt) *identity.Receipt {
 	return less
 }
 
-// shown is how far receipts show the peer to hold a log: its own, and the last of this device's
-// that it has, which the next must cover. Neither needs a hash that was compacted away here.
+// shown returns the peer's head of a log according to receipts: its own, and the last of this device's that it has,
+// which the next must cover. Neither needs a hash that was compacted away here.
 func (s *Session) shown(log crdt.LogID) (head crdt.Head) {
 	for _, r := range []*identity.Receipt{s.view[log.Scope].receipt(s.peer.Device), s.lanes[log.Scope].sure} {
 		if r == nil {
@@ -158,12 +152,12 @@ func (s *Session) shown(log crdt.LogID) (head crdt.Head) {
 	return head
 }
 
-// blocked says whether a receipt names what is held back from the peer.
+// blocked reports whether a receipt covers entries that are held back from the peer.
 func (s *Session) blocked(r *identity.Receipt) bool {
 	return len(s.held) > 0 && slices.ContainsFunc(r.Heads, s.beyond)
 }
 
-// beyond says whether a head is of a log that is held back from the peer, and above what that has.
+// beyond reports whether a head is past what the peer has of a log that is held back.
 func (s *Session) beyond(h identity.LogHead) bool {
 	_, held := s.held[h.Log]
 	return held && h.Head.Seq > s.out.given[h.Log].Seq
@@ -201,8 +195,7 @@ func (s *Session) putReceipt(r *identity.Receipt) {
 	s.put(laneControl, s.resting(r.Signer, r.Scope, it))
 }
 
-// encodeDelta writes an own receipt as what is new since the one that the peer has;
-// nil if it can't be written so.
+// encodeDelta encodes this device's receipt as its difference from base. It returns nil if that isn't possible.
 func (s *Session) encodeDelta(r, base *identity.Receipt) ([]byte, error) {
 	m := delta{
 		Kind: kindDelta, Scope: uint(slices.Index(s.listed, r.Scope)), Epoch: r.HubEpoch - base.HubEpoch, Index: r.Index - base.Index, Signature: r.Signature,
@@ -252,9 +245,8 @@ func (s *Session) weighWhole(r *identity.Receipt) {
 	})
 }
 
-// weigh checks that a receipt's signer is one that counts here, that it names only
-// what is held here, and the signature. Names of what isn't held are no offence: the
-// sender's memory is wrong, and the heads will tell.
+// weigh checks a receipt's signer and signature, and that it covers only entries stored here. One that covers more is
+// silently ignored: the sender's memory is wrong, and an exchange of heads will correct it.
 func (s *Session) weigh(r *identity.Receipt, forged func()) {
 	c, _, ok := s.writer(r.Signer, r.Scope)
 	if !ok {
@@ -295,7 +287,7 @@ func (s *Session) holdsReceipt(r *identity.Receipt) bool {
 		slices.Equal(held.Heads, r.Heads)
 }
 
-// believe takes a verified receipt in.
+// believe records a verified receipt, and has it stored if it is newer.
 func (s *Session) believe(r *identity.Receipt) {
 	l, h := s.lanes[r.Scope], s.view[r.Scope]
 	if l.given[r.Signer] < weight(r) {
@@ -319,7 +311,7 @@ func (s *Session) believe(r *identity.Receipt) {
 	})
 }
 
-// takeDelta puts the peer's own receipt together from the one that is held of it.
+// takeDelta rebuilds the peer's own receipt from a delta and its stored predecessor.
 func (s *Session) takeDelta(m *delta) {
 	if m.Scope >= uint(len(s.listed)) {
 		s.Refuse(Refuse(Malformed, "scope %d of %d", m.Scope, len(s.listed)))
@@ -359,7 +351,7 @@ func (s *Session) takeDelta(m *delta) {
 	})
 }
 
-// grow applies a delta to a receipt; hashes of what grew are left open.
+// grow applies a delta to a receipt. The hashes of the logs that grew are left zero.
 func (s *Session) grow(base *identity.Receipt, m *delta) (*identity.Receipt, bool) {
 	if base == nil {
 		return nil, false

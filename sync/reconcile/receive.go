@@ -14,10 +14,10 @@ import (
 // receiving is the half of a session that comes from the peer.
 type receiving struct {
 	lanes   [Lanes]incoming
-	hello   incoming // a first word in parts
+	hello   incoming // a hello that arrives in parts
 	taking  bool     // an item is being taken in
 	done    uint64   // items taken
-	said    uint64   // the same, as last acknowledged
+	said    uint64   // done, as last acknowledged
 	unacked int      // bytes since
 	owed    map[crdt.LogID]uint64
 	other   bool // something came that no receipt acknowledges
@@ -34,17 +34,16 @@ type incoming struct {
 	open bool // a part came in this session
 }
 
-// When what came is acknowledged: at so many bytes if nothing waits to be read, if
-// something does, and if something is sent anyway.
+// The byte counts at which an acknowledgement is sent: when no frame is waiting to be read, when one is, and when
+// something is being sent anyway.
 const (
 	ackAlone  = 4 << 10
 	ackBusy   = 64 << 10
 	ackBeside = 1 << 10
 )
 
-// Receive takes the peer's next frame; more says that another waits already. Neither
-// it nor Changed may be called while an action other than Send is unanswered, and
-// after it all actions are to be done before the next.
+// Receive handles the peer's next frame; more is whether another is already waiting. Neither it nor Changed may be
+// called while an action other than Send is unanswered. Carry out all resulting actions before the next frame.
 func (s *Session) Receive(frame []byte, more bool) {
 	if s.refusal != nil {
 		return
@@ -68,8 +67,7 @@ func (s *Session) Receive(frame []byte, more bool) {
 	s.taken()
 }
 
-// dropped says whether a frame is passed over: this side has said hello and the
-// peer, which had resumed, doesn't know yet that it has to do so too.
+// dropped reports whether to ignore a frame, because this side sent a hello and the peer, which resumed, hasn't yet.
 func (s *Session) dropped(kind uint8) bool {
 	return s.said == kindHello && !s.first && kind != kindHello && kind != kindRefuse && kind != kindPart
 }
@@ -129,7 +127,7 @@ func (s *Session) take(m message, kind uint8, size int) {
 	}
 }
 
-// came takes an item in that is whole.
+// came handles a complete item.
 func (s *Session) came(m message, size int) {
 	if !s.informed && s.said == kindHello && !isHeads(m) {
 		s.Refuse(Refuse(Order, "an item before the heads"))
@@ -185,7 +183,7 @@ func (s *Session) taken() {
 	}
 }
 
-// greeted takes a hello in, and first the authorities that it names.
+// greeted handles a hello, after adding the authorities that it carries.
 func (s *Session) greeted(m message) {
 	v, is := m.(*vouched)
 	if !is {
@@ -201,8 +199,8 @@ func (s *Session) greeted(m message) {
 	s.takeHello(v.hello(), way)
 }
 
-// vouches believes the certificate of an authority, and says whether this node lacks it. Who
-// has pinned a lower one needs none of those above.
+// vouches adds an authority's certificate to the session, and reports whether it is valid and new to this node. A node
+// that has pinned a lower authority needs none of those above it.
 func (s *Session) vouches(cert []byte) bool {
 	a, err := s.dir.AddAuthority(cert)
 	return err == nil && !a.Key.Equal(s.config.Root) && !slices.ContainsFunc(s.config.Authorities, func(k []byte) bool { return bytes.Equal(k, cert) })
@@ -256,11 +254,11 @@ func (s *Session) takeHello(m *hello, way [][]byte) {
 	}
 }
 
-// anew forgets what was believed of the peer, which starts from nothing.
+// anew forgets what was known of the peer, which starts without a memory.
 func (s *Session) anew() {
 	held, staged := s.held, s.out.staged
 	s.memory.Took, s.memory.Count, s.memory.Acked = 0, 0, 0
-	s.out, s.parting, s.informed, s.met, s.healed = newSending(), newParting(), false, false, 0 // a probe that was sent is passed over
+	s.out, s.parting, s.informed, s.met, s.healed = newSending(), newParting(), false, false, 0 // abandons any probe
 	s.held, s.out.staged = map[crdt.LogID]Held{}, staged
 	for log, h := range held {
 		if slices.Contains(s.scopes, log.Scope) {
@@ -290,13 +288,12 @@ func (s *Session) takeResume(m *resume) {
 	switch {
 	case m.Digest == s.ours.digest && s.out.count == 0 && (!s.moved || m.Digest == s.digest()):
 		s.same()
-	case !remembered: // one of the two has a memory of another time
+	case !remembered: // one side's memory is out of date
 		s.informed, s.stated, s.out.heads = false, true, headsAll
 	}
 }
 
-// takeCertificate keeps a certificate, so that it is there when what rests on it
-// comes, in whatever session.
+// takeCertificate has a certificate stored, for the items that depend on it in this or a later session.
 func (s *Session) takeCertificate(cert []byte) {
 	if identity.IsAuthority(cert) { // the next one rests on it
 		if s.certs++; s.certs > MaxCertificates {
@@ -323,8 +320,7 @@ func (s *Session) takeCertificate(cert []byte) {
 	}
 }
 
-// counts says whether a certificate is one that this node lacks: the newest of its device,
-// or the newest in one of its scopes.
+// counts reports whether this node lacks a certificate that is its device's newest in any of its scopes.
 func (s *Session) counts(c identity.Claims, cert []byte) bool {
 	return slices.ContainsFunc(c.Scopes, func(scope crdt.Scope) bool {
 		_, newest, _ := s.dir.Writer(c.Device, scope)
@@ -369,8 +365,8 @@ func (s *Session) takeWant(m *want) {
 	s.unsend(log)
 }
 
-// decline says that an item wasn't taken, and why. What was written down ends by itself,
-// so the rest of it is read: what isn't told now is told when it comes again.
+// decline tells the peer that an item was refused, and why. Too many refusals end a session, but a bundle is finite, so
+// it is read to its end; the rest are reported when they come again.
 func (s *Session) decline(r *Refusal, of cbor.RawMessage, seq uint64) {
 	if s.in.refused++; s.in.refused > MaxDeclined {
 		if s.alone != nil {
@@ -382,7 +378,7 @@ func (s *Session) decline(r *Refusal, of cbor.RawMessage, seq uint64) {
 	s.say(refused{Kind: kindRefused, Code: uint(r.Code), VI: r.Reason.VI, EN: r.Reason.EN, Where: r.Where, Of: of, Seq: seq})
 }
 
-// takeRefused holds back what the peer won't take.
+// takeRefused holds back what the peer has refused.
 func (s *Session) takeRefused(m *refused) {
 	r := m.refusal()
 	switch {
@@ -418,18 +414,18 @@ func (s *Session) takeRefused(m *refused) {
 		return
 	}
 	if told := s.out.told[log.Device]; r.Code == Certificate && told != (Hash{}) && !s.out.toldAgain[log.Device] {
-		delete(s.out.told, log.Device) // it was wrong that the peer has it
+		delete(s.out.told, log.Device) // the peer doesn't have it after all
 		s.out.toldAgain[log.Device] = true
 		return
 	}
 	s.holdBack(log, r, min(m.Seq, s.head(log).Seq))
 }
 
-// HeldBack are the logs that the peer doesn't take, and why.
+// HeldBack returns the logs that the peer refuses, and why.
 func (s *Session) HeldBack() map[crdt.LogID]Held { return maps.Clone(s.held) }
 
-// HeldCount is how many they are.
+// HeldCount returns how many logs the peer refuses.
 func (s *Session) HeldCount() int { return len(s.held) }
 
-// Declines is how many items of the peer's were not taken.
+// Declines returns how many of the peer's items this side has refused.
 func (s *Session) Declines() int { return s.in.refused }

@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// Code says why a session was refused. Codes are part of the protocol.
+// Code is the reason for refusing a session or an item. Codes are part of the protocol.
 type Code uint
 
 // The codes.
@@ -25,17 +25,17 @@ const (
 	Unheld      Code = 13 // a receipt that names what its reader doesn't hold
 	Limit       Code = 14 // more logs, signers or certificates than are kept
 	Unwelcome   Code = 15 // not the device that is expected here
-	Cut         Code = 16 // the operator has cut the line
-	Unavailable Code = 17 // the refuser's own trouble: it can't store or read now
-	Ended       Code = 18 // an entry past the cut that ended its device's logs
-	Budget      Code = 19 // the contact has used what the operator allows it
+	Cut         Code = 16 // the operator has closed the connection
+	Unavailable Code = 17 // the refuser itself can't store or read now
+	Ended       Code = 18 // an entry past its device's revocation
+	Budget      Code = 19 // the session has used up its allowance
 	Missing     Code = 20 // an attachment that the refuser doesn't hold
 	Unproven    Code = 21 // a checkpoint that most of the hub's group haven't signed
-	Compacted   Code = 22 // the sender holds these entries no more; the peer has to get them of the hub
-	Revoked     Code = 23 // a checkpoint has cut the device that was refused
+	Compacted   Code = 22 // the sender has compacted these entries; get them from the hub
+	Revoked     Code = 23 // the refused device is revoked
 )
 
-// Text is what a person reads, in both languages.
+// Text is a message for people, in Vietnamese and English.
 type Text struct {
 	VI, EN string
 }
@@ -66,15 +66,15 @@ var texts = map[Code]Text{
 	Unavailable: {"Máy chưa đọc hoặc lưu được dữ liệu lúc này; sẽ tự thử lại.", "The machine can't read or store data just now; it will try again by itself."},
 }
 
-// Refusal is why a session ended before its connection did. It is an error.
+// Refusal is the error with which one side refuses a session or an item.
 type Refusal struct {
 	Code   Code
 	Reason Text
 	Where  string // the place: a message, a log and seq, a device; no personal data
-	Remote bool   // the other side refused; Where is its words
+	Remote bool   // the other side refused, and wrote Where
 }
 
-// Refuse makes this side's refusal. Where is cut to MaxWhere bytes.
+// Refuse returns a refusal by this side. where is a format string, whose result is truncated to MaxWhere bytes.
 func Refuse(code Code, where string, args ...any) *Refusal {
 	where = fmt.Sprintf(where, args...)
 	where = strings.ToValidUTF8(where[:min(len(where), MaxWhere)], "")
@@ -89,18 +89,17 @@ func (r *Refusal) Error() string {
 	return fmt.Sprintf("%s: %s (code %d, at %s)", by, r.Reason.EN, r.Code, r.Where)
 }
 
-// Frame is the refusal as a message, for a connection on which no session runs.
+// Frame encodes the refusal as a frame, for a connection on which no session runs.
 func (r *Refusal) Frame() ([]byte, error) {
 	return encode(refuse{Kind: kindRefuse, Code: uint(r.Code), VI: r.Reason.VI, EN: r.Reason.EN, Where: r.Where})
 }
 
-// declined is why the other side didn't take one item.
+// refusal returns why the other side refused an item.
 func (m *refused) refusal() *Refusal {
 	return (&refuse{Code: m.Code, VI: m.VI, EN: m.EN, Where: m.Where}).refusal()
 }
 
-// refusal is what the other side refused. What a code is known for is said in
-// this program's words.
+// refusal converts the peer's message. For a known code it uses this program's own text.
 func (m *refuse) refusal() *Refusal {
 	reason, known := texts[Code(m.Code)]
 	if !known {

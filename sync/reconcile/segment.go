@@ -25,8 +25,7 @@ func (s *Session) takeSegmentItem(item []byte) {
 	s.decline(Refuse(Format, "a segment of log %s", log), s.nameOf(log), s.head(log).Seq)
 }
 
-// takeAfter takes a segment from which was left out what is held here. One that
-// can't be read rests on something that isn't held: it is asked for whole.
+// takeAfter handles a segment encoded relative to the previous entry. If it can't be decoded, it is requested in full.
 func (s *Session) takeAfter(m *after) {
 	log, ok := s.resolve(m.Log)
 	if !ok || m.First < 2 || m.First > s.head(log).Seq+1 {
@@ -92,8 +91,7 @@ func (s *Session) takeSegment(decoded wire.Decoded, sealed bool) {
 	}
 }
 
-// vouched checks that the log's device may write in the scope, that this is its
-// seal, and that its logs were not ended before.
+// vouched checks that the log's device may write in the scope, sealed the segment, and wasn't revoked before it.
 func (s *Session) vouched(seg *wire.Segment, sealed bool) *Refusal {
 	if s.lanes[seg.Log.Scope] == nil {
 		return Refuse(Scope, "log %s: its scope is not shared", seg.Log)
@@ -120,8 +118,7 @@ func (s *Session) cutAt(log crdt.LogID) (uint64, bool) {
 	return s.config.Cut(log)
 }
 
-// mayWrite says whether a role writes in a scope: in those of a province, of the
-// country, and between them, hubs alone do.
+// mayWrite reports whether a role may write in a scope. Only hubs write in scopes above the commune level.
 func mayWrite(role identity.Role, scope crdt.Scope) bool {
 	return !aboveCommunes(scope) || role == identity.RoleHub
 }
@@ -130,7 +127,7 @@ func aboveCommunes(scope crdt.Scope) bool {
 	return scope == "n" || strings.HasPrefix(string(scope), "p/") || strings.HasPrefix(string(scope), "u/")
 }
 
-// before gives the chain hash at seq, which lies in the segment or just below it.
+// before returns the chain hash at seq, which is in the segment or just before it.
 func before(seg *wire.Segment, first *crdt.Entry, seq uint64) crdt.Hash {
 	if seq < seg.First {
 		return first.Prev
@@ -146,7 +143,7 @@ func above(seg *wire.Segment, seq uint64) *wire.Segment {
 	return &wire.Segment{Log: seg.Log, First: seq + 1, Entries: seg.Entries[seq+1-seg.First:], Seal: seg.Seal, Salts: seg.Salts}
 }
 
-// ingest stores what goes on from what is held of its log.
+// ingest stores a segment that continues the stored log.
 func (s *Session) ingest(seg *wire.Segment) {
 	s.question(Ingest{Certificate: s.news(seg.Log.Device), Segment: seg}, func() {
 		if s.no != nil {
@@ -161,7 +158,7 @@ func (s *Session) ingest(seg *wire.Segment) {
 	})
 }
 
-// known notes that a segment of the peer's is held here.
+// known records that a segment from the peer is stored here.
 func (s *Session) known(seg *wire.Segment) {
 	delete(s.in.asked, seg.Log)
 	if s.held[seg.Log].Code == Fork { // both have one history now
@@ -189,8 +186,7 @@ func (s *Session) declineLog(seg *wire.Segment, r *Refusal, upTo uint64) {
 	s.decline(r, s.nameOf(seg.Log), upTo)
 }
 
-// nameOf names a log of which the peer has sent something; none where its scope
-// isn't shared.
+// nameOf returns the name of a log that the peer sent, or an empty name if its scope isn't shared.
 func (s *Session) nameOf(log crdt.LogID) cbor.RawMessage {
 	if s.lanes[log.Scope] == nil {
 		return mustEncode([]byte{})
@@ -198,8 +194,7 @@ func (s *Session) nameOf(log crdt.LogID) cbor.RawMessage {
 	return s.fullName(log)
 }
 
-// look asks for the hashes at heads that lie below what is held, and goes on one
-// way if they are those expected, and the other if not.
+// look compares heads with the stored hashes at their seqs, and calls then if all match, or else otherwise.
 func (s *Session) look(heads []identity.LogHead, then, otherwise func()) {
 	if len(heads) == 0 {
 		then()

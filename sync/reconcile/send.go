@@ -10,27 +10,27 @@ import (
 
 // sending is the half of a session that goes to the peer.
 type sending struct {
-	given map[crdt.LogID]Known // what the peer holds, by its own word
-	sent  map[crdt.LogID]Known // ... or will once it has taken what was sent
+	given map[crdt.LogID]Known // what the peer has confirmed
+	sent  map[crdt.LogID]Known // given, plus what is in flight
 	told  map[crdt.Device]Hash // the certificate that it has of a device
 
 	decidedSure, decided map[crdt.Scope]Decided // the same of checkpoints
 	confirmed            int                    // items with checkpoints that were acknowledged
-	chainless            map[crdt.Scope]bool    // there is no chain that the peer would believe
+	chainless            map[crdt.Scope]bool    // no chain exists that the peer would accept
 
 	toldAgain map[crdt.Device]bool // certificates that it turned out not to have
-	former    map[Hash]bool        // former ones that were sent in this session
+	former    map[Hash]bool        // older certificates sent in this session
 
 	doubt []Doubt // sent in the last session, and perhaps not taken
 
 	current    [Lanes]*item
-	flight     []*item // whole on the line and not acknowledged, oldest first
-	count      uint64  // items that are whole on the line
+	flight     []*item // completely sent and unacknowledged, oldest first
+	count      uint64  // items completely sent
 	acked      uint64  // those that the peer is known to have taken
 	staged     [Lanes]staged
 	unfinished map[uint8]Span
 	wanted     map[crdt.LogID]Span // to be sent again
-	whole      map[crdt.LogID]bool // nothing is left out of its next segments
+	whole      map[crdt.LogID]bool // logs whose next segments must be self-contained
 	heads      uint8               // to be stated
 	plan       *plan               // what is due; nil: to be worked out
 	higher     int                 // bytes since the lowest lane had a frame
@@ -44,15 +44,15 @@ func newSending() sending {
 	}
 }
 
-// item is a message that is counted, on its way.
+// item is an outgoing message that is counted and acknowledged.
 type item struct {
 	bytes   []byte
 	lane    int
-	from    int // where it began: the peer had staged so much
+	from    int // the starting offset, up to which the peer had staged it
 	at      int // sent so far
 	acked   int
 	ordinal uint64
-	next    *item // on the same lane, that rests on it
+	next    *item // the next on the lane, which depends on this one
 
 	row     Row    // of a segment: how far the peer will hold a log
 	after   uint64 // the seq below it
@@ -64,7 +64,7 @@ type item struct {
 	decided map[crdt.Scope]Decided // of checkpoints, and of a group's certificate
 }
 
-// Row is a log and how far it goes.
+// Row is a log and its head.
 type Row struct {
 	Log crdt.LogID
 	Known
@@ -83,8 +83,7 @@ func (o *sending) inFlight() (n int) {
 	return n
 }
 
-// fill puts into the batch what is to be said now; something may have to be asked
-// for first.
+// fill adds the frames that are due to the batch, until it is full or the driver must be asked for something.
 func (s *Session) fill() {
 	most := min(batchBytes, s.config.Window/8)
 	for s.ask == nil && s.refusal == nil && s.size < most {
@@ -105,8 +104,7 @@ func (s *Session) fill() {
 	}
 }
 
-// batchBytes is how much is handed to the carrier at once, where its window isn't small:
-// what is urgent has to wait until it is taken.
+// batchBytes is the most that is handed to the transport at once, since urgent frames have to wait behind it.
 const batchBytes = 32 << 10
 
 func (s *Session) flush() {
@@ -119,8 +117,7 @@ func (s *Session) add(frame []byte) {
 	s.size += len(frame)
 }
 
-// nextFrame sends a frame of an item, or begins one. It says whether there was
-// anything to do.
+// nextFrame sends an item's next frame, or starts an item. It reports whether it did anything.
 func (s *Session) nextFrame() bool {
 	if s.out.inFlight() >= s.config.Window {
 		return false
@@ -159,7 +156,7 @@ func (s *Session) nextFrame() bool {
 	return true
 }
 
-// due says whether there is something for a lane.
+// due reports whether a lane has something to send.
 func (s *Session) due(lane int) bool {
 	switch {
 	case s.overBudget() && lane > 1:
@@ -183,8 +180,8 @@ func (s *Session) due(lane int) bool {
 	return false
 }
 
-// greeting says whether the heads that follow a hello aren't whole on the line yet: who
-// has said hello takes nothing before them, so no lane may pass them by.
+// greeting reports whether the heads that follow a hello are still being sent. The peer accepts no item before them, so
+// no lane may overtake them.
 func (s *Session) greeting() bool {
 	return s.said == kindHello && s.out.count == 0 && s.alone == nil
 }
@@ -193,13 +190,12 @@ func (s *Session) overBudget() bool {
 	return s.late || s.config.Budget.Bytes > 0 && s.used > s.config.Budget.Bytes
 }
 
-// cautious says whether nothing is sent before the peer has said what it took of
-// the last session, and what lies there of items that weren't sent whole.
+// cautious reports whether to wait for the peer to say what it received, or staged, of the last session's items.
 func (s *Session) cautious() bool {
 	return len(s.out.doubt)+len(s.out.unfinished) > 0 || s.config.Memory.Live
 }
 
-// hasMore says whether items follow what was said.
+// hasMore reports whether items will follow the first message.
 func (s *Session) hasMore() bool {
 	if s.cautious() {
 		return true
@@ -212,7 +208,7 @@ func (s *Session) hasMore() bool {
 	return false
 }
 
-// lacks says whether the peer is to be sent something of a log.
+// lacks reports whether entries of a log must be sent.
 func (s *Session) lacks(log crdt.LogID) bool {
 	if _, wanted := s.out.wanted[log]; wanted {
 		return true
@@ -265,9 +261,8 @@ func (s *Session) put(lane int, it *item) {
 	s.out.current[lane] = it
 }
 
-// resting puts the certificate before an item that rests on it, if the peer hasn't
-// got that; and before it the one under which a device wrote here that was certified anew
-// for other scopes, if the peer isn't known to hold anything of it in this one.
+// resting puts the author's certificate before an item, if the peer lacks it. If the author wrote in this scope under
+// an older certificate, and the peer has nothing of its there, that one goes first.
 func (s *Session) resting(d crdt.Device, scope crdt.Scope, it *item) *item {
 	if d == s.own.Device || d == s.peer.Device {
 		return it
@@ -286,7 +281,7 @@ func (s *Session) resting(d crdt.Device, scope crdt.Scope, it *item) *item {
 	return s.under(cert, former).then(it)
 }
 
-// then puts an item before another; nil where there is none.
+// then appends next to the chain of items that starts at it. It returns nil if it is nil.
 func (it *item) then(next *item) *item {
 	if it == nil {
 		return nil
@@ -299,8 +294,7 @@ func (it *item) then(next *item) *item {
 	return it
 }
 
-// holdsOf says whether the peer is known to hold anything of a device's in a scope, and so the
-// certificate that it rests on.
+// holdsOf reports whether the peer has anything from a device in a scope, and hence its certificate.
 func (s *Session) holdsOf(d crdt.Device, scope crdt.Scope) bool {
 	for log, k := range s.out.given {
 		if log.Device == d && log.Scope == scope && k.Seq > 0 {
@@ -328,8 +322,7 @@ func (s *Session) certificateItem(d crdt.Device, cert []byte) *item {
 	return &item{bytes: b, device: d, cert: hashOf(cert)}
 }
 
-// under puts the certificates of authorities before one that rests on them, each once in a
-// session.
+// under puts the authorities' certificates before one that depends on them, each once in a session.
 func (s *Session) under(cert []byte, it *item) *item {
 	way, err := s.dir.Way(cert)
 	if err != nil || it == nil {
@@ -344,7 +337,7 @@ func (s *Session) under(cert []byte, it *item) *item {
 	return it
 }
 
-// sendOn sends the next frame of a lane's item, and gives its length.
+// sendOn sends the next frame of a lane's item, and returns its length.
 func (s *Session) sendOn(lane int) int {
 	it := s.out.current[lane]
 	frame := it.bytes
@@ -394,7 +387,7 @@ func (s *Session) partOf(it *item) []byte {
 	return frame
 }
 
-// cut gives a first word as the frames that it takes.
+// cut splits a session's first message into frames.
 func cut(b []byte) (frames [][]byte) {
 	if len(b) <= MaxFrame {
 		return [][]byte{b}
@@ -415,7 +408,7 @@ func mustEncode(m any) []byte {
 	return b
 }
 
-// sentWhole notes that an item is whole on the line.
+// sentWhole records that an item was sent completely.
 func (s *Session) sentWhole(it *item) {
 	o := &s.out
 	o.count++
@@ -450,8 +443,7 @@ func (s *Session) sentWhole(it *item) {
 	s.replan(it)
 }
 
-// replan takes out of the plan what the peer will have, now that an item is whole
-// on the line.
+// replan removes a completely sent item from the plan.
 func (s *Session) replan(it *item) {
 	p := s.out.plan
 	if p == nil {

@@ -22,7 +22,7 @@ func (s *Session) readNext(log crdt.LogID) {
 	s.question(a, nil)
 }
 
-// Segment answers Read; nil: there is none.
+// Segment answers Read with the segment, or nil if there is none.
 func (s *Session) Segment(seg *wire.Segment) {
 	a, ok := s.ask.(Read)
 	s.ask, s.asked = nil, false
@@ -68,8 +68,7 @@ func (s *Session) Segment(seg *wire.Segment) {
 	})
 }
 
-// putSegment makes a segment the next item of its lane. For a reader who is known
-// to hold the entry before, what follows from that is left out.
+// putSegment makes a segment the next item of its lane, encoded relative to before if the peer has that entry.
 func (s *Session) putSegment(seg *wire.Segment, before *crdt.Entry, again bool) {
 	it := &item{lane: int(seg.Log.Class & 3), after: seg.First - 1, row: Row{seg.Log, Known{seg.Last(), short(seg.Seal.Hash)}}}
 	var err error
@@ -110,7 +109,7 @@ func (s *Session) prefersSpeed(seg *wire.Segment) bool {
 	return s.own.Role == identity.RoleHub && s.peer.Role == identity.RoleHub && len(seg.Entries) <= fewSaves
 }
 
-// sendAgain goes on with what the peer wants again.
+// sendAgain records progress in a range that the peer requested again.
 func (s *Session) sendAgain(log crdt.LogID, last uint64) {
 	w := s.out.wanted[log]
 	w.After = last
@@ -122,13 +121,11 @@ func (s *Session) sendAgain(log crdt.LogID, last uint64) {
 	s.out.wanted[log] = w
 }
 
-// ErrCompacted is wrapped by the error of whoever reads entries for a session that were
-// compacted away.
+// ErrCompacted is wrapped by a store's error when the entries that a session asks for were compacted away.
 var ErrCompacted = errors.New("compacted away")
 
-// Dropped answers Read where what lies right above was compacted away: who was in touch
-// has it, and a device that wasn't gets it of the hub. Perhaps it has: its heads tell, once
-// in a session for all logs. The log alone is held back until then.
+// Dropped answers Read if the requested entries were compacted away. A peer that lacks them must get them from the hub.
+// It may have done so, so heads are exchanged, once per session. Only this log is held back meanwhile.
 func (s *Session) Dropped() {
 	a, ok := s.ask.(Read)
 	s.ask, s.asked = nil, false
@@ -141,7 +138,7 @@ func (s *Session) Dropped() {
 	}
 }
 
-// lacksBase holds a log back above a seq, since what it goes on from there was compacted away.
+// lacksBase holds a log back above a seq, because the next entries were compacted away.
 func (s *Session) lacksBase(log crdt.LogID, seq uint64) {
 	delete(s.out.wanted, log)
 	delete(s.out.unfinished, uint8(log.Class&3))

@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Session is one connection between two devices. It is not safe for concurrent
-// use. Its methods don't fail: what goes wrong ends in a Close.
+// Session is one side of a sync session between two devices. It is not safe for concurrent use. Its methods return no
+// errors: a failure results in a Close action.
 type Session struct {
 	config Config
 	own    identity.Claims
@@ -23,25 +23,25 @@ type Session struct {
 
 	view  View
 	fresh map[crdt.LogID]crdt.Head // stored since the view was read
-	stale bool                     // something was
-	moved bool                     // the view is another one than at the first word
+	stale bool                     // something was stored, so the view is outdated
+	moved bool                     // the view has changed since the first message
 	busy  bool                     // another frame waits to be read
 	tags  map[[4]byte]crdt.LogID   // of the view; nil: to be made
 
-	said      uint8        // the own first word: kindHello or kindResume
+	said      uint8        // this side's first message: kindHello or kindResume
 	first     bool         // whether the peer's came
 	informed  bool         // what the peer holds is known or believed
 	scopes    []crdt.Scope // that are shared, sorted
-	listed    []crdt.Scope // what messages call scope 0, 1, ...: the same, and on a stick those that one side serves alone
+	listed    []crdt.Scope // the scopes that messages refer to by index; a bundle may list unshared ones
 	lanes     map[crdt.Scope]*lane
-	theirs    word // the peer's newest word of how it stands
+	theirs    word // the peer's newest status
 	ours      word
-	answering bool // the peer has said how it stands, and waits for the same
+	answering bool // the peer has sent its status, and awaits ours
 	met       bool // both hold the same, or did and know what has changed since
 	caughtUp  bool // the peer shares Raft, and all that it stated as its heads is held here
 	stated    bool // heads were sent that wait for the peer's
-	healed    int  // how often
-	plain     bool // nothing is left out of segments until the digests agree: the memory was wrong
+	healed    int  // exchanges of heads after differing digests
+	plain     bool // the memory was wrong, so segments are self-contained until the digests agree
 
 	out      sending
 	in       receiving
@@ -51,7 +51,7 @@ type Session struct {
 	content  content
 	arrivals arrivals
 	ahead    aheadReceipts
-	early    [][]byte // asides that went with the first word
+	early    [][]byte // asides sent with the first message
 
 	memory  Memory // as it was, with the counters of this session
 	outbox  [][]byte
@@ -68,12 +68,12 @@ type Session struct {
 	refusal *Refusal // of this session
 	no      *Refusal // of what was asked last
 	used    uint64   // bytes of frames, both ways
-	late    bool     // the time of the contact is used
+	late    bool     // the session's time is up
 	closed  bool
-	alone   *alone // nil: there is a line
+	alone   *alone // set if the session reads or writes a bundle
 }
 
-// word is how a side says that it stands.
+// word is a side's status, from its resume or level message.
 type word struct {
 	valid  bool
 	digest Hash
@@ -87,19 +87,17 @@ type lane struct {
 	// given is the weight of the newest receipt that the peer has or was sent, per
 	// signer.
 	given map[crdt.Device]uint64
-	// due is the receipt of each signer that is passed on next. It keeps its place
-	// until it has been sent, though newer ones come: the newest may always name
-	// something that the peer has not been sent yet.
+	// due is each signer's next receipt to send. Newer ones don't displace it, because the newest may always cover
+	// entries that haven't been sent yet.
 	due map[crdt.Device]*identity.Receipt
 	// base is the newest own receipt that the peer has or was sent, sure the newest
 	// that it is known to have.
 	base, sure *identity.Receipt
-	// again: the peer couldn't read a delta.
+	// again is set if the peer couldn't decode a delta.
 	again bool
 }
 
-// New begins a session. It fails if this side's own certificate or state is not
-// fit for one.
+// New starts a session with a peer. It fails if this side's own certificate or configuration is invalid.
 func New(config Config, view View) (*Session, error) {
 	s, err := open(config, view)
 	if err != nil {
@@ -116,7 +114,7 @@ func New(config Config, view View) (*Session, error) {
 	return s, nil
 }
 
-// open checks what a session is given.
+// open validates the configuration and builds a session.
 func open(config Config, view View) (*Session, error) {
 	dir, err := identity.New(config.Root)
 	if err != nil {
@@ -159,7 +157,7 @@ func open(config Config, view View) (*Session, error) {
 	return s, nil
 }
 
-// greet says the first word: who this is, or where the two left off.
+// greet sends the first message: a resume if the peer is remembered, and otherwise a hello.
 func (s *Session) greet() error {
 	var first any
 	if s.informed {
@@ -184,7 +182,7 @@ func (s *Session) greet() error {
 	if err != nil {
 		return err
 	}
-	for lane := range s.in.lanes { // before the peer begins anew what it was sending
+	for lane := range s.in.lanes { // announce staged items before the peer resends them
 		if p := &s.in.lanes[lane]; p.kept > 0 {
 			s.say(staged{Kind: kindStaged, Lane: uint8(lane), Name: p.Name, Total: p.Total, Bytes: uint64(p.kept)})
 		}
@@ -208,20 +206,18 @@ func scopeTexts(scopes []crdt.Scope) []string {
 	return out
 }
 
-// Peer gives the peer's claims, once its first word has been accepted.
+// Peer returns the peer's claims, and whether its first message has been accepted.
 func (s *Session) Peer() (identity.Claims, bool) { return s.peer, s.first }
 
 // Scopes returns the scopes that both sides serve, once Peer is known. From then on, the view that Changed is given
 // needs no others. The caller must not modify them.
 func (s *Session) Scopes() []crdt.Scope { return s.scopes }
 
-// Met says whether both sides are known to hold the same, but for what has come
-// since and is on its way.
+// Met reports whether both sides are known to be in sync, apart from later changes that are in flight.
 func (s *Session) Met() bool { return s.met }
 
-// Changed tells the session what this node holds now. After Stored it is called
-// before the node waits for anything, and whenever something came in another way.
-// A log that is held less far than before has a hole, which the peer is asked to fill.
+// Changed gives the session this node's current state. Call it after Stored, before blocking, and whenever data arrives
+// another way. A log that has become shorter has a hole, which the peer is asked to fill.
 func (s *Session) Changed(view View) {
 	before := s.view
 	s.view, s.stale, s.tags = view, false, nil
@@ -233,7 +229,7 @@ func (s *Session) Changed(view View) {
 	}
 	s.learnGroups()
 	s.decidedAnew(before)
-	gone := map[crdt.LogID]bool{} // where another history stands now
+	gone := map[crdt.LogID]bool{} // logs that lost a fork
 	for log, h := range s.fresh {
 		gone[log] = h.Seq < before[log.Scope].Heads[log].Seq
 		if view[log.Scope].Heads[log].Seq >= h.Seq {
@@ -254,9 +250,8 @@ func (s *Session) Changed(view View) {
 	}
 }
 
-// revoked says whether a device was cut in a scope that this side serves. It gets nothing of
-// any: who holds its disk may read what lies there, and no more. It has no word in it, so
-// this is looked up before the first, and whenever the view is another.
+// revoked returns a refusal if a device is revoked in any scope that this side serves. It then gets nothing of any
+// scope, so a thief has only what is on its disk. This is checked before the first message and on every new view.
 func (s *Session) revoked(d crdt.Device) *Refusal {
 	for _, scope := range s.config.Scopes {
 		if s.isCut(d, scope) {
@@ -271,37 +266,35 @@ func (s *Session) isCut(d crdt.Device, scope crdt.Scope) bool {
 	return cut
 }
 
-// Written answers Send.
+// Written answers Send, once the frames have been written.
 func (s *Session) Written() { s.writing = false }
 
-// Late tells the session that the time of this contact is used.
+// Late tells the session that its time is up, after which only urgent items are sent.
 func (s *Session) Late() { s.late = true }
 
-// Spent says whether the contact has used what it may: only what is urgent goes on, and the
-// driver ends it once that is through.
+// Spent reports whether the session has used up its budget. Only urgent items continue, and the driver ends the session
+// when they are through.
 func (s *Session) Spent() bool { return s.overBudget() }
 
-// Stored answers Ingest and Keep.
+// Stored answers Ingest, Keep and Believe, once the data is durable.
 func (s *Session) Stored() { s.answered() }
 
-// Kept answers Stage.
+// Kept answers Stage, Append, Note and Aside.
 func (s *Session) Kept() { s.answered() }
 
-// Declined answers Ingest and Keep where the node won't take it.
+// Declined answers an action whose data the node refuses to store.
 func (s *Session) Declined(r *Refusal) {
 	s.no = r
 	s.answered()
 }
 
-// Hashes answers Look, one hash a place; the zero hash where nothing is held, Gone where
-// what is held was compacted.
+// Hashes answers Look with a hash for each position: zero if it isn't stored, and Gone if it was compacted.
 func (s *Session) Hashes(hashes []crdt.Hash) {
 	s.hashes = hashes
 	s.answered()
 }
 
-// Based answers Base: the entry in its carried form, or nil where it isn't held; nil
-// where no salt is.
+// Based answers Base with the entry in carried form and its span's salt. Either is nil if it isn't stored.
 func (s *Session) Based(entry []byte, salt *wire.Salt) {
 	if entry != nil {
 		e, err := wire.DecodeEntry(entry)
@@ -315,13 +308,13 @@ func (s *Session) Based(entry []byte, salt *wire.Salt) {
 	s.answered()
 }
 
-// Signature answers Sign.
+// Signature answers Sign with the signed receipt.
 func (s *Session) Signature(r *identity.Receipt) {
 	s.signed = r
 	s.answered()
 }
 
-// question asks for something, and goes on with the answer.
+// question asks the driver for an action, and calls then after the answer.
 func (s *Session) question(a Action, then func()) { s.ask, s.then, s.asked = a, then, false }
 
 func (s *Session) answered() {
@@ -334,8 +327,7 @@ func (s *Session) answered() {
 	s.taken()
 }
 
-// Refuse ends the session: the peer is told, unless it is the one that refused,
-// then Next gives Close. What comes after the first refusal changes nothing.
+// Refuse ends the session. The peer is told, unless it refused, and then Next returns Close. Later calls do nothing.
 func (s *Session) Refuse(r *Refusal) {
 	if s.refusal != nil {
 		return
@@ -347,8 +339,7 @@ func (s *Session) Refuse(r *Refusal) {
 	}
 }
 
-// Next gives what is to be done now; nil when there is nothing until something
-// happens.
+// Next returns the next action for the driver, or nil if there is none until another event.
 func (s *Session) Next() Action {
 	switch {
 	case s.closed:
@@ -386,14 +377,14 @@ func (s *Session) Next() Action {
 	return Send{Frames: frames}
 }
 
-// overspent ends a session that has used all that it may.
+// overspent ends a session that has exceeded its hard limit.
 func (s *Session) overspent() {
 	if hard := s.config.Budget.Hard; hard > 0 && s.used > hard && s.refusal == nil {
 		s.Refuse(Refuse(Budget, "%d bytes", s.used))
 	}
 }
 
-// say queues a message that is no item.
+// say queues a message that isn't an item.
 func (s *Session) say(m any) {
 	if s.alone != nil {
 		s.alone.note(m)
@@ -414,8 +405,7 @@ func (s *Session) say(m any) {
 // maxOutbox bounds the answers that a peer can call for without reading them.
 const maxOutbox = 256
 
-// learn verifies a certificate and gives what counts for its device: of this one
-// and one that the node knows, the newer.
+// learn verifies a certificate, and returns its device's current claims, which may come from a newer stored one.
 func (s *Session) learn(cert []byte) (identity.Claims, *Refusal) {
 	if s.certs++; s.certs > MaxCertificates {
 		return identity.Claims{}, Refuse(Limit, "certificate %d", s.certs)
@@ -428,7 +418,7 @@ func (s *Session) learn(cert []byte) (identity.Claims, *Refusal) {
 	return counts, nil
 }
 
-// claims gives what counts for a device, from this session or from before it.
+// claims returns a device's current claims, from this session or from the node.
 func (s *Session) claims(d crdt.Device) (identity.Claims, bool) {
 	if known, ok := s.config.Known(d); ok && !s.adopt(d, known) {
 		return identity.Claims{}, false
@@ -436,8 +426,8 @@ func (s *Session) claims(d crdt.Device) (identity.Claims, bool) {
 	return s.dir.ByDevice(d)
 }
 
-// writer gives the claims under which a device writes in a scope, or did, and their
-// certificate, from this session or from before it.
+// writer returns the claims and certificate under which a device writes or wrote in a scope, from this session or from
+// the node.
 func (s *Session) writer(d crdt.Device, scope crdt.Scope) (identity.Claims, []byte, bool) {
 	if _, cert, ok := s.config.Writer(d, scope); ok && !s.adopt(d, cert) {
 		return identity.Claims{}, nil, false
@@ -455,7 +445,7 @@ func (s *Session) adopt(d crdt.Device, cert []byte) bool {
 	return err == nil
 }
 
-// news is what counts for a device if this node doesn't know it yet, else nil.
+// news returns a device's current certificate if the node doesn't have it yet, and otherwise nil.
 func (s *Session) news(d crdt.Device) []byte {
 	cert, _ := s.dir.Certificate(d)
 	if known, _ := s.config.Known(d); bytes.Equal(known, cert) {
@@ -464,7 +454,7 @@ func (s *Session) news(d crdt.Device) []byte {
 	return cert
 }
 
-// head is how far a log is held.
+// head returns this node's head of a log.
 func (s *Session) head(log crdt.LogID) crdt.Head {
 	if c := s.view[log.Scope].Checkpoint; log == authority(log.Scope) {
 		return crdt.Head{Seq: c.At.Index, Hash: c.Hash}
@@ -488,7 +478,7 @@ func (s *Session) share(theirs []crdt.Scope) {
 	s.listed = s.scopes
 }
 
-// same notes that the peer holds just what this side does.
+// same records that the peer has exactly what this side has.
 func (s *Session) same() {
 	s.met, s.healed, s.plain = true, 0, false
 	s.out.doubt, s.out.plan = nil, nil

@@ -10,41 +10,38 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Reader is one for whom a bundle is written: its certificate, and what is remembered of
-// it (nil: nothing).
+// Reader is a recipient of a bundle: its certificate, and what is remembered of it, or nil.
 type Reader struct {
 	Certificate []byte
 	Memory      *Memory
 }
 
-// Writing says what is to be written down.
+// Writing describes the bundle part that NewWriting is to produce.
 type Writing struct {
 	Readers []Reader
-	// From is how far earlier parts of the same writing go.
+	// From is how far the bundle's earlier parts go in each log.
 	From map[crdt.LogID]Known
-	// Room is how many bytes the messages may take, MessageFrame of each included.
+	// Room is how many bytes the messages may take, counting MessageFrame for each.
 	Room int
-	// Heads: what is held is stated, since a memory may be wrong. It also is where
-	// nothing is remembered of a reader.
+	// Heads includes this node's heads, to correct a wrong memory. They are also included if a reader has no memory.
 	Heads bool
-	// Answer is what came of reading what the only reader wrote.
+	// Answer is the reply to the single reader's last bundle.
 	Answer Answer
-	// Lacked are attachments that the reader is asked for.
+	// Lacked are the attachments to request from the reader.
 	Lacked []Content
-	// Unsure are attachments of which the reader is asked whether the province holds them, and
-	// There those that it asked for and that the province does hold.
+	// Unsure asks the reader whether the province has these attachments. There answers the reader's such questions.
 	Unsure, There [][32]byte
-	// Asides are what is said beside the entries.
+	// Asides are opaque messages to include, such as heartbeats.
 	Asides [][]byte
-	// Incarnation is that under which this device writes; zero: it isn't said.
+	// Incarnation is the one under which this device writes, or zero to omit it.
 	Incarnation crdt.Incarnation
 }
 
-// MessageFrame is what a message in a bundle takes beside its bytes, at most.
+// MessageFrame is the most overhead of a message in a bundle, in bytes.
 const MessageFrame = 5
 
-// NewWriting begins a session that writes for its readers and reads nothing. What it
-// writes suits the one that holds least.
+// NewWriting starts a session that produces a bundle's messages and receives nothing. It writes whatever any of the
+// readers lacks.
 func NewWriting(config Config, view View, w Writing) (*Session, error) {
 	s, err := open(config, view)
 	if err != nil {
@@ -93,7 +90,7 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 	}
 	if w.Incarnation != (crdt.Incarnation{}) {
 		s.wordOf(under{Kind: kindUnder, Incarnation: w.Incarnation})
-		s.alone.wrote = 0 // nobody needs it alone
+		s.alone.wrote = 0 // by itself it doesn't justify a bundle
 	}
 	s.words(w.Answer)
 	for _, c := range w.Lacked[:min(len(w.Lacked), maxAsked)] {
@@ -103,13 +100,13 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 	s.writeArrived(kindArrived, w.There)
 	for _, word := range w.Asides {
 		s.wordOf(aside{Kind: kindAside, Word: word})
-		s.alone.wrote-- // no stick is written for it alone
+		s.alone.wrote-- // nor does an aside
 	}
 	return s, nil
 }
 
-// shareListed has a writing list all scopes that its readers may read, so that they learn what
-// this side serves. What is in it is of those alone that the only reader has said to serve.
+// shareListed lists all scopes that the readers may read, so that they learn what this side serves. Data is written
+// only for the scopes that a single reader has said it serves.
 func (s *Session) shareListed(scopes []crdt.Scope, m *Memory) {
 	s.share(scopes)
 	listed := s.scopes
@@ -120,11 +117,11 @@ func (s *Session) shareListed(scopes []crdt.Scope, m *Memory) {
 	s.listed = listed
 }
 
-// kindUnder is of those that a program which doesn't know them passes over.
+// kindUnder is in the range of kinds that older versions ignore.
 const kindUnder uint8 = 64
 
-// under begins a writing with the incarnation of its writer. Writings are counted within
-// one: a device whose store was restored doesn't know how many there were.
+// under begins a bundle with its writer's incarnation. Bundles are numbered within an incarnation, because a restored
+// device doesn't know how many it wrote.
 type under struct {
 	_           struct{} `cbor:",toarray"`
 	Kind        uint8
@@ -133,7 +130,7 @@ type under struct {
 
 func (m *under) check() error { return nil }
 
-// least is what all readers are remembered to have; nil if one has nothing.
+// least returns what all readers are remembered to have, or nil if one has no usable memory.
 func (s *Session) least(readers []Reader) *Memory {
 	for _, r := range readers {
 		if !s.usable(r) {
@@ -183,7 +180,7 @@ func lesser(a, b *Memory) *Memory {
 	return m
 }
 
-// words writes what a reading was answered.
+// words writes the replies to a bundle that was read.
 func (s *Session) words(a Answer) {
 	for _, w := range a.Wants {
 		if s.lanes[w.Log.Scope] != nil {
@@ -211,9 +208,8 @@ func (s *Session) wordOf(m any) {
 	}
 }
 
-// write puts the next message into the batch: words first, then items as a session
-// would, the most urgent first, but never out of turn; at last how this side stands, if
-// all is written and one reader is to compare.
+// write adds a bundle's next message to the batch: replies first, then items in strict order of urgency, and finally,
+// if everything fitted and there is one reader, this side's digest.
 func (s *Session) write() {
 	a := s.alone
 	if !a.writing || s.refusal != nil {
@@ -244,8 +240,7 @@ func (s *Session) write() {
 	}
 }
 
-// beside is how much room what rests on a certificate takes: one isn't written
-// without the other.
+// beside returns the room needed by the items that depend on a lane's certificate, which isn't written without them.
 func (s *Session) beside(lane int) (room int) {
 	for next := s.out.current[lane].next; next != nil; next = next.next {
 		room += len(next.bytes) + MessageFrame
@@ -253,7 +248,7 @@ func (s *Session) beside(lane int) (room int) {
 	return room
 }
 
-// standAlone ends a whole writing for one reader.
+// standAlone ends a complete bundle for a single reader with this side's digest.
 func (s *Session) standAlone() {
 	a := s.alone
 	if a.ended || s.peer.Device == (crdt.Device{}) {
@@ -268,20 +263,20 @@ func (s *Session) standAlone() {
 	s.add(b)
 }
 
-// Sent is how far each log goes once what was written has arrived.
+// Sent returns the head that the readers will have of each log once the bundle has arrived.
 func (s *Session) Sent() map[crdt.LogID]Known { return maps.Clone(s.out.sent) }
 
-// Signed are the scopes of which a receipt of this side was written.
+// Signed returns the scopes for which this device's receipt was written to the bundle.
 func (s *Session) Signed() []crdt.Scope { return s.alone.signed }
 
-// Known says whether the readers of a writing know the writer's certificate.
+// Known reports whether the bundle's readers already have the writer's certificate.
 func (s *Session) Known() bool { return s.alone.known }
 
-// Wrote is how many messages there are in a writing beside its last word.
+// Wrote returns how many messages the bundle has, not counting those that alone wouldn't justify writing it.
 func (s *Session) Wrote() int { return s.alone.wrote }
 
-// Full says whether a writing ended for want of room.
+// Full reports whether writing the bundle stopped for lack of room.
 func (s *Session) Full() bool { return s.alone != nil && s.alone.full }
 
-// Listed are the scopes that the messages of a writing name by their place.
+// Listed returns the scopes that the bundle's messages refer to by index.
 func (s *Session) Listed() []crdt.Scope { return slices.Clone(s.listed) }

@@ -15,33 +15,33 @@ import (
 	"time"
 )
 
-// Shape says what one direction of a line is like. The zero Shape is a perfect line.
+// Shape describes one direction of a link. The zero Shape is a perfect link.
 type Shape struct {
-	BitsPerSecond int64         // 0: as fast as one likes
-	Trace         *Trace        // a recorded capacity instead; nil: BitsPerSecond
+	BitsPerSecond int64         // 0 for no limit
+	Trace         *Trace        // a recorded capacity that replaces BitsPerSecond; may be nil
 	Delay         time.Duration // from the last bit sent to the packet's arrival
-	Jitter        time.Duration // up to so much is added, evenly spread
+	Jitter        time.Duration // the most extra delay, uniformly distributed
 	Reorder       bool          // jitter lets a packet overtake those before it
 	Loss          float64       // the share of packets that are sent and don't arrive, 0 to 1
-	QueueBytes    int           // that wait or are being sent at most; 0: no limit
+	QueueBytes    int           // capacity of the send queue; 0 for no limit
 }
 
-// Fate says what became of a packet.
+// Fate is what happened to a packet.
 type Fate uint8
 
 // Fates.
 const (
 	Delivered Fate = iota
-	Lost           // after it was sent: the line's time was spent on it
+	Lost           // lost in transit, after using up bandwidth
 	Dropped        // the queue was full
 )
 
-// Line is one direction of a line. It isn't safe for use by several goroutines.
+// Line simulates one direction of a link. It isn't safe for concurrent use.
 type Line struct {
 	shape    Shape
 	rand     *rand.Rand
 	capacity capacity
-	queue    []packet // not wholly sent at the last moment, in order
+	queue    []packet // packets not yet completely sent, in order
 	queued   int      // bytes of these
 	free     time.Duration
 	arrived  time.Duration // the latest arrival so far
@@ -53,13 +53,12 @@ type packet struct {
 	sent  time.Duration
 }
 
-// capacity says when the last of some bytes is sent, if the first may go from a
-// moment on. Moments never go back.
+// capacity computes when the last of some bytes is sent, if the first may be sent at from. from never decreases.
 type capacity interface {
 	serve(from time.Duration, bytes int) time.Duration
 }
 
-// New makes a direction of a line at the moment 0.
+// New returns one direction of a link, at time 0.
 func New(s Shape, chance *rand.Rand) *Line {
 	l := &Line{shape: s, rand: chance, capacity: rate(s.BitsPerSecond)}
 	if s.Trace != nil {
@@ -68,9 +67,8 @@ func New(s Shape, chance *rand.Rand) *Line {
 	return l
 }
 
-// Send puts a packet of so many bytes on the line at a moment since the line's
-// beginning, not before that of the packet before. It says when the packet arrives;
-// the time means nothing unless it is Delivered.
+// Send sends a packet at time now, which is measured from the link's creation and must not decrease. It returns the
+// packet's fate and, if that is Delivered, its arrival time.
 func (l *Line) Send(now time.Duration, bytes int) (arrives time.Duration, fate Fate) {
 	l.advance(now)
 	if l.shape.QueueBytes > 0 && l.queued+bytes > l.shape.QueueBytes {
@@ -79,8 +77,7 @@ func (l *Line) Send(now time.Duration, bytes int) (arrives time.Duration, fate F
 	l.free = l.capacity.serve(max(now, l.free), bytes)
 	l.queue = append(l.queue, packet{bytes, l.free})
 	l.queued += bytes
-	// Both are drawn for each packet, so that what one suffers doesn't change what
-	// chance has for the next.
+	// Draw both for every packet, so that one packet's fate doesn't shift the random numbers of the next.
 	lost, jitter := l.rand.Float64() < l.shape.Loss, time.Duration(l.rand.Float64()*float64(l.shape.Jitter))
 	if lost {
 		return 0, Lost
@@ -93,7 +90,7 @@ func (l *Line) Send(now time.Duration, bytes int) (arrives time.Duration, fate F
 	return arrives, Delivered
 }
 
-// Queued is how many bytes wait or are being sent at a moment.
+// Queued returns how many bytes are waiting or being sent at time now.
 func (l *Line) Queued(now time.Duration) int {
 	l.advance(now)
 	return l.queued

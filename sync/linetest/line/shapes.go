@@ -2,15 +2,15 @@ package line
 
 import "time"
 
-// Both directions of a line.
+// Both describes the two directions of a link.
 type Both struct {
 	Up, Down Shape
 }
 
-// same is a line whose directions are alike.
+// same returns a symmetric link.
 func same(s Shape) Both { return Both{s, s} }
 
-// The lines that figures are given for. Delays are one way: half the round trip.
+// The links for which measurements are published. Delays are one way: half the round trip.
 var (
 	// LAN is an office's switch.
 	LAN = same(Shape{BitsPerSecond: 100e6, Delay: 250 * time.Microsecond, QueueBytes: 256 << 10})
@@ -20,8 +20,8 @@ var (
 	Satellite = same(Shape{BitsPerSecond: 64e3, Delay: 750 * time.Millisecond, Jitter: 50 * time.Millisecond, Loss: 0.10, QueueBytes: 32 << 10})
 )
 
-// Drive is a recorded mobile line: its gaps are its losses. The delay of a trace is
-// only that of its queue, so a mobile network's own is added.
+// Drive returns a mobile link that replays recorded traces, whose gaps act as its losses. A trace has only queueing
+// delay, so a mobile network's own delay is added.
 func Drive(up, down *Trace) Both {
 	shape := func(t *Trace) Shape {
 		return Shape{Trace: t, Delay: 50 * time.Millisecond, QueueBytes: 64 << 10}

@@ -11,14 +11,13 @@ import (
 	"time"
 )
 
-// Trace is the recorded capacity of a line. When it is over it begins again.
+// Trace is the recorded capacity of a link over time. It repeats when it ends.
 type Trace struct {
 	slots  []slot
 	period time.Duration
 }
 
-// slot is a time from which on bytes can be sent, evenly until the next slot, or all
-// at its beginning.
+// slot is a period of a trace, in which bytes are sent either all at its start or at a constant rate.
 type slot struct {
 	at    time.Duration
 	bytes float64 // that go at once
@@ -30,11 +29,9 @@ const (
 	traceBytesMax    = 64 << 20 // of a file
 )
 
-// ReadTrace reads one of two forms, told apart by the numbers on a line. In
-// mahimahi's, each line is the millisecond at which 1,500 bytes can be sent, several
-// lines for several; packets share one, and what isn't used is gone. In the other,
-// each line is a moment in seconds and the rate in Mbit/s until the next; the last
-// line only ends the trace.
+// ReadTrace reads a trace in one of two formats. In mahimahi's, each line is a millisecond at which 1,500 bytes can be
+// sent, repeated for more; packets share these bytes, and unused ones are lost. In the other, each line has a time in
+// seconds and the rate in Mbit/s until the next line; the last line only marks the end.
 func ReadTrace(r io.Reader) (*Trace, error) {
 	b, err := io.ReadAll(io.LimitReader(r, traceBytesMax+1))
 	if err != nil {
@@ -92,10 +89,10 @@ func (t *Trace) check() error {
 	return nil
 }
 
-// Period is how long the trace is.
+// Period returns the length of the trace.
 func (t *Trace) Period() time.Duration { return t.period }
 
-// play is the trace as a line goes through it.
+// play returns a capacity that replays the trace from its start.
 func (t *Trace) play() capacity { return &player{trace: t, left: t.slots[0].bytes} }
 
 type player struct {
@@ -107,7 +104,7 @@ type player struct {
 
 // serve lets time pass from slot to slot until the bytes are sent.
 func (p *player) serve(from time.Duration, bytes int) time.Duration {
-	if rounds := (from-p.round)/p.trace.period - 1; rounds > 0 { // a line that was long idle
+	if rounds := (from-p.round)/p.trace.period - 1; rounds > 0 { // skip the rounds in which the link was idle
 		p.slot, p.round, p.left = 0, p.round+rounds*p.trace.period, p.trace.slots[0].bytes
 	}
 	for need := float64(bytes); ; {

@@ -26,10 +26,10 @@ import (
 	"time"
 )
 
-// Config says who announces itself, and what to do with what is found.
+// Config says what a device announces, and what to do with the peers it finds.
 type Config struct {
 	Key   ed25519.PublicKey                     // this device's peer key
-	Port  uint16                                // where it is to be called
+	Port  uint16                                // the port on which it listens
 	Known func() []ed25519.PublicKey            // peer keys of the devices whose certificates are here
 	Found func(key ed25519.PublicKey, a string) // a device was heard at host:port; called from one goroutine
 	Rand  io.Reader
@@ -41,14 +41,13 @@ type Config struct {
 	Noted func(note []byte)
 }
 
-// How often others are asked for: soon after the start, then so that a laptop that is
-// carried in is found before its officer wonders.
+// The query interval starts short and doubles, up to a limit that still finds a newly arrived laptop promptly.
 const (
 	askFirst  = time.Second
 	askAtMost = 30 * time.Second
 )
 
-// perSecond is how many packets are looked at in a second.
+// perSecond is how many packets are processed in a second.
 const perSecond = 32
 
 const (
@@ -56,8 +55,8 @@ const (
 	nameBytes  = 2 * nonceBytes
 )
 
-// Run announces and asks until ctx ends, which is no error. A machine without a network
-// waits for one.
+// Run announces this device and queries for others until ctx ends, and then returns nil. It waits if there is no
+// network.
 func Run(ctx context.Context, c Config) error {
 	name, err := newName(c.Key, c.Rand)
 	if err != nil {
@@ -77,13 +76,13 @@ func newName(key ed25519.PublicKey, rand io.Reader) (string, error) {
 	return nameOf(nonce, key), nil
 }
 
-// nameOf is the name that a device has with a nonce.
+// nameOf returns the name that a device announces with a nonce.
 func nameOf(nonce []byte, key ed25519.PublicKey) string {
 	sum := sha256.Sum256(append(append([]byte("vungxa mdns 1\x00"), nonce...), key...))
 	return hex.EncodeToString(nonce) + hex.EncodeToString(sum[:nameBytes-nonceBytes])
 }
 
-// service is a run.
+// service is the state of one call to Run.
 type service struct {
 	Config
 	name  string
@@ -92,7 +91,7 @@ type service struct {
 	count int   // packets looked at in this second
 }
 
-// heard is a packet of the local network.
+// heard is a received packet.
 type heard struct {
 	from net.IP
 	b    []byte
@@ -112,7 +111,7 @@ func (s *service) run(ctx context.Context) {
 			s.count, answered = 0, false
 		case <-ask.C:
 			if s.listen() {
-				wait = askFirst // another network: others are told at once
+				wait = askFirst // a new network: start again with short intervals
 			}
 			s.say(question())
 			s.announce()
@@ -135,8 +134,7 @@ func (s *service) announce() {
 	s.say(answer(s.name, s.Port, note...))
 }
 
-// listen opens the port, and joins what interfaces there are now. It says whether there
-// are others than before.
+// listen opens the socket and joins the group on the current interfaces. It reports whether any of them is new.
 func (s *service) listen() (changed bool) {
 	if s.port != nil && s.port.ended() { // its network has gone
 		s.port.close()
@@ -158,7 +156,7 @@ func (s *service) listen() (changed bool) {
 	return s.port.join(interfaces)
 }
 
-// say sends a message to all local networks. A network that takes none has none to hear it.
+// say sends a message on all local networks. Failures are only logged.
 func (s *service) say(message []byte, err error) {
 	if s.port == nil {
 		return
@@ -171,7 +169,7 @@ func (s *service) say(message []byte, err error) {
 	}
 }
 
-// take looks at a packet, and says whether it asks for us.
+// take handles a packet, and reports whether it is a query for our service.
 func (s *service) take(h heard) (asked bool) {
 	if s.count++; s.count > perSecond {
 		return false
@@ -189,7 +187,7 @@ func (s *service) take(h heard) (asked bool) {
 	return asked
 }
 
-// whose is the known key of which a name was made; nil: of none.
+// whose returns the known key from which a name was derived, or nil.
 func (s *service) whose(name string) ed25519.PublicKey {
 	b, err := hex.DecodeString(name)
 	if err != nil || len(b) != nameBytes {

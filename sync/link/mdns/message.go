@@ -15,7 +15,7 @@ const (
 	recordsMax  = 16 // of a message that are looked at
 )
 
-// question asks for all nodes.
+// question returns the query for all nodes.
 func question() ([]byte, error) {
 	name, err := dnsmessage.NewName(serviceName)
 	if err != nil {
@@ -25,7 +25,7 @@ func question() ([]byte, error) {
 	return m.Pack()
 }
 
-// answer says that a node of a name is at a port of the sender's address.
+// answer returns the announcement of a named node that listens on a port at the sender's address.
 func answer(instance string, port uint16, note ...byte) ([]byte, error) {
 	service, err := dnsmessage.NewName(serviceName)
 	if err != nil {
@@ -53,8 +53,8 @@ func answer(instance string, port uint16, note ...byte) ([]byte, error) {
 	return m.Pack()
 }
 
-// parse reads a message: whether it asks for nodes, or else the name and port of the
-// node that it announces; port 0: none. What isn't understood says nothing.
+// parse returns whether a message is a query for nodes, or else the name and port that it announces. The port is 0 for
+// any other message.
 func parse(b []byte) (asked bool, instance string, port uint16) {
 	var p dnsmessage.Parser
 	header, err := p.Start(b)

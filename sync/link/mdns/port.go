@@ -8,7 +8,7 @@ import (
 	"golang.org/x/net/ipv4"
 )
 
-// group is where multicast DNS is spoken.
+// group is the multicast address of mDNS.
 var group = &net.UDPAddr{IP: net.IPv4(224, 0, 0, 251), Port: 5353}
 
 const (
@@ -24,8 +24,8 @@ type port struct {
 	done   chan struct{}
 }
 
-// local are the interfaces of local networks. Lines from point to point (modems, tunnels)
-// are none: their bytes may be paid for, and no office is at the other end.
+// local returns the interfaces of local networks. It skips point-to-point links such as modems and tunnels, which may
+// be metered and have no office at the other end.
 func local() (all []net.Interface) {
 	interfaces, err := net.Interfaces()
 	if err != nil {
@@ -51,7 +51,7 @@ func open(first net.Interface) (*port, error) {
 	return p, nil
 }
 
-// join listens on these interfaces, and says whether they are others than before.
+// join joins the group on these interfaces, and reports whether any of them is new.
 func (p *port) join(interfaces []net.Interface) (changed bool) {
 	now := map[string]net.Interface{}
 	for _, i := range interfaces {
@@ -83,7 +83,7 @@ func (p *port) write(b []byte) error {
 	return errors.Join(errs...)
 }
 
-// read hands packets over until the port is closed. When nobody takes them, they are lost.
+// read forwards packets until the socket is closed, and drops them if the channel is full.
 func (p *port) read(to chan<- heard) {
 	defer close(p.done)
 	buffer := make([]byte, packetMax)
@@ -99,7 +99,7 @@ func (p *port) read(to chan<- heard) {
 	}
 }
 
-// ended says whether the socket can't be read any more.
+// ended reports whether the socket can no longer be read.
 func (p *port) ended() bool {
 	select {
 	case <-p.done:
@@ -110,6 +110,6 @@ func (p *port) ended() bool {
 }
 
 func (p *port) close() {
-	_ = p.conn.Close() // only read and written; nothing waits in it
+	_ = p.conn.Close() // nothing is buffered
 	<-p.done
 }

@@ -5,7 +5,7 @@ import (
 	"time"
 )
 
-// receive takes a data packet in that came under the peer's name number idx.
+// receive handles a data packet that arrived under the peer's connection id number idx.
 func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte) {
 	if l.recv == nil {
 		return
@@ -26,7 +26,7 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 	}
 	p, err := decode(b[0]&^(typeMask|flagPhase), plain)
 	if err != nil {
-		l.fail(err) // the peer itself made it
+		l.fail(err) // it is authentic, so the peer is at fault
 		return
 	}
 	l.bytes[0] += uint64(len(b) + headerBytes)
@@ -57,8 +57,8 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 	l.hurry(now, repeated)
 }
 
-// hurry ends the patience of packets that an asking peer doesn't acknowledge: they are
-// lost if it sends again what it has sent, else they are waited for as others are.
+// hurry stops waiting patiently for packets that an active peer hasn't acknowledged. They are lost if the peer repeated
+// its frames, and otherwise get the normal timeout.
 func (l *Line) hurry(now time.Time, repeated bool) {
 	for i := range l.sent {
 		s := &l.sent[i]
@@ -77,7 +77,7 @@ func (l *Line) hurry(now time.Time, repeated bool) {
 	}
 }
 
-// process does what the packet says.
+// process applies a packet's acknowledgement, controls and frames.
 func (l *Line) process(now time.Time, p *payload, first uint64) {
 	if p.ack != nil {
 		l.acknowledged(now, p.ack)
@@ -101,7 +101,7 @@ func (l *Line) process(now time.Time, p *payload, first uint64) {
 	}
 }
 
-// confirm notes that the peer has shown that it lives: it has had the answer.
+// confirm records that the peer is live, having received the handshake's response.
 func (l *Line) confirm(from netip.AddrPort) {
 	if l.confirmed {
 		return
@@ -119,11 +119,10 @@ func (l *Line) confirm(from netip.AddrPort) {
 	l.e.replaced(l)
 }
 
-// follow lets the answers go where the newest packet came from. A caller stays with
-// the address that it called.
+// follow moves the path to the address of the newest packet. A caller keeps the address that it dialled.
 func (l *Line) follow(now time.Time, from netip.AddrPort, size int, newest bool) {
 	if l.path.name < l.rx && (l.caller || from == l.path.to) {
-		l.path.name = l.rx // a new path has a new name, both ways
+		l.path.name = l.rx // a new path gets new connection ids in both directions
 	}
 	if l.caller {
 		return
@@ -145,19 +144,19 @@ func (l *Line) follow(now time.Time, from netip.AddrPort, size int, newest bool)
 	} else if l.before.valid {
 		next.name = max(l.rx, l.before.name+1)
 	}
-	if l.path.to.Addr() != from.Addr() { // another line, perhaps: nothing measured holds
+	if l.path.to.Addr() != from.Addr() { // perhaps another network, so discard the measurements
 		inFlight := l.congestion.inFlight
 		l.congestion, l.timing = newCongestion(now), timing{}
 		l.congestion.inFlight = inFlight
 	}
 	l.path, l.checks = next, 0
-	if !l.unanswered.IsZero() { // what went to the old address couldn't be
+	if !l.unanswered.IsZero() { // what went to the old address couldn't be acknowledged
 		l.unanswered = now
 	}
 	l.check(now)
 }
 
-// check asks whether the peer is where its datagrams seem to come from.
+// check sends a challenge to validate the peer's address.
 func (l *Line) check(now time.Time) {
 	if l.checks == 0 {
 		l.challenge = [proofBytes]byte(l.e.chance(proofBytes))
@@ -168,7 +167,7 @@ func (l *Line) check(now time.Time) {
 	l.soon(l.checkAt)
 }
 
-// checkAgain goes back to the path before, if the new one doesn't answer.
+// checkAgain repeats the challenge, or returns to the previous path if the new one doesn't answer.
 func (l *Line) checkAgain(now time.Time) {
 	if l.checks < validateTries || !l.before.valid {
 		l.checks = min(l.checks, validateTries)
@@ -179,8 +178,8 @@ func (l *Line) checkAgain(now time.Time) {
 	l.controls = nil
 }
 
-// Rebind tells a caller's line that this device's address has changed: it goes on
-// under the next name, and says so.
+// Rebind tells an outgoing connection that this device's address has changed. It switches to the next connection id,
+// and pings the peer.
 func (l *Line) Rebind(now time.Time) {
 	if !l.caller || l.state != open {
 		return
@@ -191,11 +190,11 @@ func (l *Line) Rebind(now time.Time) {
 	l.e.touch(l, now)
 }
 
-// acknowledged takes an acknowledgement in.
+// acknowledged handles an acknowledgement.
 func (l *Line) acknowledged(now time.Time, a *ack) {
 	largest := nearest(l.pn, a.largest)
 	if largest >= l.pn {
-		return // of a packet that never went
+		return // that packet was never sent
 	}
 	kept, progress, oldest := l.sent[:0], false, sentPacket{}
 	for i := range l.sent {
@@ -231,8 +230,7 @@ func (l *Line) acknowledged(now time.Time, a *ack) {
 	l.woken() // there may be room
 }
 
-// measure takes in the round trip of a packet that went so many after the oldest that
-// arrived with it.
+// measure records a round-trip sample. after is the packet's distance from the oldest one acknowledged with it.
 func (l *Line) measure(rtt time.Duration, oldest *sentPacket, after uint64) {
 	l.timing.sample(rtt)
 	switch {
@@ -240,12 +238,11 @@ func (l *Line) measure(rtt time.Duration, oldest *sentPacket, after uint64) {
 	case after > 1: // it tells nothing of the one that was alone
 		l.congestion.drain = l.congestion.drain || oldest.awake
 	case l.timing.alone(rtt, oldest.awake) && oldest.awake:
-		l.congestion.fast = true // the line holds more than was thought
+		l.congestion.fast = true // the link has more capacity than estimated
 	}
 }
 
-// declareLost wants sent again what went before a packet that has arrived, and should
-// have arrived too.
+// declareLost marks packets as lost if a later one was acknowledged and they are overdue.
 func (l *Line) declareLost(now time.Time) {
 	l.lossAt = time.Time{}
 	for i := range l.sent {
@@ -261,13 +258,13 @@ func (l *Line) declareLost(now time.Time) {
 		}
 		l.lose(s)
 	}
-	if !l.flying() { // what came in its place has been acknowledged, or is sent anew
+	if !l.flying() { // everything is acknowledged or queued for resending
 		l.unanswered = time.Time{}
 	}
 	l.forgetLost(now)
 }
 
-// lose wants a packet's frames sent again.
+// lose queues a packet's frames for retransmission.
 func (l *Line) lose(s *sentPacket) {
 	s.lost = true
 	l.congestion.gone(s)
@@ -275,7 +272,7 @@ func (l *Line) lose(s *sentPacket) {
 	l.outbox.lost(s)
 }
 
-// forgetLost drops packets that won't be heard of any more.
+// forgetLost drops lost packets that are too old to be acknowledged.
 func (l *Line) forgetLost(now time.Time) {
 	kept := l.sent[:0]
 	for _, s := range l.sent {
@@ -286,7 +283,7 @@ func (l *Line) forgetLost(now time.Time) {
 	l.sent = kept
 }
 
-// findLost declares lost what a later packet has waited for long enough.
+// findLost runs declareLost when its timer has expired.
 func (l *Line) findLost(now time.Time) {
 	if !l.lossAt.IsZero() && l.after(now, l.lossAt) {
 		l.declareLost(now)

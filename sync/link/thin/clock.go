@@ -9,8 +9,8 @@ import (
 type timing struct {
 	srtt, rttvar time.Duration    // 0: nothing measured
 	last         [4]time.Duration // round trips, the newest first
-	least        time.Duration    // of a line without a queue
-	lone         time.Duration    // of the last packet that was alone on its way
+	least        time.Duration    // the base round trip, without queueing
+	lone         time.Duration    // of the last packet that was alone in flight
 	backoff      int              // probes since the last acknowledgement
 }
 
@@ -28,9 +28,8 @@ func (t *timing) sample(rtt time.Duration) {
 	}
 }
 
-// alone takes a round trip in that no packet of this side made longer, and says whether the
-// line has become longer. After a rest two in a row have to say so: a modem takes its time
-// to wake.
+// alone records the round trip of a packet that didn't queue behind our own, and reports whether the base round trip
+// has grown. After an idle period it takes two samples in a row, because a modem is slow to wake.
 func (t *timing) alone(rtt time.Duration, awake bool) (longer bool) {
 	if !awake {
 		rtt, t.lone = min(rtt, t.lone), rtt
@@ -41,11 +40,10 @@ func (t *timing) alone(rtt time.Duration, awake bool) (longer bool) {
 	return longer
 }
 
-// recent is the least of the last four round trips: where they differ by themselves, one
-// says nothing of a queue.
+// recent returns the least of the last four round trips, so that jitter isn't mistaken for a queue.
 func (t *timing) recent() time.Duration { return slices.Min(t.last[:]) }
 
-// rto is how long to wait for an acknowledgement before asking for it.
+// rto returns how long to wait for an acknowledgement before probing.
 func (t *timing) rto() time.Duration {
 	d := firstRTO
 	if t.srtt != 0 {
@@ -62,17 +60,16 @@ func (t *timing) lossDelay() time.Duration {
 	return max(max(t.srtt, t.last[0])*9/8, 10*time.Millisecond)
 }
 
-// congestion decides how much may be on its way. What is lost says little on such
-// lines; what waits in a queue shows in the round trips. So the window grows while the
-// queue's part of a round trip is below an aim, and shrinks above it.
+// congestion is delay-based congestion control. Loss says little on these links, while queueing shows in the round
+// trips. So the window grows while the queueing delay is below a target, and shrinks above it.
 type congestion struct {
-	window   float64 // bytes on their way, headers included
+	window   float64 // bytes allowed in flight, including headers
 	inFlight int
-	fast     bool // at the beginning: doubling each round trip
+	fast     bool // slow start: the window doubles each round trip
 	limited  bool // the window has kept something back since the last acknowledgement
 
-	clear time.Time // when there was no queue for the last time, or a packet went alone
-	drain bool      // that is too long ago: nothing goes before all has arrived
+	clear time.Time // when there was last no queue, or a packet went alone
+	drain bool      // clear is too long ago: send nothing until all has arrived
 
 	delivered   int // bytes, in all
 	deliveredAt time.Time
@@ -87,24 +84,24 @@ const (
 	fullPacket = maxDatagram + headerBytes
 	minWindow  = 2 * fullPacket
 	maxWindow  = maxQueueBytes
-	queueLeast = 400 * time.Millisecond // that the aim allows on any line
+	queueLeast = 400 * time.Millisecond // the lowest target for the queueing delay
 	queueMost  = 4 * time.Second
 	clearEvery = time.Minute
 	badRound   = 8   // packets at least, to judge by
-	badShare   = 0.4 // of them lost: more than bad lines lose
+	badShare   = 0.4 // a higher loss rate than bad links have by themselves
 )
 
 func newCongestion(now time.Time) congestion {
 	return congestion{window: minWindow, fast: true, deliveredAt: now, paced: now, clear: now}
 }
 
-// arrived notes that a packet of so many bytes has been acknowledged.
+// arrived records that a packet was acknowledged.
 func (c *congestion) arrived(p *sentPacket, now time.Time, t *timing) {
 	c.inFlight -= p.flying
 	c.delivered += p.size
 	c.deliveredAt = now
 	if p.patient {
-		return // its time says nothing of the line
+		return // its acknowledgement was delayed on purpose
 	}
 	if d := now.Sub(p.deliveredAt).Seconds(); d > 0 {
 		c.rate[0] = max(c.rate[0], float64(c.delivered-p.delivered)/d)
@@ -117,7 +114,7 @@ func (c *congestion) arrived(p *sentPacket, now time.Time, t *timing) {
 	c.steer(p.size, now, t)
 }
 
-// aim is how long the queue on the line may be.
+// aim returns the target for the queueing delay.
 func (c *congestion) aim() time.Duration {
 	rate := max(c.rate[0], c.rate[1])
 	if rate == 0 {
@@ -136,7 +133,7 @@ func (c *congestion) steer(n int, now time.Time, t *timing) {
 	}
 	c.drain = c.drain || now.Sub(c.clear) > clearEvery
 	switch {
-	case c.fast && t.last[0]-t.least > aim/2: // at once: the window doubles
+	case c.fast && t.last[0]-t.least > aim/2: // use the newest sample, since the window is doubling
 		c.fast = false
 	case c.fast && c.limited:
 		c.window += float64(n)
@@ -148,7 +145,7 @@ func (c *congestion) steer(n int, now time.Time, t *timing) {
 	c.limited = false
 }
 
-// gone notes that a packet counts as lost.
+// gone records that a packet is lost.
 func (c *congestion) gone(p *sentPacket) {
 	c.inFlight -= p.flying
 	p.flying = 0
@@ -156,8 +153,8 @@ func (c *congestion) gone(p *sentPacket) {
 	c.judge()
 }
 
-// judge shrinks the window where more is lost than any line loses by itself: then a
-// queue is too short to be seen.
+// judge shrinks the window if the loss rate is higher than any link's own, which means that a queue too short to
+// measure is overflowing.
 func (c *congestion) judge() {
 	n := c.acked + c.lost
 	if n < badRound {
@@ -169,8 +166,8 @@ func (c *congestion) judge() {
 	c.acked, c.lost = 0, 0
 }
 
-// may says whether a packet may go now as to the window. A line that has had a queue for a
-// minute is emptied once: nothing else tells a queue from a line that has become longer.
+// may reports whether the window allows a packet now. A link that has had a queue for a minute is drained once, the
+// only way to tell a queue from a longer base round trip.
 func (c *congestion) may(size int) bool {
 	if c.inFlight == 0 || !c.drain && float64(c.inFlight+size) <= c.window {
 		return true
@@ -179,7 +176,7 @@ func (c *congestion) may(size int) bool {
 	return false
 }
 
-// pace notes that a packet went, and so when the next one may.
+// pace records that a packet was sent, and sets when the next may be.
 func (c *congestion) pace(size int, now time.Time, t *timing) {
 	rtt := max(t.srtt, 10*time.Millisecond)
 	if t.srtt == 0 {
@@ -190,7 +187,7 @@ func (c *congestion) pace(size int, now time.Time, t *timing) {
 		gain = 2
 	}
 	each := time.Duration(float64(rtt) / (gain * c.window) * float64(size))
-	if early := now.Add(-2 * each); c.paced.Before(early) { // two at once, after a rest
+	if early := now.Add(-2 * each); c.paced.Before(early) { // allow a burst of two after an idle period
 		c.paced = early
 	}
 	c.paced = c.paced.Add(each)

@@ -9,12 +9,11 @@ import (
 	"sync"
 )
 
-// Conn is a line of a Host as package link's Conn: its calls block. One goroutine may
-// read and another write.
+// Conn is a connection of a Host, with the blocking methods of link.Conn. One goroutine may read while another writes.
 type Conn struct {
 	host      *Host
 	line      *Line         // guarded by host.mu
-	toRead    chan struct{} // each holds one word that it is worth to look again
+	toRead    chan struct{} // wake a blocked reader or writer
 	toWrite   chan struct{}
 	closed    chan struct{}
 	closeOnce sync.Once
@@ -34,28 +33,28 @@ func newConn(h *Host, l *Line) *Conn {
 	return c
 }
 
-// PeerKey is the key of the peer whose certificate names the Noise key that it proved.
+// PeerKey returns the peer key from the certificate of the Noise key with which the peer authenticated.
 func (c *Conn) PeerKey() ed25519.PublicKey { return c.line.peer }
 
-// Window is how many bytes suit the line.
+// Window returns how many bytes should be in flight without the reader's acknowledgement.
 func (c *Conn) Window() int { return Window }
 
-// RemoteAddr is where the peer was heard last.
+// RemoteAddr returns the peer's current address.
 func (c *Conn) RemoteAddr() string {
 	c.host.mu.Lock()
 	defer c.host.mu.Unlock()
 	return c.line.path.to.String()
 }
 
-// Bytes counts what was read and written, with everything down to the IP header.
+// Bytes returns the bytes received and sent, including UDP and IP headers.
 func (c *Conn) Bytes() (in, out uint64) {
 	c.host.mu.Lock()
 	defer c.host.mu.Unlock()
 	return c.line.bytes[0], c.line.bytes[1]
 }
 
-// ReadFrame gives the next frame. io.EOF: the peer has closed; ErrNoAnswer: it never
-// answered; ErrStalled: it doesn't any more; ErrReset: it gave the connection up.
+// ReadFrame returns the next frame. It fails with io.EOF if the peer has closed, ErrNoAnswer if it never answered,
+// ErrStalled if it has stopped answering, and ErrReset if it aborted the connection.
 func (c *Conn) ReadFrame() ([]byte, error) {
 	for {
 		if frame, err := c.tryRead(); frame != nil || err != nil {
@@ -99,9 +98,8 @@ func (c *Conn) isClosed() bool {
 	}
 }
 
-// WriteFrames takes frames and sends what the line takes now, in as few datagrams as
-// they fit. It blocks while 64 KiB or 256 frames wait for the peer, at most until
-// ErrStalled.
+// WriteFrames queues frames and sends what it can now, in as few datagrams as possible. It blocks while 64 KiB or 256
+// frames are unacknowledged, at most until ErrStalled.
 func (c *Conn) WriteFrames(frames [][]byte) error {
 	for _, f := range frames {
 		if len(f) == 0 || len(f) > MaxFrame {
@@ -145,8 +143,8 @@ func (c *Conn) tryWrite(frames [][]byte) (left [][]byte, err error) {
 	return frames, nil
 }
 
-// Close lets arrive what WriteFrames took, and reads no more. It doesn't block; a
-// ReadFrame or WriteFrames that waits returns net.ErrClosed.
+// Close stops reading, and still delivers the frames that WriteFrames accepted. It doesn't block. A blocked ReadFrame
+// or WriteFrames returns net.ErrClosed.
 func (c *Conn) Close() error {
 	c.closeOnce.Do(func() {
 		c.host.mu.Lock()

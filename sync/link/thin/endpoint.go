@@ -13,28 +13,25 @@ import (
 	"time"
 )
 
-// Config says how an Endpoint is made. Everything must be set for which nothing else
-// is said.
+// Config configures an Endpoint. Fields without a stated default are required.
 type Config struct {
-	// Keys are this device's X25519 keys, the one that its certificate names first.
-	// After it those of certificates before, which others may still know it by.
+	// Keys are this device's X25519 keys: first that of its current certificate, then older ones that peers may use.
 	Keys []*ecdh.PrivateKey
-	// Peer gives the peer key of the device that has a Noise key, by its certificate.
-	// Who is nobody's gets no answer.
+	// Peer returns the peer key of the certified device that has a Noise key. Unknown keys get no reply.
 	Peer func(noise []byte) (ed25519.PublicKey, bool)
 	Rand io.Reader // cryptographically random
 
-	Stall    time.Duration // how long a line may stand still; DefaultStall when 0. That of a called one may for a keep-alive more
-	MaxLines int           // in all; 4,096 when 0
-	// CallsMax is how many calls a second are computed before their senders have to
-	// show that they are where they seem to be; 64 when 0. Past twice as many an address
-	// gets a quarter of them at most; past four times as many calls are dropped.
+	// Stall is the timeout without progress; DefaultStall when 0. Incoming connections get one keep-alive interval
+	// more.
+	Stall    time.Duration
+	MaxLines int // in all; 4,096 when 0
+	// CallsMax is how many handshakes a second are processed before callers must prove their address with a cookie; 64
+	// when 0. Above twice that, one address gets at most CallsMax/4. Above four times that, handshakes are dropped.
 	CallsMax int
 }
 
-// Endpoint holds the lines of a device. It does nothing by itself: Receive hands it
-// datagrams, Advance the time, Next takes datagrams out, Deadline tells when Advance
-// is to be called. One goroutine uses it at a time.
+// Endpoint runs a device's connections without doing any I/O. The caller passes in datagrams with Receive and time with
+// Advance, takes datagrams out with Next, and calls Advance again at Deadline. It is not safe for concurrent use.
 type Endpoint struct {
 	config  Config
 	statics []static
@@ -42,9 +39,9 @@ type Endpoint struct {
 
 	lines    map[*Line]bool
 	names    map[[cidBytes]byte][]name
-	calls    map[[idBytes]byte][]*Line // that wait for their answers
-	answered map[[16]byte]*Line        // by the mark of the call
-	seen     map[[16]byte]bool         // calls that were taken
+	calls    map[[idBytes]byte][]*Line // outgoing handshakes that await a response
+	answered map[[16]byte]*Line        // incoming connections, by their handshake's hash
+	seen     map[[16]byte]bool         // accepted handshakes, to detect replays
 	order    [][16]byte                // of seen, the oldest first
 	accepted []*Line
 	queue    queue
@@ -61,7 +58,7 @@ type name struct {
 	path uint32
 }
 
-// NewEndpoint checks a Config.
+// NewEndpoint validates a Config, and returns an endpoint without connections.
 func NewEndpoint(c Config) (*Endpoint, error) {
 	if len(c.Keys) == 0 || len(c.Keys) > 4 || c.Peer == nil || c.Rand == nil {
 		return nil, errors.New("thin: an endpoint needs one to four keys, whom to know, and chance")
@@ -92,8 +89,7 @@ func NewEndpoint(c Config) (*Endpoint, error) {
 	return e, nil
 }
 
-// chance draws n bytes. Without chance there is no security: it ends the program, as
-// package crypto/rand does.
+// chance returns n random bytes. Like crypto/rand, it panics on failure, since nothing is secure without them.
 func (e *Endpoint) chance(n int) []byte {
 	b := make([]byte, n)
 	if _, err := io.ReadFull(e.config.Rand, b); err != nil {
@@ -102,7 +98,7 @@ func (e *Endpoint) chance(n int) []byte {
 	return b
 }
 
-// Receive takes a datagram in. What it isn't sure of it drops without a word.
+// Receive handles a datagram, and silently drops an invalid one.
 func (e *Endpoint) Receive(now time.Time, from netip.AddrPort, b []byte) {
 	if len(b) == 0 || len(b) > maxDatagram {
 		return
@@ -129,19 +125,19 @@ func (e *Endpoint) receiveData(now time.Time, from netip.AddrPort, b []byte) {
 	}
 }
 
-// Advance does what time has brought about.
+// Advance runs the timers that have expired by now.
 func (e *Endpoint) Advance(now time.Time) {
 	for len(e.queue) > 0 && !e.queue[0].due.After(now) {
 		l := e.queue[0]
 		l.work(now)
 		if !l.due.IsZero() && !l.due.After(now) {
-			l.due = now.Add(time.Millisecond) // it always goes on
+			l.due = now.Add(time.Millisecond) // guarantees progress
 		}
 		e.place(l)
 	}
 }
 
-// Deadline is when Advance is to be called next; zero: not before something comes.
+// Deadline returns when Advance must next be called, or the zero time if no timer is set.
 func (e *Endpoint) Deadline() time.Time {
 	if len(e.queue) == 0 {
 		return time.Time{}
@@ -149,7 +145,7 @@ func (e *Endpoint) Deadline() time.Time {
 	return e.queue[0].due
 }
 
-// Next takes a datagram that is to be sent now.
+// Next returns the next datagram to send, if there is one.
 func (e *Endpoint) Next() (d Datagram, ok bool) {
 	if len(e.out) == 0 {
 		return d, false
@@ -162,7 +158,7 @@ func (e *Endpoint) Next() (d Datagram, ok bool) {
 	return d, true
 }
 
-// Accept gives the next line that a peer has made; nil: none.
+// Accept returns the next incoming connection, or nil if there is none.
 func (e *Endpoint) Accept() *Line {
 	for len(e.accepted) > 0 {
 		l := e.accepted[0]
@@ -176,7 +172,7 @@ func (e *Endpoint) Accept() *Line {
 
 func (e *Endpoint) offer(l *Line) { e.accepted = append(e.accepted, l) }
 
-// touch lets a line work, and puts it in its place in the queue.
+// touch does a connection's pending work, and reschedules it.
 func (e *Endpoint) touch(l *Line, now time.Time) {
 	if l.state != over {
 		l.work(now)
@@ -197,7 +193,7 @@ func (e *Endpoint) place(l *Line) {
 	}
 }
 
-// register makes the names known under which the peer may send.
+// register registers the connection ids under which the peer may send.
 func (e *Endpoint) register(l *Line) {
 	e.unregister(l)
 	for path := l.rx - min(l.rx, 1); path <= l.rx+2; path++ {
@@ -244,8 +240,8 @@ func (e *Endpoint) forgetCall(l *Line) {
 	}
 }
 
-// replaced ends what a peer's new line makes useless: lines that wait for its last
-// words, and the oldest where there are too many.
+// replaced ends the connections that a peer's new one makes useless: those that are closing, and the oldest if there
+// are too many.
 func (e *Endpoint) replaced(by *Line) {
 	var oldest *Line
 	n := 0
@@ -267,7 +263,7 @@ func (e *Endpoint) replaced(by *Line) {
 	}
 }
 
-// taken notes a call, so that it isn't taken again.
+// taken records a handshake, so that a replay is ignored.
 func (e *Endpoint) taken(mark [16]byte) {
 	if len(e.order) == seenInitials {
 		delete(e.seen, e.order[0])
@@ -276,7 +272,7 @@ func (e *Endpoint) taken(mark [16]byte) {
 	e.seen[mark], e.order = true, append(e.order, mark)
 }
 
-// called gives the own key that a call is for.
+// called returns the local key that a handshake is addressed to, or nil.
 func (e *Endpoint) called(mac, message []byte) *static {
 	for i := range e.statics {
 		want := callMAC(e.statics[i].mac, message)
@@ -287,7 +283,7 @@ func (e *Endpoint) called(mac, message []byte) *static {
 	return nil
 }
 
-// cookieHolds says whether a call brings back what its address was given.
+// cookieHolds reports whether a cookie is one that was recently sent to this address.
 func (e *Endpoint) cookieHolds(now time.Time, from netip.AddrPort, cookie []byte) bool {
 	address, err := from.MarshalBinary()
 	if err != nil || len(cookie) != cookieBytes {
@@ -296,7 +292,7 @@ func (e *Endpoint) cookieHolds(now time.Time, from netip.AddrPort, cookie []byte
 	return hmac.Equal(cookie, cookieOf(e.secret, address, now, 0)) || hmac.Equal(cookie, cookieOf(e.secret, address, now, 1))
 }
 
-// queue is a heap of lines by what is due.
+// queue is a heap of connections, ordered by their next timer.
 type queue []*Line
 
 func (q queue) Len() int           { return len(q) }
@@ -318,14 +314,14 @@ func (q *queue) Pop() any {
 	return l
 }
 
-// Moved tells that this device's address has changed: its calls go on under new names.
+// Moved tells the endpoint that this device's address has changed. Its outgoing connections switch to new ids.
 func (e *Endpoint) Moved(now time.Time) {
 	for l := range e.lines {
 		l.Rebind(now)
 	}
 }
 
-// Reset gives every line up, and tells the peers, who may or may not hear it.
+// Reset aborts every connection, and sends each peer one reset packet, which may be lost.
 func (e *Endpoint) Reset(now time.Time) {
 	for l := range e.lines {
 		if l.state == open && (l.closed.IsZero() || !l.outbox.done()) {

@@ -11,8 +11,7 @@ import (
 	"github.com/flynn/noise"
 )
 
-// Dial makes a line to the device that has the Noise key, and calls it when the first
-// frames are flushed.
+// Dial creates a connection to the device that has the Noise key. The handshake is sent with the first flushed frames.
 func (e *Endpoint) Dial(now time.Time, to netip.AddrPort, peer ed25519.PublicKey, key *ecdh.PublicKey) (*Line, error) {
 	if key == nil {
 		return nil, ErrNoKey
@@ -37,8 +36,8 @@ func (e *Endpoint) Dial(now time.Time, to netip.AddrPort, peer ed25519.PublicKey
 	return l, nil
 }
 
-// giveUp ends the calls of a peer that were closed before an answer came: heard late, they
-// would take the place of the call that follows.
+// giveUp ends the unanswered connections to a peer that were already closed. If one arrived late, it would displace the
+// next.
 func (e *Endpoint) giveUp(peer ed25519.PublicKey) {
 	for l := range e.lines {
 		if l.caller && l.state == calling && !l.closed.IsZero() && l.peer.Equal(peer) {
@@ -50,7 +49,7 @@ func (e *Endpoint) giveUp(peer ed25519.PublicKey) {
 // flight makes the payload of a handshake message.
 func flight(form byte, b []byte) []byte { return append([]byte{form}, b...) }
 
-// firstFrames takes what of the frames written so far goes with the first flight.
+// firstFrames returns the handshake payload, with as many of the queued frames as fit.
 func (l *Line) firstFrames(room int) []byte {
 	_, frames := l.outbox.run(room - 1)
 	form, b := appendFrames(nil, frames)
@@ -62,7 +61,7 @@ func (l *Line) firstFrames(room int) []byte {
 	return flight(form, b)
 }
 
-// workCall calls, and calls again.
+// workCall sends the first handshake message, and retransmits it.
 func (l *Line) workCall(now time.Time) {
 	l.due = l.hold
 	switch {
@@ -111,7 +110,7 @@ func (l *Line) sendCall(now time.Time) {
 	l.emit(now, append(append(b, l.cookie...), l.call...))
 }
 
-// receiveRetry calls again with the cookie that was asked for.
+// receiveRetry repeats a handshake with the cookie that the responder sent.
 func (e *Endpoint) receiveRetry(now time.Time, b []byte) {
 	if len(b) != retryBytes {
 		return
@@ -125,7 +124,7 @@ func (e *Endpoint) receiveRetry(now time.Time, b []byte) {
 	}
 }
 
-// receiveAnswer opens a line that was called.
+// receiveAnswer handles the response to an outgoing handshake.
 func (e *Endpoint) receiveAnswer(now time.Time, b []byte) {
 	if len(b) < responseBytes+1 {
 		return
@@ -164,7 +163,7 @@ func (l *Line) answeredBy(now time.Time, plain []byte, out, in *noise.CipherStat
 	l.e.touch(l, now)
 }
 
-// opened takes the keys that the handshake gave.
+// opened installs the session keys from the handshake.
 func (l *Line) opened(now time.Time, send, recv *noise.CipherState) {
 	l.send, l.recv = newDirection(send.UnsafeKey(), now), newDirection(recv.UnsafeKey(), now)
 	l.state, l.handshake, l.lastHeard = open, nil, now
@@ -172,7 +171,7 @@ func (l *Line) opened(now time.Time, send, recv *noise.CipherState) {
 	l.e.register(l)
 }
 
-// receiveCall takes a call in, or asks for a cookie, or keeps silent.
+// receiveCall handles an incoming handshake: it accepts it, asks for a cookie, or ignores it.
 func (e *Endpoint) receiveCall(now time.Time, from netip.AddrPort, b []byte) {
 	head := 1 + macBytes
 	if b[0]&withCookie != 0 {
@@ -198,8 +197,7 @@ func (e *Endpoint) receiveCall(now time.Time, from netip.AddrPort, b []byte) {
 	e.answerCall(now, from, b, message, own, mark)
 }
 
-// mayCompute says whether a call is worth its arithmetic. Under load only callers are
-// answered who are where they seem to be.
+// mayCompute reports whether to spend CPU time on a handshake. Under load, callers must prove their address first.
 func (e *Endpoint) mayCompute(now time.Time, from netip.AddrPort, cookie, message []byte) bool {
 	if s := now.Unix(); s != e.second {
 		e.second, e.computed = s, 0
@@ -220,16 +218,16 @@ func (e *Endpoint) mayCompute(now time.Time, from netip.AddrPort, cookie, messag
 	}
 	sender := network(from.Addr())
 	if e.computed >= 2*e.config.CallsMax && e.from[sender] >= max(e.config.CallsMax/4, 1) {
-		return false // one alone doesn't keep all others out
+		return false // so that one address can't lock the others out
 	}
 	e.computed++
 	e.from[sender]++
 	return true
 }
 
-// network is an address without what its owner chooses himself: the lower half, in IPv6.
+// network returns an address's prefix, without the lower 64 bits that an IPv6 host chooses itself.
 func network(a netip.Addr) netip.Prefix {
-	p, _ := a.Prefix(min(a.BitLen(), 64)) // no length is wrong here
+	p, _ := a.Prefix(min(a.BitLen(), 64)) // the length is always valid
 	return p
 }
 
@@ -270,8 +268,8 @@ func (e *Endpoint) answerCall(now time.Time, from netip.AddrPort, b, message []b
 	e.touch(l, now)
 }
 
-// makeRoom says whether a peer may have one more line, and whether it has to show
-// first that it lives: a recorded call must not take the place of a line that there is.
+// makeRoom reports whether a peer may have another connection, and whether it must first prove that it is live, so that
+// a replayed handshake can't displace an existing connection.
 func (e *Endpoint) makeRoom(peer ed25519.PublicKey) (pending, ok bool) {
 	var oldest *Line
 	waiting := 0
@@ -301,7 +299,7 @@ func (l *Line) respond(now time.Time) {
 		room = min(room, amplification*l.path.in-responseBytes)
 	}
 	plain := l.firstFrames(room)
-	if l.pending || l.outbox.unsent > 0 && !l.path.valid { // more may go when the caller has shown where it is
+	if l.pending || l.outbox.unsent > 0 && !l.path.valid { // more can be sent once the caller's address is validated
 		plain[0] |= formConfirm
 	}
 	message, in, out, err := l.handshake.WriteMessage(nil, plain)
@@ -314,13 +312,13 @@ func (l *Line) respond(now time.Time) {
 	l.opened(now, out, in)
 }
 
-// calledAgain answers again: the answer was lost, or is on its way, or the caller's address
-// has changed.
+// calledAgain repeats the response to a repeated handshake. The first was lost or delayed, or the caller's address has
+// changed.
 func (l *Line) calledAgain(now time.Time, from netip.AddrPort, size int) {
 	if l.confirmed {
 		return
 	}
-	if from != l.path.to { // it may be anybody's: the line itself waits for the caller's own packets
+	if from != l.path.to { // it may be a replay, so don't move the path yet
 		if l.answer != nil && len(l.answer) <= amplification*size {
 			l.sendTo(from, l.answer)
 		}

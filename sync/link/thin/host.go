@@ -18,14 +18,14 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// ErrPortTaken is why a host can't listen.
+// ErrPortTaken means that a host can't listen because its port is in use.
 var ErrPortTaken = errors.New("the port is taken: another program, or another copy of this one, listens there; stop it or choose another port")
 
 // HostConfig says how a Host is made.
 type HostConfig struct {
 	Keys      []*ecdh.PrivateKey  // as in Config
-	Directory *identity.Directory // whom to know
-	Listen    string              // host:port; port 0 picks one; "" calls only
+	Directory *identity.Directory // the devices that may connect
+	Listen    string              // host:port; port 0 picks one; "" only dials
 	MaxLines  int                 // as in Config
 	Stall     time.Duration       // as in Config
 	Now       func() time.Time
@@ -35,7 +35,7 @@ type HostConfig struct {
 	AcceptRevoked bool
 }
 
-// Host is an endpoint on a socket. It makes and accepts Conns.
+// Host runs an Endpoint on a UDP socket. It dials and accepts Conns.
 type Host struct {
 	config HostConfig
 	socket socket
@@ -43,11 +43,11 @@ type Host struct {
 	mu          sync.Mutex // guards what follows, and every Line
 	endpoint    *Endpoint
 	timer       *time.Timer
-	unreachable map[netip.AddrPort]bool // where the last datagram found no way out of this machine
+	unreachable map[netip.AddrPort]bool // addresses to which the last send failed
 	closed      bool
 
-	accepted chan struct{} // holds one word that a line may be accepted
-	failed   chan error    // holds why the socket can't be read now, until Accept tells
+	accepted chan struct{} // wakes Accept
+	failed   chan error    // a persistent read error, for Accept to return
 	done     chan struct{} // closed when the socket isn't read any more
 }
 
@@ -59,7 +59,7 @@ type socket interface {
 	Close() error
 }
 
-// NewHost opens the socket. Its error wraps ErrPortTaken where that is why.
+// NewHost opens the socket and starts reading it. If the port is in use, its error wraps ErrPortTaken.
 func NewHost(c HostConfig) (*Host, error) {
 	s, err := listen(c.Listen)
 	if err != nil {
@@ -122,11 +122,11 @@ func listen(address string) (*net.UDPConn, error) {
 	return socket, nil
 }
 
-// Addr is where the host's socket is.
+// Addr returns the local address of the host's socket.
 func (h *Host) Addr() string { return h.socket.LocalAddr().String() }
 
-// badReads is how many errors in a row make a rest, and are told by Accept. Some systems
-// tell by an error that an earlier datagram met a closed port.
+// After badReads errors in a row, the reader pauses and Accept reports the error. Single errors are normal: some
+// systems report that way that an earlier datagram reached a closed port.
 const (
 	badReads    = 1000
 	badReadRest = time.Second
@@ -157,7 +157,7 @@ func (h *Host) read() {
 	}
 }
 
-// rest has Accept tell of an error, and waits for what may pass.
+// rest passes an error to Accept and pauses, since the cause may be temporary.
 func (h *Host) rest(err error) {
 	select {
 	case h.failed <- err:
@@ -177,9 +177,8 @@ func (h *Host) advance() {
 	h.pump(now)
 }
 
-// pump sends what is to be sent, and sets the timer. h.mu is held. A datagram that
-// finds no way is lost like any other; when the next one to the same address finds one,
-// this machine has moved.
+// pump sends the queued datagrams and sets the timer. The caller holds h.mu. A datagram that can't be sent counts as
+// lost. If a later one to the same address succeeds, this machine is taken to have changed networks.
 func (h *Host) pump(now time.Time) {
 	for d, ok := h.endpoint.Next(); ok; d, ok = h.endpoint.Next() {
 		if _, err := h.socket.WriteToUDPAddrPort(d.B, d.To); err != nil {
@@ -200,7 +199,7 @@ func (h *Host) pump(now time.Time) {
 	}
 }
 
-// unreachableMost is how many addresses are remembered that there is no way to.
+// unreachableMost is how many unreachable addresses are remembered.
 const unreachableMost = 64
 
 func (h *Host) noWay(to netip.AddrPort) {
@@ -210,10 +209,9 @@ func (h *Host) noWay(to netip.AddrPort) {
 	h.unreachable[to] = true
 }
 
-// Dial makes a connection to a peer. It doesn't wait for it: the first frames written
-// go with the call, and whoever reads hears whether there was an answer. Until the
-// peer has proved that it holds the key, nothing is read, and what is written nobody
-// else can read.
+// Dial returns a connection to a peer without waiting for the handshake, which carries the first frames written. A
+// failure shows in ReadFrame. Nothing is read until the peer has authenticated, and only the peer can decrypt what is
+// written.
 func (h *Host) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (*Conn, error) {
 	to, err := resolve(ctx, address)
 	if err != nil {
@@ -256,8 +254,7 @@ func resolve(ctx context.Context, address string) (netip.AddrPort, error) {
 	return netip.AddrPortFrom(ips[0].Unmap(), uint16(port)), nil
 }
 
-// Accept waits for the next connection that a peer made. An error that isn't
-// net.ErrClosed may pass.
+// Accept waits for the next incoming connection. An error other than net.ErrClosed may be temporary.
 func (h *Host) Accept(ctx context.Context) (*Conn, error) {
 	for {
 		if c := h.accept(); c != nil {
@@ -284,7 +281,7 @@ func (h *Host) accept() *Conn {
 	return nil
 }
 
-// Disconnect gives up the lines to a peer.
+// Disconnect aborts the connections to a peer.
 func (h *Host) Disconnect(peer ed25519.PublicKey) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
@@ -295,7 +292,7 @@ func (h *Host) Disconnect(peer ed25519.PublicKey) {
 	}
 }
 
-// Close gives every line up and closes the socket. Peers are told, once.
+// Close aborts every connection, sends each peer one reset, and closes the socket.
 func (h *Host) Close() error {
 	h.mu.Lock()
 	if h.closed {

@@ -13,7 +13,7 @@ import (
 
 var suite = noise.NewCipherSuite(noise.DH25519, noise.CipherChaChaPoly, noise.HashSHA256)
 
-// prologue is what both sides take for granted; another version has another one.
+// prologue is the Noise prologue, which differs between protocol versions.
 var prologue = []byte("vungxa thin 1")
 
 func derive(key []byte, label string, more ...byte) []byte {
@@ -26,7 +26,7 @@ func derive(key []byte, label string, more ...byte) []byte {
 // static is one of this device's keys.
 type static struct {
 	pair noise.DHKey
-	mac  []byte // key of the macs of calls to it
+	mac  []byte // MAC key for handshakes addressed to it
 }
 
 func newStatic(k *ecdh.PrivateKey) static {
@@ -34,27 +34,27 @@ func newStatic(k *ecdh.PrivateKey) static {
 	return static{pair: noise.DHKey{Private: k.Bytes(), Public: public}, mac: macKey(public)}
 }
 
-// macKey is known to whoever knows whom it calls.
+// macKey derives the handshake's MAC key from the responder's public key.
 func macKey(public []byte) []byte { return derive(public, "vungxa thin mac") }
 
-// callMAC lets a called device throw away what isn't for it before it computes.
+// callMAC lets a responder discard handshakes that aren't for it before doing any public-key operation.
 func callMAC(key, message []byte) [macBytes]byte {
 	return [macBytes]byte(derive(key, "call", message...))
 }
 
-// callID names a call in its answers.
+// callID returns the id by which replies refer to a handshake.
 func callID(message []byte) [idBytes]byte {
 	h := sha256.Sum256(message)
 	return [idBytes]byte(h[:])
 }
 
-// cookieOf is what an address gets that is to show that it is one.
+// cookieOf returns the cookie with which a caller proves its address. age selects an earlier period.
 func cookieOf(secret []byte, address []byte, now time.Time, age int) []byte {
 	epoch := now.UnixNano()/int64(cookieLife) - int64(age)
 	return derive(secret, "cookie", binary.BigEndian.AppendUint64(address, uint64(epoch))...)[:cookieBytes]
 }
 
-// direction is what one side sends: its keys over time, and the names of its paths.
+// direction holds the keys and connection ids of one direction of a connection.
 type direction struct {
 	key    [keyBytes]byte
 	cipher noise.Cipher
@@ -87,7 +87,7 @@ func (d *direction) next() [keyBytes]byte {
 	return c.UnsafeKey()
 }
 
-// turn begins the next phase with the packet pn.
+// turn switches to the next key, starting with packet pn.
 func (d *direction) turn(key [keyBytes]byte, pn uint64, now time.Time) {
 	d.before, d.beforePhase = d.cipher, d.phase
 	d.key, d.cipher = key, suite.Cipher(key)
@@ -120,8 +120,7 @@ func (d *direction) seal(path uint32, pn uint64, flags byte, plain []byte) []byt
 	return b
 }
 
-// open reads a data packet whose mask is taken away. turned says that it was the
-// first of the next phase.
+// open decrypts an unmasked data packet, and switches to the next key if the packet uses it.
 func (d *direction) open(b []byte, pn uint64, now time.Time) (plain []byte, ok bool) {
 	head, sealed := b[:1+cidBytes+pnBytes], b[1+cidBytes+pnBytes:]
 	phase := b[0] & flagPhase
@@ -145,7 +144,7 @@ func (d *direction) open(b []byte, pn uint64, now time.Time) (plain []byte, ok b
 	return plain, true
 }
 
-// forget drops the key before once no packet under it would be taken.
+// forget drops the previous key once its packets would be outside the replay window.
 func (d *direction) forget(largest uint64) {
 	if d.before != nil && largest > d.since+replayWindow {
 		d.before = nil

@@ -11,51 +11,50 @@ import (
 type state int
 
 const (
-	calling   state = iota // the call isn't answered yet
-	answering              // a call has come, and the answer waits for its first frames
+	calling   state = iota // our handshake is unanswered
+	answering              // our response waits for its first frames
 	open
 	over
 )
 
-// path is where a line's datagrams go.
+// path is the address to which a connection sends.
 type path struct {
 	to      netip.AddrPort
 	valid   bool
-	in, out int    // bytes from there and to there, while it isn't valid
-	name    uint32 // under which connection id
+	in, out int    // bytes received and sent, which limit amplification until it is valid
+	name    uint32 // number of the connection id
 }
 
-// Line is one connection of an endpoint. Its methods are called as the endpoint's are:
-// by one goroutine at a time.
+// Line is one connection of an Endpoint. Its methods must not run concurrently with each other or the endpoint's.
 type Line struct {
 	e      *Endpoint
 	peer   ed25519.PublicKey
 	caller bool
 	state  state
-	err    error // why it is over; nil: both sides had said all
+	err    error // why it ended; nil after a clean close
 
 	// The handshake.
 	handshake *noise.HandshakeState
 	begun     time.Time
 	hold      time.Time // until when the first flight waits for frames
 	mac       []byte    // key of the called device's mac
-	call      []byte    // the Noise message of the call
+	call      []byte    // the first Noise message
 	id        [idBytes]byte
-	mark      [16]byte // of the call, by which it is known when it comes again
+	mark      [16]byte // the handshake's hash, to recognise repeats
 	cookie    []byte
 	retries   int
 	tries     int
 	resend    time.Time
 	answer    []byte // the response, whole
 	early     int    // frames in the first flight
-	pending   bool   // not offered before the peer is heard again
-	confirmed bool   // the peer has shown that it lives
+	pending   bool   // not offered to Accept until the peer is heard again
+	confirmed bool   // the peer has proved that it is live
 
 	send, recv *direction
 	names      []([cidBytes]byte) // registered
 	path       path
 	before     path   // the last one that was valid, while path isn't
-	rx         uint32 // the name that the peer uses
+	rx         uint32 // number of the connection id that the peer uses
 	challenge  [proofBytes]byte
 	checks     int
 	checkAt    time.Time
@@ -72,7 +71,7 @@ type Line struct {
 	arrived    uint64 // the largest packet known to have arrived
 	reorder    uint64 // packets by which a later one must be ahead
 	lossAt     time.Time
-	asked      time.Time // when the last packet went that asks for an answer
+	asked      time.Time // when the last ack-eliciting packet was sent
 	lastSent   time.Time
 	lastHeard  time.Time
 	unanswered time.Time // since when nothing was acknowledged; zero: nothing is owed
@@ -82,7 +81,7 @@ type Line struct {
 
 	due   time.Time // of the next thing to do; zero: none
 	place int       // in the endpoint's queue
-	woken func()    // told when something may be read, written, or is over
+	woken func()    // called when it becomes readable or writable, or ends
 }
 
 func newLine(e *Endpoint, now time.Time) *Line {
@@ -92,13 +91,13 @@ func newLine(e *Endpoint, now time.Time) *Line {
 	}
 }
 
-// PeerKey is the peer's key, by the certificate that names its Noise key.
+// PeerKey returns the peer key from the certificate of the peer's Noise key.
 func (l *Line) PeerKey() ed25519.PublicKey { return l.peer }
 
-// Over says whether the line has ended, and why: nil when both sides had said all.
+// Over reports whether the connection has ended, and why. The error is nil after a clean close.
 func (l *Line) Over() (bool, error) { return l.state == over, l.err }
 
-// Read gives the next frame, if there is one. ended: none follows.
+// Read returns the next frame, if there is one. ended reports that no more will follow.
 func (l *Line) Read(now time.Time) (frame []byte, ok, ended bool) {
 	frame, ok = l.inbox.read()
 	if ok && l.inbox.refused {
@@ -109,13 +108,13 @@ func (l *Line) Read(now time.Time) (frame []byte, ok, ended bool) {
 	return frame, ok, !ok && l.inbox.ended
 }
 
-// Room says whether Write would take a frame. Little waits here that hasn't gone: what
-// is urgent must not stand behind it.
+// Room reports whether another frame should be written. The backlog of unsent frames is kept small, so that urgent ones
+// don't queue behind it.
 func (l *Line) Room() bool {
 	return l.state != over && !l.outbox.ended && l.outbox.room() && l.outbox.unsentBytes() < max(2*MaxFrame, int(l.congestion.window)/4)
 }
 
-// Write takes a frame, which isn't changed any more. Flush sends.
+// Write queues a frame for Flush. The caller must not modify it afterwards.
 func (l *Line) Write(frame []byte) error {
 	if len(frame) == 0 || len(frame) > MaxFrame {
 		return ErrFrameSize
@@ -124,13 +123,13 @@ func (l *Line) Write(frame []byte) error {
 	return nil
 }
 
-// Flush sends what was written, as far as the line takes it now.
+// Flush sends as many of the queued frames as the link allows now.
 func (l *Line) Flush(now time.Time) {
 	l.hold = now
 	l.e.touch(l, now)
 }
 
-// Close says that nothing follows, once what was written has arrived.
+// Close ends the outgoing stream after the frames that were already written.
 func (l *Line) Close(now time.Time) {
 	if !l.closed.IsZero() || l.state == over {
 		return
@@ -140,7 +139,7 @@ func (l *Line) Close(now time.Time) {
 	l.Flush(now)
 }
 
-// fail ends the line.
+// fail ends the connection with err, which may be nil.
 func (l *Line) fail(err error) {
 	if l.state == over {
 		return
@@ -178,7 +177,7 @@ func (l *Line) workOpen(now time.Time) {
 	if l.closed.IsZero() || !l.outbox.done() || !l.inbox.ended {
 		return
 	}
-	// Both have said all. The peer's last packet may come again: it is answered.
+	// Both sides have finished. Linger, to acknowledge a repeat of the peer's last packet.
 	if end := l.lastHeard.Add(max(3*l.timing.rto(), linger)); now.Before(end) {
 		l.soon(end)
 	} else {
@@ -195,15 +194,15 @@ func (l *Line) discard() {
 	}
 }
 
-// watch does what time alone brings about.
+// watch handles timeouts, keep-alives and probes.
 func (l *Line) watch(now time.Time) {
 	l.due = time.Time{}
 	stall := l.e.config.Stall
-	if !l.caller { // one who is silent, and whose address has changed, is heard again at a keep-alive; one may be lost
+	if !l.caller { // an idle caller whose address has changed is next heard at a keep-alive, and one may be lost
 		stall += keepAlive
 	}
 	if !l.closed.IsZero() && l.inbox.ended && l.timing.backoff > 3 {
-		l.fail(nil) // the peer reads no more, and has gone, as it does when it has heard all
+		l.fail(nil) // the peer has finished, and left after receiving everything
 		return
 	}
 	if l.after(now, l.lastHeard.Add(idleMax)) ||
@@ -231,7 +230,7 @@ func (l *Line) watch(now time.Time) {
 	}
 }
 
-// after says whether it is time, and if not, sees to it that it is noticed.
+// after reports whether the time at has come, and otherwise schedules a wake-up for it.
 func (l *Line) after(now, at time.Time) bool {
 	if !now.Before(at) {
 		return true
@@ -246,7 +245,7 @@ func (l *Line) soon(at time.Time) {
 	}
 }
 
-// keepAlive keeps the way through a NAT open. Only some ask for an answer.
+// keepAlive keeps a NAT mapping open. Only some keep-alives ask for an acknowledgement.
 func (l *Line) keepAlive(now time.Time) {
 	l.alive++
 	if l.alive%keepAlivePing == 0 {
@@ -275,15 +274,15 @@ func (l *Line) transmit(now time.Time) {
 		if p == nil {
 			return
 		}
-		if !l.ship(now, p, true) { // nothing more may go on this path before something comes from it
+		if !l.ship(now, p, true) { // the amplification limit is reached
 			l.prove(now, p)
 			return
 		}
 	}
 }
 
-// prove asks a peer for a sign that it is where it seems to be, if frames wait for that: it
-// may have nothing to say by itself.
+// prove sends an address challenge if frames are waiting for the path's validation, since the peer may have nothing to
+// send by itself.
 func (l *Line) prove(now time.Time, p *payload) {
 	if len(p.frames) > 0 && l.checkAt.IsZero() {
 		l.check(now)
@@ -329,9 +328,8 @@ func (l *Line) compose(now time.Time) *payload {
 	return p
 }
 
-// answers says whether a packet is all that there is to say to what it acknowledges.
-// If it is lost the peer, whose clock runs, sends again what it asked, and so tells it:
-// its own acknowledgement may wait for a datagram that goes anyway.
+// answers reports whether a packet is the complete reply to what it acknowledges, and so can be patient. If it is lost,
+// the peer times out and repeats its request. The peer can thus delay its acknowledgement until it sends anyway.
 func (l *Line) answers(p *payload) bool {
 	return !l.probe && l.closed.IsZero() && l.congestion.inFlight == 0 && len(p.frames) == 1 && len(p.controls) == 0 && l.outbox.unsent == 1
 }
@@ -341,7 +339,7 @@ func (p *payload) first64(first uint64, frames [][]byte) {
 	p.first, p.frames = uint16(first), frames
 }
 
-// mayData says whether a packet with frames may go now.
+// mayData reports whether congestion control and pacing allow a packet with frames now.
 func (l *Line) mayData(now time.Time) bool {
 	if len(l.sent) >= maxSent || !l.congestion.may(min(l.outbox.bytes+dataBytes+headerBytes, fullPacket)) {
 		return false
@@ -349,12 +347,12 @@ func (l *Line) mayData(now time.Time) bool {
 	return l.after(now, l.congestion.paced)
 }
 
-// ship seals a packet and sends it. False: its path doesn't allow it yet.
+// ship encrypts and sends a packet. It returns false if the amplification limit forbids that.
 func (l *Line) ship(now time.Time, p *payload, counted bool) bool {
 	flags, plain := p.encode()
 	if size := dataBytes + len(plain); !l.path.valid && l.path.out+size > amplification*l.path.in {
 		if p.ack != nil {
-			l.in.owe(now, ackDelayMax, true) // not told after all
+			l.in.owe(now, ackDelayMax, true) // the acknowledgement is still owed
 			l.in.due = now.Add(ackDelayMax)
 		}
 		return false
@@ -402,7 +400,7 @@ func (l *Line) track(now time.Time, p *payload, size int) {
 		pn: l.pn, at: now, size: size, flying: size, first: first, count: len(p.frames), phase: l.send.phase, patient: p.patient,
 		delivered: l.congestion.delivered, deliveredAt: l.congestion.deliveredAt,
 	})
-	if l.congestion.inFlight == 0 { // after a rest the time of the last delivery says nothing
+	if l.congestion.inFlight == 0 { // after an idle period, the last delivery time is meaningless
 		s := &l.sent[len(l.sent)-1]
 		s.alone, s.awake = true, l.congestion.drain && now.Sub(l.congestion.deliveredAt) < l.timing.rto()
 		l.congestion.clear, l.congestion.drain = now, false
@@ -421,7 +419,7 @@ func (l *Line) track(now time.Time, p *payload, size int) {
 	l.soon(now.Add(l.timing.rto()))
 }
 
-// flying says whether a packet waits for its acknowledgement, and not patiently.
+// flying reports whether any packet other than a patient one awaits its acknowledgement.
 func (l *Line) flying() bool {
 	for i := range l.sent {
 		if !l.sent[i].lost && !l.sent[i].patient {
@@ -431,7 +429,7 @@ func (l *Line) flying() bool {
 	return false
 }
 
-// rekey goes on to the next key, when the peer is known to have this one.
+// rekey switches to the next key when that is due and the peer is known to have the current one.
 func (l *Line) rekey(now time.Time) {
 	if l.send.acked && (l.pn-l.send.since >= rekeyPackets || now.Sub(l.send.at) >= rekeyAfter) {
 		l.send.turn(l.send.next(), l.pn, now)

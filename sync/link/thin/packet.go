@@ -5,8 +5,8 @@ import (
 	"errors"
 )
 
-// The first two bits of a datagram say what it is. Of a data packet the other six are
-// flags, masked on the line; else they are zero but for withCookie.
+// The first two bits of a datagram are its type. In a data packet the other six are flags, masked on the wire. In other
+// types they are zero, except for withCookie.
 const (
 	typeMask     = 0xc0
 	typeInitial  = 0x00
@@ -41,12 +41,12 @@ const (
 	proofBytes    = 8 // of a challenge
 )
 
-// The form of what travels in a handshake: which frames follow it.
+// The forms of a handshake's payload: no frame, one, or a list.
 const (
 	formNone    = 0
 	formSingle  = 1
 	formList    = 2
-	formConfirm = 0x80 // in a response: say that you are there before I believe it
+	formConfirm = 0x80 // in a response: the caller must confirm that it is live
 )
 
 // Controls. One that isn't the last of a packet has the high bit.
@@ -60,8 +60,8 @@ const (
 
 var errPacket = errors.New("not a packet of this protocol")
 
-// ack tells what arrived: the largest number, and of the 64 below it those that did
-// (bit i: largest-1-i). delay is how long the largest has waited, in 8 ms.
+// ack acknowledges the largest packet number received, and which of the 64 below it arrived (bit i is largest-1-i).
+// delay is the time since the largest arrived, in units of 8 ms.
 type ack struct {
 	largest uint16
 	delay   byte
@@ -83,7 +83,7 @@ type payload struct {
 	patient  bool // the one frame needn't be acknowledged soon
 }
 
-// eliciting says whether the packet asks for an acknowledgement.
+// eliciting reports whether the packet asks for an acknowledgement.
 func (p *payload) eliciting() bool {
 	for _, c := range p.controls {
 		if c.kind == controlPing || c.kind == controlChallenge {
@@ -93,7 +93,7 @@ func (p *payload) eliciting() bool {
 	return len(p.frames) > 0
 }
 
-// encode gives the flags and the bytes.
+// encode returns the payload's flags and bytes.
 func (p *payload) encode() (flags byte, b []byte) {
 	if p.ack != nil {
 		flags |= flagAck
@@ -124,7 +124,7 @@ func (p *payload) encode() (flags byte, b []byte) {
 	return flags | [...]byte{formNone: 0, formSingle: flagSingle, formList: flagList}[form], b
 }
 
-// appendBitmap leaves out the end where all has arrived.
+// appendBitmap appends an ack's bitmap, without trailing bytes whose packets all arrived.
 func appendBitmap(b []byte, got uint64) []byte {
 	n := 8
 	for n > 1 && byte(got>>(8*(n-1))) == 0xff {
@@ -137,7 +137,7 @@ func appendBitmap(b []byte, got uint64) []byte {
 	return b
 }
 
-// appendFrames gives the form and appends the frames; a single one has no length.
+// appendFrames appends the frames and returns their form. A single frame has no length prefix.
 func appendFrames(b []byte, frames [][]byte) (form byte, _ []byte) {
 	switch len(frames) {
 	case 0:
@@ -169,7 +169,7 @@ func framedBytes(n int) int {
 
 func hasProof(kind byte) bool { return kind == controlChallenge || kind == controlProof }
 
-// decode reads what encode writes, and nothing else. What it returns shares b.
+// decode accepts exactly what encode writes. The result aliases b.
 func decode(flags byte, b []byte) (p payload, err error) {
 	p.patient = flags&(flagSingle|flagList) == flagSingle|flagList
 	if (p.patient || flags&flagMissing != 0) && flags&flagAck == 0 {
@@ -219,7 +219,7 @@ func (p *payload) decodeAck(b []byte, missing bool) ([]byte, error) {
 		p.ack.got &^= uint64(^b[1+i]) << (8 * i)
 	}
 	if p.ack.got == ^uint64(0) || n > 1 && b[n] == 0xff {
-		return nil, errPacket // one meaning has one form
+		return nil, errPacket // not canonical
 	}
 	return b[1+n:], nil
 }
@@ -245,7 +245,7 @@ func (p *payload) decodeControls(b []byte) ([]byte, error) {
 	return b, nil
 }
 
-// decodeFrames reads all of b. An empty frame says that none follows it.
+// decodeFrames decodes all of b. An empty frame marks the end of the stream.
 func decodeFrames(form byte, b []byte) (frames [][]byte, err error) {
 	switch form {
 	case formNone:
@@ -289,7 +289,7 @@ func decodeLength(b []byte) (n int, rest []byte, err error) {
 	return n, b[2:], nil
 }
 
-// nearest gives the number closest to about that ends in low.
+// nearest returns the number closest to about whose lowest 16 bits are low.
 func nearest(about uint64, low uint16) uint64 {
 	n := about&^0xffff | uint64(low)
 	switch {

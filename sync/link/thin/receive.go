@@ -2,19 +2,18 @@ package thin
 
 import "time"
 
-// window remembers which packet numbers came, so that none is taken twice, and what
-// is to be acknowledged.
+// window tracks the received packet numbers, to reject replays and build acknowledgements.
 type window struct {
 	any     bool
 	largest uint64
 	got     [replayWindow / 64]uint64 // bit i: largest-i came
 	at      time.Time                 // when the largest came
 	owed    int                       // packets that ask for an acknowledgement
-	urgent  bool                      // one of them isn't patient: its sender's clock runs
+	urgent  bool                      // one of them isn't patient, so its sender will time out
 	due     time.Time                 // by when; zero: nothing is owed
 }
 
-// fresh says whether a packet number may still be taken.
+// fresh reports whether a packet number is new and within the replay window.
 func (w *window) fresh(pn uint64) bool {
 	if !w.any || pn > w.largest {
 		return true
@@ -23,7 +22,7 @@ func (w *window) fresh(pn uint64) bool {
 	return d < replayWindow && w.got[d/64]&(1<<(d%64)) == 0
 }
 
-// take notes a packet number. It says whether the packet came out of order.
+// take records a packet number, and reports whether it arrived out of order.
 func (w *window) take(pn uint64, now time.Time) (odd bool) {
 	if w.any && pn <= w.largest {
 		d := w.largest - pn
@@ -72,7 +71,7 @@ func (w *window) owe(now time.Time, within time.Duration, soon bool) {
 	}
 }
 
-// told makes the acknowledgement, after which nothing is owed.
+// told returns the acknowledgement to send, and clears what is owed.
 func (w *window) told(now time.Time) *ack {
 	w.owed, w.urgent, w.due = 0, false, time.Time{}
 	a := &ack{largest: uint16(w.largest), delay: byte(min(now.Sub(w.at)/(8*time.Millisecond), 255))}
@@ -94,7 +93,7 @@ type inbox struct {
 	refused bool              // something had no room since the last acknowledgement
 }
 
-// room says whether all of a packet's frames can be taken.
+// room reports whether all of a packet's frames fit.
 func (in *inbox) room(first uint64, frames [][]byte) bool {
 	early, bytes := len(in.early), 0
 	for i, f := range frames {
@@ -113,7 +112,7 @@ func (in *inbox) room(first uint64, frames [][]byte) bool {
 	return bytes == 0 && early == len(in.early) || in.held+bytes <= maxQueueBytes && early <= maxQueueFrames && in.waiting < maxQueueBytes && len(in.ready) < maxQueueFrames
 }
 
-// take takes frames in. They are copied.
+// take adds copies of frames to the inbox.
 func (in *inbox) take(first uint64, frames [][]byte) {
 	for i, f := range frames {
 		n := first + uint64(i)

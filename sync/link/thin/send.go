@@ -2,20 +2,20 @@ package thin
 
 import "time"
 
-// sentPacket is one that asked for an acknowledgement and waits for it.
+// sentPacket is a sent packet that awaits its acknowledgement.
 type sentPacket struct {
 	pn          uint64
 	at          time.Time
 	size        int // with headers
-	flying      int // of it, what counts as on its way
+	flying      int // bytes that count as in flight
 	first       uint64
 	count       int // frames
 	phase       byte
 	lost        bool
-	alone       bool // nothing else was on its way
-	awake       bool // ... and much had been just before
-	patient     bool // its loss shows by the peer's sending again what it acknowledged
-	delivered   int  // when it went
+	alone       bool // nothing else was in flight
+	awake       bool // it went alone just after a drain, not an idle period
+	patient     bool // its loss shows when the peer repeats its request
+	delivered   int  // congestion.delivered when it was sent
 	deliveredAt time.Time
 }
 
@@ -57,7 +57,7 @@ func (o *outbox) unsentBytes() (n int) {
 	return n
 }
 
-// end says that nothing follows.
+// end queues the end-of-stream marker.
 func (o *outbox) end() {
 	if !o.ended {
 		o.ended = true
@@ -65,10 +65,10 @@ func (o *outbox) end() {
 	}
 }
 
-// done says whether all has been acknowledged.
+// done reports whether all frames have been acknowledged.
 func (o *outbox) done() bool { return len(o.frames) == 0 }
 
-// run gives the first frames in a row that are to be sent and fit.
+// run returns the first consecutive unsent frames that fit in room.
 func (o *outbox) run(room int) (first uint64, frames [][]byte) {
 	i := 0
 	for i < len(o.frames) && (o.frames[i].sent || o.frames[i].acked) {
@@ -77,7 +77,7 @@ func (o *outbox) run(room int) (first uint64, frames [][]byte) {
 	return o.base + uint64(i), o.fit(i, room, func(f *outFrame) bool { return !f.sent && !f.acked })
 }
 
-// oldest gives the first frames that wait for their acknowledgement, to be sent once more.
+// oldest returns the first unacknowledged frames, for a probe.
 func (o *outbox) oldest(room int) (first uint64, frames [][]byte) {
 	i := 0
 	for i < len(o.frames) && o.frames[i].acked {
@@ -86,8 +86,7 @@ func (o *outbox) oldest(room int) (first uint64, frames [][]byte) {
 	return o.base + uint64(i), o.fit(i, room, func(f *outFrame) bool { return !f.acked })
 }
 
-// fit gives frames from i on while they are wanted and fit. One that is alone takes
-// no length.
+// fit returns the wanted frames from index i that fit in room. A single frame needs no length prefix.
 func (o *outbox) fit(i, room int, wanted func(*outFrame) bool) (frames [][]byte) {
 	listed := 0
 	for ; i < len(o.frames) && len(frames) < maxPacketFrames && wanted(&o.frames[i]); i++ {
@@ -132,7 +131,7 @@ func (o *outbox) arrived(first uint64, count int) {
 	}
 }
 
-// lost wants the frames of a packet sent again, but for those that a later one carries.
+// lost queues a packet's frames for retransmission, except those that a later packet carries.
 func (o *outbox) lost(p *sentPacket) {
 	for n := p.first; n < p.first+uint64(p.count); n++ {
 		if n < o.base {

@@ -6,9 +6,8 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// allowFragments lets routers cut datagrams. By default this system forbids it and waits
-// to be told of a narrow line, which many networks don't do: full datagrams would vanish
-// there, each time, and short ones pass. A kernel that can't be asked goes on as before.
+// allowFragments lets routers fragment datagrams. By default Linux forbids that and relies on path MTU discovery, which
+// many networks break, so that full datagrams would always vanish while short ones pass. Errors are ignored.
 func allowFragments(c *net.UDPConn) {
 	raw, err := c.SyscallConn()
 	if err != nil {

@@ -4,5 +4,5 @@ package thin
 
 import "net"
 
-// allowFragments has nothing to set: other systems let routers cut datagrams.
+// allowFragments does nothing: other systems allow fragmentation by default.
 func allowFragments(*net.UDPConn) {}

@@ -20,12 +20,12 @@ import (
 	"time"
 )
 
-// MaxFrame is the longest frame, in bytes. With what is added it fits a datagram.
+// MaxFrame is the longest frame in bytes. With its headers it fits a datagram.
 const MaxFrame = 1200
 
-// Window is how many bytes suit the line, sent and not acknowledged by whoever reads
-// them: twice what a line of 64 kbit/s and 1.5 s holds, so that it isn't idle while a
-// lost packet is sent again. On slower lines Line.Room holds back what has no place.
+// Window is how many bytes should be in flight without the reader's acknowledgement. It is twice the bandwidth-delay
+// product at 64 kbit/s and 1.5 s, so that a retransmission doesn't idle the link. On slower links, Line.Room holds the
+// excess back.
 const Window = 32 << 10
 
 // Limits and times; THIN.md has the table.
@@ -42,12 +42,12 @@ const (
 	ackEvery      = 2
 	ackPatient    = 100 * time.Second      // of a patient packet: less than keepAlive, whose place it takes
 	patience      = 2 * time.Minute        // of its sender
-	holdCall      = 50 * time.Millisecond  // a call waits for the first frames
-	holdAnswer    = 200 * time.Millisecond // an answer does
+	holdCall      = 50 * time.Millisecond  // how long a handshake waits for the first frames
+	holdAnswer    = 200 * time.Millisecond // the same for a response
 	firstRTO      = 3 * time.Second        // before anything was measured
 	minRTO        = 400 * time.Millisecond
-	maxRTO        = 15 * time.Second  // to which waits in vain grow: a third of all exchanges fails
-	linger        = 2 * maxRTO        // after both have said all, at least: two of the peer's probes
+	maxRTO        = 15 * time.Second  // cap on the backoff, since a third of all exchanges fail
+	linger        = 2 * maxRTO        // least wait after a clean close: two of the peer's probes
 	keepAlive     = 110 * time.Second // NATs keep a UDP mapping for 2 min at least (RFC 4787, REQ-5)
 	keepAlivePing = 3                 // each third asks for an answer
 	idleMax       = 10 * time.Minute
@@ -59,10 +59,10 @@ const (
 	ackWindow     = 64
 	seenInitials  = 4096
 	maxPeerLines  = 4 // that one peer has made
-	maxPending    = 2 // of a peer that has a line already: calls not yet confirmed
+	maxPending    = 2 // unconfirmed handshakes from a peer that is already connected
 )
 
-// DefaultStall is how long a line may stand still.
+// DefaultStall is the default timeout for a connection that makes no progress.
 const DefaultStall = 120 * time.Second
 
 // Errors of this package, for errors.Is.
@@ -76,7 +76,7 @@ var (
 	ErrNotOurs   = errors.New("no certificate for the peer's key")
 )
 
-// Datagram is one to send.
+// Datagram is a UDP payload and its destination.
 type Datagram struct {
 	To netip.AddrPort
 	B  []byte
