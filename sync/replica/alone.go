@@ -13,41 +13,40 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Order says what a bundle should contain.
+// Order is a request for one part of a bundle.
 type Order struct {
 	To      []crdt.Device                  // its readers, whose certificates are known here
-	From    map[crdt.LogID]reconcile.Known // where earlier parts of the same order end
+	From    map[crdt.LogID]reconcile.Known // where the bundle's earlier parts end
 	Room    int                            // bytes for the messages
-	Counter uint64                         // of the parts before; 0: the next
-	// After begins where the readers' couriers got what is still on its way, instead of
-	// where the readers' own words end: what didn't fit on the last stick.
+	Counter uint64                         // the earlier parts' number; 0 for a new bundle
+	// After starts from what is already in transit instead of what the readers have confirmed, to write what didn't fit
+	// on the previous drive.
 	After  bool
-	Heads  bool             // what is held here is stated
-	Answer reconcile.Answer // of reading what the only reader wrote
-	// Enclosed are attachments that earlier parts of the same order hadn't to their end.
+	Heads  bool             // also state this node's heads
+	Answer reconcile.Answer // the reply to the single reader's last bundle
+	// Enclosed are the attachments that earlier parts didn't finish.
 	Enclosed []reconcile.Content
 }
 
-// Written is half a session, written down.
+// Written is the content of one bundle part: the messages of a one-way sync session.
 type Written struct {
 	Scopes   []crdt.Scope
 	Messages [][]byte
-	Sent     map[crdt.LogID]reconcile.Known // how far the logs go with it
-	Signed   []crdt.Scope                   // of which it has this device's receipt
-	// Enclosed are attachments that aren't in it to their end, and from where on.
+	Sent     map[crdt.LogID]reconcile.Known // the readers' heads once it has arrived
+	Signed   []crdt.Scope                   // scopes for which it has this device's receipt
+	// Enclosed are the unfinished attachments, each with the offset at which to continue.
 	Enclosed []reconcile.Content
-	Whole    int    // attachments that are
+	Whole    int    // attachments written to their end
 	Entries  uint64 // above what the readers are known to hold
-	Items    int    // messages beside the word of how this side stands
-	Counter  uint64 // of what was written for these readers
+	Items    int    // messages, as counted by reconcile.Session.Wrote
+	Counter  uint64 // the bundle's number for these readers
 	Known    bool   // the readers are known to hold this device's certificate
-	Full     bool   // the room was too small for all that there is
-	// Unfinished: what was written last for these readers had no room for all.
+	Full     bool   // not everything fitted
+	// Unfinished is set if the previous bundle for these readers was full.
 	Unfinished bool
 }
 
-// Write writes down what the readers lack, as a session would send it. Only Carry makes
-// the replica remember it.
+// Write returns the messages with what the readers lack, as a session would send them. It records nothing; Carry does.
 func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 	seen, err := r.look(ctx)
 	if err != nil {
@@ -120,7 +119,7 @@ func (r *Replica) written(ctx context.Context, s *reconcile.Session) (messages [
 	}
 }
 
-// carriedByAll is how far the logs go that are on their way to every reader.
+// carriedByAll returns how far each log is in transit to all the readers.
 func carriedByAll(readers []reconcile.Reader) map[crdt.LogID]reconcile.Known {
 	var all map[crdt.LogID]reconcile.Known
 	for i, reader := range readers {
@@ -146,9 +145,8 @@ func carriedByAll(readers []reconcile.Reader) map[crdt.LogID]reconcile.Known {
 	return all
 }
 
-// Carry notes that what was written is durable on the stick and on its way to its
-// readers. It counts as carried, not as arrived, and is written again until the readers
-// confirm it. While there is a line to a reader, only the line counts.
+// Carry records that w is durably on a drive, in transit to its readers. It is written again until they confirm it. The
+// memory of a reader that is connected now is left to its session.
 func (r *Replica) Carry(to []crdt.Device, w *Written) error {
 	for _, d := range to {
 		err := r.amend(d, func(m *reconcile.Memory) *reconcile.Memory {
@@ -171,7 +169,7 @@ func (r *Replica) Carry(to []crdt.Device, w *Written) error {
 	return nil
 }
 
-// Carried is how many entries are on their way to a device and not known to have arrived.
+// Carried returns how many entries are in transit to a device and not yet confirmed.
 func (r *Replica) Carried(to crdt.Device) (entries uint64, err error) {
 	reader, _, err := r.reader(to)
 	if err != nil || reader.Memory == nil {
@@ -183,26 +181,25 @@ func (r *Replica) Carried(to crdt.Device) (entries uint64, err error) {
 	return entries, nil
 }
 
-// Carrying is half a session that a device wrote. The signature over it has been
-// verified.
+// Carrying is the content of a received bundle part, whose signature has been verified.
 type Carrying struct {
 	By          crdt.Device
 	Certificate []byte
 	Counter     uint64
-	Readers     int // for how many it was written
+	Readers     int // number of recipients
 	Scopes      []crdt.Scope
 	Messages    [][]byte
 }
 
-// Took says what was taken in.
+// Took is the result of importing a bundle part.
 type Took struct {
 	Entries, Receipts int
-	Pieces            int // of attachments, that were new
+	Pieces            int // new pieces of attachments
 	Answer            reconcile.Answer
 }
 
-// Take takes in what a device wrote, with the same checks as in a session. What it took
-// is durable when it returns. A *reconcile.Refusal says why the rest isn't taken.
+// Take imports a bundle part, with the same checks as a session. What it accepted is durable when it returns. A
+// *reconcile.Refusal says why the rest was refused.
 func (r *Replica) Take(ctx context.Context, c Carrying) (took Took, err error) {
 	if err := r.refuseBlocked(c.By); err != nil {
 		return took, err
@@ -261,17 +258,17 @@ func (r *Replica) config() reconcile.Config {
 	}
 }
 
-// counts has the numbers of what was written for a device, and of what was read of it.
+// counts holds the numbers of the last bundles written for a device and read from it.
 type counts struct {
 	_       struct{} `cbor:",toarray"`
 	Out, In uint64
-	Full    bool // there was no room for all of what was written last
+	Full    bool // the last bundle written was full
 	Owed    []owed
-	Under   crdt.Incarnation // of the device, as In was counted
-	Before  []numbered       // the highest under others, the latest last
+	Under   crdt.Incarnation // the device's incarnation to which In belongs
+	Before  []numbered       // the highest under its other incarnations, latest last
 }
 
-// numbered is a place in the order in which a device wrote under one incarnation.
+// numbered is a bundle's number within its writer's incarnation.
 type numbered struct {
 	_       struct{} `cbor:",toarray"`
 	Under   crdt.Incarnation
@@ -281,9 +278,7 @@ type numbered struct {
 // maxBefore bounds the incarnations of a device that are remembered.
 const maxBefore = 8
 
-// old says whether something that the device wrote later has already been read. What it
-// writes under an incarnation that isn't known here counts as new, however low its
-// number.
+// old reports whether a later bundle from the device was already read. One from an unknown incarnation is always new.
 func (c *counts) old(at numbered) bool {
 	if at.Under == c.Under {
 		return at.Counter < c.In
@@ -291,7 +286,7 @@ func (c *counts) old(at numbered) bool {
 	return slices.ContainsFunc(c.Before, func(b numbered) bool { return b.Under == at.Under && at.Counter <= b.Counter })
 }
 
-// read notes what was read, and which attachments the device asked for in it.
+// read records a bundle that was read, and the attachments that it asked for.
 func (c *counts) read(at numbered, asked []reconcile.Content) {
 	if c.old(at) {
 		return
@@ -316,7 +311,7 @@ func (r *Replica) reader(d crdt.Device) (reconcile.Reader, counts, error) {
 	return reconcile.Reader{Certificate: cert, Memory: m}, r.counts(d), err
 }
 
-// memory is what is remembered of a device. If it can't be read, it is dropped.
+// memory returns what is remembered of a device, or nil if that can't be decoded.
 func (r *Replica) memory(d crdt.Device) (*reconcile.Memory, error) {
 	if r.cfg.Notes == nil {
 		return nil, nil
@@ -329,8 +324,7 @@ func (r *Replica) memory(d crdt.Device) (*reconcile.Memory, error) {
 	return m, ignore(err)
 }
 
-// counts are the numbers that are kept of a device. If they can't be read, they are
-// dropped, as they only save bytes.
+// counts returns a device's bundle counters. Unreadable ones are dropped, as they only save bytes.
 func (r *Replica) counts(d crdt.Device) counts {
 	if r.cfg.Notes == nil {
 		return counts{}
@@ -370,8 +364,7 @@ func (r *Replica) putCounts(d crdt.Device, c counts) error {
 	return r.cfg.Notes.PutNote(d, noteCarried, b)
 }
 
-// amend changes what is remembered of a device, unless a line to it is up: then its
-// session remembers something newer.
+// amend changes what is remembered of a device, unless it is connected: its session then has a newer memory.
 func (r *Replica) amend(d crdt.Device, change func(*reconcile.Memory) *reconcile.Memory) error {
 	if r.cfg.Notes == nil {
 		return nil
@@ -393,8 +386,8 @@ func (r *Replica) amend(d crdt.Device, change func(*reconcile.Memory) *reconcile
 	return r.cfg.Notes.PutNote(d, noteMemory, b)
 }
 
-// gaveWay notes that a log has another history here from a segment on: other devices than the one
-// that brought it may have what was here before, and are offered it anew from there.
+// gaveWay records that a segment replaced this node's history of a log. Devices other than its sender may have the old
+// history, so they are offered the log again from that point.
 func (r *Replica) gaveWay(s *wire.Segment, by crdt.Device) error {
 	for _, c := range r.cfg.Directory.All() {
 		m, err := r.memory(c.Device)

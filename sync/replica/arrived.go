@@ -7,23 +7,21 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Arrivals are Files that also know which attachments the province holds. A node whose
-// Files don't know it neither asks nor tells.
+// Arrivals is an optional extension of Files that tracks which attachments have reached the province. Without it, a
+// node neither asks nor answers that question.
 type Arrivals interface {
-	// Unsure gives at most so many to which records of these scopes point and that the
-	// province isn't known to hold.
+	// Unsure returns up to most attachments of these scopes' records that the province isn't known to have.
 	Unsure(scopes []crdt.Scope, most int) ([][32]byte, error)
-	// There gives those of some that the province is known to hold and to which records of
-	// these scopes point.
+	// There returns those of hashes that belong to these scopes' records and that the province is known to have.
 	There(scopes []crdt.Scope, hashes [][32]byte) ([][32]byte, error)
-	// Arrived notes that the province holds them.
+	// Arrived records that the province has these attachments.
 	Arrived(hashes [][32]byte) error
 }
 
-// mostUnsure is how many attachments one look asks for.
+// mostUnsure is how many attachments are asked about at a time.
 const mostUnsure = 256
 
-// shared are the scopes that the peer may know of.
+// shared returns the scopes that the peer may read.
 func (d *drive) shared() []crdt.Scope {
 	peer, known := d.s.Peer()
 	return slices.DeleteFunc(slices.Clone(d.r.cfg.Scopes), func(s crdt.Scope) bool { return !known || !peer.Covers(s) })

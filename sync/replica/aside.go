@@ -4,29 +4,29 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// Asides are what this node and its peers tell each other beside the entries, such as how they
-// are (sync/fleet). The methods are called from several goroutines at once.
+// Asides supplies and receives the messages that nodes exchange besides entries, such as heartbeats (sync/fleet). Its
+// methods are called concurrently.
 type Asides interface {
-	// Talk begins to speak with a peer over a line.
+	// Talk starts the exchange with a peer for one sync session.
 	Talk(peer crdt.Device) Talk
-	// Write gives what is to go to a device in a bundle, in at most so many words.
+	// Write returns up to most messages for a bundle to a device.
 	Write(to crdt.Device, most int) ([][]byte, error)
-	// Read takes what a device wrote in one.
+	// Read handles a message from a device's bundle.
 	Read(by crdt.Device, word []byte) error
 }
 
-// Talk is one side of it, as long as a session lasts.
+// Talk is this node's side of an exchange of [Asides] during one sync session.
 type Talk interface {
-	// Next gives the next word for the peer; nil: there is none now. It is asked often. idle says
-	// that nothing else is on its way, so that a word which can wait may be said.
+	// Next returns the next message for the peer, or nil for now. It is called often. idle is set if nothing else is
+	// being sent, so that a low-priority message may go.
 	Next(idle bool) ([]byte, error)
-	// Heard takes the peer's word.
+	// Heard handles a message from the peer.
 	Heard(word []byte) error
-	// Close ends it. met says whether the peer spoke at all.
+	// Close ends the exchange. met is whether the peer sent anything at all.
 	Close(met bool)
 }
 
-// Speak has every session ask for what there is to say.
+// Speak wakes every session, so that it calls Talk.Next again.
 func (r *Replica) Speak() {
 	r.fetching.mu.Lock()
 	defer r.fetching.mu.Unlock()
@@ -36,7 +36,7 @@ func (r *Replica) Speak() {
 // mostWritten is how many asides a bundle has room for.
 const mostWritten = 16
 
-// say says the next aside. It says whether there was one.
+// say sends the next aside, and reports whether there was one.
 func (d *drive) say() bool {
 	if d.talk == nil || d.own != nil {
 		return false
@@ -52,7 +52,7 @@ func (d *drive) say() bool {
 	return true
 }
 
-// aside takes what the peer said, over a line or in a bundle.
+// aside handles an aside from a session or a bundle.
 func (d *drive) aside(word []byte) {
 	var err error
 	switch {
@@ -64,7 +64,7 @@ func (d *drive) aside(word []byte) {
 	d.answer(err, d.s.Kept)
 }
 
-// asides are those for the only reader of a bundle, once in each.
+// asides returns the asides for the first part of a bundle with a single reader.
 func (r *Replica) asides(o Order) ([][]byte, error) {
 	if r.cfg.Asides == nil || o.From != nil || len(o.To) != 1 {
 		return nil, nil

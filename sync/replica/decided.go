@@ -8,17 +8,15 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Checkpoints are what a hub has decided, as far as a node knows. The methods are called
-// from several goroutines at once.
+// Checkpoints is a node's store of the hub's checkpoints. Its methods are called concurrently.
 type Checkpoints interface {
-	// Newest names the newest that is held of a scope; zero: none.
+	// Newest returns a scope's newest stored checkpoint, or the zero value.
 	Newest(scope crdt.Scope) (reconcile.Checkpoint, error)
-	// Chain gives those after one that somebody holds, in at most so many bytes, signed
-	// by most of the group that counts here (identity.ChainTo); nil: there are none.
+	// Chain returns the checkpoints that follow after, in at most most bytes and signed by a majority of the current
+	// group (see identity.ChainTo). It returns nil if there are none.
 	Chain(scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error)
-	// Believe obeys and keeps checkpoints whose signatures were verified: when it returns
-	// nil they are durable, and Config.Cut says what they say. A *reconcile.Refusal says
-	// that they don't fit what is held.
+	// Believe applies and stores verified checkpoints. When it returns nil they are durable, and Config.Cut reflects
+	// them. A *reconcile.Refusal means that they conflict with the stored ones.
 	Believe(ctx context.Context, b reconcile.Believe) error
 	// StoreGroup keeps a verified certificate of a hub's group durably, so that it is in
 	// Config.Directory again after a restart.
@@ -40,8 +38,8 @@ func (d *drive) decide(ctx context.Context, a reconcile.Action) {
 	}
 }
 
-// keepGroup keeps a group's certificate, if there is one. It is believed before it is
-// durable, as the root has signed it: if a crash loses it, it comes again.
+// keepGroup stores a group's certificate, if there is one. It is trusted before it is durable: it is signed, and is
+// sent again if a crash loses it.
 func (d *drive) keepGroup(cert []byte) error {
 	if cert == nil || d.r.cfg.Checkpoints == nil {
 		return nil

@@ -8,25 +8,24 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Parcels are Files that bundles can carry. A node whose Files aren't Parcels carries no
-// attachments, and takes none in.
+// Parcels is an optional extension of Files for attachments in bundles. Without it, a node's bundles neither export nor
+// import attachments.
 type Parcels interface {
 	Files
-	// Named gives the attachments to which the entries of a segment point.
+	// Named returns the attachments that a segment's entries refer to.
 	Named(seg *wire.Segment) ([][32]byte, error)
-	// Have gives how much of one lies here, and whether that is all.
+	// Have returns how many bytes of an attachment are stored, and whether it is complete.
 	Have(hash [32]byte) (bytes uint64, whole bool, err error)
 }
 
-// owed is an attachment that still has to go to a device, although the entries that point
-// to it may have gone.
+// owed is an attachment that must still be sent to a device, although its entries may have been.
 type owed struct {
 	_     struct{} `cbor:",toarray"`
 	Hash  [32]byte
-	Has   uint64 // bytes that the device has, by its own word
-	Sent  uint64 // where what was given to couriers ends
-	Asked bool   // the device asked for it; else it had no room with its entries
-	Whole bool   // it was given to a courier to its end
+	Has   uint64 // bytes that the device says it has
+	Sent  uint64 // bytes already written to bundles
+	Asked bool   // the device asked for it; otherwise it didn't fit with its entries
+	Whole bool   // it was written to its end
 }
 
 // Bounds of what is remembered of attachments that are owed to one device.
@@ -48,8 +47,7 @@ func newParcel(r *Replica, o Order) *parcel {
 	return &parcel{files: files, o: o, first: o.Enclosed, r: r}
 }
 
-// owed begins with what is owed to a reader. What goes on where the last stick was full
-// begins where that ends.
+// owed queues the attachments owed to a reader. With Order.After, they continue where the previous drive ended.
 func (p *parcel) owed(all []owed) {
 	if p.files == nil || p.o.From != nil { // an earlier part has begun with it
 		return
@@ -69,7 +67,7 @@ func (p *parcel) owed(all []owed) {
 // mostAsked is how many attachments one reader is asked for at a time.
 const mostAsked = 64
 
-// lacked is what a bundle asks of its only reader, once in each bundle.
+// lacked returns the attachments to request, in the first part of a bundle with a single reader.
 func (p *parcel) lacked() (all []reconcile.Content, err error) {
 	if p.files == nil || p.o.From != nil || p.o.After || len(p.o.To) != 1 {
 		return nil, nil
@@ -90,7 +88,7 @@ func (p *parcel) lacked() (all []reconcile.Content, err error) {
 	return all, nil
 }
 
-// readBy are the scopes that a device may read; none if it has no certificate.
+// readBy returns the scopes that a device may read, which are none without a certificate.
 func (r *Replica) readBy(d crdt.Device) []crdt.Scope {
 	reader, ok := r.cfg.Directory.ByDevice(d)
 	return slices.DeleteFunc(slices.Clone(r.cfg.Scopes), func(s crdt.Scope) bool { return !ok || !reader.Covers(s) })
@@ -146,7 +144,7 @@ func (f *fetching) seize(d *drive, hash [32]byte) bool {
 		return false
 	}
 	f.by[hash] = claim{d, now}
-	d.began = 1 // whose fault it is that the whole is wrong isn't known
+	d.began = 1 // so that no peer is blamed for a wrong hash
 	return true
 }
 
@@ -157,7 +155,7 @@ func (f *fetching) release(d *drive) {
 	f.drop(d)
 }
 
-// carriedOwed is what is still owed once w is on its way.
+// carriedOwed returns what is still owed once w is in transit.
 func carriedOwed(before []owed, w *Written) (now []owed) {
 	left := map[[32]byte]uint64{}
 	for _, c := range w.Enclosed {
@@ -181,9 +179,8 @@ func carriedOwed(before []owed, w *Written) (now []owed) {
 	return now
 }
 
-// askedOwed is what is owed after the newest word of a device: what it asks for, and what
-// no courier has been given yet. With again, the earlier requests come from another part
-// of the same word, and stand.
+// askedOwed returns what is owed after a device's newest bundle: what it asks for, and what was never written out. With
+// again, the earlier requests came from another part of the same bundle, and are kept.
 func askedOwed(before []owed, asked []reconcile.Content, again bool) (now []owed) {
 	for _, c := range asked {
 		now = append(now, owed{Hash: c.Hash, Has: c.Have, Sent: c.Have, Asked: true})

@@ -10,23 +10,21 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Files are a node's attachments. The methods are called from several goroutines at once,
-// but never with two pieces of one attachment.
+// Files is a node's store of attachments. Its methods are called concurrently, but never with two pieces of one
+// attachment.
 type Files interface {
-	// Lacks gives one that records of these scopes point to and that isn't held,
-	// other than those; nil: there is none.
+	// Lacks returns a missing attachment that records of these scopes refer to and that isn't in except, or nil.
 	Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error)
-	// Piece gives at most so many bytes of one from an offset, and the length of the
-	// whole; none if it isn't held, or no record of these scopes points to it.
+	// Piece returns up to most bytes of an attachment from offset, and its total size. It returns no bytes if the
+	// attachment isn't stored, or no record of these scopes refers to it.
 	Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most int) (b []byte, total uint64, err error)
-	// Append keeps a piece durably behind those that are held. The last one ends in a
-	// comparison with the hash. A *reconcile.Refusal says that it wasn't taken, and
-	// leaves the session as it is.
+	// Append durably stores an attachment's next piece, and checks the hash after the last. A *reconcile.Refusal
+	// refuses the piece without ending the session.
 	Append(hash [32]byte, offset, total uint64, b []byte) error
 }
 
-// maxFetching is how many sessions fetch attachments at the same time. One that has
-// had no piece for so long may be overtaken by another.
+// maxFetching is how many sessions fetch attachments at a time. One that has had no piece for fetchPatience may be
+// overtaken by another.
 const (
 	maxFetching   = 8
 	fetchPatience = 2 * time.Minute
@@ -35,7 +33,7 @@ const (
 // maxSpoiled bounds how many peers are remembered whose attachments were refused.
 const maxSpoiled = 1024
 
-// fetching says which session fetches which attachment, so that no two fetch the same.
+// fetching tracks which session fetches which attachment, so that no two fetch the same.
 type fetching struct {
 	mu      sync.Mutex
 	by      map[[32]byte]claim
@@ -59,8 +57,7 @@ func newFetching() *fetching {
 	return &fetching{by: map[[32]byte]claim{}, spoiled: map[spoilt]bool{}, drives: map[*drive][][32]byte{}}
 }
 
-// join has a session hear of what arrives. leave ends that, and lets others fetch what
-// the session was fetching.
+// join subscribes a session to newly arrived attachments. leave unsubscribes it, and releases its claim.
 func (f *fetching) join(d *drive) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -92,7 +89,7 @@ func (f *fetching) wake(but *drive) {
 		}
 		select {
 		case d.more <- struct{}{}:
-		default: // it is about to
+		default: // already woken
 		}
 	}
 }
@@ -111,7 +108,7 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 		}
 	}
 	if len(except)-len(a.Except) >= maxFetching {
-		return nil, nil // who has done wakes it
+		return nil, nil // a session that finishes wakes this one
 	}
 	for s := range f.spoiled {
 		if s.peer == d.p {
@@ -138,7 +135,8 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	defer f.mu.Unlock()
 	var refusal *reconcile.Refusal
 	switch whole := a.Offset+uint64(len(a.Bytes)) == a.Total; {
-	case errors.As(err, &refusal) && refusal.Code == reconcile.Unavailable: // the disk's trouble: it would be fetched over and over
+	// a disk problem: pause, or it would be fetched over and over
+	case errors.As(err, &refusal) && refusal.Code == reconcile.Unavailable:
 		f.by[a.Hash] = claim{nil, d.r.cfg.Now()}
 		return err
 	case refusal != nil && d.began == 0:
@@ -159,7 +157,7 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	return err
 }
 
-// Came tells peers that asked in vain for a file that it has come here by another way.
+// Came announces an attachment that arrived outside the sessions, to peers that asked for it earlier.
 func (r *Replica) Came(hash [32]byte) {
 	f := r.fetching
 	f.mu.Lock()
@@ -170,7 +168,7 @@ func (r *Replica) Came(hash [32]byte) {
 	f.wake(nil)
 }
 
-// came is what has arrived since a session last asked.
+// came returns the attachments that have arrived since the session last asked.
 func (f *fetching) came(d *drive) [][32]byte {
 	f.mu.Lock()
 	defer f.mu.Unlock()

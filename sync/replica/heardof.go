@@ -2,8 +2,8 @@ package replica
 
 import "github.com/vungxa/vungxa/crdt"
 
-// HasHeard is the newest checkpoint of a scope that a device is known to hold, as far as it
-// was met over a line or a stick; zero: none.
+// HasHeard returns the newest checkpoint of a scope that a device is known to have, from its sessions and bundles with
+// this node. It is zero if there is none.
 func (r *Replica) HasHeard(d crdt.Device, scope crdt.Scope) (crdt.Cite, error) {
 	m, err := r.memory(d)
 	if m == nil || err != nil {

@@ -43,7 +43,7 @@ func (d *drive) recall(c *reconcile.Config) {
 // againEvery is how long items that a peer refuses are held back from it.
 const againEvery = 24 * time.Hour
 
-// again says whether refused items should be offered to the peer again.
+// again reports whether refused items should be offered to the peer again.
 func (p *peer) again(now time.Time) bool {
 	if !p.offered.IsZero() && now.Sub(p.offered).Abs() < againEvery {
 		return false
@@ -114,14 +114,14 @@ func (d *drive) rememberLater(m *reconcile.Memory) error {
 func (d *drive) encodeMemory(m *reconcile.Memory) []byte {
 	d.r.noteHeld(d.p, m)
 	b, err := m.Encode()
-	if err != nil { // more logs than it holds: then every session begins anew
+	if err != nil { // too many logs, so every session starts without a memory
 		d.r.cfg.Logger.Info("the notes on a peer can't be kept and are dropped", "peer", d.p.Device, "error", err)
 		return nil
 	}
 	return b
 }
 
-// soon has the memory stored a while after something was heard.
+// soon schedules storing the memory, unless that is already scheduled.
 func (d *drive) soon() {
 	if d.keep == nil && d.r.cfg.Notes != nil {
 		d.keep = time.After(memoryEvery)

@@ -6,10 +6,9 @@ import (
 	"time"
 )
 
-// Nearby says that the device with this key can be called at an address, until the next
-// start. A device that isn't in the Config becomes a peer if Config.Meets agrees. Of two
-// devices that find each other the one with the smaller key calls; a peer that also has
-// an address in the Config is called at both in turn.
+// Nearby reports a local address at which the device with this key was discovered. It is kept until the next start. A
+// device that isn't in the Config becomes a peer if Config.Meets agrees. Of two devices that find each other, the one
+// with the smaller key dials. A peer that also has a configured address is dialled at both in turn.
 func (r *Replica) Nearby(key ed25519.PublicKey, address string) error {
 	p := r.byKey(key)
 	if p == nil {
@@ -24,7 +23,7 @@ func (r *Replica) Nearby(key ed25519.PublicKey, address string) error {
 		r.announce()
 	}
 	if p.Address == "" && bytes.Compare(r.ownKey, key) > 0 {
-		return nil // it calls
+		return nil // the peer dials
 	}
 	p.found(address)
 	return nil
@@ -49,7 +48,7 @@ func (r *Replica) meets(key ed25519.PublicKey) (Peer, bool) {
 	return r.cfg.Meets(key)
 }
 
-// caller is the peer that has called; nil if it isn't welcome.
+// caller returns the peer for an incoming connection's key, or nil if it isn't accepted.
 func (r *Replica) caller(key ed25519.PublicKey) *peer {
 	if p := r.byKey(key); p != nil {
 		return p
@@ -59,13 +58,13 @@ func (r *Replica) caller(key ed25519.PublicKey) *peer {
 		return nil
 	}
 	if err := r.add(met); err != nil {
-		return r.byKey(key) // it was found at this moment
+		return r.byKey(key) // it was added concurrently
 	}
 	r.announce()
 	return r.byKey(key)
 }
 
-// found notes where the peer was heard, and calls a new place at once.
+// found records a discovered address, and dials a new one at once.
 func (p *peer) found(address string) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -77,7 +76,7 @@ func (p *peer) found(address string) {
 	p.nudge()
 }
 
-// place is where to call the peer now; "": nowhere.
+// place returns the address to dial now, or "" if there is none.
 func (p *peer) place() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()

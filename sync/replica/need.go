@@ -9,53 +9,47 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Log is what a replica needs of the node's logs. The methods are called from several
-// goroutines at once, and each call sees everything that was durable before it.
+// Log is the node's store of logs and receipts, as a replica needs it. Its methods are called concurrently, and each
+// call sees everything that was durable before it.
 type Log interface {
-	// Heads gives the sealed head of every log of the scope that is held, at
-	// least one entry each, up to which nothing is missing; what is unsealed of the
-	// node's own is sealed first. A head goes back when a hole is found below it:
-	// then Ingest is given what was held there again. The map is the caller's.
+	// Heads returns the sealed head of each non-empty log of the scope, up to which nothing is missing. It first seals
+	// the node's own logs. A head goes back if a hole is found below it, and Ingest then receives those entries again.
+	// The caller owns the map.
 	Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error)
 
-	// Segment gives the entries from after+1 to a stored seal at or below upTo (0:
-	// anywhere), as many as the limits of package wire allow; nil if there is no such
-	// seal above after. So a node seals often enough that the entries between two
-	// seals fit a segment.
+	// Segment returns the entries from after+1 to a stored seal at or below upTo (0 for no limit), as many as package
+	// wire allows, or nil if there is no such seal. A node must therefore seal often enough that the entries between
+	// two seals fit a segment.
 	Segment(log crdt.LogID, after, upTo uint64) (*wire.Segment, error)
 
-	// Entry gives an entry in its carried form; nil if it isn't held.
+	// Entry returns an entry in its carried form, or nil if it isn't stored.
 	Entry(log crdt.LogID, seq uint64) ([]byte, error)
 
-	// Salt gives the salt of a span of a log; nil if it isn't held.
+	// Salt returns the salt of a span of a log, or nil if it isn't stored.
 	Salt(log crdt.LogID, span uint64) (*wire.Salt, error)
 
-	// HashAt gives the chain hash of a log at a seq from 1; false if it isn't held.
-	// Where compaction has left no hash it is reconcile.Gone.
+	// HashAt returns a log's chain hash at a seq from 1, or false if that entry isn't stored. It returns reconcile.Gone
+	// if compaction has removed the hash.
 	HashAt(log crdt.LogID, seq uint64) (crdt.Hash, bool, error)
 
-	// Receipts gives the receipts stored for the scope: one a signer, this
-	// node's own included.
+	// Receipts returns the scope's stored receipts, one per signer, including this node's own.
 	Receipts(scope crdt.Scope) ([]*identity.Receipt, error)
 
-	// StoreReceipt keeps a verified receipt durably, in place of the one that it
-	// holds of the same signer and scope, unless reconcile.Newer says that the
-	// one held is newer: sessions with two peers may store at the same time.
+	// StoreReceipt durably stores a verified receipt, if by reconcile.Newer it replaces the one of the same signer and
+	// scope. It must check that itself, because two sessions may store at the same time.
 	StoreReceipt(r *identity.Receipt) error
 
 	// StoreCertificate keeps a verified device certificate durably, so that it is
 	// in Config.Directory again after a restart.
 	StoreCertificate(cert []byte) error
 
-	// GiveWay takes back what is held of a segment's log where that is another history,
-	// from where they part on, durably. What was saved there isn't lost: if it is this
-	// device's, it is saved again in logs of another name, with its old times and authors,
-	// and else kept aside for a person.
+	// GiveWay durably removes the stored entries of a segment's log from the point where they fork from it. They aren't
+	// lost: this device's own are saved again in new logs, with their old times and authors, and others' are kept aside
+	// for a person.
 	GiveWay(segment *wire.Segment) error
 
-	// Changed gives a channel that is closed at the next change of heads or
-	// receipts, before the call that made it returns; the same one until then.
-	// Whoever wants to miss nothing asks for it before reading.
+	// Changed returns a channel that is closed at the next change of heads or receipts, before the call that made the
+	// change returns. Until then it returns the same channel. To miss no change, call it before reading.
 	Changed() <-chan struct{}
 }
 
@@ -78,17 +72,17 @@ type ScopedLog interface {
 // incarnation. On a hub, Ingest proposes the segments to raft.
 type Ingest func(ctx context.Context, segments []*wire.Segment) error
 
-// Sign makes this node's receipt for a scope at these heads, on a hub with its epoch and
-// the raft index that it has applied. It doesn't store the receipt.
+// Sign returns this node's signed receipt for a scope at these heads, without storing it. A hub's receipt has its epoch
+// and applied Raft index.
 type Sign func(ctx context.Context, scope crdt.Scope, heads []identity.LogHead) (*identity.Receipt, error)
 
-// Notes keeps what a replica remembers of a peer, and the parts that have come of long
-// items. None of it is relied on, and all of it may be lost.
+// Notes stores what a replica remembers of each peer, and partly received items. None of it is relied on, and all of it
+// may be lost.
 type Notes interface {
-	// Note gives what is kept of a peer under a name; nil: nothing.
+	// Note returns a peer's note of that name, or nil.
 	Note(peer crdt.Device, name string) ([]byte, error)
-	// PutNote keeps it durably and sealed, in place of what was kept; empty: nothing
-	// is kept any more. It is at most a little over 1 MiB, under one of eight names.
+	// PutNote replaces a note, durably and encrypted; an empty value deletes it. A value has at most a little over 1
+	// MiB, and there are at most eight names.
 	PutNote(peer crdt.Device, name string, value []byte) error
 }
 
@@ -99,15 +93,14 @@ type DeferredNotes interface {
 	DeferNote(peer crdt.Device, name string, value []byte) bool
 }
 
-// Hear learns when this node last had a sign of life from a device: its own words, or
-// entries or receipts of it that another device brought.
+// Hear is told of each sign of life from a device: its own messages, or its entries or receipts relayed by another.
 type Hear interface {
-	// Heard is called often and from several goroutines; it returns at once.
+	// Heard is called often and concurrently, and must return at once.
 	Heard(device crdt.Device, atMS int64)
 }
 
-// Carrier makes connections. The peer's key is authenticated before either
-// method returns.
+// Carrier is the transport that dials and accepts connections. The peer's key is authenticated before either method
+// returns.
 type Carrier interface {
 	// Dial connects to the peer with this key at the address.
 	Dial(ctx context.Context, address string, peer ed25519.PublicKey) (Conn, error)
@@ -121,12 +114,12 @@ type Carrier interface {
 // One goroutine reads while another writes.
 type Conn interface {
 	PeerKey() ed25519.PublicKey
-	// Window is how many bytes suit the line, sent and not acknowledged.
+	// Window returns how many bytes should be in flight without an acknowledgement.
 	Window() int
 	ReadFrame() ([]byte, error)
 	// WriteFrames hands over all that is ready at once.
 	WriteFrames(frames [][]byte) error
-	// Close ends both, and unblocks a read or write that waits. What WriteFrames
-	// took before is still delivered if the line allows. It may be called twice.
+	// Close closes both directions, and unblocks a pending read or write. Frames that WriteFrames accepted are still
+	// delivered if possible. It may be called twice.
 	Close() error
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// What people read where no refusal says it.
+// The reasons shown to people when there is no refusal to show.
 var (
 	whyWaiting = reconcile.Text{VI: "Đang chờ máy kia gọi tới.", EN: "Waiting for the other machine to call."}
 	whyCalling = reconcile.Text{VI: "Đang gọi máy kia.", EN: "Calling the other machine."}
@@ -21,12 +21,12 @@ var (
 	whyRemote  = reconcile.Text{VI: "Máy kia từ chối: %s", EN: "The other machine refused: %s"}
 )
 
-// peer is one line. Its goroutine (tend) is the only one that holds sessions.
+// peer is the state of the connection to one peer. Only its goroutine (tend) runs sessions.
 type peer struct {
 	Peer
-	wake chan struct{} // holds one word that something below has changed
+	wake chan struct{} // signals a change in the fields below
 
-	offered time.Time // when what the peer didn't take was last offered again; of its goroutine
+	offered time.Time // when refused items were last offered again; only tend uses it
 
 	mu        sync.Mutex // guards what follows, and Cut
 	state     State      // but for Peer
@@ -42,7 +42,7 @@ func newPeer(p Peer) *peer {
 	return &peer{Peer: p, wake: make(chan struct{}, 1), stop: func(error) {}, state: State{Why: p.why()}}
 }
 
-// why is the reason at first.
+// why returns the reason that is shown before the first session.
 func (p Peer) why() reconcile.Text {
 	if p.Address == "" {
 		return whyWaiting
@@ -102,7 +102,7 @@ func (p *peer) kick() {
 func (p *peer) nudge() {
 	select {
 	case p.wake <- struct{}{}:
-	default: // it has been told
+	default: // already woken
 	}
 }
 
@@ -113,14 +113,14 @@ func (r *Replica) tend(ctx context.Context, p *peer) {
 		defer p.mu.Unlock()
 		p.ended = true
 		if p.incoming != nil {
-			_ = p.incoming.Close() // nobody is left to hear of it
+			_ = p.incoming.Close() // there is no caller to report to
 		}
 	}()
 	r.recallLine(p)
 	for ctx.Err() == nil {
 		conn, cut := p.take()
 		switch {
-		case conn != nil: // a line that is cut says so in a session
+		case conn != nil: // even if switched off, so that the session can say so
 			r.hold(ctx, p, conn)
 		case !cut && p.place() != "" && r.wait(p) <= 0:
 			r.call(ctx, p)
@@ -164,8 +164,7 @@ func (r *Replica) pause(ctx context.Context, p *peer, cut bool) {
 	}
 }
 
-// begin makes a context that a cut or a new connection ends. If one of them came first,
-// it has ended already.
+// begin returns a context that ends when the peer is switched off or connects again, even if that already happened.
 func (p *peer) begin(ctx context.Context) (context.Context, context.CancelCauseFunc) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	p.mu.Lock()
@@ -202,15 +201,14 @@ func (r *Replica) failed(p *peer, why reconcile.Text, err error) {
 	failures := p.failures
 	p.notBefore = r.cfg.Now().Add(r.delay(p.failures))
 	p.mu.Unlock()
-	if failures&(failures-1) == 0 { // each doubling: a wait that stays the same is not written again
+	if failures&(failures-1) == 0 { // at powers of two only, to spare writes
 		r.keepLine(p)
 	}
 	r.cfg.Logger.Debug("no session with a peer", "peer", p.Device, "error", err)
 	r.note(p, false, why, fmt.Sprint(err))
 }
 
-// spent notes that a contact has used up its budget. That isn't a failure, but the next
-// contact comes later.
+// spent records that a session has used up its budget. That isn't a failure, but it delays the next session.
 func (r *Replica) spent(p *peer, why reconcile.Text) {
 	p.mu.Lock()
 	rest := r.cfg.RetryMax
@@ -239,7 +237,7 @@ func (r *Replica) delay(failures int) time.Duration {
 	return d/2 + time.Duration(binary.BigEndian.Uint64(b[:])%uint64(d/2+1))
 }
 
-// note sets what Peers says of a line.
+// note sets the state that Peers reports for a peer.
 func (r *Replica) note(p *peer, connected bool, why reconcile.Text, detail string) {
 	p.mu.Lock()
 	same := p.state.Connected == connected && p.state.Why == why && p.state.Detail == detail

@@ -18,7 +18,7 @@ import (
 // Config is what a Replica works with. Fields must be set unless their comment says
 // otherwise.
 type Config struct {
-	Root        ed25519.PublicKey // the authority that this node believes
+	Root        ed25519.PublicKey // the root authority that this node trusts
 	Certificate []byte            // this device's own
 	Directory   *identity.Directory
 	Scopes      []crdt.Scope // to share, each covered by the certificate
@@ -29,44 +29,44 @@ type Config struct {
 	Sign        Sign
 	Hear        Hear
 	Carrier     Carrier
-	Notes       Notes                                   // nil: every session begins anew
+	Notes       Notes                                   // nil: every session starts without a memory
 	Files       Files                                   // nil: attachments stay where they are
-	Asides      Asides                                  // nil: nothing is said beside the entries
+	Asides      Asides                                  // nil: no asides, such as heartbeats
 	Checkpoints Checkpoints                             // nil: none is taken or passed on
-	Cut         func(crdt.LogID) (seq uint64, cut bool) // where devices' cuts end their logs; nil: nowhere
-	// Incarnation is that under which this device writes its logs now; nil: bundles don't say.
+	Cut         func(crdt.LogID) (seq uint64, cut bool) // where a revocation ends a log; may be nil
+	// Incarnation returns the incarnation under which this device writes now. If it is nil, bundles omit that.
 	Incarnation func() crdt.Incarnation
-	// Meets says of a device that isn't among Peers and calls, or is found nearby, whether
-	// it is a peer too; nil: none is.
+	// Meets decides whether a device that isn't in Peers, and connects or is found nearby, becomes a peer. Nil accepts
+	// none.
 	Meets func(ed25519.PublicKey) (Peer, bool)
 	// SharesRaft reports whether a peer is another member of this node's Raft group. It may be nil.
 	SharesRaft func(crdt.Device) bool
 
 	Now    func() time.Time
 	Rand   io.Reader    // for jitter
-	Logger *slog.Logger // nil: nothing is told
+	Logger *slog.Logger // nil discards the log
 
 	// RetryMin and RetryMax bound the wait between two calls of a peer: 1 s and
 	// 60 s unless set. Each failure doubles it.
 	RetryMin, RetryMax time.Duration
 
-	// Budget bounds the bytes of a contact, and Time how long it may last: past both
-	// only what is urgent goes on. 0: no limit.
+	// Budget limits a session's bytes, and Time its duration. Past either, only urgent items are sent. 0 means no
+	// limit.
 	Budget reconcile.Allowance
 	Time   time.Duration
 }
 
-// Peer is a device with which the operator wants to share. One of the two has the other's
-// address and calls; if both call, they end up with one connection.
+// Peer is a device with which the operator wants to sync. One of the two has the other's address and dials; if both do,
+// they end up with one connection.
 type Peer struct {
 	Device  crdt.Device
 	PeerKey ed25519.PublicKey
-	Address string // where to call it; "": it calls
-	Cut     bool   // the operator has cut the line
+	Address string // where to dial it; "" if it dials this node
+	Cut     bool   // the operator has switched the connection off
 	Terms   Terms  // what the operator allows on it
 }
 
-// Replica keeps in touch with the peers of its Config while Run runs.
+// Replica keeps a node in sync with its peers while Run runs. It also writes and reads the content of bundles.
 type Replica struct {
 	cfg    Config
 	own    crdt.Device
@@ -74,7 +74,7 @@ type Replica struct {
 	hub    bool // this node is a member of a province
 
 	listing sync.Mutex  // guards peers and begin
-	peers   []*peer     // those of Config, then those that were met
+	peers   []*peer     // those of Config, then those added later
 	begin   func(*peer) // tends a peer; nil while Run doesn't run
 
 	fetching   *fetching
@@ -87,7 +87,7 @@ type Replica struct {
 	scopes  map[crdt.Scope]*cachedScope // as they were last read
 }
 
-// New checks a Config.
+// New validates a Config and returns a replica, which Run starts.
 func New(cfg Config) (*Replica, error) {
 	if cfg.RetryMin <= 0 {
 		cfg.RetryMin = time.Second
@@ -155,16 +155,15 @@ func (r *Replica) find(is func(*peer) bool) *peer {
 	return nil
 }
 
-// list are the peers of now.
+// list returns the current peers.
 func (r *Replica) list() []*peer {
 	r.listing.Lock()
 	defer r.listing.Unlock()
 	return r.peers[:len(r.peers):len(r.peers)] // only ever appended to
 }
 
-// Run keeps in touch with the peers until ctx ends, which is no error, or the carrier
-// fails. When it returns, all sessions are closed and no goroutine is left. It may be
-// called only once.
+// Run syncs with the peers until ctx ends, and then returns nil, or until the carrier fails. When it returns, all
+// sessions are closed and no goroutine is left. It may be called only once.
 func (r *Replica) Run(ctx context.Context) error {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
@@ -177,7 +176,7 @@ func (r *Replica) Run(ctx context.Context) error {
 	return err
 }
 
-// tendAll begins with every peer, and with those that are met later; nil: with none any more.
+// tendAll calls begin for every peer, including those added later. Nil stops that.
 func (r *Replica) tendAll(begin func(*peer)) {
 	r.listing.Lock()
 	defer r.listing.Unlock()
@@ -217,9 +216,9 @@ func (r *Replica) accept(ctx context.Context) error {
 // ignore is for errors of closing what has ended.
 func ignore(error) error { return nil }
 
-// SetCut cuts the line to a peer, or restores it. Cutting tells the other side, closes
-// the session, and refuses calls both ways; SetCut returns before that is done. The
-// caller has to remember the cut for the next start.
+// SetCut switches the connection to a peer off, or on again. It doesn't revoke the peer. Switching off tells the peer,
+// closes the session and refuses connections both ways; SetCut returns before that is done. The caller must persist the
+// setting for the next start.
 func (r *Replica) SetCut(d crdt.Device, cut bool) error {
 	p := r.peer(d)
 	if p == nil {
@@ -230,33 +229,31 @@ func (r *Replica) SetCut(d crdt.Device, cut bool) error {
 	return nil
 }
 
-// Kick calls every peer that this node calls and that isn't connected, at once.
+// Kick skips the retry delay, so that every disconnected peer with an address is dialled at once.
 func (r *Replica) Kick() {
 	for _, p := range r.list() {
 		p.kick()
 	}
 }
 
-// State is the state of a line.
+// State is the state of the connection to one peer.
 type State struct {
 	Peer
 	Connected     bool   // a session runs
-	LastContactMS *int64 // when the peer last said anything, or was there when the line was cut here
-	// Why says why there is no session, and Detail where that came from: a place,
-	// in English, for who administers the machine.
+	LastContactMS *int64 // the peer's last message, or when this side ended the session
+	// Why explains why there is no session. Detail adds technical information in English, for the administrator.
 	Why    reconcile.Text
 	Detail string
 	// Err is why the latest call or session failed. It is nil from the moment that a session runs.
 	Err error
-	// Held are the logs that the peer doesn't take, and why.
+	// Held lists the logs that the peer refuses, and why.
 	Held map[crdt.LogID]reconcile.Held
-	// CounterBack: the peer has counted fewer contacts than before. Its store was
-	// restored, or another machine has its key.
+	// CounterBack is set if the peer's session counter went back: its store was restored, or another machine has its
+	// key.
 	CounterBack bool
 }
 
-// Peers gives the state of every line, in the order of the Config, then those that were
-// met.
+// Peers returns the state of every peer: those of the Config in order, then those added later.
 func (r *Replica) Peers() []State {
 	peers := r.list()
 	all := make([]State, len(peers))
@@ -266,9 +263,8 @@ func (r *Replica) Peers() []State {
 	return all
 }
 
-// Changed gives a channel that is closed when a line connects, ends, is cut or
-// restored, or the reason changes. Whoever wants to miss nothing asks for it
-// before Peers.
+// Changed returns a channel that is closed when a peer connects, disconnects or is switched off or on, or its Why
+// changes. To miss no change, call it before Peers.
 func (r *Replica) Changed() <-chan struct{} {
 	r.mu.Lock()
 	defer r.mu.Unlock()

@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// How long a peer may take to say who it is, and a last word to be written; and how long
-// nothing happens on a line before a contact that has used what it may is over.
+// The timeouts for the peer's first message, for writing a final refusal, and for silence once a session has used up
+// its budget.
 const (
 	helloWait = 30 * time.Second
 	grace     = 2 * time.Second
@@ -53,21 +53,21 @@ type drive struct {
 	wrote     chan struct{}
 	unwritten chan error // why writing has ended
 
-	more  chan struct{} // attachments may be asked for that were not before
-	began uint64        // how much lay here of the one that is fetched
+	more  chan struct{} // signals that there may be new attachments to fetch
+	began uint64        // bytes already stored when the current fetch began
 
-	alone             bool             // there is no line: half a session is written or read
+	alone             bool             // a bundle is being written or read
 	entries, receipts int              // stored
-	pieces            int              // of attachments, read without a line
+	pieces            int              // pieces of attachments stored from a bundle
 	held              int              // how many logs the peer doesn't take
 	confirmed         int              // chains of checkpoints that the peer has acknowledged
 	kept              []byte           // the memory as it was written last
 	deferred          bool             // it may still wait for a transaction
 	keep              <-chan time.Time // when it is written again
 	confirming        <-chan time.Time // when it is written without delay, because HasHeard reads it
-	overtime          bool             // the time of the contact is used
+	overtime          bool             // the session's time is up
 	spoke             bool             // the peer said something
-	talk              Talk             // nil: nothing is said beside the entries
+	talk              Talk             // nil without Config.Asides
 	own               error            // what went wrong on this node
 }
 
@@ -104,7 +104,7 @@ func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) {
 	}
 }
 
-// session runs a session and leaves nothing of it behind but what is remembered.
+// session runs one session, and releases everything afterwards except the stored memory.
 func (r *Replica) session(ctx context.Context, p *peer, conn Conn) (err error) {
 	running, stop := context.WithCancel(context.WithoutCancel(ctx))
 	d := &drive{
@@ -151,7 +151,7 @@ func (d *drive) open(ctx context.Context) error {
 	if d.r.cfg.Asides != nil {
 		d.talk = d.r.cfg.Asides.Talk(d.p.Device)
 	}
-	return d.remember(d.s.Memory()) // the count of contacts is durable before the peer hears it
+	return d.remember(d.s.Memory()) // the session counter must be durable before the peer sees it
 }
 
 func (d *drive) read(ctx context.Context) {
@@ -186,13 +186,13 @@ func (d *drive) write(ctx context.Context) {
 
 // loop gives the session what happens and does what it says, until it is over.
 func (d *drive) loop(ctx context.Context) error {
-	late := errSilent // why it is over when the limit is reached
+	late := errSilent // the error to return when limit fires
 	limit := time.NewTimer(helloWait)
 	defer limit.Stop()
 	spent := d.timer()
 	ended, known := ctx.Done(), false
 	for {
-		for d.say() { // with the first word, too
+		for d.say() { // asides may go with the first message too
 		}
 		if err := d.act(ctx); err != nil {
 			return err
@@ -317,7 +317,7 @@ func (d *drive) act(ctx context.Context) error {
 	return nil
 }
 
-// answer gives an answer, unless this node could find none.
+// answer calls give to answer the session, or ends the session if err is set.
 func (d *drive) answer(err error, give func()) {
 	if err != nil {
 		d.trouble(err)
@@ -385,7 +385,7 @@ func (d *drive) betweenMembers() bool {
 	return d.r.hub && peer.Role == identity.RoleHub
 }
 
-// stored answers that something of a device's was stored, or why it wasn't.
+// stored tells the session whether data from the device by was stored.
 func (d *drive) stored(err error, by crdt.Device) {
 	var refusal *reconcile.Refusal
 	switch {
@@ -402,7 +402,7 @@ func (d *drive) stored(err error, by crdt.Device) {
 	}
 }
 
-// certify keeps a certificate durably before it is believed. There may be none.
+// certify stores a certificate durably, and then trusts it. cert may be nil.
 func (d *drive) certify(cert []byte) error {
 	if cert == nil {
 		return nil
@@ -416,8 +416,7 @@ func (d *drive) certify(cert []byte) error {
 	return d.r.cfg.Directory.Learn(cert)
 }
 
-// behind says whether the view is to be read again: something was stored, and
-// nothing waits, or has waited for long.
+// behind reports whether to reread the view: something was stored, and no frame is waiting or the view is old.
 func (d *drive) behind() bool {
 	return d.dirty && d.own == nil && (len(d.frames) == 0 || d.r.cfg.Now().Sub(d.viewed).Abs() >= viewEvery)
 }
@@ -463,7 +462,7 @@ func (d *drive) trouble(err error) {
 	d.s.Refuse(reconcile.Refuse(reconcile.Unavailable, "store"))
 }
 
-// timer tells when the time of the contact is used; nil: never.
+// timer returns a channel that fires when the session's time is up, or nil if there is no limit.
 func (d *drive) timer() <-chan time.Time {
 	limit := d.r.limit(d.p)
 	if limit < 0 {
@@ -472,8 +471,7 @@ func (d *drive) timer() <-chan time.Time {
 	return time.After(limit)
 }
 
-// late lets only what is urgent go on, for as long again; then, and where the hours are
-// over, it ends the session.
+// late restricts the session to urgent items for as long again. After that, or outside the allowed hours, it ends it.
 func (d *drive) late() <-chan time.Time {
 	if d.overtime || d.p.Terms.opens(d.r.cfg.Now()) > 0 {
 		d.s.Refuse(reconcile.Refuse(reconcile.Budget, "time"))
@@ -484,9 +482,8 @@ func (d *drive) late() <-chan time.Time {
 	return d.timer()
 }
 
-// quiet tells, from now on, when a contact that has used what it may is over: what is urgent
-// is through, and the rest waits for another contact, which a line that holds would never
-// have.
+// quiet returns a timer that ends an idle session whose budget is spent. The remaining data waits for a new session,
+// which a stable connection would otherwise never start.
 func (d *drive) quiet() <-chan time.Time {
 	if !d.s.Spent() {
 		return nil

@@ -10,24 +10,20 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Terms are what the operator allows on a line, such as a metered one. The zero Terms
-// allow everything at any time.
+// Terms are the operator's limits on a connection, such as a metered one. The zero Terms allow everything at any time.
 type Terms struct {
-	// Hours of the day in which the line may be used, by Config.Now's own zone; none:
-	// at any time. Outside of them this node doesn't call, ends the session that runs, and
-	// ends the one that the peer begins.
+	// Hours are the times of day, in Config.Now's zone, at which the connection may be used; empty means always.
+	// Outside them this node doesn't dial, and ends any session.
 	Hours []Hours
-	// Budget bounds the bytes of a contact, and Time how long it lasts, instead of
-	// Config's. After Time urgent items may go on for as long again.
+	// Budget limits a session's bytes and Time its duration, overriding Config. After Time, urgent items may go on for
+	// as long again.
 	Budget reconcile.Allowance
 	Time   time.Duration
-	// Rest is how long to wait after a contact that has used up its budget or time; 0:
-	// Config.RetryMax.
+	// Rest is the pause after a session that used up its budget or time; 0 means Config.RetryMax.
 	Rest time.Duration
 }
 
-// Hours are a part of each day, between two times since midnight. The second may lie in
-// the next day.
+// Hours is a daily period between two times since midnight. It wraps past midnight if To is before From.
 type Hours struct{ From, To time.Duration }
 
 const day = 24 * time.Hour
@@ -41,7 +37,7 @@ func (t Terms) check() error {
 	return nil
 }
 
-// opens is how long it is until the line may be used: 0 while it may.
+// opens returns how long it is until the connection may be used, or 0 if it may be now.
 func (t Terms) opens(now time.Time) time.Duration {
 	if len(t.Hours) == 0 {
 		return 0
@@ -56,7 +52,7 @@ func (t Terms) opens(now time.Time) time.Duration {
 	return wait
 }
 
-// closes is how long the line may still be used; negative: for ever.
+// closes returns how long the connection may still be used, or a negative value for no limit.
 func (t Terms) closes(now time.Time) time.Duration {
 	if len(t.Hours) == 0 {
 		return -1
@@ -87,7 +83,7 @@ func sinceMidnight(now time.Time) time.Duration {
 	return time.Duration(h)*time.Hour + time.Duration(m)*time.Minute + time.Duration(s)*time.Second + time.Duration(now.Nanosecond())
 }
 
-// allowance and limit are what holds of a contact with a peer now.
+// allowance returns the byte budget for a session with a peer.
 func (r *Replica) allowance(p *peer) reconcile.Allowance {
 	if p.Terms.Budget != (reconcile.Allowance{}) {
 		return p.Terms.Budget
@@ -95,7 +91,7 @@ func (r *Replica) allowance(p *peer) reconcile.Allowance {
 	return r.cfg.Budget
 }
 
-// limit is how long a contact may last; negative: without limit.
+// limit returns how long a session may last, or a negative value for no limit.
 func (r *Replica) limit(p *peer) time.Duration {
 	limit := r.cfg.Time
 	if p.Terms.Time > 0 {
@@ -110,10 +106,8 @@ func (r *Replica) limit(p *peer) time.Duration {
 	return limit
 }
 
-// ended notes the state of the line when a session ends. If this side ended it, for
-// example because the operator has cut the line, the peer was there until now; otherwise
-// it was last seen when it spoke. After a session that held for long, delays begin at the
-// shortest again.
+// ended updates a peer's state when a session ends. If this side ended it, the peer was there until now; otherwise its
+// last contact stays its last message. A long session resets the backoff.
 func (r *Replica) ended(ctx context.Context, p *peer, begun time.Time) {
 	now := r.cfg.Now()
 	p.mu.Lock()
@@ -128,11 +122,11 @@ func (r *Replica) ended(ctx context.Context, p *peer, begun time.Time) {
 	r.keepLine(p)
 }
 
-// noteLine is the name of the note on a line.
+// noteLine is the name of the note that holds a line.
 const noteLine = "line"
 
-// line is what is kept of a line over restarts, so that a restarted program doesn't at
-// once call peers that it couldn't reach, and knows when it last reached them.
+// line is the connection state that survives restarts, so that a restarted program keeps its backoff and knows when it
+// last reached each peer.
 type line struct {
 	_           struct{} `cbor:",toarray"`
 	Failures    uint64
@@ -140,7 +134,7 @@ type line struct {
 	LastMS      int64 // when the peer was last there; 0: never
 }
 
-// recallLine restores the state of the line from its note.
+// recallLine restores a peer's connection state from its note.
 func (r *Replica) recallLine(p *peer) {
 	if r.cfg.Notes == nil {
 		return
@@ -162,8 +156,7 @@ func (r *Replica) recallLine(p *peer) {
 	}
 }
 
-// keepLine keeps the state of the line in its note. If that fails, the line goes on, as
-// the note only saves calls.
+// keepLine stores a peer's connection state. A failure is only logged, since the note merely saves dials.
 func (r *Replica) keepLine(p *peer) {
 	if r.cfg.Notes == nil {
 		return

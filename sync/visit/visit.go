@@ -40,7 +40,7 @@ const (
 	maxItem   = 60 << 10
 	maxPasses = 2 // from a laptop over its office's box and the province, say
 	maxFound  = 20
-	patience  = 30 * time.Second // for the answer, over all who pass the call on
+	patience  = 30 * time.Second // timeout for the answer, across all relays
 )
 
 // Errors of Dial, for errors.Is.
@@ -55,30 +55,30 @@ type Config struct {
 	Host        *link.Host
 	Directory   *identity.Directory
 	Certificate []byte // this device's own
-	// Lines are the devices that may be called, those with a line now first.
+	// Lines returns the devices that may be dialled, connected ones first.
 	Lines func() []Line
-	// Named says whether a text means a device.
+	// Named reports whether a text names the device with these claims.
 	Named func(text string, c identity.Claims) bool
 	Log   *slog.Logger
 }
 
-// Line is a device that may be called.
+// Line is a neighbouring device through which a tunnel may be opened.
 type Line struct {
 	Key     ed25519.PublicKey
-	Address string // "": only over the line that it holds
+	Address string // "" to use only an existing connection
 }
 
-// Found is a device that a call has found.
+// Found is a device that matched the name given to Dial.
 type Found struct {
 	Device crdt.Device
 	Name   string
 }
 
-// Visits are calls from here and to here.
+// Visits opens tunnels to other devices' pages, relays them, and accepts those for this device.
 type Visits struct {
 	Config
 	own     identity.Claims
-	certs   [][]byte // own, after those that lead to it
+	certs   [][]byte // this device's certificate, after its issuers'
 	callers chan net.Conn
 	ctx     context.Context
 	cancel  context.CancelFunc
@@ -105,8 +105,8 @@ type found struct {
 	Certificates [][]byte
 }
 
-// New begins to answer calls. It is a net.Listener of those for this device; closing it
-// leaves the host open.
+// New starts answering calls. The result is a net.Listener for the tunnels to this device; closing it leaves the host
+// open.
 func New(c Config) (*Visits, error) {
 	own, err := c.Directory.Verify(c.Certificate)
 	if err != nil {
@@ -147,8 +147,8 @@ type name string
 func (name) Network() string  { return "vungxa" }
 func (n name) String() string { return string(n) }
 
-// Dial opens a connection to the page of the device that a text means: its number, or what
-// Named knows it by. With ErrSeveral it gives those that are meant.
+// Dial opens a connection to the page of the device that to names, by its id or as Config.Named accepts. With
+// ErrSeveral it returns the devices that match.
 func (v *Visits) Dial(ctx context.Context, to string) (net.Conn, []Found, error) {
 	why := error(ErrNobody)
 	for _, l := range v.lines(to) {
@@ -163,7 +163,7 @@ func (v *Visits) Dial(ctx context.Context, to string) (net.Conn, []Found, error)
 	return nil, nil, why
 }
 
-// lines are the lines to try, the device itself first.
+// lines returns the neighbours to try, the target itself first.
 func (v *Visits) lines(to string) []Line {
 	all := v.Lines()
 	order.Stable(all, func(a, b Line) int { return v.rank(a, to) - v.rank(b, to) })
@@ -181,7 +181,7 @@ func (v *Visits) means(to string, c identity.Claims) bool {
 	return strings.EqualFold(to, c.Device.String()) || v.Named(to, c)
 }
 
-// ask calls over one line.
+// ask makes the call through one neighbour.
 func (v *Visits) ask(ctx context.Context, l Line, to string) (net.Conn, []Found, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -197,7 +197,7 @@ func (v *Visits) ask(ctx context.Context, l Line, to string) (net.Conn, []Found,
 }
 
 func (v *Visits) begin(ctx context.Context, c net.Conn, to string) (net.Conn, []Found, error) {
-	stop := context.AfterFunc(ctx, func() { _ = c.Close() }) // who waits below learns it
+	stop := context.AfterFunc(ctx, func() { _ = c.Close() }) // interrupts the calls below
 	defer stop()
 	if err := write(c, call{Format: format, To: to, Passes: maxPasses, Certificates: v.certs}); err != nil {
 		return nil, nil, err
@@ -228,8 +228,7 @@ func (v *Visits) begin(ctx context.Context, c net.Conn, to string) (net.Conn, []
 	return proved, all, err
 }
 
-// learn takes certificates in, that of an authority before what it has signed. What isn't
-// believed is passed over: then its device isn't known.
+// learn adds certificates, issuers first. It skips untrusted ones, whose devices then stay unknown.
 func (v *Visits) learn(certs [][]byte) {
 	for _, cert := range certs {
 		err := v.Directory.CheckFrom(crdt.Device{}, cert)
@@ -242,7 +241,7 @@ func (v *Visits) learn(certs [][]byte) {
 	}
 }
 
-// answer serves a call: for this device, or for one to which it has a line.
+// answer serves a call for this device, or relays it to a neighbour.
 func (v *Visits) answer(c net.Conn, from ed25519.PublicKey) {
 	defer c.Close()
 	if err := v.serve(c, from); err != nil {
@@ -278,7 +277,7 @@ func (v *Visits) serve(c net.Conn, from ed25519.PublicKey) error {
 	return v.pass(c, all[0], q)
 }
 
-// receive lets a caller in whose key a certificate names.
+// receive accepts a tunnel to this device, if the caller is certified and may visit.
 func (v *Visits) receive(c net.Conn) error {
 	if err := write(c, answer{Format: format, Found: []found{{Device: v.own.Device, Name: v.own.Name, Certificates: v.certs}}}); err != nil {
 		return err
@@ -309,7 +308,7 @@ func (v *Visits) receive(c net.Conn) error {
 	return nil
 }
 
-// pass hands a call on, and all that is said in it.
+// pass relays a call and its traffic.
 func (v *Visits) pass(c net.Conn, to Line, q call) error {
 	if q.Passes == 0 {
 		return write(c, answer{Format: format})
@@ -338,27 +337,27 @@ func (v *Visits) pass(c net.Conn, to Line, q call) error {
 	return errors.Join(err, next.Close(), c.Close(), <-ended)
 }
 
-// mayVisit says whether a device lets another one see its page.
+// mayVisit reports whether caller may open host's page.
 func mayVisit(caller, host *identity.Claims) bool {
 	return slices.ContainsFunc(caller.Scopes, func(s crdt.Scope) bool {
 		return host.Covers(s) || s == "n" || strings.HasPrefix(string(s), "p/")
 	})
 }
 
-// visitor is a caller's connection; who waits for its end is told.
+// visitor is an accepted tunnel, which signals when it is closed.
 type visitor struct {
 	net.Conn
 	who   name
 	ended func()
 }
 
-// Close hangs up.
+// Close closes the tunnel.
 func (c *visitor) Close() error {
 	c.ended()
 	return c.Conn.Close()
 }
 
-// RemoteAddr is the caller's device.
+// RemoteAddr returns the caller's device id.
 func (c *visitor) RemoteAddr() net.Addr { return c.who }
 
 func write(c net.Conn, v any) error {

@@ -20,7 +20,7 @@ type decisions struct {
 	all  map[crdt.Hash]*identity.Signed
 }
 
-// deciding is a scope's; n.mu is held.
+// deciding returns a scope's checkpoints. The caller holds n.mu.
 func (n *Node) deciding(scope crdt.Scope) *decisions {
 	if n.decisions == nil {
 		n.decisions = map[crdt.Scope]*decisions{}
@@ -31,7 +31,7 @@ func (n *Node) deciding(scope crdt.Scope) *decisions {
 	return n.decisions[scope]
 }
 
-// Newest is a replica.Checkpoints'.
+// Newest implements replica.Checkpoints.
 func (n *Node) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -43,7 +43,7 @@ func (n *Node) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	return c, nil
 }
 
-// Chain is a replica.Checkpoints'.
+// Chain implements replica.Checkpoints.
 func (n *Node) Chain(scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
 	g, ok := n.Directory.Group(scope)
 	if !ok {
@@ -63,7 +63,7 @@ func (n *Node) Chain(scope crdt.Scope, after reconcile.Named, most int) (*identi
 	return identity.ChainTo(&g, scope, d.said.Hash(), after.Hash, most, func(h crdt.Hash) *identity.Signed { return d.all[h] }, find), nil
 }
 
-// Believe is a replica.Checkpoints'.
+// Believe implements replica.Checkpoints.
 func (n *Node) Believe(_ context.Context, b reconcile.Believe) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -95,7 +95,7 @@ func refusal(err error) error {
 	return err
 }
 
-// StoreGroup is a replica.Checkpoints'.
+// StoreGroup implements replica.Checkpoints.
 func (n *Node) StoreGroup(cert []byte) error {
 	_, err := n.Directory.AddGroup(cert)
 	n.mu.Lock()
@@ -104,21 +104,21 @@ func (n *Node) StoreGroup(cert []byte) error {
 	return err
 }
 
-// Ended is where a device's cut ends a log.
+// Ended returns the seq at which a revocation ends a log, and whether its device is revoked.
 func (n *Node) Ended(log crdt.LogID) (uint64, bool) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.deciding(log.Scope).said.Cut(log)
 }
 
-// Province is a hub's group, for tests: its members' keys are made from their names.
+// Province is a hub group that signs checkpoints in tests. Its members' keys are derived from their names.
 type Province struct {
 	Group identity.Group
 	at    crdt.Cite
 	prev  crdt.Hash
 }
 
-// NewProvince is a group of so many members at an epoch.
+// NewProvince returns a test hub group with the given epoch and number of members.
 func NewProvince(epoch uint64, members int, scopes ...crdt.Scope) *Province {
 	p := &Province{Group: identity.Group{Issuer: "memlog", Name: "province", ID: [16]byte{byte(epoch)}, Epoch: epoch, Scopes: scopes}, at: crdt.Cite{Epoch: 1}}
 	for i := range members {
@@ -128,14 +128,14 @@ func NewProvince(epoch uint64, members int, scopes ...crdt.Scope) *Province {
 	return p
 }
 
-// Renew is the group of another epoch: it goes on with the chain.
+// Renew returns the group for another epoch, which continues the same chain of checkpoints.
 func (p *Province) Renew(epoch uint64) *Province {
 	next := NewProvince(epoch, len(p.Group.Members), p.Group.Scopes...)
 	next.at, next.prev = p.at, p.prev
 	return next
 }
 
-// Decide is the chain of the next checkpoint, signed by so many members.
+// Decide makes c the next checkpoint, and returns it signed by the given number of members.
 func (p *Province) Decide(c crdt.Checkpoint, signers int) (reconcile.Believe, error) {
 	p.at.Index++
 	c.Scope, c.At, c.Prev, c.TimeMS = p.Group.Scopes[0], p.at, p.prev, int64(p.at.Index)

@@ -9,9 +9,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Clone is a second machine with a copy of this one's disk: the same device, the same
-// keys, and from now on a history of its own. Its directory, under the authority's public
-// key, knows what this one's does.
+// Clone returns a second machine with a copy of this one's disk: the same device, keys and certificates, but its own
+// history from now on. root is the authority's public key.
 func (n *Node) Clone(root ed25519.PublicKey) (*Node, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()

@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Node is a device and what it holds. It is safe for concurrent use.
+// Node is an in-memory device with its keys, logs and receipts. It is safe for concurrent use.
 type Node struct {
 	Keys        identity.Keys
 	Claims      identity.Claims
@@ -31,7 +31,7 @@ type Node struct {
 	SegmentEntries int
 	// HubEpoch is what a hub names in its receipts; 0 on others.
 	HubEpoch uint64
-	// Aside are entries of others that another history has taken the place of.
+	// Aside holds other devices' entries that lost a fork.
 	Aside [][]byte
 
 	mu          sync.Mutex // guards what follows
@@ -52,13 +52,13 @@ type log struct {
 	salts   map[uint64]wire.Salt
 }
 
-// Key is the private key of a name. Names are all that these keys protect.
+// Key derives a private key from a name. It is for tests, and isn't secret.
 func Key(name string) ed25519.PrivateKey {
 	seed := sha256.Sum256([]byte("memlog key " + name))
 	return ed25519.NewKeyFromSeed(seed[:])
 }
 
-// New is a device, its keys made from its name, certified under root.
+// New returns a device whose keys are derived from its name, certified by root.
 func New(root ed25519.PrivateKey, name string, role identity.Role, scopes ...crdt.Scope) (*Node, error) {
 	n := &Node{
 		Keys:           identity.Keys{Seal: Key(name + " seal"), Peer: Key(name + " peer")},
@@ -87,20 +87,20 @@ func New(root ed25519.PrivateKey, name string, role identity.Role, scopes ...crd
 	return n, err
 }
 
-// Log names the node's own log of a scope and class.
+// Log returns the id of the node's own log of a scope and class.
 func (n *Node) Log(scope crdt.Scope, class crdt.Class) crdt.LogID {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return crdt.LogID{Device: n.Claims.Device, Incarnation: n.incarnation, Scope: scope, Class: class}
 }
 
-// Save appends one entry that writes a text, and gives its place.
+// Save appends one entry that writes a text, and returns its position.
 func (n *Node) Save(scope crdt.Scope, class crdt.Class, text string) (crdt.Pos, error) {
 	return n.SaveValue(scope, class, text)
 }
 
-// SaveValue is Save of whatever CBOR has a form for. A long byte string costs little to
-// pack and unpack, where a long text costs some milliseconds.
+// SaveValue is like Save, for any value that CBOR can encode. A long byte string is cheap to pack and unpack, while a
+// long text costs some milliseconds.
 func (n *Node) SaveValue(scope crdt.Scope, class crdt.Class, v any) (crdt.Pos, error) {
 	id := n.Log(scope, class)
 	value, err := wire.Marshal(v)
@@ -150,7 +150,7 @@ func (n *Node) appendEntry(id crdt.LogID, fill func(*crdt.Entry)) (crdt.Pos, err
 	return crdt.Pos{Log: id, Seq: e.Seq}, nil
 }
 
-// salt is the secret of a span, made from its name: names are all that it protects.
+// salt derives a span's salt from its name, which is good enough for tests.
 func salt(id crdt.LogID, span uint64) wire.Salt {
 	h := sha256.Sum256(fmt.Appendf(nil, "memlog salt %v %d", id, span))
 	return wire.Salt(h[:16])
@@ -163,14 +163,14 @@ func (n *Node) Renew(i crdt.Incarnation) {
 	n.incarnation = i
 }
 
-// Incarnation is that under which the node writes now.
+// Incarnation returns the incarnation under which the node writes now.
 func (n *Node) Incarnation() crdt.Incarnation {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.incarnation
 }
 
-// Cut drops what a log holds above seq, as a restored backup does.
+// Cut truncates a log after seq, as restoring a backup does.
 func (n *Node) Cut(id crdt.LogID, seq uint64) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -189,7 +189,7 @@ func (n *Node) Forget(scope crdt.Scope) {
 	delete(n.receipts, scope)
 }
 
-// Heads is replica.Log's.
+// Heads implements replica.Log.
 func (n *Node) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -224,7 +224,7 @@ func (n *Node) seal(id crdt.LogID, l *log) error {
 
 func (n *Node) sign(m []byte) []byte { return ed25519.Sign(n.Keys.Seal, m) }
 
-// Segment is replica.Log's.
+// Segment implements replica.Log.
 func (n *Node) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -249,7 +249,7 @@ func (n *Node) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error)
 	return s, nil
 }
 
-// Entry is replica.Log's.
+// Entry implements replica.Log.
 func (n *Node) Entry(id crdt.LogID, seq uint64) ([]byte, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -260,7 +260,7 @@ func (n *Node) Entry(id crdt.LogID, seq uint64) ([]byte, error) {
 	return l.entries[seq-1], nil
 }
 
-// Salt is replica.Log's.
+// Salt implements replica.Log.
 func (n *Node) Salt(id crdt.LogID, span uint64) (*wire.Salt, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -270,7 +270,7 @@ func (n *Node) Salt(id crdt.LogID, span uint64) (*wire.Salt, error) {
 	return nil, nil
 }
 
-// HashAt is replica.Log's.
+// HashAt implements replica.Log.
 func (n *Node) HashAt(id crdt.LogID, seq uint64) (crdt.Hash, bool, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -278,7 +278,7 @@ func (n *Node) HashAt(id crdt.LogID, seq uint64) (crdt.Hash, bool, error) {
 	return l.hashAt(seq), seq > 0 && seq <= l.len(), nil
 }
 
-// Ingest is a replica.Ingest.
+// Ingest verifies and stores segments, as a replica.Ingest.
 func (n *Node) Ingest(_ context.Context, segments []*wire.Segment) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -333,7 +333,7 @@ func hashIn(seg *wire.Segment, seq uint64) crdt.Hash {
 	return first.Prev
 }
 
-// GiveWay is replica.Log's. What is aside is in Aside.
+// GiveWay implements replica.Log. Other devices' losing entries go to n.Aside.
 func (n *Node) GiveWay(seg *wire.Segment) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -369,7 +369,7 @@ func (n *Node) GiveWay(seg *wire.Segment) error {
 	return nil
 }
 
-// again saves an entry again under the name that the node writes under now. n.mu is held.
+// again saves an entry again under the current incarnation. The caller holds n.mu.
 func (n *Node) again(raw []byte) error {
 	old, err := wire.DecodeEntry(raw)
 	if err != nil {
@@ -380,7 +380,7 @@ func (n *Node) again(raw []byte) error {
 	return err
 }
 
-// Receipts is replica.Log's.
+// Receipts implements replica.Log.
 func (n *Node) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -389,7 +389,7 @@ func (n *Node) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	return all, nil
 }
 
-// StoreReceipt is replica.Log's. It refuses a receipt that names what isn't held.
+// StoreReceipt implements replica.Log. It refuses a receipt for entries that aren't stored.
 func (n *Node) StoreReceipt(r *identity.Receipt) error {
 	if err := r.Verify(n.Directory); err != nil {
 		return err
@@ -397,7 +397,7 @@ func (n *Node) StoreReceipt(r *identity.Receipt) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	for _, h := range r.Heads {
-		said := n.receipts[r.Scope][r.Signer] // stands, also of what was lost since
+		said := n.receipts[r.Scope][r.Signer] // still valid for entries lost since
 		if l := n.log(h.Log); l.hashAt(h.Head.Seq) != h.Head.Hash && (said == nil || !slices.Contains(said.Heads, h)) {
 			return fmt.Errorf("receipt of %s names log %s, seq %d, which is not held", r.Signer, h.Log, h.Head.Seq)
 		}
@@ -414,7 +414,7 @@ func (n *Node) StoreReceipt(r *identity.Receipt) error {
 	return nil
 }
 
-// StoreCertificate is replica.Log's: a directory is all that this node keeps.
+// StoreCertificate implements replica.Log, by adding the certificate to n.Directory.
 func (n *Node) StoreCertificate(cert []byte) error {
 	err := n.Directory.Learn(cert)
 	n.mu.Lock()
@@ -423,7 +423,7 @@ func (n *Node) StoreCertificate(cert []byte) error {
 	return err
 }
 
-// Sign is a replica.Sign.
+// Sign signs the node's receipt for these heads, as a replica.Sign.
 func (n *Node) Sign(_ context.Context, scope crdt.Scope, heads []identity.LogHead) (*identity.Receipt, error) {
 	r := &identity.Receipt{Signer: n.Claims.Device, Scope: scope, Heads: heads}
 	if n.HubEpoch > 0 {
@@ -434,20 +434,20 @@ func (n *Node) Sign(_ context.Context, scope crdt.Scope, heads []identity.LogHea
 	return r, r.Sign(n.sign)
 }
 
-// Changed is replica.Log's.
+// Changed implements replica.Log.
 func (n *Node) Changed() <-chan struct{} {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	return n.changed
 }
 
-// change tells those who wait. n.mu is held.
+// change wakes the waiters on Changed. The caller holds n.mu.
 func (n *Node) change() {
 	close(n.changed)
 	n.changed = make(chan struct{})
 }
 
-// log gives a log, empty if it isn't held. n.mu is held.
+// log returns a log, creating it empty if needed. The caller holds n.mu.
 func (n *Node) log(id crdt.LogID) *log {
 	l := n.logs[id]
 	if l == nil {
