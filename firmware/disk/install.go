@@ -5,30 +5,30 @@ import (
 	"io"
 )
 
-// Names of the partitions. A disk with the first alone is the stick that installs.
+// Names of the partitions. A disk that has only the first is the installer's USB drive.
 const (
 	SystemPartition = "vungxa-system"
 	DataPartition   = "vungxa-data"
 )
 
-// Layout is an installed disk, in the words of sfdisk. The first partition has room for two
-// systems of three times today's size.
+// Layout is the sfdisk script for an installed disk. The first partition has room for two systems of three times
+// today's size.
 const Layout = "label: gpt\nsize=512MiB, type=uefi, name=" + SystemPartition + "\ntype=linux, name=" + DataPartition + "\n"
 
 // MinBytes is the smallest disk that is installed on.
 const MinBytes = 3 << 30
 
-// Target is a disk inside the machine.
+// Target is an internal disk on which the system could be installed.
 type Target struct {
 	Name   string // the kernel's
 	Model  string
 	Bytes  int64
 	Blank  bool
-	Office bool // it is a box's already
+	Office bool // it already has a box's data partition
 }
 
-// Unasked is the disk that may be installed on without a question: the machine's only one,
-// and blank. A machine with several is somebody's, or needs somebody's choice.
+// Unasked returns the disk that may be installed on without asking: the machine's only one, if it is blank. A machine
+// with several may be in use, or needs a person's choice.
 func Unasked(all []Target) (Target, bool) {
 	if len(all) != 1 || !all[0].Blank || all[0].Bytes < MinBytes {
 		return Target{}, false
@@ -36,8 +36,8 @@ func Unasked(all []Target) (Target, bool) {
 	return all[0], true
 }
 
-// Blank says that both ends of a disk are zeros, where partition tables, file systems and RAID
-// keep their marks. What can't be read isn't blank.
+// Blank reports whether both ends of a disk, where partition tables, file systems and RAID keep their metadata, are
+// zeros. An unreadable disk isn't blank.
 func Blank(disk io.ReaderAt, size int64) bool {
 	end := make([]byte, 8<<20)
 	for _, at := range []int64{0, size - int64(len(end))} {

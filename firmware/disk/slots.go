@@ -24,10 +24,10 @@ import (
 	"strconv"
 )
 
-// Tries is how often a new system is started. A power cut takes one, too.
+// Tries is how many boots a new system gets to prove that it works. A power cut uses one up too.
 const Tries = 3
 
-// Slot is what the name of a slot's file says.
+// Slot is the boot state of one system image, as encoded in its file name.
 type Slot struct {
 	Number     int
 	Trial      bool
@@ -46,8 +46,8 @@ func ParseSlot(name string) (Slot, bool) {
 	return Slot{Number: number(m[1]), Trial: m[2] != "", Left: number(m[2]), Made: number(m[3])}, true
 }
 
-// Name is the file's. Names are short, so that the directory fits into one sector: FAT has no
-// other way to rename at once.
+// Name returns the slot's file name. Names are short so that the directory fits one sector, which is the only way to
+// rename atomically on FAT.
 func (s Slot) Name() string {
 	if s.Trial {
 		return fmt.Sprintf("%04d+%d-%d.efi", s.Number, s.Left, s.Made)
@@ -58,7 +58,7 @@ func (s Slot) Name() string {
 // Slots is the directory of the slots, EFI/Linux.
 type Slots string
 
-// Path is where a slot's file lies.
+// Path returns the path of a slot's file.
 func (d Slots) Path(s Slot) string { return filepath.Join(string(d), s.Name()) }
 
 // Read finds the slot with a number, and the others.
@@ -78,12 +78,12 @@ func (d Slots) Read(number int) (found Slot, others []Slot, err error) {
 	return found, others, err
 }
 
-// Bless ends a trial: the slot is started from now on.
+// Bless marks a slot on trial as good, so that it is booted from now on.
 func (d Slots) Bless(s Slot) (Slot, error) {
 	return d.change(s, Slot{Number: s.Number})
 }
 
-// GiveUp has the other slot started from now on, if that one has proved itself.
+// GiveUp marks a slot as failed, so that the other is booted from now on. It refuses unless that one is known to work.
 func (d Slots) GiveUp(s Slot) (Slot, error) {
 	_, others, err := d.Read(s.Number)
 	if err != nil {
@@ -102,8 +102,8 @@ func (d Slots) change(from, to Slot) (Slot, error) {
 	return to, nil
 }
 
-// Put writes a system in the place of the slot that isn't running. The next start tries it. Whether
-// it was signed is for the caller to know.
+// Put replaces the slot that isn't running with a new system, which the next boot tries. The caller must have verified
+// its signature.
 func (d Slots) Put(running Slot, file, version string) error {
 	if running.Trial {
 		return errors.New("the running system is still on trial")
@@ -126,8 +126,8 @@ func (d Slots) Put(running Slot, file, version string) error {
 // First writes the first system of a new disk.
 func (d Slots) First(file string) error { return d.write(Slot{Number: 1}, file) }
 
-// write gives a file a slot's name only after the disk has given it back whole: the firmware
-// stops for good at an image that it can't load.
+// write names a file as a slot only after reading it back intact, because the firmware hangs at an image that it can't
+// load.
 func (d Slots) write(s Slot, file string) error {
 	next := filepath.Join(string(d), "NEXT.TMP")
 	if err := Copy(next, file); err != nil {

@@ -7,10 +7,10 @@ import (
 	"strings"
 )
 
-// ErrNoSystem is a file that the firmware wouldn't start as a box's system.
+// ErrNoSystem means that a file isn't a complete system image that a box's firmware would boot.
 var ErrNoSystem = errors.New("not a whole system for an x86-64 box")
 
-// VersionOf is the version of the system in a file, if it is one and all of it is there.
+// VersionOf returns the version of a system image, after checking that it is complete.
 func VersionOf(file string) (string, error) {
 	f, err := pe.Open(file)
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// disk is one directory. What is written to a file is durable after its Sync, and names are after
-// the disk's. Tests have one whose power can be cut.
+// disk is one directory. A file's content is durable after its Sync, and names after the disk's. Tests substitute one
+// that simulates power cuts.
 type disk interface {
 	Open(name string) (file, error)
 	Create(name string) (file, error) // or open to write; it keeps what is in the file
@@ -28,7 +28,7 @@ type file interface {
 	Sync() error
 }
 
-// directory is made when the first file is.
+// directory is a real directory, which is created with its first file.
 type directory string
 
 func (d directory) path(name string) string { return filepath.Join(string(d), name) }

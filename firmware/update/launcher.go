@@ -15,42 +15,42 @@ import (
 	"github.com/gofrs/flock"
 )
 
-// What a launcher and its program say to each other. It stays so for ever.
+// The interface between a launcher and the program it starts, which must never change.
 const (
-	// Launched is set in the program's environment. Its standard input has one line from the
-	// launcher, and ends when the program is to stop.
+	// Launched is set in the program's environment. The launcher writes one line to its standard input, and closes that
+	// to stop it.
 	Launched = "VUNGXA_LAUNCHED"
-	// ExitAgain is the exit code of a program that has changed the State.
+	// ExitAgain is the exit code with which a program that has changed the State asks to be launched again.
 	ExitAgain = 75
-	// ExitMendable is that of a wrong password, or a port that is taken: the former program would
-	// say the same. Any other failure counts as a crash.
+	// ExitMendable is the exit code for an error that the previous version would have too, such as a wrong password or
+	// a port in use. Any other failure counts as a crash.
 	ExitMendable = 1
 )
 
-// TrialTime is how long a program has to prove itself.
+// TrialTime is how long a new version has to prove that it works.
 const TrialTime = 10 * time.Minute
 
-// A program that crashes so often within crashesWithin gives way to the former.
+// A program that crashes mostCrashes times within crashesWithin is rolled back.
 const (
 	mostCrashes   = 3
 	crashesWithin = 24 * time.Hour
 )
 
-// ErrAgain is ExitAgain of the installed program, which runs in the launcher's own process.
+// ErrAgain is the equivalent of ExitAgain for the installed program, which runs in the launcher's own process.
 var ErrAgain = errors.New("the program is to be started again")
 
-// Why a launcher starts nothing.
+// Errors with which a launcher refuses to start anything.
 var (
 	ErrTaken   = errors.New("another launcher uses the directory")
 	ErrForeign = errors.New("the programs belong to another user")
 )
 
-// Launcher is the installed program, which starts the one that the shelf names.
+// Launcher runs in the originally installed program, and starts and supervises the version that the Shelf selects.
 type Launcher struct {
 	Shelf     *Shelf
 	Version   string                      // its own
 	Installed func(context.Context) error // runs in this process
-	Format    func() uint32               // of the store
+	Format    func() uint32               // returns the store's format
 
 	Args     []string
 	Line     []byte        // for a program's standard input, without a line feed
@@ -61,16 +61,16 @@ type Launcher struct {
 	lock *flock.Flock
 }
 
-// Run returns when ctx ends or a program does, other than by a crash or to give way. An
-// *exec.ExitError means that the program has said why.
+// Run launches programs until ctx ends, or one exits other than by a crash or to switch versions. With an
+// *exec.ExitError, the program has already reported the cause.
 func (l *Launcher) Run(ctx context.Context) (err error) {
 	defer func() {
 		if l.lock != nil {
 			err = errors.Join(err, l.lock.Unlock())
 		}
 	}()
-	// A trial is begun only by the program that has just ended, never by a start of the machine:
-	// that may be in office hours, and the trial may be what took the machine down.
+	// A trial starts only at the request of the program that has just exited, never at boot: that may be in office
+	// hours, and the trial may be what took the machine down.
 	for asked := false; ctx.Err() == nil; {
 		if err := l.reserve(); err != nil {
 			return err
@@ -103,14 +103,14 @@ func (l *Launcher) reserve() error {
 	case err == nil:
 		return ErrTaken
 	}
-	return nil // on a disk that takes nothing, the node's own lock has to do
+	return nil // on an unwritable disk, the node's own lock has to do
 }
 
-// choose gives a program whose file is whole; nil: the installed one. It doesn't depend on being
-// able to write: the program that it chooses sees what is left over, and reports it.
+// choose returns an intact program to run, or nil for the installed one. It works on an unwritable disk too: the chosen
+// program then finds the leftover state and reports it.
 func (l *Launcher) choose(asked bool) (p *Program, trial bool) {
 	s := l.Shelf
-	state, _ := s.State() // what can't be read is the installed program's turn
+	state, _ := s.State() // an unreadable state selects the installed program
 	if state.Running != nil && Compare(l.Version, state.Running.Version) >= 0 {
 		_ = s.change(func(state *State) error { *state = State{Failure: state.Failure}; return nil }) // a package has overtaken it
 		return nil, false
@@ -130,7 +130,7 @@ func (l *Launcher) choose(asked bool) (p *Program, trial bool) {
 	return nil, false
 }
 
-// errFailed says that a program has ended badly, and that the shelf names the one to go on.
+// errFailed means that a program has failed, and that the shelf selects the one to run next.
 var errFailed = errors.New("the program has failed")
 
 func (l *Launcher) start(ctx context.Context, p *Program, trial bool) error {
@@ -148,7 +148,7 @@ func (l *Launcher) start(ctx context.Context, p *Program, trial bool) error {
 		if hung {
 			why = Silent
 		}
-		_ = l.Shelf.Fail(*p, why, err.Error()) // else it is told as interrupted
+		_ = l.Shelf.Fail(*p, why, err.Error()) // if this fails, it is reported as interrupted
 		return errFailed
 	case code == ExitAgain:
 		return ErrAgain
@@ -156,7 +156,7 @@ func (l *Launcher) start(ctx context.Context, p *Program, trial bool) error {
 		return err
 	}
 	if state, _ := l.Shelf.State(); state.Running == nil || state.Running.Hash != p.Hash {
-		return errFailed // it had given way already
+		return errFailed // it had already been replaced
 	}
 	if _, stuck := l.Shelf.Crashed(l.Format(), err.Error()); stuck != nil {
 		return fmt.Errorf("the program has crashed (%s): %w", err.Error(), stuck)
@@ -208,7 +208,7 @@ func (l *Launcher) watch(ctx context.Context, p *Program, trial bool) (hung bool
 	}
 }
 
-// Crashed counts a crash of the running program, and goes back after too many.
+// Crashed records a crash of the running program, and rolls back after too many. It reports whether it rolled back.
 func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
 	often := false
 	err = s.change(func(state *State) error {
@@ -229,8 +229,7 @@ func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
 // Greet checks that a program on the shelf starts and has its version.
 func (s *Shelf) Greet(ctx context.Context, p *Program) error { return Greet(ctx, s.Path(p), p.Version) }
 
-// Greet runs a program's command `version`, which disturbs nobody, and says if it doesn't answer
-// with the version that it should have.
+// Greet smoke-tests a program by running its harmless `version` command. It fails unless that prints the given version.
 func Greet(ctx context.Context, file, version string) error {
 	file, err := filepath.Abs(file) // a bare name would be looked up in PATH
 	if err != nil {

@@ -8,7 +8,7 @@ import (
 	"syscall"
 )
 
-// mine says whether a directory belongs to this process's user.
+// mine reports whether a directory belongs to this process's user.
 func mine(dir string) bool {
 	info, err := os.Stat(dir)
 	if err != nil {

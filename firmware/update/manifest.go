@@ -42,10 +42,10 @@ func (h *Hash) UnmarshalText(text []byte) error {
 	return nil
 }
 
-// Manifest is what a release consists of.
+// Manifest describes a release: its version, and its files for each platform.
 type Manifest struct {
 	Version string   `json:"version"`
-	Minimum string   `json:"minimum,omitempty"` // the oldest version that may change to it
+	Minimum string   `json:"minimum,omitempty"` // the oldest version that may update to it
 	Reads   []uint32 `json:"reads"`             // the formats of a store on which it runs without converting it
 	Notes   string   `json:"notes,omitempty"`
 	MadeMS  int64    `json:"made_ms"`
@@ -60,17 +60,17 @@ type File struct {
 	Parts  []Part `json:"parts"`
 }
 
-// Part is a way to get a file: a delta from an older one, or from nothing.
+// Part is a download from which a File can be built: a delta from an older file, or the whole file compressed.
 type Part struct {
 	From Hash  `json:"from,omitzero"`
 	Size int64 `json:"size"`
 	Hash Hash  `json:"hash"`
 }
 
-// Whole says that the part needs no older file.
+// Whole reports whether the part needs no older file.
 func (p Part) Whole() bool { return p.From == Hash{} }
 
-// File finds that of a system.
+// File returns the release's file for a system, if it has one.
 func (m *Manifest) File(system string) (File, bool) {
 	for _, f := range m.Files {
 		if f.System == system {
@@ -80,7 +80,7 @@ func (m *Manifest) File(system string) (File, bool) {
 	return File{}, false
 }
 
-// Parts are those of all its files.
+// Parts returns the parts of all the release's files.
 func (m *Manifest) Parts() (all []Part) {
 	for _, f := range m.Files {
 		all = append(all, f.Parts...)
@@ -88,14 +88,14 @@ func (m *Manifest) Parts() (all []Part) {
 	return all
 }
 
-// For gives the parts of which a machine that has a file can make this one, the smallest first.
+// For returns the parts from which a machine that has the file has can build this one, smallest first.
 func (f File) For(has Hash) []Part {
 	fit := slices.DeleteFunc(slices.Clone(f.Parts), func(p Part) bool { return !p.Whole() && p.From != has })
 	order.Sort(fit, func(a, b Part) int { return int(a.Size - b.Size) })
 	return fit
 }
 
-// Compare orders versions as semver.org does. What is no version, such as "dev", comes before all.
+// Compare orders versions as semver.org does. An invalid version, such as "dev", comes before all others.
 func Compare(a, b string) int { return semver.Compare(withV(a), withV(b)) }
 
 func withV(version string) string {
@@ -105,22 +105,22 @@ func withV(version string) string {
 	return "v" + version
 }
 
-// Limits of a release, in bytes. A version fits a machine's beat, and a manifest a record.
+// Limits of a release, in bytes. A version must fit a heartbeat, and a manifest a record.
 const (
 	MaxVersion = 16
 	MaxSigned  = 8000
 	MaxFile    = 1 << 30
 )
 
-// IsVersion says whether a text can name a release: 1.2.0, or 1.2.0-rc.1.
+// IsVersion reports whether v is a valid release version, such as 1.2.0 or 1.2.0-rc.1.
 func IsVersion(v string) bool { return len(v) <= MaxVersion && semver.Canonical("v"+v) == "v"+v }
 
-// IsSystem says whether a text can name the system of a file.
+// IsSystem reports whether s is a valid File.System, such as "linux/amd64".
 func IsSystem(s string) bool { return system.MatchString(s) }
 
 var system = regexp.MustCompile(`^[a-z0-9]{1,12}/[a-z0-9]{1,12}$`)
 
-// What can be wrong with something signed.
+// Errors of reading a signed manifest or grant.
 var (
 	ErrMalformed = errors.New("not a signed release")
 	ErrSignature = errors.New("not signed by a key that is trusted")
@@ -139,7 +139,7 @@ func (m *Manifest) check() error {
 	return nil
 }
 
-// Sign gives the manifest as it travels.
+// Sign returns the signed encoding of the manifest.
 func (m *Manifest) Sign(key ed25519.PrivateKey) ([]byte, error) {
 	if err := m.check(); err != nil {
 		return nil, err
@@ -155,7 +155,7 @@ func Open(signed []byte, keys []ed25519.PublicKey) (*Manifest, error) {
 	return Peek(signed)
 }
 
-// Peek reads a manifest without asking who signed it: for who only passes it on.
+// Peek reads a manifest without verifying its signature, for callers that only pass it on.
 func Peek(signed []byte) (*Manifest, error) {
 	m := &Manifest{}
 	if err := body(signed, m); err != nil {
@@ -164,15 +164,15 @@ func Peek(signed []byte) (*Manifest, error) {
 	return m, m.check()
 }
 
-// Grant names the keys whose releases a province's machines take. The province's own key signs it,
-// which its server can't use without a person: who breaks into the server can't send a program.
-// A later grant ends the earlier ones.
+// Grant lists the keys whose releases a province's machines accept. It is signed with the province's own key, which the
+// server can't use without a person, so an intruder on the server can't distribute a program. A later grant replaces
+// earlier ones.
 type Grant struct {
 	Keys   []ed25519.PublicKey `json:"keys"`
 	MadeMS int64               `json:"made_ms"`
 }
 
-// Sign gives the grant as it travels.
+// Sign returns the signed encoding of the grant.
 func (g Grant) Sign(key ed25519.PrivateKey) ([]byte, error) { return seal(grantDomain, g, key) }
 
 // OpenGrant reads a grant that one of the keys has signed.

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update/delta"
 )
 
-// ManifestFile lies in a release's folder, beside the parts.
+// ManifestFile is the name of the signed manifest in a release's folder.
 const ManifestFile = "release.json"
 
 // ReadSigned reads the manifest in a release's folder.
@@ -59,14 +59,14 @@ func (f *File) pack(folder string, from, to []byte) error {
 		return err
 	}
 	if err := f.build(io.Discard, bytes.NewReader(from), bytes.NewReader(b)); err != nil {
-		return err // found here, and not in a thousand offices
+		return err // better found here than in a thousand offices
 	}
 	p.Size, p.Hash = int64(len(b)), sha256.Sum256(b)
 	f.Parts = append(f.Parts, p)
 	return os.WriteFile(filepath.Join(folder, p.Hash.String()), b, 0o644)
 }
 
-// unpack gives a release's file for a system; nil: it has none.
+// unpack returns a release's file for a system, or nil if it has none.
 func unpack(folder, system string) ([]byte, error) {
 	signed, err := ReadSigned(folder)
 	if err != nil {
@@ -89,7 +89,7 @@ func unpack(folder, system string) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// ErrContent says that a part, or what is made of it, isn't what the manifest says.
+// ErrContent means that a part, or the file built from it, doesn't have the hash in the manifest.
 var ErrContent = errors.New("it doesn't have the hash that the release names")
 
 func (f File) build(to io.Writer, from, part io.ReaderAt) error {
@@ -101,7 +101,7 @@ func (f File) build(to io.Writer, from, part io.ReaderAt) error {
 	return err
 }
 
-// HashFile reads a file to its end.
+// HashFile returns the SHA-256 of a file.
 func HashFile(name string) (Hash, error) {
 	f, err := os.Open(name)
 	if err != nil {
@@ -117,7 +117,7 @@ func hashOf(r io.ReaderAt) (Hash, error) {
 	return Hash(sum.Sum(nil)), err
 }
 
-// Take copies parts from a release's folder, and counts those that it has none of.
+// Take copies parts from a release's folder to the shelf, and returns how many of them the folder lacks.
 func (s *Shelf) Take(folder string, parts []Part) (missing int, err error) {
 	for _, p := range parts {
 		f, err := os.Open(filepath.Join(folder, p.Hash.String()))

@@ -22,14 +22,14 @@ type Shelf struct {
 	mu   sync.Mutex // held while anything is written
 }
 
-// OpenShelf touches nothing: the directory is made with its first file.
+// OpenShelf returns the shelf in dir without touching the disk. The directory is created with its first file.
 func OpenShelf(dir string, now func() time.Time) *Shelf {
 	return &Shelf{dir: directory(dir), disk: directory(dir), now: now}
 }
 
 const unfinished = "new"
 
-// put writes a file whole or not at all. The caller holds mu.
+// put writes a file atomically. The caller holds mu.
 func (s *Shelf) put(name string, write func(io.Writer) error) error {
 	if err := unlessAbsent(s.disk.Remove(unfinished)); err != nil {
 		return err
@@ -51,7 +51,7 @@ func (s *Shelf) put(name string, write func(io.Writer) error) error {
 	return s.disk.Sync()
 }
 
-// Put keeps a small file whose name ends in ".json".
+// Put atomically stores a small file whose name ends in ".json".
 func (s *Shelf) Put(name string, b []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -62,7 +62,7 @@ func (s *Shelf) putBytes(name string, b []byte) error {
 	return s.put(name, func(w io.Writer) error { _, err := w.Write(b); return err })
 }
 
-// Get reads what Put has kept; nil: there is none.
+// Get reads a file stored by Put, or returns nil if there is none.
 func (s *Shelf) Get(name string) ([]byte, error) {
 	f, err := s.disk.Open(name)
 	if err != nil {
@@ -75,11 +75,11 @@ func (s *Shelf) Get(name string) ([]byte, error) {
 // Names lists the files.
 func (s *Shelf) Names() ([]string, error) { return s.disk.Names() }
 
-// A part that is still coming has in its name how much of it is durable: whatever a power cut has
-// left behind that is written over.
+// coming names a partly downloaded part after its durable length. Anything that a power cut left beyond that is
+// overwritten.
 func coming(p Part, have int64) string { return fmt.Sprintf("%v.%d", p.Hash, have) }
 
-// Have is how many bytes of a part are here.
+// Have returns how many bytes of a part are stored.
 func (s *Shelf) Have(p Part) (int64, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -101,11 +101,11 @@ func (s *Shelf) have(p Part) (have int64, err error) {
 	return have, err
 }
 
-// ErrPlace says that a piece doesn't follow what is here, or goes past the part's end.
+// ErrPlace means that a piece doesn't directly follow the stored bytes, or goes past the part's end.
 var ErrPlace = errors.New("a piece that doesn't follow the one before")
 
-// Append keeps a piece behind those that are here. With the last one the part is compared with its
-// hash, and removed if it differs.
+// Append stores the next piece of a part, and reports whether the part is complete. After the last piece it checks the
+// hash, and removes the part if that differs.
 func (s *Shelf) Append(p Part, offset int64, b []byte) (whole bool, err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -135,7 +135,7 @@ func (s *Shelf) Append(p Part, offset int64, b []byte) (whole bool, err error) {
 	return true, s.disk.Rename(name, p.Hash.String())
 }
 
-// holds reads a file, and says if it isn't what it should be.
+// holds checks that a file has the expected hash.
 func (s *Shelf) holds(name string, want Hash) error {
 	f, err := s.disk.Open(name)
 	if err != nil {
@@ -148,8 +148,8 @@ func (s *Shelf) holds(name string, want Hash) error {
 	return err
 }
 
-// Piece gives at most so many bytes of a part; none unless all of it is here. Whoever begins with
-// a part has it checked first: one that the disk has damaged is removed, so that it comes anew.
+// Piece returns up to most bytes of a part from offset, or none unless the part is complete. At offset 0 it checks the
+// hash, and removes a damaged part so that it is downloaded again.
 func (s *Shelf) Piece(p Part, offset int64, most int) ([]byte, error) {
 	if offset < 0 || offset >= p.Size {
 		return nil, nil
@@ -167,7 +167,7 @@ func (s *Shelf) Piece(p Part, offset int64, most int) ([]byte, error) {
 	return b, errors.Join(err, f.Close())
 }
 
-// checked is fs.ErrNotExist for a part that isn't here, or was damaged.
+// checked verifies a part. It returns fs.ErrNotExist if the part is missing, or was damaged and is now removed.
 func (s *Shelf) checked(p Part) error {
 	err := s.holds(p.Hash.String(), p.Hash)
 	if errors.Is(err, ErrContent) {
@@ -176,7 +176,7 @@ func (s *Shelf) checked(p Part) error {
 	return err
 }
 
-// Sweep removes the parts other than those, and programs other than the former, the running and the next.
+// Sweep removes all parts except the given ones, and all programs except the previous, the running and the next.
 func (s *Shelf) Sweep(parts []Part) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()

@@ -7,28 +7,28 @@ import (
 	"strings"
 )
 
-// Slots is a machine that boots whole images, and whose firmware falls back by itself.
+// Slots is the A/B update interface of a machine that boots whole images and falls back by itself.
 type Slots interface {
-	// Image is the path of the running image, from which deltas start.
+	// Image returns the path of the running image, which is the base for deltas.
 	Image() string
 	// Install puts a verified file into the spare slot, so that the next boot tries it.
 	Install(file, version string) error
-	// Good says that the running image works.
+	// Good confirms that the running image works.
 	Good() error
 	// Back has the next boot take the former slot.
 	Back() error
-	// Why says why the image that was to be tried isn't the running one.
+	// Why returns why the image that was to be tried isn't the running one.
 	Why() (why Reason, detail string)
 }
 
-// What a node that was started from an image finds in its environment.
+// The environment variables of a node that was booted from an image.
 const (
 	SlotVariable    = "VUNGXA_SLOT"    // the running image
 	CrashedVariable = "VUNGXA_CRASHED" // how the node before it ended, if that was a crash
-	FailedVariable  = "VUNGXA_FAILED"  // a Reason, a space and a detail, if the first process knows of a fault
+	FailedVariable  = "VUNGXA_FAILED"  // a Reason, a space and a detail, if init recorded a fault
 )
 
-// Order is what a node wants of the first process of its machine, which alone may write the slots.
+// Order is a node's request to its machine's init process, which alone may write the slots.
 type Order struct {
 	Do      string `json:"do"` // "install", "good" or "back"
 	File    string `json:"file,omitempty"`
@@ -37,7 +37,7 @@ type Order struct {
 
 const orderFile = "slot.json"
 
-// Ordering is Slots for a node that leaves an Order on its shelf.
+// Ordering implements Slots by leaving an Order on the shelf for the init process.
 type Ordering struct {
 	Shelf   *Shelf
 	Running string // the image's path
@@ -59,7 +59,7 @@ func (o Ordering) Good() error { return o.leave(Order{Do: "good", Version: o.Ver
 // Back implements Slots.
 func (o Ordering) Back() error { return o.leave(Order{Do: "back"}) }
 
-// Why implements Slots. Where nobody has seen a fault, the power has gone.
+// Why implements Slots. If no fault was recorded, a power cut is assumed.
 func (o Ordering) Why() (Reason, string) {
 	why, detail, _ := strings.Cut(o.Failed, " ")
 	return cmp.Or(Reason(why), Interrupted), detail
@@ -73,7 +73,7 @@ func (o Ordering) leave(order Order) error {
 	return o.Shelf.Put(orderFile, b)
 }
 
-// TakeOrder reads and removes the order on a shelf; nil: there is none.
+// TakeOrder reads and removes the order on a shelf. It returns nil if there is none.
 func TakeOrder(dir string) (o *Order, err error) {
 	const taken = orderFile + ".taken" // so that an order which comes meanwhile isn't removed
 	s := OpenShelf(dir, nil)

@@ -9,12 +9,12 @@ import (
 	"time"
 )
 
-// Program is one that a machine has.
+// Program identifies one version of the program on a machine.
 type Program struct {
 	Version string   `json:"version"`
 	Hash    Hash     `json:"hash"`
 	Reads   []uint32 `json:"reads"`
-	Round   int64    `json:"round,omitempty"` // of the offer by which it came
+	Round   int64    `json:"round,omitempty"` // the round of the offer that delivered it
 }
 
 const programPrefix = "vungxa-"
@@ -27,26 +27,26 @@ func (p *Program) name() string {
 	return name
 }
 
-// Path is where a program lies.
+// Path returns the path of a program's file.
 func (s *Shelf) Path(p *Program) string { return s.dir.path(p.name()) }
 
-// State says which program runs. It is one file, and every switch is one write of it.
-// The launcher may be years older than the program that wrote it: fields keep their meaning.
+// State records which program runs, which ran before and which is next. It is one file, so every switch is atomic. The
+// launcher may be years older than the program that wrote it, so fields must keep their meaning.
 type State struct {
-	Installed Program  `json:"installed"`         // as it was when it first gave way
+	Installed Program  `json:"installed"`         // as of the first update
 	Former    *Program `json:"former,omitempty"`  // nil: the installed one
 	Running   *Program `json:"running,omitempty"` // nil: the installed one
 	Next      *Program `json:"next,omitempty"`
-	Image     bool     `json:"image,omitempty"` // they lie in Slots, not here
+	Image     bool     `json:"image,omitempty"` // the programs are in Slots, not on the shelf
 
-	Trial bool `json:"trial,omitempty"` // Next has been told to prove itself
-	Meet  bool `json:"meet,omitempty"`  // ... also by meeting a peer, as the running one could
+	Trial bool `json:"trial,omitempty"` // Next is on trial
+	Meet  bool `json:"meet,omitempty"`  // the trial includes reaching a peer, as Running could
 
 	Failure   *Failure `json:"failure,omitempty"`    // the last one
 	CrashesMS []int64  `json:"crashes_ms,omitempty"` // of Running
 }
 
-// Failure says why a version doesn't run.
+// Failure records why an update to a version failed.
 type Failure struct {
 	Version string `json:"version"`
 	Round   int64  `json:"round,omitempty"`
@@ -56,13 +56,13 @@ type Failure struct {
 	Tries   int    `json:"tries"` // in this round
 }
 
-// Reason is why a machine waits, or goes on with its old program.
+// Reason is why an update is waiting or has failed.
 type Reason string
 
 // The reasons. A later program may know more.
 const (
 	Hours   Reason = "hours"   // the office is open
-	Metered Reason = "metered" // there is no delta, and the line is paid by the byte
+	Metered Reason = "metered" // there is no delta, and the connection is metered
 	Locked  Reason = "locked"  // the node couldn't open its store again without a person
 	Trying  Reason = "trying"
 
@@ -81,12 +81,12 @@ const (
 	Peer        Reason = "peer"
 	Silent      Reason = "silent"      // it hung
 	Interrupted Reason = "interrupted" // the machine was stopped during the trial
-	Crashes     Reason = "crashes"     // after it had proved itself
+	Crashes     Reason = "crashes"     // it kept crashing after its trial
 )
 
 const stateFile = "state.json"
 
-// State reads it. One that is damaged is none: then the installed program runs.
+// State reads the shelf's state. A damaged file counts as the zero State, with which the installed program runs.
 func (s *Shelf) State() (state State, err error) {
 	b, err := s.Get(stateFile)
 	if err != nil || json.Unmarshal(b, &state) != nil {
@@ -117,8 +117,8 @@ func (s *Shelf) changeHeld(f func(*State) error) error {
 	return s.putBytes(stateFile, b)
 }
 
-// Stage makes the next program of a part that is here, and of the running one's file. If the part
-// has been damaged since it came, it is removed and the error is fs.ErrNotExist.
+// Stage builds the next program from a stored part and the running program's file. If the part has been damaged, it is
+// removed and the error is fs.ErrNotExist.
 func (s *Shelf) Stage(next Program, f File, p Part, running io.ReaderAt) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -149,7 +149,8 @@ func (s *Shelf) Unstage() error {
 
 var errNoNext = errors.New("there is no next program")
 
-// Begin puts the next program on trial. The running one says what it is, and then ends with ExitAgain.
+// Begin puts the next program on trial. The running program calls it with its own description, and then exits with
+// ExitAgain. meet and image set the State's fields of those names.
 func (s *Shelf) Begin(running Program, meet, image bool) error {
 	return s.change(func(state *State) error {
 		if state.Next == nil {
@@ -174,7 +175,7 @@ func (s *Shelf) Prove() error {
 	})
 }
 
-// Fail notes why a program doesn't become the running one, and gives it up as the next.
+// Fail records why an update to p failed, and gives up the next program.
 func (s *Shelf) Fail(p Program, why Reason, detail string) error {
 	return s.change(func(state *State) error {
 		state.fail(p, why, detail, s.now())
@@ -202,7 +203,7 @@ func (s *Shelf) Forgive() error {
 // CloseWayBack notes that the programs before the running one may no longer be able to open the node, so that neither
 // [Shelf.Back] nor an older launcher returns to them. The next update opens a way back to the running one.
 func (s *Shelf) CloseWayBack() error {
-	if state, _ := s.State(); state.Running == nil { // What can't be read is the installed program's turn.
+	if state, _ := s.State(); state.Running == nil { // An unreadable state selects the installed program.
 		return nil
 	}
 	return s.change(func(state *State) error {
@@ -214,7 +215,7 @@ func (s *Shelf) CloseWayBack() error {
 	})
 }
 
-// Before is the program that runs after Back.
+// Before returns the program that would run after Back.
 func (state State) Before() Program {
 	if state.Former != nil {
 		return *state.Former
@@ -222,11 +223,11 @@ func (state State) Before() Program {
 	return state.Installed
 }
 
-// ErrNoWayBack says that the store has been converted since the former program ran.
+// ErrNoWayBack means that a rollback is impossible, because the previous program can't read the store any more.
 var ErrNoWayBack = errors.New("the former program doesn't read the store as it is now")
 
-// Back makes the former program the running one, if that reads a store of this format. With a
-// reason it is the running one's failure.
+// Back rolls back to the previous program, if that reads a store of this format. A non-empty why is recorded as the
+// running program's failure.
 func (s *Shelf) Back(format uint32, why Reason, detail string) error {
 	return s.change(func(state *State) error {
 		if state.Running == nil || !slices.Contains(state.Before().Reads, format) {

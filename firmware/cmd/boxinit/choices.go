@@ -57,7 +57,7 @@ func (b *box) enter() {
 	}
 }
 
-// isUp waits for the node, or for somebody's patience to end.
+// isUp waits until the node is up. It returns false if somebody presses Enter first.
 func (b *box) isUp() bool {
 	select {
 	case <-*b.node.up.Load():
@@ -113,7 +113,7 @@ func (b *box) agrees(vi, en string) bool {
 	return slices.Contains([]string{"co", "có", "yes"}, strings.ToLower(b.ask(vi+" Gõ co hoặc khong:", en+" Type yes or no:")))
 }
 
-// pick is the only one, or the one that somebody chooses; "" for none.
+// pick returns the only path, or the one that the user chooses, or "".
 func (b *box) pick(paths []string) string {
 	if len(paths) == 1 {
 		return paths[0]
@@ -129,7 +129,7 @@ func (b *box) pick(paths []string) string {
 	return ""
 }
 
-// dated names a stick, or a folder on one with the time of its last change: of two backups, people want the newer.
+// dated labels a USB drive, or a folder on one with its modification time, so that people can pick the newer backup.
 func dated(path string) string {
 	name := strings.TrimPrefix(path, "/media/")
 	if info, err := os.Stat(path); err == nil && strings.Contains(name, "/") {
@@ -138,7 +138,7 @@ func dated(path string) string {
 	return name
 }
 
-// foldersWith are those on sticks that have a file of some name.
+// foldersWith returns the folders on USB drives that have a file with this name.
 func foldersWith(name string) (folders []string) {
 	for _, file := range glob("/media/*/"+name, "/media/*/*/"+name, "/media/*/*/*/"+name) {
 		folders = append(folders, filepath.Dir(file))
@@ -146,7 +146,7 @@ func foldersWith(name string) (folders []string) {
 	return folders
 }
 
-// updateFromStick spares the line a release that the province has offered.
+// updateFromStick loads a release that the province has offered from a USB drive, to save downloading it.
 func (b *box) updateFromStick() {
 	release := b.pick(foldersWith(update.ManifestFile))
 	if release == "" {

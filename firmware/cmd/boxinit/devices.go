@@ -17,16 +17,16 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// devices gives what is plugged in its driver, a cable its address, and a stick its place under
-// /media. Whatever the kernel announces, it looks at everything again.
+// devices handles hotplugging: it loads drivers, runs DHCP on network interfaces, and mounts USB drives under /media.
+// It rescans everything at each kernel event.
 type devices struct {
 	screen *screen
 
 	mu      sync.Mutex
-	own     string            // the disk that the box runs from; "": cables and sticks aren't wanted yet
-	known   map[string]bool   // devices whose drivers were looked for, and cables that ask for an address
-	mounted map[string]string // places, by partition and the number of its plugging in; "": it isn't FAT
-	changed chan struct{}     // closed after each look
+	own     string            // the boot disk; "" until serve enables networking and USB drives
+	known   map[string]bool   // devices whose drivers were tried, and interfaces that run DHCP
+	mounted map[string]string // mount points by partition and diskseq; "" if it isn't FAT
+	changed chan struct{}     // closed after each scan
 }
 
 func watchDevices(s *screen) (*devices, error) {
@@ -42,7 +42,7 @@ func watchDevices(s *screen) (*devices, error) {
 	go func() {
 		event := make([]byte, 1) // the rest of each is dropped
 		for {
-			_, _ = unix.Read(events, event) // an overflow is news too
+			_, _ = unix.Read(events, event) // an overflow also calls for a scan
 			time.Sleep(300 * time.Millisecond)
 			for err := error(nil); err == nil; {
 				_, _, err = unix.Recvfrom(events, event, unix.MSG_DONTWAIT)
@@ -53,14 +53,14 @@ func watchDevices(s *screen) (*devices, error) {
 	return d, nil
 }
 
-// next is closed when devices may have changed.
+// next returns a channel that is closed when devices may have changed.
 func (d *devices) next() <-chan struct{} {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	return d.changed
 }
 
-// serve begins with cables and sticks.
+// serve enables networking and the mounting of USB drives.
 func (d *devices) serve(own string) {
 	d.mu.Lock()
 	d.own = own
@@ -81,7 +81,7 @@ func (d *devices) look() {
 	d.changed = make(chan struct{})
 }
 
-// loadDrivers says whether there were new devices: their drivers may have found more.
+// loadDrivers reports whether there were new devices, whose drivers may have revealed more.
 func (d *devices) loadDrivers() bool {
 	var fresh []string
 	for _, file := range glob("/sys/bus/*/devices/*/modalias") {
@@ -140,7 +140,7 @@ func (d *devices) mountStick(device string) (place string) {
 	}
 	owner := fmt.Sprintf("uid=%d,gid=%[1]d,umask=077", officer)
 	for _, fs := range [][2]string{{"vfat", owner + ",flush"}, {"exfat", owner}} {
-		// Without dirsync, a file that was just renamed is empty on a stick that is pulled.
+		// Without dirsync, a file that was just renamed is empty on a drive that is pulled out.
 		if unix.Mount(device, place, fs[0], unix.MS_DIRSYNC|unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, fs[1]) == nil {
 			d.screen.say("Đã nhận %s.", "%s is plugged in.", filepath.Base(place))
 			return place
@@ -152,7 +152,7 @@ func (d *devices) mountStick(device string) (place string) {
 
 func sticks() []string { return glob("/media/*") }
 
-// drives are the kernel's names of all disks and sticks.
+// drives returns the kernel's names of all disks and USB drives.
 func drives() (names []string) {
 	for _, path := range glob("/sys/block/*/device") {
 		name := filepath.Base(filepath.Dir(path))
@@ -179,7 +179,7 @@ type table struct {
 	Partitions []struct{ Node, UUID, Name string }
 }
 
-// tableOf is empty for a drive that has none.
+// tableOf returns a drive's partition table, which is empty if it has none.
 func tableOf(drive string) table {
 	said := struct{ PartitionTable table }{table{name: drive}}
 	if out, err := exec.Command("sfdisk", "--json", "/dev/"+drive).Output(); err == nil {
@@ -197,7 +197,7 @@ func (t table) partition(name string) (device string, found bool) {
 	return "", false
 }
 
-// sysfs is a value of the kernel's, "" if there is none.
+// sysfs returns the trimmed content of a file, or "" if it can't be read.
 func sysfs(path ...string) string {
 	b, _ := os.ReadFile(filepath.Join(path...))
 	return strings.TrimSpace(string(b))

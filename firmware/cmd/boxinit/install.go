@@ -17,10 +17,10 @@ import (
 	"github.com/vungxa/vungxa/firmware/disk"
 )
 
-// settling is how long no further disk has to appear before the machine is believed to have no more.
+// settling is how long no new disk must appear before the list of disks counts as complete.
 const settling = 5 * time.Second
 
-// install puts the stick's system on a disk inside the machine, and starts it once the stick is out.
+// install copies the USB drive's system to an internal disk, and reboots once the drive is removed.
 func (b *box) install(stick table) error {
 	target := b.choose(stick.name)
 	b.say("Đang cài vào ổ %s. Đừng tắt máy…", "Installing on the disk %s. Don't turn the machine off…", target.Name)
@@ -100,7 +100,7 @@ func targets(stick string) (all []disk.Target) {
 	return all
 }
 
-// installOn writes the boot loader last: a disk that is half done doesn't start, and the stick asks again.
+// installOn writes the boot loader last, so that a half-installed disk doesn't boot and the installer runs again.
 func (b *box) installOn(drive string) error {
 	if err := tool(disk.Layout, "sfdisk", "--wipe", "always", "--wipe-partitions", "always", "/dev/"+drive); err != nil {
 		return err
@@ -130,7 +130,7 @@ func (b *box) installOn(drive string) error {
 	)
 }
 
-// steps stops at the first that fails.
+// steps runs functions in order, and stops at the first error.
 func steps(all ...func() error) error {
 	for _, step := range all {
 		if err := step(); err != nil {

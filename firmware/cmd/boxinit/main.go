@@ -55,7 +55,7 @@ func main() {
 		fmt.Fprintln(os.Stderr, "boxinit runs only as the first process of a box: see `make image`")
 		os.Exit(2)
 	}
-	// Where this ends, the kernel panics and starts the machine again: that counts as a try.
+	// If this process exits, the kernel panics and reboots, which uses up one try of a slot on trial.
 	if err := mountKernel(); err != nil {
 		fmt.Fprintln(os.Stderr, "boxinit:", err)
 		os.Exit(1)
@@ -91,13 +91,13 @@ func (b *box) run() (err error) {
 		return b.install(own)
 	}
 	if !b.onTrial() {
-		b.watchdog.rest() // to check a large disk takes its time
+		b.watchdog.rest() // checking a large disk takes a long time
 	}
 	if err := mountData(data); err != nil {
 		return err
 	}
 	b.devices.serve(own.name)
-	if b.obey(false) { // the power went before it could; the office may be open now
+	if b.obey(false) { // finish an order that a power cut interrupted, but don't install: the office may be open
 		b.restart()
 	}
 	b.startNode()
@@ -105,7 +105,7 @@ func (b *box) run() (err error) {
 	return nil
 }
 
-// hangs is the last that happens before the watchdog resets the machine.
+// hangs runs just before the watchdog resets the machine.
 func (b *box) hangs() {
 	if b.onTrial() {
 		b.noteFault(update.Silent, "")
@@ -113,7 +113,7 @@ func (b *box) hangs() {
 	b.say("Chương trình không trả lời. Hộp sẽ tự khởi động lại.", "The program doesn't answer. The box will start again by itself.")
 }
 
-// setting is a duration from the kernel's command line, which hands unknown words over as variables.
+// setting reads a duration from the kernel's command line, whose unknown parameters arrive as environment variables.
 func setting(name string, usual time.Duration) time.Duration {
 	if d, err := time.ParseDuration(os.Getenv(name)); err == nil {
 		return d
@@ -146,7 +146,7 @@ func mountData(partition string) error {
 	return errors.Join(os.MkdirAll(officeDir, 0o700), os.Chown(officeDir, officer, officer))
 }
 
-// mended is the error of a file system's check, but for "errors were corrected".
+// mended returns the error of a file system check, or nil if it only corrected errors.
 func mended(err error) error {
 	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 1 {
 		return nil
@@ -164,7 +164,7 @@ func tool(input, name string, args ...string) error {
 	return nil
 }
 
-// powerButton turns the box off in good order. acpid sends the signal.
+// powerButton shuts the box down cleanly when acpid signals that the button was pressed.
 func (b *box) powerButton() {
 	pressed := make(chan os.Signal, 1)
 	signal.Notify(pressed, unix.SIGTERM)
@@ -181,7 +181,7 @@ func (b *box) down(how int) {
 	b.halt(how)
 }
 
-// halt doesn't return.
+// halt unmounts the disks and powers off or reboots. It doesn't return.
 func (b *box) halt(how int) {
 	b.watchdog.expect(time.Minute)
 	unix.Sync()

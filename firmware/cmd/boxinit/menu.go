@@ -50,7 +50,7 @@ var vietnam = time.FixedZone("", 7*60*60)
 
 const clockLayout = "02/01/2006 15:04"
 
-// menu doesn't return. It is shown anew when the box's address changes.
+// menu runs the console menu for ever. It is redrawn when the box's address changes.
 func (b *box) menu() {
 	moved := addressChanges()
 	for {
@@ -71,7 +71,7 @@ func (b *box) menu() {
 	}
 }
 
-// typed is empty if the box's address has changed first.
+// typed returns the next line typed, or "" if the box's address changes first.
 func (b *box) typed(moved <-chan struct{}, shown string) string {
 	for addresses() == shown {
 		select {
@@ -112,7 +112,7 @@ func addresses() string {
 	return strings.Join(all, ", ")
 }
 
-// addressChanges is silent if the kernel won't tell: Enter shows the address, too.
+// addressChanges signals changes of IP address. Without netlink it never does, but Enter shows the address too.
 func addressChanges() <-chan struct{} {
 	moved := make(chan struct{}, 1)
 	news, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_ROUTE)
@@ -129,8 +129,8 @@ func addressChanges() <-chan struct{} {
 
 func (b *box) switchLanguage() { b.english.Store(!b.english.Load()) }
 
-// talk runs one of the node's commands on the screen, and says whether it has succeeded. What is typed
-// follows input; x stops it.
+// talk runs one of the node's commands interactively, and reports whether it succeeded. The command reads input and
+// then what is typed; typing x stops it.
 func (b *box) talk(input string, args ...string) bool {
 	ctx, stop := context.WithCancel(context.Background())
 	defer stop()
@@ -155,7 +155,7 @@ func (b *box) talk(input string, args ...string) bool {
 	}
 }
 
-// result runs a command whose advice is for a terminal: only its failure is shown.
+// result runs a command with --json and decodes its output. Only its errors are shown: its advice is for a terminal.
 func (b *box) result(into any, input string, args ...string) bool {
 	b.say("Đang làm…", "Working…")
 	cmd := b.command(context.Background(), append(args, "--json")...)

@@ -22,10 +22,10 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// keyInMemory is a stick's key from when it was seen until the power goes.
+// keyInMemory holds a copy of the key from a USB drive until the box loses power.
 const keyInMemory = "/run/key"
 
-// keeper holds the node that runs.
+// keeper is the state of the supervised node process.
 type keeper struct {
 	mu   sync.Mutex // guards stop
 	stop func()     // nil while none is wanted
@@ -40,7 +40,7 @@ func hasOffice() bool {
 	return err == nil
 }
 
-// command is one of the node's, run as its user.
+// command returns one of the node's commands, to be run as the node's user.
 func (b *box) command(ctx context.Context, args ...string) *exec.Cmd {
 	cmd := exec.CommandContext(ctx, program, append(args, "--dir", officeDir, "--lang", b.text("vi", "en"))...)
 	cmd.Env = []string{update.SlotVariable + "=" + runningImage}
@@ -50,7 +50,7 @@ func (b *box) command(ctx context.Context, args ...string) *exec.Cmd {
 	return cmd
 }
 
-// keyed adds the key to a command that opens the store, if that lies on a stick.
+// keyed adds the key file to the arguments of a command that opens the store, if a USB drive supplied one.
 func keyed(args ...string) []string {
 	if _, err := os.Stat(keyInMemory); err == nil {
 		return append(args, "--key-file", keyInMemory)
@@ -63,19 +63,19 @@ func protection() keyring.Class {
 	return p.Class
 }
 
-// keyName is the file of this store's key, in the root of a stick.
+// keyName returns the name of this store's key file in the root of a USB drive.
 func keyName() string {
 	p, _ := keyring.Read(officeDir) // as in protection
 	return fmt.Sprintf("VX%X.KEY", p.StoreID[:3])
 }
 
-// takeKey remembers this store's key, if a stick has it.
+// takeKey copies this store's key to memory, and reports whether a USB drive had it.
 func takeKey() bool {
 	found := glob("/media/*/" + keyName())
 	return len(found) > 0 && sysfs(found[0]) != "" && keepInMemory(keyInMemory, sysfs(found[0])) == nil
 }
 
-// keepInMemory gives the node's user a secret without a disk.
+// keepInMemory writes a secret to a file in RAM that only the node's user can read.
 func keepInMemory(file, secret string) error {
 	return errors.Join(os.RemoveAll(file), os.WriteFile(file, []byte(secret+"\n"), 0o600), os.Chown(file, officer, officer))
 }
@@ -131,7 +131,7 @@ func (b *box) stopNode() {
 	}
 }
 
-// keep starts the node again whenever it ends, and ever more seldom.
+// keep restarts the node whenever it exits, with backoff.
 func (b *box) keep(ctx context.Context, locked, up func()) {
 	crashed := ""
 	for pause := 5 * time.Second; ; pause = min(2*pause, 5*time.Minute) {
@@ -169,7 +169,7 @@ func (b *box) keep(ctx context.Context, locked, up func()) {
 	}
 }
 
-// runNode runs it once. A version that has proved itself may take any time to open its store.
+// runNode runs the node once. A version that isn't on trial may take any time to open its store.
 func (b *box) runNode(ctx context.Context, crashed string, locked, up func()) error {
 	if b.onTrial() {
 		b.watchdog.expect(b.patience)
@@ -258,7 +258,7 @@ func answers(ctx context.Context, url string, within time.Duration) bool {
 	return err == nil && answer.Body.Close() == nil && answer.StatusCode == http.StatusOK
 }
 
-// lastWords keeps the end of what is written: as much as a screen shows.
+// lastWords keeps the end of a program's output, as much as fits on the screen.
 type lastWords struct{ kept []byte }
 
 // Write implements io.Writer.

@@ -12,8 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// screen is the monitor with its keyboard, and the serial line: both show everything, and either
-// may answer.
+// screen is the monitor with its keyboard, and the serial console. Both show everything, and either may answer.
 type screen struct {
 	terminals []*os.File
 	lines     chan string
@@ -47,7 +46,7 @@ func (s *screen) read(terminal *os.File) {
 	}
 }
 
-// Write implements io.Writer. A terminal that isn't there loses what it is told.
+// Write implements io.Writer. It ignores a terminal that is missing.
 func (s *screen) Write(p []byte) (int, error) {
 	for _, t := range s.terminals {
 		_, _ = t.Write(p)
@@ -64,7 +63,7 @@ func (s *screen) text(vi, en string) string {
 
 func (s *screen) say(vi, en string, args ...any) { fmt.Fprintf(s, s.text(vi, en)+"\n", args...) }
 
-// fail tells an error, if it is one.
+// fail shows err if it isn't nil, and reports whether it did.
 func (s *screen) fail(err error) bool {
 	if err != nil {
 		s.say("Không làm được: %v", "That failed: %v", err)
@@ -87,7 +86,7 @@ func (s *screen) askSecret(vi, en string) string {
 // clear wipes the screen and what has scrolled off it.
 func (s *screen) clear() { fmt.Fprint(s, "\x1b[H\x1b[2J\x1b[3J") }
 
-// echo also keeps a stray Ctrl-S from stopping all that writes to the screen.
+// echo turns echoing on or off. It also keeps a stray Ctrl-S from blocking all output.
 func (s *screen) echo(on bool) {
 	for _, t := range s.terminals {
 		raw, err := t.SyscallConn()

@@ -18,14 +18,14 @@ import (
 
 const (
 	runningImage = "/run/running.efi"
-	// faultFile says what has gone wrong with a new system, from then until a node has been told.
+	// faultFile records why a new system failed, until a node has been told.
 	faultFile = "/data/fault"
 	// The slots are writable only for the moment of a change.
 	slotsOpen   = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_NOATIME
 	slotsClosed = slotsOpen | unix.MS_RDONLY
 )
 
-// loaderSays is a variable that systemd-boot has left: four bytes of attributes, then ASCII as UTF-16.
+// loaderSays reads an EFI variable that systemd-boot has set: four bytes of attributes, then ASCII as UTF-16.
 func loaderSays(name string) string {
 	value := sysfs("/sys/firmware/efi/efivars", name+"-4a67b082-0a4c-41cf-b6c7-440b29bb8c4f")
 	return strings.ReplaceAll(value[min(4, len(value)):], "\x00", "")
@@ -59,7 +59,7 @@ func (b *box) mountSystem() (own table, err error) {
 	return own, b.link()
 }
 
-// find waits for a partition: a stick takes some seconds to appear.
+// find waits for a partition, since a USB drive takes some seconds to appear.
 func (b *box) find(uuid string) (drive table, partition string, err error) {
 	for late := time.After(2 * time.Minute); ; {
 		changed := b.devices.next()
@@ -85,14 +85,14 @@ func (b *box) onTrial() bool {
 	return b.running.Trial
 }
 
-// link shows the node the running system under a name that stays.
+// link points runningImage at the running slot, which gives the node a stable name for it.
 func (b *box) link() error {
 	const next = runningImage + ".new"
 	return errors.Join(os.Symlink(slots.Path(b.running), next), os.Rename(next, runningImage))
 }
 
-// obey does what the node has left word to do, and says whether another system is to be started. It is
-// the node that checks a release's signature, chooses the hour and judges a new version.
+// obey carries out the node's pending update.Order, and reports whether to reboot into another system. It is the node
+// that checks a release's signature, chooses the hour and judges a new version.
 func (b *box) obey(mayInstall bool) (restart bool) {
 	o, err := update.TakeOrder(officeDir + "/programs")
 	if b.fail(err) || o == nil {
@@ -100,7 +100,7 @@ func (b *box) obey(mayInstall bool) (restart bool) {
 	}
 	switch {
 	case o.Do == "install" && mayInstall:
-		if b.onTrial() { // only a node that has proved itself asks this, over its word that it has
+		if b.onTrial() { // only a node that passed its trial asks this, and it has overwritten its "good" order
 			b.fail(b.changeSlots(b.bless))
 		}
 		err := b.changeSlots(func() error { return b.put(o.File, o.Version) })
@@ -108,7 +108,7 @@ func (b *box) obey(mayInstall bool) (restart bool) {
 			b.noteFault(update.Disk, err.Error())
 			return false
 		}
-		b.noteFault(update.Start, "") // unless it gets far enough to say more
+		b.noteFault(update.Start, "") // the default, unless the new system records another
 		return true
 	case o.Do == "back":
 		return !b.fail(b.changeSlots(b.giveUp))
@@ -118,8 +118,8 @@ func (b *box) obey(mayInstall bool) (restart bool) {
 	return false
 }
 
-// noteFault is for the former system's node, which tells the province. Without a note it takes the
-// trial as interrupted, and begins it again.
+// noteFault records a failure for the previous system's node to report to the province. Without one, that node takes
+// the trial as interrupted and starts it again.
 func (b *box) noteFault(why update.Reason, detail string) {
 	line, _, _ := strings.Cut(detail, "\n")
 	b.fail(durable.WriteFile(faultFile, fmt.Appendf(nil, "%s %.250s", why, line)))
@@ -158,7 +158,7 @@ func (b *box) giveUp() (err error) {
 	return err
 }
 
-// failTrial returns only if the running system isn't on trial.
+// failTrial abandons a system on trial and reboots. It returns only if the running system isn't on trial.
 func (b *box) failTrial() {
 	if b.onTrial() {
 		b.fail(b.changeSlots(b.giveUp)) // else its tries run out
@@ -166,13 +166,13 @@ func (b *box) failTrial() {
 	}
 }
 
-// restart is for when no node runs.
+// restart reboots the machine. The node must not be running.
 func (b *box) restart() {
 	b.mu.Lock()
 	b.halt(unix.LINUX_REBOOT_CMD_RESTART)
 }
 
-// tellOther says what the other slot holds.
+// tellOther shows the version in the other slot, if that was given up.
 func (b *box) tellOther() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -14,7 +14,7 @@ import (
 // watchdogSeconds is how long the board waits to be fed.
 const watchdogSeconds = 30
 
-// started is where the machine's own time begins, which nobody sets.
+// started is the base for monotonic time, which setting the clock doesn't affect.
 var started = time.Now()
 
 // watchdog has the board reset the machine when the kernel or this program hangs, or when a sign of
@@ -24,7 +24,7 @@ type watchdog struct {
 	name string
 }
 
-// expect wants to be called again, or rest, within a time.
+// expect sets a deadline by which expect or rest must be called again.
 func (w *watchdog) expect(within time.Duration) { w.due.Store(int64(time.Since(started) + within)) }
 
 func (w *watchdog) rest() { w.due.Store(0) }
@@ -51,7 +51,7 @@ func (w *watchdog) start(starved func()) error {
 
 func (w *watchdog) feed(starved func(), dog int, every time.Duration) {
 	for due := w.due.Load(); due == 0 || time.Since(started) < time.Duration(due); due = w.due.Load() {
-		_ = unix.IoctlWatchdogKeepalive(dog) // if this fails, the board says so in its way
+		_ = unix.IoctlWatchdogKeepalive(dog) // if this fails, the board resets
 		time.Sleep(every)
 	}
 	go starved() // it may hang too

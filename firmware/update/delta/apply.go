@@ -13,8 +13,8 @@ import (
 // ErrMalformed is wrapped where a delta can't be read, or doesn't fit the older file.
 var ErrMalformed = errors.New("the delta is malformed, or is for another file")
 
-// Apply writes the size bytes that a delta makes of an older file. It holds neither file in
-// memory. Whether they are the right ones, only their hash can tell.
+// Apply writes the new file of size bytes from an older file and a delta, without holding either in memory. The caller
+// must check the result's hash.
 func Apply(to io.Writer, size int64, from, delta io.ReaderAt) error {
 	head := make([]byte, 4)
 	if _, err := delta.ReadAt(head, 0); err != nil || string(head) != magic {

@@ -18,16 +18,16 @@ const magic = "vxd1"
 // The streams of a delta, in their order.
 const (
 	steps    = iota // where to copy from, how much, and how many new bytes follow
-	gaps            // how many copied bytes are right before the next that isn't
+	gaps            // how many copied bytes match before the next that differs
 	changes         // what to add to that one
 	literals        // the new bytes
 	streams
 )
 
-// window bounds the memory that a stream takes to read.
+// window bounds the memory needed to decompress a stream.
 const window = 4 << 20
 
-// Make gives the delta from one file to another. It needs five times the older one's size in memory.
+// Make returns the delta from one file to another. It needs five times the older one's size in memory.
 func Make(from, to []byte) ([]byte, error) {
 	m := maker{from: from, to: to}
 	m.walk(newIndex(from))
@@ -56,7 +56,7 @@ type maker struct {
 	right    int // copied bytes since the last one that differed
 }
 
-// better is by how many bytes another place has to match better than the present one to be worth a step.
+// better is how many more bytes another offset must match than the current one to be worth a step.
 const better = 8
 
 func (m *maker) walk(x *index) {
@@ -84,7 +84,7 @@ func (m *maker) same(i, shift int) bool {
 	return i+shift >= 0 && i+shift < len(m.from) && m.from[i+shift] == m.to[i]
 }
 
-// reach is how many bytes from i towards end are worth copying: more than half of them match.
+// reach returns how many bytes from i towards end are worth copying, because more than half of them match.
 func (m *maker) reach(i, end, direction, shift int) (best int) {
 	for n, score, most := 1, 0, 0; i != end; n, i = n+1, i+direction {
 		if score--; m.same(i, shift) {
@@ -122,14 +122,14 @@ func (m *maker) step(copied, end int) {
 	m.done, m.read = end, at+copied
 }
 
-// A search looks at so many places that begin with the same keyBytes, and no further than longest.
+// A search tries up to places positions that begin with the same keyBytes bytes, and compares up to longest bytes.
 const (
 	keyBytes = 12
 	places   = 48
 	longest  = 512
 )
 
-// index chains the places of a file by their first bytes. Places count from 1.
+// index is a hash chain of a file's positions, by their first bytes. Positions count from 1.
 type index struct {
 	file         []byte
 	last, before []uint32
@@ -149,7 +149,7 @@ func (x *index) key(b []byte) uint64 {
 	return (h >> 32) * uint64(len(x.last)) >> 32
 }
 
-// find gives the longest beginning of b that it finds in the file.
+// find returns the position and length of the longest prefix of b that it finds in the file.
 func (x *index) find(b []byte) (at, n int) {
 	if len(b) < keyBytes {
 		return 0, 0
