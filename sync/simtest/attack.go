@@ -14,15 +14,14 @@ import (
 // foreign is a scope that nobody of a history is certified for.
 const foreign crdt.Scope = "c/99999"
 
-// thief is a laptop that the authority certified and that says what it likes: it runs
-// a true session, of which it changes, repeats, withholds and adds frames. It writes
-// two histories of its own, one for each ear.
+// thief is a simulated attacker with a certified laptop. It runs a real session, but alters, repeats, drops and adds
+// frames. It also writes two histories of its own log, one in each of ears.
 type thief struct {
 	*Machine
 	ears  [2]*memory
 	heard [][]byte // frames of its own, to be said again
 
-	behaves, floods bool // in this contact: he listens and gives what he has signed; he floods
+	behaves, floods bool // in this session: it sends its frames unaltered; it floods
 }
 
 func (w *World) planAttacks(d int) {
@@ -55,7 +54,7 @@ func (w *World) newThief() *thief {
 	return t
 }
 
-// attack has the thief meet somebody.
+// attack has the thief sync with a random machine.
 func (w *World) attack() {
 	t := w.thief
 	victim := w.any()
@@ -87,7 +86,7 @@ func (w *World) attack() {
 	})
 }
 
-// say is what becomes of a frame that the thief's session wants to send.
+// say returns the frames that the thief sends in place of one from its session.
 func (t *thief) say(e *end, frame []byte) [][]byte {
 	if len(t.heard) < 200 {
 		t.heard = append(t.heard, slices.Clone(frame))
@@ -148,8 +147,7 @@ func (t *thief) forge(e *end) []byte {
 	return b
 }
 
-// segment is one of a log that the key has nothing to do with, perhaps, or of a scope
-// that its device has no business in.
+// segment builds a segment that may be signed with the wrong key, or be in a scope that its device isn't certified for.
 func (t *thief) segment(key []byte, d crdt.Device, scope crdt.Scope) []byte {
 	log := crdt.LogID{Device: d, Incarnation: crdt.Incarnation{byte(t.draw.IntN(256)), 1}, Scope: scope, Class: crdt.ClassRecords}
 	value, err := wire.Marshal("giả")
@@ -174,7 +172,7 @@ func (t *thief) segment(key []byte, d crdt.Device, scope crdt.Scope) []byte {
 	return b
 }
 
-// receipt says in a name that it holds what nobody does.
+// receipt builds a receipt in the name of d for entries that don't exist.
 func (t *thief) receipt(d crdt.Device) []byte {
 	r := &identity.Receipt{Signer: d, Scope: communes[0], Heads: []identity.LogHead{{
 		Log:  crdt.LogID{Device: t.w.hub.id, Scope: communes[0], Class: crdt.ClassRecords},

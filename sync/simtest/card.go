@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
-// Card is a device's keys and certificate: those of memlog, and a key that opens bundles.
+// Card returns a memlog node as a simulated device's identity, with an added key for bundles.
 func Card(spec Spec) (*memlog.Node, error) {
 	n, err := memlog.New(Root, spec.Name, spec.Role, spec.Scopes...)
 	if err != nil {

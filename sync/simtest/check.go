@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// What holds at any time.
+// This file checks the invariants that must hold at all times.
 
 func (w *World) inspectAll() {
 	for _, m := range w.machines {
@@ -15,7 +15,7 @@ func (w *World) inspectAll() {
 	}
 }
 
-// inspect looks at one machine, and holds it to everything that was ever seen.
+// inspect checks one machine against everything seen so far.
 func (w *World) inspect(m *Machine) {
 	if w.err != nil || m.evil {
 		return
@@ -40,8 +40,7 @@ func (w *World) inspect(m *Machine) {
 
 func (w *World) allScopes() []crdt.Scope { return append(slices.Clone(communes), foreign) }
 
-// inspectLog: nobody holds what he isn't certified for, nor anything of those by
-// whom nothing may be believed; and a log is the same everywhere, from its beginning on.
+// inspectLog checks that a machine may have a log, that its author is certified, and that it is the same everywhere.
 func (w *World) inspectLog(m *Machine, log crdt.LogID, head crdt.Head) {
 	w.inspectEnded(m, log, head)
 	switch {
@@ -85,7 +84,7 @@ func (w *World) inspectLog(m *Machine, log crdt.LogID, head crdt.Head) {
 	}
 }
 
-// inspectHigh: what a machine once held it holds, unless an old disk was put back.
+// inspectHigh checks that a machine still has everything it once had, unless an old disk was restored.
 func (w *World) inspectHigh(m *Machine, scope crdt.Scope, heads map[crdt.LogID]crdt.Head) {
 	for _, log := range sortedLogs(m.high) {
 		before := m.high[log]
@@ -101,8 +100,7 @@ func (w *World) inspectHigh(m *Machine, scope crdt.Scope, heads map[crdt.LogID]c
 	}
 }
 
-// inspectReceipts: whoever holds a receipt holds what it names, and so does who
-// signed it.
+// inspectReceipts checks that both the holder and the signer of each receipt have the entries that it covers.
 func (w *World) inspectReceipts(m *Machine, scope crdt.Scope) {
 	receipts, err := m.store.Receipts(scope)
 	if !w.must(m, err) {
@@ -134,8 +132,7 @@ func (w *World) inspectSigner(holder *Machine, signer crdt.Device, log crdt.LogI
 	}
 }
 
-// honest is the machine of a device that holds all that it ever wrote; nil if there
-// is none.
+// honest returns the machine of a device that still has everything it wrote, or nil.
 func (w *World) honest(d crdt.Device) *Machine {
 	i := slices.IndexFunc(w.machines, func(o *Machine) bool { return o.id == d && !o.lost && !o.evil })
 	if i < 0 {

@@ -6,7 +6,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Contact is a connection between two machines, from its first word to its end.
+// Contact is one simulated sync session between two machines.
 type Contact struct {
 	w      *World
 	a, b   *end
@@ -24,7 +24,7 @@ func (c *Contact) other(e *end) *Machine {
 	return c.a.m
 }
 
-// connect begins a contact; one that either machine has with that device gives way.
+// connect starts a session, and ends any that the two devices already have.
 func (w *World) connect(a, b *Machine, p path) *Contact {
 	for _, c := range w.open(a, b) {
 		c.cut()
@@ -49,7 +49,7 @@ func (w *World) connect(a, b *Machine, p path) *Contact {
 	return c
 }
 
-// open are the contacts that two machines, or clones of them, have with each other.
+// open returns the running sessions between two machines or their clones.
 func (w *World) open(a, b *Machine) (found []*Contact) {
 	for _, m := range []*Machine{a, b} {
 		other := b
@@ -65,7 +65,7 @@ func (w *World) open(a, b *Machine) (found []*Contact) {
 	return found
 }
 
-// cut ends the line: what is on its way is lost.
+// cut breaks the connection, losing the frames in flight.
 func (c *Contact) cut() {
 	for _, e := range []*end{c.a, c.b} {
 		e.lost = true
@@ -73,7 +73,7 @@ func (c *Contact) cut() {
 	}
 }
 
-// idle says whether both sides have met and nothing is on its way.
+// idle reports whether both sides are in sync and nothing is in flight.
 func (c *Contact) idle() bool {
 	rests := func(e *end) bool {
 		return e.closed || e.op == nil && len(e.in) == 0 && e.s.Met() && e.version == e.m.version

@@ -10,15 +10,15 @@ import (
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
-// Decider is a Store that keeps what a hub decides, and obeys it. In histories on a Maker
-// whose stores don't, nothing is decided.
+// Decider is an optional extension of Store that stores and applies the hub's checkpoints. Without it, a history has no
+// checkpoints.
 type Decider interface {
 	replica.Checkpoints
-	// Ended says where a device's cut ends a log.
+	// Ended returns the seq at which a revocation ends a log.
 	Ended(crdt.LogID) (seq uint64, cut bool)
 }
 
-// decider is nil where nothing is kept.
+// decider returns the machine's Decider, or nil if its store isn't one.
 func (m *Machine) decider() Decider {
 	d, _ := m.store.(Decider)
 	return d
@@ -43,8 +43,7 @@ func (m *Machine) decided(scope crdt.Scope, h *reconcile.Holding) (err error) {
 	return err
 }
 
-// planDecisions has the province decide something now and then; from the second day on
-// it cuts the thief, perhaps. Its group's members change once.
+// planDecisions schedules a day's checkpoints. They may change the hub group or, from the second day, revoke the thief.
 func (w *World) planDecisions(d int) {
 	if w.hub.decider() == nil {
 		return
@@ -60,8 +59,7 @@ func (w *World) planDecisions(d int) {
 	}
 }
 
-// renew lets another group decide from now on. It signs at once: what the former one has
-// signed is believed below what this one has.
+// renew replaces the hub group. The new one signs a checkpoint at once, which also covers the old group's.
 func (w *World) renew() {
 	switch {
 	case w.hub.down:
@@ -118,7 +116,7 @@ func (w *World) revoke() {
 	w.decide(crdt.Checkpoint{Cuts: []crdt.Cut{cut}})
 }
 
-// inspectEnded: what a machine holds of a log that was cut grows no more past its end.
+// inspectEnded checks that a revoked log doesn't grow past its revocation on a machine that knows of it.
 func (w *World) inspectEnded(m *Machine, log crdt.LogID, head crdt.Head) {
 	end, cut := m.ended(log)
 	if !cut {
@@ -134,7 +132,7 @@ func (w *World) inspectEnded(m *Machine, log crdt.LogID, head crdt.Head) {
 	}
 }
 
-// sameDecisions: in the end everyone has heard of all that was decided.
+// sameDecisions checks that in the end every machine has the newest checkpoint.
 func (w *World) sameDecisions() {
 	if w.province == nil {
 		return
@@ -151,7 +149,7 @@ func (w *World) sameDecisions() {
 	}
 }
 
-// believing is what a stick's session does with checkpoints: each write may be the last.
+// believing is a Decider that can lose power at any write, for importing bundles.
 type believing struct {
 	Decider
 	p *power
@@ -165,7 +163,7 @@ func (b believing) StoreGroup(cert []byte) error {
 	return b.p.write(func() error { return b.Decider.StoreGroup(cert) })
 }
 
-// checkpoints is what replica wants of them; nil where none are kept.
+// checkpoints returns the machine's replica.Checkpoints, or nil if it keeps none.
 func (p *power) checkpoints() replica.Checkpoints {
 	if d := p.m.decider(); d != nil {
 		return believing{d, p}

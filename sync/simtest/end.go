@@ -11,9 +11,8 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// end is one side of a contact: a session, and a driver that does for it what
-// replica does, step by step. What is written takes the disk a while, during which
-// the device may crash.
+// end is one side of a Contact: a session, and a driver that does step by step what package replica does. Each disk
+// write takes time, during which the device may crash.
 type end struct {
 	w    *World
 	m    *Machine
@@ -23,13 +22,13 @@ type end struct {
 	s    *reconcile.Session
 
 	in      [][]byte      // frames that have arrived
-	op      func() func() // on the disk just now: its effect, which gives the answer
+	op      func() func() // the disk write in progress, which returns the session's answer
 	version int           // of the machine, as the session knows it
 	dirty   bool          // something was stored since
 	viewed  time.Duration
 	kept    []byte // the memory as it was written last
 	keeping bool   // it will be written soon
-	lost    bool   // the line has ended
+	lost    bool   // the connection has ended
 	closed  bool
 	refusal *reconcile.Refusal
 	frames  int
@@ -85,7 +84,7 @@ func (e *end) recall(c *reconcile.Config) error {
 	return nil
 }
 
-// noteMemory and noteStaged are the names of package replica, which sticks go through.
+// noteMemory and noteStaged must match the note names of package replica, which handles the bundles.
 const noteMemory = "memory"
 
 func noteStaged(lane uint8) string { return fmt.Sprint("staged/", lane) }
@@ -136,7 +135,7 @@ func (e *end) run() {
 	}
 }
 
-// next does one thing; false if there is none.
+// next does one step, and reports whether there was one.
 func (e *end) next() bool {
 	if a := e.s.Next(); a != nil {
 		e.act(a)
@@ -241,8 +240,7 @@ func (e *end) look(at []crdt.Pos) []crdt.Hash {
 	return hashes
 }
 
-// begin gives the disk something to write. It is durable, or not, when the power
-// goes meanwhile.
+// begin starts a disk write. A power cut meanwhile may or may not leave it durable.
 func (e *end) begin(a reconcile.Action) {
 	op := func() func() { return e.store(a) }
 	e.op = op
@@ -329,7 +327,7 @@ func (e *end) believe(a reconcile.Believe) error {
 	return reconcile.Refuse(reconcile.Unproven, "checkpoints are not kept here")
 }
 
-// send puts frames on the line, and tells the session when they have left.
+// send sends frames, and tells the session when they have left.
 func (e *end) send(frames [][]byte) {
 	for _, frame := range frames {
 		if len(frame) == 0 || len(frame) > reconcile.MaxFrame {
@@ -377,7 +375,7 @@ func (e *end) finish() {
 	e.c.ended(e)
 }
 
-// crash ends this side without a word. What was being written is durable or not.
+// crash ends this side abruptly. durable is whether the write in progress takes effect.
 func (e *end) crash(durable bool) {
 	if e.closed {
 		return

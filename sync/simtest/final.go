@@ -9,12 +9,10 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// maxRounds is how often everyone meets everyone that he meets, before all must
-// hold the same: a few times the longest way between two machines.
+// maxRounds is how many rounds of syncing all machines get to converge: a few times the longest path between two.
 const maxRounds = 12
 
-// peace ends all contacts, and lets everyone meet over good lines until nobody has
-// anything to say; then it looks at what they hold.
+// peace stops the faults, syncs over good connections until nothing is left to send, and then checks the final state.
 func (w *World) peace() {
 	w.peaceful = true
 	w.note("peace")
@@ -41,7 +39,7 @@ func (w *World) peace() {
 	}
 }
 
-// settle lets happen what is under way.
+// settle runs the pending events for a duration.
 func (w *World) settle(d time.Duration) {
 	end := w.now + d
 	for w.err == nil && w.step(end) {
@@ -49,8 +47,7 @@ func (w *World) settle(d time.Duration) {
 	w.now = end
 }
 
-// round lets everyone meet once. It says whether every contact was idle: two frames,
-// in which both find that they hold the same.
+// round syncs every pair once. It reports whether every session was idle: just two frames, with equal digests.
 func (w *World) round() bool {
 	quiet := true
 	for _, r := range w.roads {
@@ -83,7 +80,7 @@ func (w *World) round() bool {
 	return quiet
 }
 
-// finally checks what must hold once everyone has been left in peace.
+// finally checks what must hold after convergence.
 func (w *World) finally() {
 	w.inspectAll()
 	w.same()
@@ -99,8 +96,8 @@ func (w *World) finally() {
 	}
 }
 
-// kept: what was acknowledged is at everybody whom it concerns; or, where another history of
-// its log stands and the machine that wrote it has forgotten it, aside for a person.
+// kept checks that an acknowledged save is on every machine of its scope. If it lost a fork and its author has
+// forgotten it, it must instead be kept aside for a person.
 func (w *World) kept(proof string) {
 	var missing error
 	held, aside := 0, false
@@ -124,8 +121,7 @@ func (w *World) kept(proof string) {
 	}
 }
 
-// same: all that hold a scope show the same of it, and those of the same scopes
-// have the same state.
+// same checks that machines with the same scopes have the same state.
 func (w *World) same() {
 	states := map[string]crdt.Hash{}
 	for _, m := range w.machines {
@@ -145,7 +141,7 @@ func (w *World) same() {
 	}
 }
 
-// received: everyone can show that the province holds what he holds.
+// received checks that a machine has the hub's receipt for everything it holds.
 func (w *World) received(m *Machine) {
 	for _, scope := range m.scopes() {
 		receipts, err := m.store.Receipts(scope)

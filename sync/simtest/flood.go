@@ -9,12 +9,12 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Attacks by sheer amount, and by what is signed as it should be.
+// This file simulates attacks by volume, and by correctly signed entries.
 
-// flood is how much of it follows each frame of a thief who floods.
+// flood is how many extra frames a flooding thief adds to one of its own.
 const flood = 40
 
-// largest is how long an item of a lane may be said to be.
+// largest is the largest size that an item may announce on each lane.
 var largest = [reconcile.Lanes]int{reconcile.MaxItem, reconcile.MaxSegmentItem, reconcile.MaxSegmentItem, reconcile.MaxSegmentItem, 16512}
 
 // flood makes frames that the peer has to look at: parts of items that never end, each
@@ -42,7 +42,7 @@ func (t *thief) flood() (frames [][]byte) {
 	return frames
 }
 
-// inspectStaged: what lies here of items that a device has begun is at most one a lane.
+// inspectStaged checks that a machine stages at most one item per lane from a device.
 func (w *World) inspectStaged(m *Machine, of crdt.Device) {
 	for lane := range uint8(reconcile.Lanes) {
 		b, err := m.store.Note(of, noteStaged(lane))

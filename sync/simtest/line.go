@@ -7,14 +7,14 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
 
-// kind is a kind of line.
+// kind is a type of connection.
 type kind struct {
 	line.Shape
 	window int // the carrier's hint, in bytes
 }
 
-// kinds are the lines of an office, of a market town and of the hills. A recorded one
-// is "trace"; where there is no record it is thin.
+// kinds are typical connections in an office, a market town and the hills. The name "trace" selects a recorded one, or
+// "thin" if there are no traces.
 var kinds = map[string]kind{
 	"stick":     {line.Shape{BitsPerSecond: 100e6, Delay: 100 * time.Microsecond}, 256 << 10},
 	"lan":       {line.Shape{BitsPerSecond: 100e6, Delay: time.Millisecond}, 256 << 10},
@@ -24,11 +24,11 @@ var kinds = map[string]kind{
 	"modem":     {line.Shape{BitsPerSecond: 9600, Delay: 300 * time.Millisecond, Jitter: 200 * time.Millisecond, Loss: 0.2}, 8 << 10},
 }
 
-// headers is what a frame costs beside it: IP, UDP, and a carrier's own.
+// headers is a frame's overhead in bytes: IP, UDP and the transport's own.
 const headers = 28 + 20
 
-// direction carries frames over one direction of a line, as the carriers do: what is
-// lost is sent again a round trip later, and what comes after it waits.
+// direction carries frames one way like a reliable transport: a lost frame is resent a round trip later, and delays
+// those after it.
 type direction struct {
 	line    *line.Line
 	again   time.Duration
@@ -40,7 +40,7 @@ func open(s line.Shape, now time.Duration, draw *rand.Rand) *direction {
 	return &direction{line: line.New(s, draw), again: 2 * s.Delay, now: now}
 }
 
-// send says when a frame arrives.
+// send returns when a frame arrives.
 func (d *direction) send(now time.Duration, bytes int) time.Duration {
 	at := now - d.now
 	arrives, fate := d.line.Send(at, bytes+headers)

@@ -12,8 +12,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Machine is a device of a history, on its disk. A clone is another machine of the
-// same device.
+// Machine is a simulated computer with its disk. A clone is another Machine with the same device id.
 type Machine struct {
 	w     *World
 	spec  Spec
@@ -32,12 +31,12 @@ type Machine struct {
 	skew    time.Duration // of its clock
 	evil    bool          // it is an attacker's
 	courier bool          // nobody saves on it
-	lost    bool          // an old disk was put back, or another machine has its name
+	lost    bool          // it was restored from an old disk, or cloned
 	spoil   func(e *end, frame []byte) [][]byte
 	old     []any                    // images of its disk
 	high    map[crdt.LogID]crdt.Head // how far it held each log, since it was last restored
 	spoken  map[crdt.LogID]crdt.Head // what receipts of its own named
-	cut     map[crdt.LogID]uint64    // how far it held logs when it was seen to know that they are cut
+	cut     map[crdt.LogID]uint64    // its heads of revoked logs when it was first seen to know of that
 }
 
 func (m *Machine) String() string { return m.name }
@@ -63,7 +62,7 @@ func (m *Machine) drop(e *end) {
 	m.ends = slices.DeleteFunc(m.ends, func(x *end) bool { return x == e })
 }
 
-// view is what the machine holds, after signing for it.
+// view returns what the machine has, after signing the receipts that it owes.
 func (m *Machine) view() (reconcile.View, error) {
 	if m.seen != nil && m.seenAt == m.version {
 		return m.seen, nil
@@ -108,8 +107,7 @@ func (m *Machine) sign(scope crdt.Scope, heads []identity.LogHead) error {
 	return m.store.StoreReceipt(r)
 }
 
-// crash ends everything that the machine had begun. What it was writing is durable
-// or not, as chance has it; it starts again after a while.
+// crash stops a machine abruptly, and restarts it later. Its pending write is durable or not at random.
 func (w *World) crash(m *Machine) {
 	if m.down {
 		return
@@ -127,7 +125,7 @@ func (w *World) crash(m *Machine) {
 	}
 }
 
-// stop ends a machine's sessions without a word.
+// stop ends a machine's sessions abruptly.
 func (w *World) stop(m *Machine, durable bool) {
 	m.down = true
 	for _, e := range slices.Clone(m.ends) {
@@ -162,7 +160,7 @@ func (w *World) restore(m *Machine) {
 	w.stop(m, true)
 	w.forgive(m)
 	m.lost = true
-	w.forked[m.id] = true // until it meets what it has forgotten, it may write it anew
+	w.forked[m.id] = true // until it gets back what it lost, it may fork its logs
 	w.restart(m, m.old[m.draw.IntN(len(m.old))], true)
 }
 
@@ -206,8 +204,7 @@ func (w *World) keepImage(m *Machine) {
 	}
 }
 
-// forgive strikes out what was acknowledged on a machine and is held nowhere else:
-// it goes with the disk.
+// forgive stops expecting the acknowledged saves that only this machine has, since they are lost with its disk.
 func (w *World) forgive(m *Machine) {
 	for _, proof := range slices.Sorted(maps.Keys(w.saved)) {
 		elsewhere := slices.ContainsFunc(w.machines, func(o *Machine) bool {

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
-// Memory makes stores of memlog nodes.
+// Memory is the Maker whose stores are memlog nodes.
 type Memory struct{}
 
 // memory is a memlog node and its notes.
@@ -27,7 +27,7 @@ type memory struct {
 	at    <-chan struct{} // closed when that has changed
 }
 
-// Make is Maker's.
+// Make implements Maker.
 func (Memory) Make(spec Spec, image any, copied bool) (Store, error) {
 	if old, ok := image.(*memory); ok {
 		s, err := old.clone()
@@ -68,8 +68,8 @@ func (s *memory) PutNote(peer crdt.Device, name string, value []byte) error {
 	return nil
 }
 
-// Ingest is Store's. More of the log that the device writes than is held here says that an old
-// disk was put back: it goes on under a new name.
+// Ingest implements Store. Receiving more of its own log than it has means that an old disk was restored, so it begins
+// a new incarnation.
 func (s *memory) Ingest(ctx context.Context, segments []*wire.Segment) error {
 	for _, seg := range segments {
 		heads, err := s.Heads(seg.Log.Scope)
@@ -122,8 +122,7 @@ func (s *memory) Save(draw *rand.Rand) (string, error) {
 	return proofOf(raw)
 }
 
-// proofOf names what an entry says, who said it and when, and not where: it may have been saved
-// again in another log.
+// proofOf identifies an entry by its content, author and time, not its position: it may be saved again in another log.
 func proofOf(raw []byte) (string, error) {
 	e, err := wire.DecodeEntry(raw)
 	if err != nil {
@@ -162,7 +161,7 @@ func (s *memory) learn(scope crdt.Scope) error {
 	return err
 }
 
-// Aside is Store's.
+// Aside implements Store.
 func (s *memory) Aside(proof string) (bool, error) {
 	for _, raw := range s.Node.Aside {
 		if is, err := proofOf(raw); err != nil || is == proof {
@@ -177,7 +176,7 @@ func (s *memory) logs(scope crdt.Scope) []crdt.LogID {
 	return order.Sorted(maps.Keys(heads), crdt.LogID.Compare)
 }
 
-// Sound: a memlog makes nothing of its logs.
+// Sound implements Store. A memlog derives nothing from its logs, so there is nothing to check.
 func (s *memory) Sound() error { return nil }
 
 func (s *memory) State() (crdt.Hash, error) {
@@ -189,7 +188,7 @@ func (s *memory) State() (crdt.Hash, error) {
 		}
 		for _, log := range s.logs(scope) {
 			if _, cut := s.Ended(log); cut {
-				continue // what came before the cut was known is kept, and shown to nobody
+				continue // entries that arrived before the revocation are kept but hidden
 			}
 			fmt.Fprintf(h, "%v %v %v\n", log, heads[log].Seq, heads[log].Hash)
 		}

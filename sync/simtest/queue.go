@@ -5,8 +5,7 @@ import (
 	"time"
 )
 
-// queue is what is going to happen, in order: of two events of one moment the one
-// that was planned first.
+// queue is the event queue, in time order. Simultaneous events run in the order in which they were scheduled.
 type queue struct {
 	now    time.Duration // since the history began
 	count  uint64
@@ -32,7 +31,7 @@ func (q *queue) Pop() any {
 	return last
 }
 
-// at plans something for a moment, or for now if that is past.
+// at schedules do for time t, or for now if t has passed.
 func (q *queue) at(t time.Duration, do func()) {
 	q.count++
 	heap.Push(q, event{max(t, q.now), q.count, do})
@@ -40,7 +39,7 @@ func (q *queue) at(t time.Duration, do func()) {
 
 func (q *queue) after(d time.Duration, do func()) { q.at(q.now+d, do) }
 
-// step lets the next event happen; false if there is none before a moment.
+// step runs the next event. It returns false if there is none before the given time.
 func (q *queue) step(before time.Duration) bool {
 	if len(q.events) == 0 || q.events[0].at >= before {
 		return false

@@ -19,15 +19,15 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// stick is a directory that couriers carry from desk to desk, in no order. What it held
-// once may be on another stick, and be brought again.
+// stick is a simulated USB drive: a directory that is carried between machines in random order. Its old contents may
+// turn up again.
 type stick struct {
 	name string
 	dir  string
 	old  []map[string][]byte // what it held
 }
 
-// maxOld is how much of what a stick held is kept.
+// maxOld is how many earlier states of a drive are kept.
 const maxOld = 4
 
 func (w *World) newStick(name string) *stick {
@@ -38,7 +38,7 @@ func (w *World) newStick(name string) *stick {
 	return s
 }
 
-// planSticks has couriers bring sticks to desks, where there is a directory for them.
+// planSticks schedules a day's visits of USB drives, if Options.Dir is set.
 func (w *World) planSticks(d int) {
 	if w.o.Dir == "" {
 		return
@@ -52,8 +52,7 @@ func (w *World) planSticks(d int) {
 	}
 }
 
-// visit plugs a stick into a machine, which takes in what is for it and writes what the
-// others lack. The power may go at any write of the machine's disk.
+// visit plugs a drive into a machine, which imports and exports bundles. The power may fail at any write to its disk.
 func (w *World) visit(s *stick, m *Machine) {
 	if m.down {
 		return
@@ -78,7 +77,7 @@ func (w *World) visit(s *stick, m *Machine) {
 	}
 }
 
-// desk is what the program on a machine does with a stick.
+// desk imports and exports bundles as the real program does.
 func (w *World) desk(s *stick, p *power) (err error) {
 	m := p.m
 	self := p.Self()
@@ -112,7 +111,7 @@ func (w *World) desk(s *stick, p *power) (err error) {
 	}
 	took, err := b.Import(context.Background(), on)
 	w.took(m, took)
-	readers := w.readers(m, self) // only now: the stick may have brought a cut
+	readers := w.readers(m, self) // only now, since the drive may have brought a revocation
 	if err != nil || len(readers) == 0 {
 		return err
 	}
@@ -123,7 +122,7 @@ func (w *World) desk(s *stick, p *power) (err error) {
 	return err
 }
 
-// order is for one reader or several, in parts of which each is a page or all.
+// order returns a random export request: for one reader or several, in small parts or one.
 func (w *World) order(m *Machine, readers []crdt.Device, took bundle.Imported) bundle.Order {
 	m.draw.Shuffle(len(readers), func(i, j int) { readers[i], readers[j] = readers[j], readers[i] })
 	o := bundle.Order{To: readers[:1+m.draw.IntN(len(readers))], After: m.draw.IntN(4) == 0, Heads: m.draw.IntN(3) == 0}
@@ -134,8 +133,7 @@ func (w *World) order(m *Machine, readers []crdt.Device, took bundle.Imported) b
 	return o
 }
 
-// readers are those that the machine knows, and shares all scopes of the first with; but
-// for one that it knows to be cut.
+// readers returns the known, unrevoked devices that share the same scopes with the machine as the first of them does.
 func (w *World) readers(m *Machine, self Self) (to []crdt.Device) {
 	var shared []crdt.Scope
 	for _, c := range self.Directory.All() {
@@ -159,8 +157,8 @@ func (w *World) took(m *Machine, took bundle.Imported) {
 	}
 }
 
-// wear is what befalls a stick between two desks: it is another one, on which there is
-// what this one held; files of it are damaged, cut short, taken away, or half written.
+// wear mistreats a drive between visits: it may revert to old contents, and files may be damaged, truncated, removed or
+// half written.
 func (w *World) wear(s *stick) {
 	if len(s.old) > 0 && w.draw.IntN(4) == 0 {
 		w.replace(s, s.old[w.draw.IntN(len(s.old))])
@@ -187,7 +185,7 @@ func (w *World) wear(s *stick) {
 	}
 }
 
-// photograph takes what is on the stick into the hash of the history, and keeps it.
+// photograph adds the drive's files to the history's hash, and keeps a copy of them.
 func (w *World) photograph(s *stick, m *Machine) {
 	files := w.held(s)
 	for _, name := range sortedNames(files) {
@@ -199,10 +197,9 @@ func (w *World) photograph(s *stick, m *Machine) {
 	}
 }
 
-// sortedNames are those of files.
 func sortedNames(files map[string][]byte) []string { return slices.Sorted(maps.Keys(files)) }
 
-// held is what is on a stick, by name, but for what is empty.
+// held returns the non-empty bundles on a drive, by name.
 func (w *World) held(s *stick) map[string][]byte {
 	files := map[string][]byte{}
 	names, err := fs.Glob(os.DirFS(s.dir), "*.VXB")
@@ -231,13 +228,12 @@ func (w *World) replace(s *stick, files map[string][]byte) {
 	}
 }
 
-// power is a store whose machine's power goes at a write: what was written before is
-// durable, and nothing is after. A line that is up knows better than a stick what a peer
-// was given, as in package replica.
+// power is a store that loses power at a chosen write: earlier writes are durable, and later ones fail. As in package
+// replica, a bundle doesn't change the memory of a connected peer.
 type power struct {
 	Store
 	m      *Machine
-	writes int // that are left; below 0: as many as come
+	writes int // writes left; negative for no limit
 	gone   bool
 }
 
@@ -271,7 +267,7 @@ func (p *power) PutNote(peer crdt.Device, name string, value []byte) error {
 	return p.write(func() error { return p.Store.PutNote(peer, name, value) })
 }
 
-// deaf hears nobody: when a device was heard is no part of a history.
+// deaf is a replica.Hear that does nothing, since histories don't check times of contact.
 type deaf struct{}
 
 func (deaf) Heard(crdt.Device, int64) {}

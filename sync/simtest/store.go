@@ -14,49 +14,46 @@ import (
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
-// Spec is a device as it was enrolled.
+// Spec describes a simulated device to a Maker.
 type Spec struct {
 	Name   string
 	Role   identity.Role
 	Scopes []crdt.Scope
 	Now    func() time.Time // its own clock, which may be wrong
-	Rand   *rand.Rand       // its own chance
+	Rand   *rand.Rand       // its own source of randomness
 }
 
-// Maker makes stores.
+// Maker creates the stores on which a simulation runs.
 type Maker interface {
-	// Make opens a device on an image of a disk, or on a new one (nil). copied says
-	// that another machine goes on with the same.
+	// Make opens a device on a disk image from Store.Image, or on a new disk if image is nil. copied is set if another
+	// machine continues with the same disk.
 	Make(spec Spec, image any, copied bool) (Store, error)
 }
 
-// Store is a device's disk and what runs on it. What a method did is durable when it
-// returns.
+// Store is a simulated device's storage engine. A method's effect is durable when it returns.
 type Store interface {
 	replica.Log
 	replica.Notes
-	// Self is who the device is, and whom it knows.
+	// Self returns the device's identity and trust store.
 	Self() Self
-	// Incarnation is that under which it writes now.
+	// Incarnation returns the incarnation under which it writes now.
 	Incarnation() crdt.Incarnation
 	// Ingest is a replica.Ingest, and Sign a replica.Sign.
 	Ingest(ctx context.Context, segments []*wire.Segment) error
 	Sign(ctx context.Context, scope crdt.Scope, heads []identity.LogHead) (*identity.Receipt, error)
-	// Save writes something, as chance has it, and gives a word by which Holds finds
-	// it again, on any device that has it.
+	// Save makes a random save, and returns a token by which Holds finds it on any device.
 	Save(draw *rand.Rand) (proof string, err error)
-	// Holds says why what was saved isn't here, in whatever log.
+	// Holds returns an error unless the save is stored here, in any log.
 	Holds(proof string) error
-	// Aside says whether what was saved is kept here for a person, since another history of
-	// its log stands.
+	// Aside reports whether the save lost a fork and is kept here for a person.
 	Aside(proof string) (bool, error)
-	// Image is what would be found on the disk if the power went now. The store goes on.
+	// Image returns what the disk would hold after a power cut now. The store keeps running.
 	Image() (any, error)
-	// Sound says what is wrong with what the store makes of its logs; it is asked at rest.
+	// Sound checks what the store has derived from its logs. It is called when the store is idle.
 	Sound() error
-	// State is a digest of what is shown.
+	// State returns a digest of the visible data.
 	State() (crdt.Hash, error)
-	// Close ends it, as a power cut does: what it still does is nobody's.
+	// Close ends the store as a power cut does; any work still in progress doesn't count.
 	Close() error
 }
 
@@ -65,16 +62,16 @@ type Self struct {
 	Claims      identity.Claims
 	Certificate []byte
 	Directory   *identity.Directory
-	Opens       *ecdh.PrivateKey // what bundles are sealed for
+	Opens       *ecdh.PrivateKey // the key to which bundles are encrypted
 	Sign        func([]byte) []byte
 }
 
-// SelfOf is the identity of a card.
+// SelfOf returns the identity of a node made by Card.
 func SelfOf(n *memlog.Node) Self {
 	return Self{n.Claims, n.Certificate, n.Directory, n.Keys.HPKE, signer(n.Keys.Seal)}
 }
 
-// Root is the authority of every history. Its name is all that it protects.
+// Root is the root authority's key in every history. It is derived from a name, and isn't secret.
 var Root = memlog.Key("authority")
 
 func rootKey() ed25519.PublicKey { return identity.Public(Root) }

@@ -15,28 +15,30 @@ import (
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
-// Options of a history.
+// Options configures one simulation run.
 type Options struct {
 	Seed   uint64
 	Days   int           // virtual ones; 0: three
-	Small  bool          // fewer devices, for stores that are dear
+	Small  bool          // fewer devices, for stores that are expensive
 	Maker  Maker         // nil: Memory
 	Traces []*line.Trace // of lines that were recorded
-	Dir    string        // an empty one, for sticks; "": none is carried
+	Dir    string        // an empty directory for USB drives; "" for none
 	Tell   func(string)  // is told what happens, if set
 }
 
-// Result is what happened in a history.
+// Result holds the statistics of a simulation run.
 type Result struct {
 	Saves, Contacts, Crashes, Restores, Clones, Attacks int
 	Asides                                              int // saves that wait aside for a person
 	Frames, Bytes                                       int
-	Floods, Overwrites                                  int               // attacks by amount, entries that supersede what is yet to come
-	Decisions, Cuts                                     int               // checkpoints, and those that cut the thief
-	Least                                               int               // Saves of a node on a day
-	Visits, Taken, Carried                              int               // of sticks to desks, bundles taken in there, bytes on them
-	Rounds                                              int               // of contacts until all held the same
-	Trace                                               [sha256.Size]byte // of every frame, with its moment
+	Floods, Overwrites                                  int // attacks by amount, entries that supersede what is yet to come
+	// checkpoints, and those that revoke the thief
+	Decisions, Cuts int
+	Least           int // the fewest saves of a node on a day
+	// visits of USB drives, bundles imported, bytes carried
+	Visits, Taken, Carried int
+	Rounds                 int               // rounds of syncing until convergence
+	Trace                  [sha256.Size]byte // hash of every frame and its time
 }
 
 func (r Result) String() string {
@@ -44,7 +46,7 @@ func (r Result) String() string {
 		r.Saves, r.Least, r.Contacts, r.Crashes, r.Restores, r.Asides, r.Clones, r.Attacks, r.Floods, r.Overwrites, r.Decisions, r.Cuts, r.Frames, r.Bytes, r.Visits, r.Taken, r.Carried, r.Rounds)
 }
 
-// World is a history while it runs.
+// World is the state of a running simulation.
 type World struct {
 	queue
 	Result
@@ -72,13 +74,13 @@ type World struct {
 	troubles int
 }
 
-// road is a pair of machines that meet, and over what.
+// road is a pair of machines that sync, and the kinds of connection between them.
 type road struct {
 	a, b  *Machine
 	lines []string
 }
 
-// path is a line of one contact.
+// path is the connection of one session.
 type path struct {
 	name        string
 	there, back *direction
@@ -89,7 +91,7 @@ type path struct {
 // scopes of the histories: two communes of one province.
 var communes = []crdt.Scope{"c/01290", "c/03646"}
 
-// Run plays the history of a seed. Its error says what didn't hold, and when.
+// Run simulates the history of a seed. Its error says which invariant failed, and when.
 func Run(o Options) (Result, error) {
 	if o.Days == 0 {
 		o.Days = 3
@@ -121,7 +123,7 @@ func Run(o Options) (Result, error) {
 
 const day = 24 * time.Hour
 
-// fail notes the first thing that didn't hold.
+// fail records the first violated invariant.
 func (w *World) fail(format string, args ...any) {
 	if w.err == nil {
 		w.err = fmt.Errorf(format, args...)
@@ -129,7 +131,7 @@ func (w *World) fail(format string, args ...any) {
 	}
 }
 
-// must notes an error of a machine that may have none.
+// must fails the history if err isn't nil, and reports whether it is nil.
 func (w *World) must(m *Machine, err error) bool {
 	if err != nil {
 		w.fail("%s: %w", m, err)
@@ -154,7 +156,7 @@ func (w *World) trace(from, to string, frame []byte) {
 
 func (w *World) chance() *rand.Rand { return rand.New(rand.NewPCG(w.draw.Uint64(), 1)) }
 
-// people makes the machines and says who meets whom.
+// people creates the machines and decides which pairs sync.
 func (w *World) people() {
 	w.hub = w.machine("province", identity.RoleHub, communes...)
 	offices := communes
@@ -298,7 +300,7 @@ func scopeOf(proof string) (scope crdt.Scope) {
 	return crdt.Scope(proof)
 }
 
-// meet begins a contact that lasts as long as chance has it, or until all is said.
+// meet starts a session that breaks after a random time.
 func (w *World) meet(r road) {
 	if r.a.down || r.b.down || len(w.open(r.a, r.b)) > 0 {
 		return
@@ -317,7 +319,7 @@ func (w *World) meet(r road) {
 	})
 }
 
-// path opens a line of a kind.
+// path opens a connection of the named kind.
 func (w *World) path(name string) path {
 	p := path{name: name}
 	if w.draw.IntN(6) == 0 {
