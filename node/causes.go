@@ -11,8 +11,7 @@ import (
 	"github.com/vungxa/vungxa/internal/oserr"
 )
 
-// causes are what operating systems and Go say most, as people read it here. The
-// first that a cause is counts.
+// causes translates the most common errors of the operating system and of Go into Vietnamese. The first match wins.
 var causes = []struct {
 	is   error
 	says string
@@ -33,9 +32,8 @@ var causes = []struct {
 	{io.ErrUnexpectedEOF, "bị cắt cụt"},
 }
 
-// vietnamese is an error as Vietnamese sentences hold it: the sentence of an Error in
-// its chain, or what the system said of which file. What has no words here stays as
-// it is.
+// vietnamese returns the Vietnamese message of an Error in err's chain, or translates a system error and names its
+// file. An error without a translation keeps its own text.
 func vietnamese(err error) string {
 	if e := (*Error)(nil); errors.As(err, &e) {
 		return e.in(func(t Text) string { return t.VI })
@@ -54,7 +52,7 @@ func vietnamese(err error) string {
 	return where + err.Error()
 }
 
-// spoken is an error that says itself in Vietnamese.
+// spoken wraps an error so that it prints in Vietnamese.
 type spoken struct{ error }
 
 func (s spoken) Error() string { return vietnamese(s.error) }

@@ -14,20 +14,20 @@ type Code string
 
 // The codes. They are part of the HTTP interface ("code" in a problem).
 const (
-	Invalid         Code = "invalid"         // the input can't be read; the person can mend it
+	Invalid         Code = "invalid"         // the input is malformed; the user can correct it
 	NotFound        Code = "not_found"       // there is no such thing
-	Conflict        Code = "conflict"        // the state has moved on
+	Conflict        Code = "conflict"        // the request conflicts with the current state
 	Unauthenticated Code = "unauthenticated" // no session, or a wrong secret
 	Forbidden       Code = "forbidden"       // not for this officer or this role
 	RateLimited     Code = "rate_limited"    // too many tries
-	ReadOnly        Code = "read_only"       // this node takes no saves
+	ReadOnly        Code = "read_only"       // this node accepts no saves
 	TooLarge        Code = "too_large"       // over a limit that the message names
-	Unavailable     Code = "unavailable"     // not now: busy, closing, another copy runs
-	Damaged         Code = "damaged"         // what is stored is not what was written
+	Unavailable     Code = "unavailable"     // temporary: busy, closing, or another instance is running
+	Damaged         Code = "damaged"         // stored data is corrupt
 	Internal        Code = "internal"        // a fault of the program
 )
 
-// Error is a failure that someone outside is told about.
+// Error is a failure that is reported to a user or an API client.
 type Error struct {
 	Code    Code
 	Message Text         // a whole sentence; no personal data
@@ -35,7 +35,7 @@ type Error struct {
 	Err     error        // the cause, for the log
 }
 
-// Text is what a person reads, in both languages.
+// Text is a user-facing message in Vietnamese and English.
 type Text struct {
 	VI string `json:"vi" yaml:"vi"`
 	EN string `json:"en" yaml:"en"`
@@ -49,8 +49,8 @@ type FieldError struct {
 	Value   string
 }
 
-// Errorf makes an Error. The same arguments fill both texts, errors in the language
-// of each as far as there are words; %w wraps in both.
+// Errorf returns an Error whose two messages are formatted from the same arguments. Error arguments are translated for
+// the Vietnamese message where possible. Both formats may use %w.
 func Errorf(code Code, vi, en string, args ...any) *Error {
 	err := fmt.Errorf(en, args...)
 	here := slices.Clone(args)
@@ -62,7 +62,7 @@ func Errorf(code Code, vi, en string, args ...any) *Error {
 	return &Error{Code: code, Message: Text{VI: fmt.Errorf(vi, here...).Error(), EN: err.Error()}, Err: errors.Unwrap(err)}
 }
 
-// Error is the English sentence, with the cause if the sentence doesn't hold it.
+// Error returns the English message, followed by the field errors.
 func (e *Error) Error() string {
 	s := e.Message.EN
 	for _, f := range e.Fields {
@@ -73,8 +73,8 @@ func (e *Error) Error() string {
 
 func (e *Error) Unwrap() error { return e.Err }
 
-// Reason is what an Error in err's chain says of its fields, in one text of each
-// language; what err itself says where there is none.
+// Reason returns the message and field errors of the Error in err's chain as one bilingual text. Without such an Error
+// it returns err's own text, translated where possible.
 func Reason(err error) Text {
 	var e *Error
 	if !errors.As(err, &e) {

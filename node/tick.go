@@ -2,10 +2,10 @@ package node
 
 import "slices"
 
-// Tick says where a write has got to, by the receipts that are held here.
+// Tick is a write's delivery status: how far it has replicated, according to the receipts on this node.
 type Tick int
 
-// The ticks, in order.
+// The delivery statuses, from least to most replicated.
 const (
 	Here     Tick = iota // durable on this device
 	Office               // on the office's box, by its receipt

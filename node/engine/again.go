@@ -12,15 +12,14 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// What this device wrote into a log whose other history stands it saves again, in the logs that
-// it writes today: the same values, with their old times and authors. A record that was made
-// there gets another id, since the history that stands may have made one in the same place: that
-// of its dot in a log that nobody can write (crdt.BranchName).
+// When this device's side of a forked log loses, the device saves those entries again in its current logs, with their
+// original values, times and authors. A record created on the losing side gets a new id, because the winning side may
+// have created one at the same position. The id is that of its dot in a log that nobody can write (crdt.BranchName).
 
-// again is the places of this device's entries that are aside.
+// again indexes this device's set-aside entries by their original position.
 type again map[crdt.Pos][]*ledger.Aside
 
-// saveAsideAgain saves them, in their order, each once.
+// saveAsideAgain saves each of this device's set-aside entries again, once and in order.
 func (e *Engine) saveAsideAgain() error {
 	places := again{}
 	var due []*ledger.Aside
@@ -73,7 +72,7 @@ func (e *Engine) saveAgain(places again, a *ledger.Aside) error {
 	return err
 }
 
-// ops are the operations of an entry as they are saved again. What was erased by law isn't.
+// ops rewrites an entry's operations for saving again. It omits those that were erased by law.
 func (places again) ops(entry *crdt.Entry, of *ledger.Aside) (ops []crdt.Op) {
 	for _, op := range entry.Ops {
 		if op.Erased != (crdt.Hash{}) {
@@ -94,7 +93,7 @@ func (places again) ops(entry *crdt.Entry, of *ledger.Aside) (ops []crdt.Op) {
 	return ops
 }
 
-// at is what is aside at a place: of the same history, if there are several.
+// at returns the set-aside entry at a position, preferring the one from the same history as of.
 func (places again) at(p crdt.Pos, of *ledger.Aside) *ledger.Aside {
 	all := places[p]
 	if i := slices.IndexFunc(all, func(a *ledger.Aside) bool { return a.First == of.First }); i >= 0 {
@@ -106,8 +105,8 @@ func (places again) at(p crdt.Pos, of *ledger.Aside) *ledger.Aside {
 	return all[0]
 }
 
-// today is positions as they are after saving again: one past where the histories parted is up
-// to there, and up to where its entry was saved.
+// today translates positions for a repeated save. A position past the fork becomes two: the fork point, and the
+// position at which its entry was saved again.
 func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 	furthest := map[crdt.LogID]uint64{}
 	for _, p := range over {
@@ -117,7 +116,7 @@ func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 			continue
 		}
 		furthest[p.Log] = max(furthest[p.Log], a.After)
-		into := a.SavedAt() // of what isn't saved yet nothing: it stays beside
+		into := a.SavedAt() // zero if not saved again yet, so that write stays concurrent
 		furthest[into.Log] = max(furthest[into.Log], into.Seq)
 	}
 	for _, log := range order.Sorted(maps.Keys(furthest), crdt.LogID.Compare) {

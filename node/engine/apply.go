@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// batch is one transaction of applied entries. A record that several of them
-// touch is read once, and written, indexed and told of once, by finish.
+// batch applies entries within one transaction. A record that several of them touch is read once, and finish writes,
+// indexes and publishes it once.
 type batch struct {
 	engine   *Engine
 	tx       *store.Tx
@@ -20,16 +20,16 @@ type batch struct {
 	lookup   map[ledger.RecordName]*touched
 	order    []*touched
 	moved    bool                  // a log's head or seal has moved
-	changes  []views.Change        // what it makes of records
-	position uint64                // of the store after it, if it changes records
-	from     map[crdt.LogID]uint64 // how far the logs went before
-	old, now decisions.Authorities // under which records are read before and after
-	lates    []written             // to be noted
-	again    bool                  // what is held is merged again: what came late was noted when it came
-	aside    bool                  // records that can't be read are left aside
-	saving   bool                  // an entry of this device is made
-	doubt    [][]byte              // places of records written before it could be told which history the writer meant
-	floor    []crdt.Pos            // of a snapshot: the records made there are all loaded
+	changes  []views.Change        // the resulting changes to records
+	position uint64                // the store's position afterwards, if records change
+	from     map[crdt.LogID]uint64 // each log's head before the batch
+	old, now decisions.Authorities // the checkpoints under which records are read before and after
+	lates    []written             // late operations, which finish records
+	again    bool                  // stored entries are being merged again; late ones were noted on arrival
+	aside    bool                  // damaged records are skipped
+	saving   bool                  // this device is creating an entry
+	doubt    [][]byte              // keys of records written before it was known which history the writer meant
+	floor    []crdt.Pos            // a snapshot's floor: all records created up to it are loaded
 	failed   error                 // of held, whose callers can't return it
 }
 
@@ -48,8 +48,7 @@ func (e *Engine) newBatch(tx *store.Tx, old, now decisions.Authorities) *batch {
 	}
 }
 
-// update runs one durable transaction and then tells the views of it. The
-// caller holds e.write.
+// update finishes the urgent jobs, runs one durable transaction and notifies the views. The caller holds e.write.
 func (e *Engine) update(f func(*batch) error) error {
 	if err := e.payOwed(); err != nil {
 		return err
@@ -57,14 +56,13 @@ func (e *Engine) update(f func(*batch) error) error {
 	return e.transact(f)
 }
 
-// transact is update where what is owed is being done, or was done before.
+// transact is update without the urgent jobs, for callers that are running them or just have.
 func (e *Engine) transact(f func(*batch) error) error {
 	now := e.authorities()
 	return e.updateUnder(now, now, f)
 }
 
-// updateUnder is transact where records are read by other checkpoints after it than
-// before.
+// updateUnder is transact for a transaction that changes the checkpoints under which records are read.
 func (e *Engine) updateUnder(old, now decisions.Authorities, f func(*batch) error) error {
 	b := e.newBatch(nil, old, now)
 	undo := e.remember()
@@ -83,8 +81,7 @@ func (e *Engine) updateUnder(old, now decisions.Authorities, f func(*batch) erro
 	return nil
 }
 
-// remember gives a function that takes back what a transaction that fails has
-// changed outside the store.
+// remember returns a function that restores the in-memory clock and incarnation after a failed transaction.
 func (e *Engine) remember() (undo func()) {
 	clock, incarnation := e.clock, e.ownLog(0).Incarnation
 	return func() {
@@ -125,7 +122,7 @@ func (b *batch) record(scope crdt.Scope, collection string, ref crdt.Ref) (*touc
 	return b.touch(stored)
 }
 
-// at is the record at a place; nil where there is none.
+// at returns the record with a store key, or nil if there is none.
 func (b *batch) at(place []byte) (*touched, error) {
 	r, err := b.tx.RecordAt(place)
 	if err != nil || r == nil {
@@ -171,7 +168,7 @@ func (b *batch) append(entry *crdt.Entry, raw []byte, hash crdt.Hash) error {
 		return err
 	}
 	if entry.Citing(l.Cite) != nil {
-		entry.Cites = l.Cite // it goes back, which no honest device does: what it cited before stands
+		entry.Cites = l.Cite // the citation goes backwards, as no honest device's does: keep the earlier one
 	}
 	l.Cite = entry.Cites
 	b.moved = true
@@ -181,11 +178,9 @@ func (b *batch) append(entry *crdt.Entry, raw []byte, hash crdt.Hash) error {
 	return b.tx.AppendHashed(l, raw, hash)
 }
 
-// take merges an entry's operations, or only those on one record, and notes who
-// wrote what. A record that can't be read stays as it is: its history names the entry,
-// of which it is made anew with the others, or which is merged into the record of a
-// snapshot. The history row comes with the record and not with the entry: what a
-// record was before is read from its history.
+// take merges an entry's operations, or only those on one record, and adds the history rows. A damaged record is left
+// as it is, but its history lists the entry, so that a later rebuild or snapshot includes it. History rows are written
+// with the record and not with the entry, because a record's earlier state is read from its history.
 func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 	l, err := b.log(entry.Log)
 	if err != nil {

@@ -11,9 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// held gives the chain hash that the transaction holds of a log at a seq: what
-// decides whether an entry's word about a foreign log counts. Of what compaction
-// took away it is the zero Hash.
+// held returns a log's chain hash at seq, which decides whether an entry's claim about another log is valid. It returns
+// the zero Hash for a compacted entry.
 func (b *batch) held(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
 	l, err := b.log(log)
 	if err != nil {
@@ -27,8 +26,7 @@ func (b *batch) held(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
 	return hash, ok
 }
 
-// arrivals looks again at the records that waited for entries which the
-// transaction has brought, and at no other.
+// arrivals re-evaluates only those records that were waiting for the entries this transaction has added.
 func (b *batch) arrivals() error {
 	for log, l := range maps.Clone(b.logs) {
 		if l.Head.Seq == b.from[log] {
@@ -41,7 +39,7 @@ func (b *batch) arrivals() error {
 		for _, place := range places {
 			t, err := b.at(place)
 			if node.CodeOf(err) == node.Damaged {
-				continue // filled again, it is merged anew from its entries
+				continue // once repaired, it is rebuilt from its entries
 			}
 			if err != nil {
 				return err
@@ -58,8 +56,8 @@ func (b *batch) arrivals() error {
 	return b.failed
 }
 
-// refuted says whether a write in a record has waited for another history of a log than the one
-// that came. Had it arrived later, it might have been kept out of the record (tellsMaker).
+// refuted reports whether a write in a record was waiting for a different history of a log than the one that arrived.
+// Had the write arrived later, it might have been kept out of the record; see tellsMaker.
 func (b *batch) refuted(r *crdt.Record, log crdt.LogID) (refuted bool) {
 	r.EachCell(func(c crdt.Cell) {
 		for _, claim := range c.Pending {

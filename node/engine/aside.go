@@ -9,13 +9,13 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// A log has one history. Two come about where an old image of a disk was put back, or a
-// virtual machine was set back, and what it writes since meets what it wrote before. Who holds
-// the one that doesn't stand (sync/reconcile tells which) gives way: its entries from the
-// parting on are taken off the log and kept aside, and the records that they wrote are made
-// anew. The device that wrote them saves them again (again.go); others keep them for a person.
+// A log forks when a disk image or virtual machine is rolled back and then writes different entries. sync/reconcile
+// decides which history wins. A node that holds the losing one removes its entries from the fork point on, sets them
+// aside, and rebuilds the records that they wrote. Their author saves them again (again.go); other nodes keep them for
+// a person to review.
 
-// GiveWay is replica.Log's.
+// GiveWay resolves a forked log in favour of the history that s belongs to, and sets this node's diverging entries
+// aside. It implements replica.Log.
 func (e *Engine) GiveWay(s *wire.Segment) error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -43,7 +43,7 @@ func (e *Engine) GiveWay(s *wire.Segment) error {
 	return e.payOwed()
 }
 
-// settlePartings finishes what logs have begun that gave way.
+// settlePartings finishes rolling back the logs that lost a fork.
 func (e *Engine) settlePartings() error {
 	all, err := e.ledger.Partings()
 	if err != nil {
@@ -66,7 +66,7 @@ func (e *Engine) settlePartings() error {
 	return nil
 }
 
-// makeAnew makes the noted records of the entries that are held.
+// makeAnew rebuilds the records that are marked for it from the stored entries.
 func (e *Engine) makeAnew() error {
 	var places []string
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
@@ -92,8 +92,7 @@ func (e *Engine) makeAnew() error {
 	return nil
 }
 
-// remake makes the record at a place anew from its entries; one that no entry writes any
-// more goes.
+// remake rebuilds a record from its entries, and removes it if no entry writes it any more.
 func (b *batch) remake(place []byte) error {
 	t, err := b.at(place)
 	if err != nil || t == nil {
@@ -118,8 +117,8 @@ func (b *batch) remake(place []byte) error {
 	return b.failed
 }
 
-// lateNow says whether an operation is kept out of its record, by the histories that stand now,
-// and notes it or takes the note away.
+// lateNow reports whether an operation is excluded from its record under the current histories, and adds or removes its
+// late mark accordingly.
 func (b *batch) lateNow(w written) (late bool, err error) {
 	if w.entry.Makes(w.index) {
 		return false, nil

@@ -12,16 +12,14 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Bare is an engine on a store of its own with no daemon around it: what
-// benchmarks measure, and what tests cut the power of.
+// Bare is an engine with its own store and no daemon, for benchmarks and power-failure tests.
 type Bare struct {
 	*Engine
 	Store *store.Store
 }
 
-// OpenBare opens the store in dir, under a data key made of key, and an engine on
-// it whose device is that of key. Of cfg it sets Store, Device and Sign, and RoleOf where it is nil, to know
-// no other device.
+// OpenBare opens the store in dir and an engine on it. Both the data key and the device are derived from key. It
+// overwrites cfg's Store, Device and Sign; a nil RoleOf defaults to one that knows no other device.
 func OpenBare(dir string, key ed25519.PrivateKey, cfg Config) (*Bare, error) {
 	s, err := store.Open(dir, store.Options{
 		Log: slog.New(slog.DiscardHandler), Keys: keyring.Keys{Data: sha256.Sum256(key)},

@@ -14,8 +14,7 @@ import (
 // dropKeys is how many keys one transaction removes at most: officers' saves wait for it.
 const dropKeys = 2000
 
-// rebuild is what runs behind: it fills new generations and removes old ones. It
-// runs while there is something to do.
+// rebuild is the background worker that builds new generations and removes old ones. It runs only while there is work.
 type rebuild struct {
 	ctx    context.Context
 	cancel context.CancelFunc
@@ -47,7 +46,7 @@ func (r *rebuild) start(e *Engine) {
 	}()
 }
 
-// end notes how a run ended, and says whether it has to begin again.
+// end records a run's result and reports whether another run is needed.
 func (r *rebuild) end(err error) (more bool) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
@@ -60,8 +59,8 @@ func (r *rebuild) end(err error) (more bool) {
 	return more
 }
 
-// Resume goes on behind the office with what a full disk has stopped, now that there
-// is room. It costs nothing where nothing was stopped.
+// Resume restarts background work that a full disk has stopped. Call it when there is space again. It is cheap if
+// nothing was stopped.
 func (e *Engine) Resume() {
 	failed := e.rebuild.failed()
 	if node.CodeOf(failed) == node.ReadOnly || failed == nil && e.owes(allJobs) {
@@ -96,7 +95,7 @@ func (r *rebuild) failed() error {
 	return r.err
 }
 
-// planIndex has the index made that today's pack asks for. On a full disk it is left for later.
+// planIndex schedules the index build that the current pack requires. On a full disk it is left for later.
 func (e *Engine) planIndex() error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -107,7 +106,7 @@ func (e *Engine) planIndex() error {
 	return unlessReadOnly(err)
 }
 
-// behind does the jobs that are owed while nobody waits for them.
+// behind runs the pending jobs in the background.
 func (e *Engine) behind() error {
 	if !e.cfg.Store.ReadOnly() {
 		if err := e.catchUp(); err != nil {
@@ -197,7 +196,7 @@ func (e *Engine) generationStep() (done bool, err error) {
 	return done, err
 }
 
-// step is where tests hold the work, or end the process.
+// step is a hook at which tests pause the work or kill the process.
 func (e *Engine) step(ctx context.Context, name string) error {
 	if e.cfg.step == nil {
 		return nil

@@ -14,7 +14,7 @@ import (
 
 func (e *Engine) journal() changes.Journal { return changes.Journal{Store: e.ownLog(0)} }
 
-// Changes tells what has changed since a position, and waits for that as long as the query says.
+// Changes returns a page of the change feed after q.Since. If nothing has changed yet, it waits for up to q.Wait.
 func (e *Engine) Changes(ctx context.Context, q changes.Query) (changes.Page, error) {
 	late := time.NewTimer(q.Wait)
 	defer late.Stop()
@@ -36,8 +36,8 @@ func (e *Engine) Changes(ctx context.Context, q changes.Query) (changes.Page, er
 	}
 }
 
-// changesNow begins to read while nobody writes, and not amid a checkpoint: its records are in
-// the journal before it counts, and would be told as they were.
+// changesNow starts its read under the write lock and never while a checkpoint is half applied: the checkpoint's
+// records are in the journal before it takes effect, and would be reported in their old state.
 func (e *Engine) changesNow(q changes.Query) (page changes.Page, err error) {
 	e.write.Lock()
 	begun := sync.OnceFunc(e.write.Unlock)

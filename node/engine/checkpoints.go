@@ -13,15 +13,14 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// ApplyCheckpoint takes in a checkpoint whose signatures were verified; hash is that
-// of its canonical bytes. It is kept, the records that may read differently under it
-// are read anew, and the views are told of those that do. Errors are those of
-// crdt.Authority.Apply, which leave all as it was.
+// ApplyCheckpoint stores a checkpoint whose signatures were verified; hash is that of its canonical bytes. It rereads
+// the records that the checkpoint may affect and notifies the views of those that changed. Errors are those of
+// crdt.Authority.Apply, and leave everything unchanged.
 func (e *Engine) ApplyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash) error {
 	return e.applyCheckpoint(c, hash, nil)
 }
 
-// applyCheckpoint keeps with it who has signed it, encoded (nil: nobody says).
+// applyCheckpoint is ApplyCheckpoint that also stores the encoded signatures, unless signed is nil.
 func (e *Engine) applyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash, signed []byte) error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -70,7 +69,7 @@ func (e *Engine) loadCheckpoints() (err error) {
 	return err
 }
 
-// obeyCheckpoints lets the pending checkpoints count, in their order.
+// obeyCheckpoints puts the pending checkpoints into effect, in order.
 func (e *Engine) obeyCheckpoints() error {
 	pending, err := e.decided.Pending()
 	if err != nil {
@@ -93,8 +92,8 @@ func (e *Engine) obeyCheckpoints() error {
 	return nil
 }
 
-// flip reads anew the records that a checkpoint reaches, from a place on, and then
-// lets it count. A crash in between is taken up where it was.
+// flip rereads the records that a checkpoint affects, starting at the key from, and then puts the checkpoint into
+// effect. After a crash it resumes where it stopped.
 func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from []byte) error {
 	before := old[c.Scope]
 	if before == nil {
@@ -171,9 +170,8 @@ func (e *Engine) StoreGroup(cert []byte) error {
 	return err
 }
 
-// Believe obeys checkpoints whose signatures were verified, and keeps who has signed the
-// last. What doesn't fit what is held is a *reconcile.Refusal, and what contradicts it is
-// kept as evidence.
+// Believe applies checkpoints whose signatures were verified, and stores the signatures of the last. It returns a
+// *reconcile.Refusal for one that doesn't fit the stored checkpoints, and keeps one that contradicts them as evidence.
 func (e *Engine) Believe(b reconcile.Believe) error {
 	last := len(b.Checkpoints) - 1
 	by, err := decisions.Signatures(b.Chain)
@@ -198,7 +196,7 @@ func (e *Engine) Believe(b reconcile.Believe) error {
 	return nil
 }
 
-// unfit is why a checkpoint isn't taken, in the protocol's words.
+// unfit converts a checkpoint error into the sync protocol's refusal.
 func unfit(err error) error {
 	switch {
 	case node.CodeOf(err) == node.Conflict:

@@ -14,20 +14,18 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Retention is how long entries stay that every device has acknowledged, where the
-// configuration doesn't say otherwise.
+// Retention is the default time for which entries are kept although every device has acknowledged them.
 const Retention = 90 * 24 * time.Hour
 
 // compactEntries is how many entries one transaction drops.
 const compactEntries = 64
 
-// Compact drops the entries that lie at or below the floor and are older than
-// retention, by this device's clock and by the newest checkpoint, and forgets of the records that they wrote what no one needs any more.
-// What isn't acknowledged by every counted device lies above the floor and stays; a
-// hub keeps everything, and so does whoever knows of a damaged record, which is made
-// anew of its entries. It gives how many entries were dropped. A crash leaves each
-// log at one of its entries. It calls rest, if set, after each piece, while nobody waits
-// for it.
+// Compact drops the entries at or below the floor that are older than retention, by both this device's clock and the
+// newest checkpoint, and prunes the records that they wrote. It returns the number of entries dropped.
+//
+// Entries that a counted device hasn't acknowledged lie above the floor and stay. A hub drops nothing, nor does a node
+// with a damaged record, which has to be rebuilt from its entries. A crash leaves each log at an entry boundary.
+// Compact calls rest, if set, after each batch and without the write lock.
 func (e *Engine) Compact(ctx context.Context, retention time.Duration, rest func(context.Context)) (dropped int, err error) {
 	now := e.nowMS()
 	return e.compactUntil(ctx, rest, func(a *crdt.Authority) int64 {
@@ -75,8 +73,8 @@ func (e *Engine) damagedRecords() (places [][]byte, err error) {
 	return places, err
 }
 
-// holdsFloor says whether all is held that lies below the floor: until then an entry
-// may come whose claims have to be compared with what would be dropped.
+// holdsFloor reports whether all entries below the floor are stored. Until then an entry may arrive whose claims must
+// be compared with entries that would be dropped.
 func (e *Engine) holdsFloor(a *crdt.Authority) (whole bool, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
 		whole, err = e.newBatch(tx, e.authorities(), e.authorities()).reaches(a, a.Floor)
@@ -85,8 +83,7 @@ func (e *Engine) holdsFloor(a *crdt.Authority) (whole bool, err error) {
 	return whole, err
 }
 
-// reaches says whether all is held that lies at or below a floor, of the histories
-// that the hub has committed.
+// reaches reports whether all entries at or below a floor are stored, in the histories that the hub has committed.
 func (b *batch) reaches(a *crdt.Authority, floor []crdt.Pos) (bool, error) {
 	for _, p := range floor {
 		if ours, err := b.committed(a, p); !ours || err != nil {
@@ -96,9 +93,8 @@ func (b *batch) reaches(a *crdt.Authority, floor []crdt.Pos) (bool, error) {
 	return true, nil
 }
 
-// committed says whether all is held that the hub has committed of a log up to a position,
-// as far as it has said so, be that void by now.
-// What isn't held up to the head that it named behind the position may be another history.
+// committed reports whether a log is stored up to p in the history that the hub has committed, even if that commitment
+// has since been voided. The log must reach the hub's next head after p; otherwise it may be another history.
 func (b *batch) committed(a *crdt.Authority, p crdt.Pos) (bool, error) {
 	behind := []crdt.Head(nil)
 	if heads := a.Committed(p.Log); len(heads) > 0 {
@@ -175,7 +171,7 @@ func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n i
 		if err == nil {
 			err = b.touchAll(entry)
 		}
-		if node.CodeOf(err) == node.Damaged { // of its entries the record is made anew first
+		if node.CodeOf(err) == node.Damaged { // the record must first be rebuilt from its entries
 			return n, true, b.compactRecords(touched)
 		}
 		if entryTime(a, entry) > until || keep || err != nil {
@@ -197,8 +193,8 @@ func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n i
 	return n, n < compactEntries && len(touched) <= crdt.MaxRecords, b.compactRecords(touched)
 }
 
-// keeps says whether an entry stays whatever its age: what was printed of it is shown,
-// or a person has yet to look at what it says, which is in no record.
+// keeps reports whether an entry is kept regardless of its age: it holds a number that was printed, or content that is
+// in no record and that a person has yet to review.
 func (b *batch) keeps(l store.Log, entry *crdt.Entry) (bool, error) {
 	if keep, err := b.keepsPast(entry); keep || err != nil {
 		return keep, err
@@ -220,8 +216,8 @@ func (b *batch) keeps(l store.Log, entry *crdt.Entry) (bool, error) {
 	return false, nil
 }
 
-// keepsPast says whether an entry wrote a number that was superseded since: what was
-// printed is shown for ever, so its entry stays.
+// keepsPast reports whether an entry wrote a number that has since been superseded. Printed numbers are shown for ever,
+// so such an entry is kept.
 func (b *batch) keepsPast(entry *crdt.Entry) (bool, error) {
 	for i, op := range entry.Ops {
 		c, known := b.engine.cfg.Pack.Collection(op.Collection)
@@ -264,8 +260,7 @@ func (b *batch) touchAll(entry *crdt.Entry) error {
 	return nil
 }
 
-// compactRecords forgets what lies at or below what was dropped, and the records of
-// which nothing is left.
+// compactRecords prunes the records' state up to the dropped entries, and removes records that become empty.
 func (b *batch) compactRecords(places map[string]bool) error {
 	for place := range places {
 		t, err := b.at([]byte(place))

@@ -14,13 +14,14 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// A province saves for a commune in the commune's scope, in a log of its own device. Its hub
-// stores nothing but what raft has committed: so the entry is made and sealed here, its caller
-// proposes it, and it comes back by ApplySegments like any other.
+// A province saves for a commune in the commune's scope, in a log of its own device. A hub stores only what raft has
+// committed, so the entry is built and sealed here, proposed by the caller, and applied by ApplySegments like any
+// other.
 
-// Compose makes the entry of a save in s.Scope without storing it, and gives it as a segment,
-// with the ids that its records will have; nil where it says nothing new. Until that is
-// applied, or given up, nothing else may be composed in that scope: it would take the same place.
+// Compose builds and seals the entry for a save in s.Scope without storing it, so that a hub can propose it through
+// raft. It returns the entry as a segment, or nil if the save changes nothing, and the ids that its records will have.
+// Until the segment is applied or abandoned, nothing else may be composed in that scope: it would get the same
+// position.
 func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, ids []crdt.RecordID, err error) {
 	if !slices.Contains(e.cfg.Scopes, s.Scope) {
 		return nil, nil, node.Errorf(node.Forbidden, "Máy này không được ghi cho phạm vi %q.", "this machine may not write in the scope %q", s.Scope)
@@ -57,7 +58,7 @@ func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, id
 		return errDry
 	})
 	if errors.Is(err, errDry) {
-		e.clock, err = clock, nil // its stamp isn't given again
+		e.clock, err = clock, nil // never reuse its stamp
 		if e.composed == nil {
 			e.composed = map[crdt.LogID]crdt.Head{}
 		}
@@ -66,7 +67,7 @@ func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, id
 	return segment, ids, err
 }
 
-// within refuses records of another scope than the one that is saved in.
+// within refuses a save that changes records outside its scope.
 func (w *writer) within(s Save) error {
 	for _, c := range s.Changes {
 		if c.Record == nil {
@@ -96,8 +97,8 @@ func (w *writer) sealed() (*wire.Segment, error) {
 	return s, err
 }
 
-// mayWriteAll refuses what only another part of the program writes, or the other side:
-// the province, or the office.
+// mayWriteAll refuses writes that are reserved for another part of the program, or for the other side (province or
+// office).
 func (e *Engine) mayWriteAll(s Save, side string) error {
 	for _, change := range s.Changes {
 		if err := e.mayWrite(change.Collection, s.Keeper); err != nil {
@@ -122,13 +123,13 @@ var ErrUnprotected = node.Errorf(node.Forbidden,
 	"Dữ liệu hộ dân chỉ ghi được trên máy đã bảo vệ. Hãy nhờ người quản trị mở Cài đặt và chọn Bật bảo vệ.",
 	"households can be saved only on a protected machine; ask the administrator to protect this one in the settings")
 
-// Placed is a record with the scope that it belongs to.
+// Placed is a record's values together with the scope (the commune) that it belongs to.
 type Placed struct {
 	ID      crdt.RecordID
 	Scope   crdt.Scope
 	MadeMS  int64
 	Values  map[string]any
-	Arrived bool // a machine of an office has signed for all that this device, or its province, wrote in it
+	Arrived bool // an office machine's receipt covers all that this device or its province wrote in it
 	// Forged is set if an office's machine has written a field that only the province writes. This program refuses to
 	// save that, but syncing takes whatever a certified machine has signed.
 	Forged bool

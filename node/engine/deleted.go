@@ -11,22 +11,21 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Deleted is a record that was deleted and isn't forgotten: it can be restored until
-// compaction has dropped all of it.
+// Deleted is a deleted record that is still stored. It can be restored until compaction has dropped all of it.
 type Deleted struct {
-	View // what it said; CreatedMS is 0: the deletion took its place
+	View // its last values; CreatedMS is 0, because the deletion replaced the creation
 	Deletion
 }
 
-// DeletedPage is a part of the deleted records of a collection.
+// DeletedPage is one page of a collection's deleted records.
 type DeletedPage struct {
 	Items []Deleted
 	Total int
 	Next  string // cursor of the page after; empty at the end
 }
 
-// Deleted is a page of the records of a collection that are deleted, newest deletion
-// first. It costs their number, not that of all records.
+// Deleted returns a page of a collection's deleted records, newest deletion first. Its cost depends on their number,
+// not on that of all records.
 func (e *Engine) Deleted(_ context.Context, collection, cursor string, limit int) (page DeletedPage, err error) {
 	c, ok := e.cfg.Pack.Collection(collection)
 	if !ok {
@@ -55,8 +54,8 @@ func (e *Engine) Deleted(_ context.Context, collection, cursor string, limit int
 	return page, err
 }
 
-// DeletedRecord is one record that is deleted, or was edited since, as it was;
-// node.NotFound if it isn't.
+// DeletedRecord returns the last values of a deleted record, including one that was edited after its deletion. For any
+// other record the error is node.NotFound.
 func (e *Engine) DeletedRecord(_ context.Context, collection string, id crdt.RecordID) (d *Deleted, err error) {
 	c, ok := e.cfg.Pack.Collection(collection)
 	if !ok {
@@ -97,7 +96,7 @@ func (e *Engine) deleted(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (
 	return d, x.err
 }
 
-// editsAfterDeletion is what was written in a record without knowing that it was deleted.
+// editsAfterDeletion returns the writes to a record that were made without knowing of its deletion.
 func (e *Engine) editsAfterDeletion(tx *store.Tx, r *crdt.Record) ([]crdt.Write, error) {
 	x := e.reader(tx, r, e.authorities())
 	_, after := x.existence()

@@ -10,19 +10,19 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Drafts are forms that officers haven't saved yet: they lie in this device's store alone,
-// and no peer gets them.
+// Drafts are forms that officers haven't saved yet. They are stored only on this device and never replicated.
 const (
 	localDraft   = "draft"    // officer/key -> the form
 	localDraftAt = "draft-at" // officer/key -> when it was kept, in milliseconds
 
-	draftsEach = 20                  // an officer's; the oldest goes
-	draftsLast = 30 * 24 * time.Hour // then a form that nobody has gone on with goes too: it has people's data
+	draftsEach = 20                  // limit per officer; the oldest is removed
+	draftsLast = 30 * 24 * time.Hour // an abandoned draft expires, because it holds personal data
 )
 
 func draftName(officer, key string) string { return officer + "/" + key }
 
-// Draft is what an officer has typed under a key, and when; nil where there is nothing.
+// Draft returns the unsaved form that an officer has stored under a key, and when it was stored. The form is nil if
+// there is none.
 func (e *Engine) Draft(officer, key string) (form []byte, atMS int64, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
 		at, err := tx.Local(localDraftAt, draftName(officer, key))
@@ -36,8 +36,8 @@ func (e *Engine) Draft(officer, key string) (form []byte, atMS int64, err error)
 	return form, atMS, err
 }
 
-// PutDraft keeps a form in place of what was kept under its key; nil: it is done with. It
-// is durable on return.
+// PutDraft durably stores an officer's unsaved form under a key, replacing any earlier one. A nil form deletes the
+// draft.
 func (e *Engine) PutDraft(officer, key string, form []byte) error {
 	now := e.nowMS()
 	return e.cfg.Store.Update(func(tx *store.Tx) error {
@@ -51,8 +51,8 @@ func (e *Engine) PutDraft(officer, key string, form []byte) error {
 	})
 }
 
-// forgetDrafts removes the form that is written anew or done with, all that are too old, and
-// what an officer has too many of beside one more.
+// forgetDrafts removes the draft named written, all expired drafts, and the officer's oldest ones as needed to make
+// room for one more.
 func forgetDrafts(tx *store.Tx, officer, written string, now int64) error {
 	type draft struct {
 		name string

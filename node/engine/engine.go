@@ -40,50 +40,47 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Config of an engine.
+// Config holds the dependencies and settings of an [Engine].
 type Config struct {
 	Store  *store.Store
 	Pack   *schema.Pack
 	Device crdt.Device
 	Role   identity.Role
-	Scopes []crdt.Scope                // what is read here; the first is written
+	Scopes []crdt.Scope                // the scopes that this node reads; it writes to the first
 	Sign   func(message []byte) []byte // Ed25519 under the device's seal key
-	// RoleOf is the role that a device is certified for, by whose receipts ticks move.
+	// RoleOf returns a device's certified role, which decides what delivery status its receipts confer.
 	RoleOf func(crdt.Device) (identity.Role, bool)
-	// CheckSeal says whether a seal is its device's own; for Verify, which leaves it
-	// unasked where it is nil. Its errors are those of identity.Directory.VerifySeal.
+	// CheckSeal verifies that a seal was signed by its log's device. Only Verify uses it, and skips the check if it is
+	// nil. Its errors are those of identity.Directory.VerifySeal.
 	CheckSeal func(crdt.LogID, wire.Seal) error
 	Now       func() time.Time
 	Rand      io.Reader // for incarnations, salts and temporary codes
-	// Series says with what the numbers begin that this machine gives; nil: all codes are
-	// temporary. It must not save.
+	// Series returns the prefix of the record numbers that this machine issues. If it is nil, all codes are temporary.
+	// It must not save.
 	Series func() (Series, error)
-	// Elsewhere says whether the store lies in another place than what it kept says (nil:
-	// it kept nothing), and what to keep: a copy of a store begins logs of its own. nil: it
-	// was never copied.
+	// Elsewhere detects a copied or moved store, which must start new logs. It gets the stored fingerprint of the
+	// store's location (nil if none), and returns the current one and whether the store has moved. If it is nil, the
+	// store is assumed never to have been copied.
 	Elsewhere func(kept []byte) (now []byte, moved bool, err error)
 	// RefusesConfidential refuses every save to a confidential collection, as a machine that isn't protected must.
 	RefusesConfidential bool
-	// Erasures are orders to erase that the store may have forgotten, since it was
-	// restored; they are carried out before anything is shown.
+	// Erasures are erasure orders that a restored store may lack. They are carried out before anything is shown.
 	Erasures []Erasure
-	// Forget is called when an order was obeyed in records and logs, and before it
-	// counts as carried out: it takes these attachments away, and has whatever else
-	// lies beside the store's items obey. It must not use the engine.
+	// Forget is called after an erasure order was applied to records and logs, and before it counts as done. It removes
+	// the given attachments and purges any other copies outside the store's items. It must not use the engine.
 	Forget func(erased []attach.Hash) error
 	// PurgesLater, unless nil, reports that Forget would take too long. Orders then wait for ObeyInBackground.
 	PurgesLater func() bool
 	// Saved, unless nil, is called with the entry of each Save before that returns, and may wait.
 	Saved func(context.Context, crdt.Pos)
 
-	// Views follow the records beside the figures and the search index. Each is opened once
-	// records can be read.
+	// Views open additional views, besides the figures and the search index. Each is called once records can be read.
 	Views []func(views.Source) (views.View, error)
 
 	step func(ctx context.Context, name string) error // for tests: called before each step that a crash may cut off
 }
 
-// Engine is an open engine. Its methods may be called from several goroutines.
+// Engine saves, merges and reads a node's records. It is safe for concurrent use.
 type Engine struct {
 	cfg Config
 
@@ -100,7 +97,7 @@ type Engine struct {
 	owed     atomic.Uint32            // jobs
 	halfRead bool                     // opened amid a checkpoint, so views count only some records by it; guarded by write
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
-	filling  int                      // bytes of entries that fill a transaction, by the last one; 0: none was; guarded by write
+	filling  int                      // estimated entry bytes that fill a transaction; 0: unknown; guarded by write
 
 	rules       erasure.Rules
 	erasedCount atomic.Int64 // of the operations in erased
@@ -115,13 +112,13 @@ type Engine struct {
 	position    uint64
 	revisions   map[string]revision // by collection
 
-	views   []views.View // all that follow the records; these two answer as well
+	views   []views.View // all views, including the two below, which also answer queries
 	search  *search.Index
 	figures *figures.Figures
 	rebuild rebuild
 }
 
-// Open makes an engine of a store, and begins to compute the KPIs behind it.
+// Open starts an engine on a store, and begins to compute the KPIs in the background.
 func Open(cfg Config) (*Engine, error) {
 	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]revision{}}
 	e.deletedKeys, e.deferredNotes = map[string]*deletedKeys{}, map[string][]byte{}
@@ -144,7 +141,7 @@ func Open(cfg Config) (*Engine, error) {
 	return e, nil
 }
 
-// connect gives the packages below the engine what they share with it.
+// connect wires up the lower-level packages.
 func (e *Engine) connect() {
 	cfg := e.cfg
 	e.ledger = &ledger.Ledger{Store: cfg.Store, Device: cfg.Device, Sign: cfg.Sign, Rand: cfg.Rand, NowMS: e.nowMS, Write: &e.write, Tell: e.announce}
@@ -160,7 +157,7 @@ func (e *Engine) connect() {
 	e.files = &refs.Index{Store: cfg.Store, Write: &e.write, Tell: e.announce, TellIn: e.announceIn}
 }
 
-// Close waits for what is under way. The store is its owner's to close.
+// Close stops background work and waits for running writes. It doesn't close the store.
 func (e *Engine) Close() error {
 	e.rebuild.stop()
 	e.write.Lock()
@@ -201,8 +198,8 @@ func (e *Engine) saveClock(tx *store.Tx) error {
 
 func (e *Engine) nowMS() int64 { return e.cfg.Now().UnixMilli() }
 
-// Changed is closed at the next change of records, receipts or heads. Ask for
-// it before reading what may change.
+// Changed returns a channel that is closed at the next change of records, receipts or heads. Call it before reading the
+// state that you want to watch.
 func (e *Engine) Changed() <-chan struct{} {
 	e.state.Lock()
 	defer e.state.Unlock()
@@ -216,7 +213,7 @@ func (e *Engine) Position() uint64 {
 	return e.position
 }
 
-// unlessReadOnly is an error, but for that the store can't be written now.
+// unlessReadOnly returns err, or nil if err only means that the store can't be written now.
 func unlessReadOnly(err error) error {
 	if node.CodeOf(err) == node.ReadOnly {
 		return nil

@@ -19,11 +19,10 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// ErasureOf is the order that takes away all that was ever written into fields of a
-// record, as far as it is held here; no fields: all of them. What a source said of
-// the record goes too: from its digest a short number could be guessed. Of what was
-// compacted that is what still stands in the record. Where something of it can't be read
-// an order would be incomplete, and nobody would see it: then it is node.Unavailable.
+// ErasureOf builds, without applying it, the order that erases every stored value of some fields of a record, or of all
+// fields if none is given. It includes the digest of the imported row, from which a short number could be guessed. Of
+// compacted entries it covers the values that remain in the record. If anything is unreadable the error is
+// node.Unavailable, because the order would be silently incomplete.
 func (e *Engine) ErasureOf(_ context.Context, number, collection string, id crdt.RecordID, fields ...string) (Erasure, error) {
 	er := Erasure{Number: number, AtMS: e.nowMS()}
 	c, known := e.cfg.Pack.Collection(collection)
@@ -53,13 +52,12 @@ func (e *Engine) ErasureOf(_ context.Context, number, collection string, id crdt
 	return erasure.Widen(e.cfg.Store, e.authorities(), er)
 }
 
-// Erase carries an order out, durably, and keeps it: what comes later of what it
-// names (from another device, a stick, a backup) is taken away before it is stored.
-// Whoever calls it has checked that the order is one. Carrying one out again changes
-// nothing. An order counts as carried out when Config.Forget has done its part, too;
-// until then each start, and Obey, tries again. What an operation on a set that is named
-// has replaced goes with it, as far as it is here. What is damaged, and so shown
-// nowhere, is left for Obey: then the error is node.Damaged, behind all the rest.
+// Erase durably carries out an erasure order and stores it, so that values it names are also stripped when they arrive
+// later from a device, USB drive or backup. The caller has checked that the order is authentic. Erase is idempotent.
+// Erasing a set operation also erases the stored operations that it replaced.
+//
+// The order is done once Config.Forget has succeeded too; until then every start and Obey retry it. Damaged data, which
+// is shown nowhere, is left for Obey: everything else is erased, and the error is node.Damaged.
 func (e *Engine) Erase(er Erasure) error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -77,15 +75,15 @@ func (e *Engine) Erase(er Erasure) error {
 	return e.forget(er)
 }
 
-// unfinished says that an order met what can't be read.
+// unfinished returns the error for an order that ran into damaged data.
 func unfinished(er Erasure, damage error) error {
 	return node.Errorf(node.Damaged,
 		"Lệnh xoá %s đã được ghi và sẽ thực hiện tiếp khi chỗ hỏng được sửa (đồng bộ, hoặc `vungxa repair`): %w",
 		"the order to erase %s is kept, and will be applied to the damaged data once they are repaired (by syncing, or `vungxa repair`): %w", er.Number, damage)
 }
 
-// erase has records and logs obey an order. What can't be read is passed over: damage
-// says what, and the order stays ordered.
+// erase applies an order to records and logs. It skips unreadable data, reports that in damage, and then leaves the
+// order pending.
 func (e *Engine) erase(er Erasure) (damage, err error) {
 	if err := erasure.Note(e.cfg.Store, er, erasure.Ordered); err != nil {
 		return nil, err
@@ -108,8 +106,8 @@ func (e *Engine) erase(er Erasure) (damage, err error) {
 	return nil, erasure.Note(e.cfg.Store, er, erasure.Obeyed)
 }
 
-// eraseEntry takes payloads of one entry away, in one transaction; where that meets
-// damage, in one for each place, so that the others obey.
+// eraseEntry erases payloads of one entry in one transaction. If that runs into damage, it uses one transaction for
+// each location, so that the undamaged ones are erased.
 func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
 	all := []func(*batch) error{func(b *batch) error { return b.eraseInLog(ops) }}
 	for _, o := range ops {
@@ -136,7 +134,7 @@ func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
 	return damage, nil
 }
 
-// forget has what lies beside the store's items obey orders, too.
+// forget purges the copies outside records and logs (attachments, index rows, files) and marks the orders as done.
 func (e *Engine) forget(orders ...Erasure) error {
 	if e.cfg.PurgesLater != nil && e.cfg.PurgesLater() {
 		return store.ErrPurgeLater
@@ -162,7 +160,7 @@ func (e *Engine) forget(orders ...Erasure) error {
 	return nil
 }
 
-// entryName is an entry as it was written.
+// entryName identifies an entry by its position and original hash.
 type entryName struct {
 	crdt.Pos
 	hash crdt.Hash
@@ -183,7 +181,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 		return err
 	}
 	payload, was := erasure.FromRecord(t.record, o.Dot())
-	t.dirty, b.moved = t.dirty || was, b.moved || was // so that whoever watches the collection is told
+	t.dirty, b.moved = t.dirty || was, b.moved || was // so that watchers of the collection are notified
 	return refs.NoteErased(b.tx, payload)
 }
 
@@ -225,8 +223,7 @@ func (b *batch) eraseInLog(ops []ErasedOp) error {
 	return ledger.DropSalt(b.tx, o.Pos())
 }
 
-// obey takes out of a record that comes whole what was erased: whoever made it may not
-// have heard of the orders.
+// obey strips erased values from a snapshot's record, whose producer may not have known the orders.
 func (b *batch) obey(r *crdt.Record) (err error) {
 	var dots []crdt.Dot
 	r.EachCell(func(c crdt.Cell) {
@@ -244,8 +241,8 @@ func (b *batch) obey(r *crdt.Record) (err error) {
 	return err
 }
 
-// obey carries orders out again that were given while a snapshot was loaded: they
-// reached what was read until then.
+// obey repeats the erasure orders if one was given while the snapshot was loading, since it reached only the old
+// generation.
 func (s *snapshot) obey() error {
 	e := s.engine
 	e.write.Lock()
@@ -263,14 +260,13 @@ func (s *snapshot) obey() error {
 	return err
 }
 
-// Erasures are the orders that were given here, for whoever keeps them beside
-// a backup.
+// Erasures returns all erasure orders on this node, so that they can be stored beside a backup.
 func (e *Engine) Erasures() (all []Erasure, err error) {
 	err = erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { all = append(all, er) })
 	return all, err
 }
 
-// loadErased reads what is not to be stored.
+// loadErased loads the erasure orders and rules into memory.
 func (e *Engine) loadErased() error {
 	e.erased = erasure.Ops{}
 	return errors.Join(
@@ -279,14 +275,14 @@ func (e *Engine) loadErased() error {
 	)
 }
 
-// Obey tries again what was left of orders to erase. What still can't be is an error.
+// Obey retries the unfinished erasure orders. It returns an error if one still can't be completed.
 func (e *Engine) Obey() error {
 	left, err := e.obey(nil)
 	return errors.Join(err, left)
 }
 
-// finishErasures carries out the orders that were interrupted. What only lies beside the records
-// keeps nobody from working: Unobeyed tells of it, and it is tried again after each scrub.
+// finishErasures resumes interrupted orders. A failure to purge copies outside the records doesn't block work: Unobeyed
+// reports it, and it is retried after each scrub.
 func (e *Engine) finishErasures() error {
 	_, err := e.obey(nil)
 	return err
@@ -302,8 +298,7 @@ func (e *Engine) obeyConfigured() error {
 	return err
 }
 
-// obey carries out these orders and the unfinished ones; left is why something beside records
-// and logs doesn't obey yet.
+// obey carries out the given orders and the unfinished ones. left explains why some of them remain unfinished.
 func (e *Engine) obey(due []Erasure) (left, err error) {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -372,7 +367,7 @@ func (e *Engine) eraseDue(due []Erasure) (obeyed []Erasure, left, err error) {
 	return obeyed, left, err
 }
 
-// Unobeyed are the orders that were given here and not wholly carried out.
+// Unobeyed returns the erasure orders that haven't been carried out completely.
 func (e *Engine) Unobeyed() (due []Erasure, err error) {
 	err = erasure.Each(e.cfg.Store, func(er Erasure, state byte) {
 		if state != erasure.Done {

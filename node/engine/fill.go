@@ -11,10 +11,9 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Fill puts the entries of a segment back where the store has holes or damaged ones,
-// and makes the records that they write anew from their entries. The seal's signature
-// was verified; that the entries are those that stood there, the chain tells: what is
-// of another history is ErrFork, and what nothing held vouches for stays away.
+// Fill repairs missing or damaged entries of a log from a segment, and rebuilds the records that they write. The caller
+// has verified the seal's signature. The hash chain proves that the entries are the original ones: another history is
+// ErrFork, and entries that the stored chain can't confirm are ignored.
 func (e *Engine) Fill(s *wire.Segment) error {
 	entries, err := s.Open()
 	if err != nil {
@@ -29,9 +28,8 @@ func (e *Engine) Fill(s *wire.Segment) error {
 	return e.fill(s, entries, l, vouched)
 }
 
-// Heal fills what holes the segments reach, and gives those that bring more: a
-// member of a hub fills its own holes without asking raft, which has committed the
-// entries before.
+// Heal uses segments to fill holes in the stored logs, and returns those that still need to be applied. A hub's member
+// fills its own holes without raft, which has already committed these entries.
 func (e *Engine) Heal(segments []*wire.Segment) (rest []*wire.Segment, err error) {
 	if len(e.cfg.Store.Damage()) == 0 {
 		return segments, nil
@@ -54,8 +52,8 @@ func (e *Engine) Heal(segments []*wire.Segment) (rest []*wire.Segment, err error
 	return rest, nil
 }
 
-// heal fills a hole that is known and that a segment reaches, if there is one. whole says
-// that it did, and that all of the segment is held.
+// heal fills a known hole that the segment reaches. whole reports that there was one and that the entire segment is now
+// stored.
 func (e *Engine) heal(s *wire.Segment, entries []*crdt.Entry) (whole bool, err error) {
 	if len(e.cfg.Store.Damage()) == 0 {
 		return false, nil
@@ -109,8 +107,7 @@ func (e *Engine) fill(s *wire.Segment, entries []*crdt.Entry, l store.Log, vouch
 	return e.mendRecords()
 }
 
-// mend makes the records of an entry anew where they can't be read, and merges the
-// entry into the others: that changes nothing where it was merged before.
+// mend rebuilds an entry's damaged records, and merges the entry into the others, which is idempotent.
 func (e *Engine) mend(entry *crdt.Entry) error {
 	return e.update(func(b *batch) error {
 		l, err := b.log(entry.Log)
@@ -132,11 +129,9 @@ func (e *Engine) mend(entry *crdt.Entry) error {
 	})
 }
 
-// Mend makes what it can of the damaged records anew, strikes off the list what is
-// well again, and wakes the lines to the peers, whom the holes are asked for. If
-// entries of this device are gone that nobody is known to have, what it writes from
-// now on goes into logs of a new name: nothing could be sent past the hole. What lies
-// before it is sealed, to be sent.
+// Mend rebuilds as many damaged records as it can, removes repaired items from the damage list, and wakes the
+// connections so that peers are asked for missing entries. If this device has lost entries that no peer is known to
+// have, nothing could be sent past the hole. It then seals what precedes the hole, and starts a new incarnation.
 func (e *Engine) Mend() error {
 	if len(e.cfg.Store.Damage()) == 0 {
 		return nil
@@ -172,8 +167,7 @@ func (e *Engine) leaveHoles() error {
 	return e.beginAnew()
 }
 
-// mendRecords makes the records on the damage list anew of which every entry is
-// here, and looks at the list again.
+// mendRecords rebuilds the damaged records whose entries are all stored, and rechecks the damage list.
 func (e *Engine) mendRecords() error {
 	var places [][]byte
 	err := e.cfg.Store.View(func(tx *store.Tx) (err error) {

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// finish ends a transaction: what its entries mean for records beside those that they write,
-// then the records, and last what follows from them.
+// finish completes a transaction: it updates indirectly affected records, stores the records, and then updates what is
+// derived from them.
 func (b *batch) finish() error {
 	return firstError(
 		b.arrivals, b.remakeDoubted, b.noteLates,
@@ -20,8 +20,7 @@ func (b *batch) finish() error {
 	)
 }
 
-// remakeDoubted makes records anew of which what was written before may have been about a record
-// of another history.
+// remakeDoubted rebuilds the records whose earlier writes may have been meant for a record of another history.
 func (b *batch) remakeDoubted() error {
 	for _, place := range b.doubt {
 		if err := b.remake(place); err != nil {
@@ -40,7 +39,7 @@ func (b *batch) noteLates() error {
 	return nil
 }
 
-// readAfter reads what the records that have changed say by now.
+// readAfter reads the new state of the changed records.
 func (b *batch) readAfter() (err error) {
 	b.order = slices.DeleteFunc(b.order, func(t *touched) bool { return !t.dirty })
 	for _, t := range b.order {
@@ -88,7 +87,7 @@ func (b *batch) put(t *touched) error {
 	return b.putWaits(t.waits, waitsOf(t.record))
 }
 
-// writeViews has the views follow in the store.
+// writeViews updates the stored views and the change journal.
 func (b *batch) writeViews() (err error) {
 	for _, v := range b.engine.views {
 		if err := v.Write(b.tx, b.changes); err != nil {
@@ -104,7 +103,7 @@ func (b *batch) writeViews() (err error) {
 	return b.engine.journal().Note(b.tx, b.position, b.engine.nowMS(), b.changes)
 }
 
-// publish tells the views, and whoever waits for a change, of a transaction that is stored.
+// publish notifies the views and all waiters of a committed transaction.
 func (e *Engine) publish(b *batch) {
 	if len(b.changes) > 0 {
 		for _, v := range e.views {

@@ -17,25 +17,24 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// History is a part of what was ever saved of a record, newest claim first: also
-// what no longer stands, as long as its entry is held.
+// History is one page of a record's saves, newest first by their claimed time. It includes superseded saves as long as
+// their entries are stored.
 type History struct {
 	Saves []Saved
 	Total int    // how many are held
 	Next  string // cursor of the part after; empty at the end
-	// Older says that logs which wrote the record were dropped here up to some point:
-	// what they may have written before, the province tells.
+	// Older reports that logs which wrote the record were compacted here, so the province may have older saves.
 	Older bool
 	// Damaged is how many of those asked for can't be read; they are not in Saves.
 	Damaged int
 }
 
-// Saved is one Save, as far as it wrote the record.
+// Saved is one save in a record's history, limited to what it wrote in that record.
 type Saved struct {
 	At          crdt.Pos
 	Officer     string
 	AtMS        int64 // as its device's clock claimed
-	EffectiveMS int64 // held between the checkpoint that it cites and the witness; 0: not believed
+	EffectiveMS int64 // clamped between the cited checkpoint and the witness; 0: not trusted
 	Witnessed   bool  // the hub has committed it
 	Suspect     bool  // its clock was wrong
 	Tick        Tick
@@ -45,11 +44,11 @@ type Saved struct {
 // Wrote is one operation of a Save.
 type Wrote struct {
 	Said
-	Why      crdt.Why // it is hidden, if not crdt.Visible
-	Stands   bool     // it stands in its field now
-	Conflict bool     // and something that differs stands beside it
-	Replaced []Past   // what stood there before, as far as its officer had seen it
-	Lost     int      // how much more did, whose entries are no longer held
+	Why      crdt.Why // why it is hidden, or crdt.Visible
+	Stands   bool     // it is a current value of its field
+	Conflict bool     // and a different concurrent value exists
+	Replaced []Past   // the earlier values that its officer had seen and replaced
+	Lost     int      // how many more it replaced whose entries are no longer stored
 }
 
 // Past is a write that another one has replaced.
@@ -60,9 +59,8 @@ type Past struct {
 	AtMS    int64
 }
 
-// History is a part of at most limit Saves of a record, from cursor on; the first
-// where it is empty. It reads the entries of that part and what they replaced, and
-// of the others their places.
+// History returns up to limit saves of a record, starting at cursor, or at the newest if that is empty. It reads only
+// that page's entries and those they replaced; of the others it reads just the positions.
 func (e *Engine) History(_ context.Context, collection string, id crdt.RecordID, cursor string, limit int) (History, error) {
 	c, known := e.cfg.Pack.Collection(collection)
 	if !known {
@@ -106,8 +104,7 @@ type history struct {
 	past       map[string]pastOp // copies of erased operations, by origin
 }
 
-// track is the places of one log that wrote the record, oldest first, and how many
-// of them are still to be told.
+// track lists the entries of one log that wrote the record, oldest first, and how many are still to be returned.
 type track struct {
 	log  store.Log
 	seqs []uint64
@@ -115,7 +112,7 @@ type track struct {
 	next *crdt.Entry // the newest of those left; nil: not read yet
 }
 
-// stance is what is shown of a write that stands.
+// stance is the display state of a current write.
 type stance struct {
 	conflict bool
 	why      crdt.Why
@@ -149,7 +146,7 @@ func (h *history) open(cursor string) error {
 	return h.seek(cursor)
 }
 
-// seek goes to where the page before ended: a cursor is how far each log is left.
+// seek resumes after the previous page. A cursor holds the newest remaining position in each log.
 func (h *history) seek(cursor string) error {
 	for _, t := range h.logs {
 		t.left = len(t.seqs)
@@ -259,7 +256,7 @@ func (h *history) read(t *track, seq uint64) (*crdt.Entry, error) {
 	return entry, err
 }
 
-// stand notes what stands in the record, and what of it differs or is hidden.
+// stand collects the record's current writes, and notes which conflict or are hidden.
 func (h *history) stand() error {
 	h.standing = map[crdt.Dot]stance{}
 	h.record.EachCell(func(c crdt.Cell) {
@@ -312,7 +309,7 @@ func (h *history) ours(op *crdt.Op) bool {
 	return op.Collection == h.collection.ID && op.Record.ID() == h.record.Ref.ID()
 }
 
-// judge is what the checkpoints say of one write by itself.
+// judge returns a single write's effective time and visibility under the checkpoints.
 func (h *history) judge(w written) (crdt.Time, crdt.Why) {
 	a := h.under[h.record.Scope]
 	write := crdt.Write{
@@ -355,8 +352,8 @@ func (h *history) replaced(out *Wrote, op *crdt.Op) error {
 	return nil
 }
 
-// back is how many Saves of the record are looked through for the one that wrote a
-// cell, before the place that an operation names: mostly it is that place itself.
+// back limits how many saves are searched backwards for a cell's write, from the position that an operation names.
+// Usually the write is at that very position.
 const back = 32
 
 // newestOf is the newest write of an operation's cell at or below a place.

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/inbox"
 )
 
-// What waits for a person, in the words of package inbox.
+// Aliases of package inbox's types, which describe items that need a person's attention.
 type (
 	InboxKind = inbox.Kind
 	InboxItem = inbox.Item
@@ -16,19 +16,21 @@ type (
 	Twin      = inbox.Twin
 )
 
-// Kinds of what waits.
+// Kinds of inbox items.
 const (
 	InboxEdited = inbox.Edited
 	InboxLate   = inbox.Late
 	InboxNumber = inbox.Number
 )
 
-// Inbox is a page of what waits of a kind, and the cursor of the next; empty at the end.
+// Inbox returns a page of the items of one kind that need a person's attention, and the next page's cursor, which is
+// empty at the end.
 func (e *Engine) Inbox(_ context.Context, kind InboxKind, cursor string, limit int) (items []InboxItem, next string, err error) {
 	return e.inbox.Page(kind, nil, cursor, limit)
 }
 
-// Refused is an item that is refused, hidden or aside, in the shape that callers already use.
+// Refused is an inbox item for a save that a peer refused, a checkpoint hides, or a fork set aside. It repeats some
+// fields of InboxItem for existing callers.
 type Refused struct {
 	InboxItem
 	Title string
@@ -45,31 +47,31 @@ func asRefused(items []InboxItem, next string, err error) ([]Refused, string, er
 	return all, next, err
 }
 
-// Refused is a page of the kind [inbox.Refused].
+// Refused returns a page of the inbox's saves that a peer refuses to accept; see [inbox.Refused].
 func (e *Engine) Refused(_ context.Context, stuck []Stuck, cursor string, limit int) (items []Refused, next string, err error) {
 	return asRefused(e.inbox.Page(inbox.Refused, stuck, cursor, limit))
 }
 
-// Hidden is a page of the kind [inbox.Hidden].
+// Hidden returns a page of the inbox's writes that a checkpoint hides; see [inbox.Hidden].
 func (e *Engine) Hidden(_ context.Context, cursor string, limit int) (items []Refused, next string, err error) {
 	return asRefused(e.inbox.Page(inbox.Hidden, nil, cursor, limit))
 }
 
-// Asides is a page of the kind [inbox.Aside].
+// Asides returns a page of the inbox's saves from the losing side of a forked log; see [inbox.Aside].
 func (e *Engine) Asides(_ context.Context, cursor string, limit int) (items []Refused, next string, err error) {
 	return asRefused(e.inbox.Page(inbox.Aside, nil, cursor, limit))
 }
 
-// WaitingRefused counts those three kinds together, no further than limit.
+// WaitingRefused counts the refused, hidden and set-aside inbox items, up to limit.
 func (e *Engine) WaitingRefused(stuck []Stuck, limit int) (n int, err error) {
 	return e.inbox.Count(stuck, limit, inbox.Refused, inbox.Hidden, inbox.Aside)
 }
 
-// Dismiss calls [inbox.Inbox.Dismiss].
+// Dismiss marks an inbox item as reviewed; see [inbox.Inbox.Dismiss].
 func (e *Engine) Dismiss(id string) error { return e.inbox.Dismiss(id) }
 
-// Waiting calls [inbox.Inbox.Waiting].
+// Waiting counts the inbox's items by kind, up to limit; see [inbox.Inbox.Waiting].
 func (e *Engine) Waiting(limit int) (w Waiting, err error) { return e.inbox.Waiting(limit) }
 
-// Twins calls [inbox.Inbox.Twins].
+// Twins lists devices that appear to run as two copies; see [inbox.Inbox.Twins].
 func (e *Engine) Twins() (all []Twin, err error) { return e.inbox.Twins() }

@@ -12,13 +12,11 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// begin reads the store's incarnation and clock, or draws and starts them. Where
-// this device's logs may have come further than the store now knows, or the store is a
-// copy, it goes on under a new incarnation: what it would write under the old one could be
-// a second history of it.
+// begin loads or initializes the store's incarnation and clock. If the store is a copy, or this device's logs may have
+// gone further than it knows, begin starts a new incarnation, because writing under the old one could fork a log.
 //
-// A store of which part can't be believed is only read, under the name that it has:
-// where neither can be read, neither is needed.
+// A store that is read-only because of damage keeps its incarnation. If that or the clock is unreadable, neither is
+// needed.
 func (e *Engine) begin() error {
 	own := func(tx *store.Tx) error {
 		if err := e.loadClock(tx); err != nil {
@@ -40,7 +38,7 @@ func (e *Engine) begin() error {
 	}
 	if !e.cfg.Store.ReadOnly() {
 		err := e.cfg.Store.Update(own)
-		if node.CodeOf(err) == node.ReadOnly { // the new name stands, and is stored with whatever is stored next
+		if node.CodeOf(err) == node.ReadOnly { // use the new incarnation, and store it with the next write
 			e.cfg.Store.First(func(tx *store.Tx) error {
 				log := e.ownLog(0)
 				_, err := e.settleIn(tx)
@@ -56,7 +54,7 @@ func (e *Engine) begin() error {
 	return nil
 }
 
-// settleIn notes where the store lies, and says whether that is another place than before.
+// settleIn records the store's location and reports whether it has changed.
 func (e *Engine) settleIn(tx *store.Tx) (moved bool, err error) {
 	if e.cfg.Elsewhere == nil {
 		return false, nil
@@ -72,8 +70,8 @@ func (e *Engine) settleIn(tx *store.Tx) (moved bool, err error) {
 	return moved, tx.PutMeta("place", now)
 }
 
-// beginAnew is newIncarnation in a transaction of its own: where that fails, the name on
-// the disk stands here too. The caller holds e.write.
+// beginAnew runs newIncarnation in its own transaction, and keeps the old incarnation if that fails. The caller holds
+// e.write.
 func (e *Engine) beginAnew() error {
 	undo := e.remember()
 	err := e.cfg.Store.Update(e.newIncarnation)
@@ -103,18 +101,18 @@ func (e *Engine) ownLog(class crdt.Class) crdt.LogID {
 	return crdt.LogID{Device: e.cfg.Device, Incarnation: e.incarnation, Scope: e.cfg.Scopes[0], Class: class}
 }
 
-// Incarnation is that under which this device writes its logs now.
+// Incarnation returns the identity under which this device currently writes its logs.
 func (e *Engine) Incarnation() crdt.Incarnation { return e.ownLog(0).Incarnation }
 
-// writes says whether this device writes a log today.
+// writes reports whether this device currently writes to a log.
 func (e *Engine) writes(log crdt.LogID) bool {
 	own := e.ownLog(log.Class)
 	return log.Device == own.Device && log.Incarnation == own.Incarnation
 }
 
-// meetOwn begins a new incarnation when this device meets its own log ahead of
-// itself: its store was rolled back, and what it writes under the old name would
-// be a second history of it. What it is just writing itself has no seal yet.
+// meetOwn starts a new incarnation when this device receives entries of its own log that it lacks. Its store was then
+// rolled back, and further writes would fork the log. The device's own new entries are told apart by having no seal
+// yet.
 func (e *Engine) meetOwn(tx *store.Tx, s *ledger.Staged) error {
 	if len(s.Seals) == 0 || !e.writes(s.LogID()) || e.composed[s.LogID()] == s.Seals[0].Head() {
 		return nil
@@ -122,8 +120,8 @@ func (e *Engine) meetOwn(tx *store.Tx, s *ledger.Staged) error {
 	return e.newIncarnation(tx)
 }
 
-// GoOnElsewhere begins logs of a new name if that log is this device's own and the one
-// that it writes today: what is saved from now on doesn't lie behind what a peer refuses.
+// GoOnElsewhere starts a new incarnation if log is one that this device currently writes, so that later saves aren't
+// stuck behind an entry that a peer refuses. It reports whether it did.
 func (e *Engine) GoOnElsewhere(log crdt.LogID) (begun bool, err error) {
 	e.write.Lock()
 	defer e.write.Unlock()

@@ -11,9 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Ingest takes in segments whose seals have been verified. They are durable
-// when it returns. Entries that are held already are passed over; a segment that
-// doesn't fit what is held is an error, and changes nothing.
+// Ingest durably applies segments from a peer, whose seals the caller has verified. It skips entries that are already
+// stored. A segment that doesn't continue the stored log is an error and changes nothing.
 func (e *Engine) Ingest(ctx context.Context, segments []*wire.Segment) error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -28,7 +27,7 @@ func (e *Engine) Ingest(ctx context.Context, segments []*wire.Segment) error {
 	return e.ledger.Regained()
 }
 
-// Applied is the raft index whose effect is durable here; 0 at first.
+// Applied returns the last raft index that was durably applied here, or 0.
 func (e *Engine) Applied() (uint64, error) {
 	var index uint64
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
@@ -41,9 +40,8 @@ func (e *Engine) Applied() (uint64, error) {
 	return index, err
 }
 
-// ApplySegments takes in what raft has committed at an index, and the index. It
-// judges nothing: what was verified before it was proposed and fits no more is
-// dropped, in the same way on every member.
+// ApplySegments applies the segments that raft has committed at an index, and stores the index. They were validated
+// before being proposed; one that no longer fits its log is dropped, identically on every member.
 func (e *Engine) ApplySegments(index uint64, segments []*wire.Segment) error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -82,8 +80,7 @@ func (e *Engine) ApplySegments(index uint64, segments []*wire.Segment) error {
 	return e.ledger.Regained()
 }
 
-// misfit says whether a segment is passed over because it doesn't continue what
-// is held. Every member finds the same.
+// misfit reports whether err means that a segment doesn't continue the stored log. All members agree on that.
 func misfit(err error) bool { return errors.Is(err, ErrGap) || errors.Is(err, ErrFork) }
 
 // ingest applies what a segment has beyond what is held, and its seal, in one

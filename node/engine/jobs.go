@@ -66,7 +66,7 @@ func (e *Engine) run(some jobs) error {
 	return nil
 }
 
-// payOwed does what has to be done before anything else is written. The caller holds e.write.
+// payOwed runs the pending jobs that must precede any other write. The caller holds e.write.
 func (e *Engine) payOwed() error { return e.run(urgentJobs) }
 
 // catchUp does the jobs that change what records say. Where the store can't be written they

@@ -9,10 +9,9 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// late says whether an operation comes too late to create its record, or is about one of
-// another history than the one that stands. What was noted
-// as late stays so, and where entries are merged again nothing else is: whether its
-// record was there when it came can't be seen any more.
+// late reports whether an operation arrives too late to create its record, or refers to a record of a losing history.
+// An operation marked as late stays late. When entries are merged again no others become late, because it is no longer
+// known whether their record existed when they arrived.
 func (b *batch) late(r *crdt.Record, entry *crdt.Entry, i int) (bool, error) {
 	if entry.Makes(i) {
 		return false, nil
@@ -37,8 +36,8 @@ func (b *batch) late(r *crdt.Record, entry *crdt.Entry, i int) (bool, error) {
 	return late, err
 }
 
-// comesLate judges it. Only a device that holds all that lies at or below the floor
-// may say that the record was deleted.
+// comesLate reports whether an operation's record was deleted below the floor. Only a device that has all entries up to
+// the floor may conclude that.
 func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 	if b.floor != nil {
 		return entry.Late(i, b.floor), nil
@@ -62,8 +61,8 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 	return false, nil
 }
 
-// tellsMaker says whether an operation means, by the name of who made its record, the history
-// that is held. What is just being saved here does.
+// tellsMaker reports whether the creating entry that an operation refers to belongs to the stored history. That is
+// always so for a local save in progress.
 func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	op := &entry.Ops[i]
 	if b.saving {
@@ -82,8 +81,8 @@ func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	return !held || hash == pin.Hash || hash == (crdt.Hash{}), b.failed // what hasn't come is taken for the same history
 }
 
-// noteLates notes what came too late for the snapshot's records, and strikes off what
-// was noted of records that are there: it is in them.
+// noteLates marks the operations that came too late for the snapshot's records, and unmarks those that its records
+// include.
 func (s *snapshot) noteLates(tx *store.Tx) error {
 	if len(s.floor) == 0 {
 		return nil

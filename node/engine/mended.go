@@ -9,8 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// mended is a record that can't be read, made anew from the entries that wrote it;
-// the error says so where some of them are not here.
+// mended rebuilds a damaged record from its entries. It returns damage if some of them are missing.
 func (b *batch) mended(collection string, id crdt.RecordID, damage error) (*crdt.Record, error) {
 	ops, whole, err := b.engine.allWritten(b.tx, collection, id, false)
 	if err != nil {
@@ -28,8 +27,8 @@ func (b *batch) mended(collection string, id crdt.RecordID, damage error) (*crdt
 	return r, b.failed
 }
 
-// allWritten is written, with what came too late if that is asked for, and whether that is all that was ever written: no entry is
-// damaged, and none of the scope was dropped.
+// allWritten returns a record's operations, including late ones if lates is set. whole reports that the list is
+// complete: no entry is damaged and no log was compacted.
 func (e *Engine) allWritten(tx *store.Tx, collection string, id crdt.RecordID, lates bool) (ops []written, whole bool, err error) {
 	whole = true
 	err = tx.History(id, func(l store.Log, seq uint64) (bool, error) {

@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// What is remembered of a peer and what has come in part from it: local items, sealed
-// like all values, of which nothing is believed and everything may be lost.
+// localPeer is the kind of the local items that hold sync state about a peer and partial transfers from it. They are
+// encrypted like all values, but are untrusted and may be lost.
 const localPeer = "peer"
 
 func peerNote(peer crdt.Device, name string, piece int) string {
@@ -21,7 +21,7 @@ func peerNote(peer crdt.Device, name string, piece int) string {
 // notePiece is how much of a note one value holds: less than the store's largest.
 const notePiece = 384 << 10
 
-// Note gives what is kept of a peer under a name; nil where there is nothing.
+// Note returns the sync state stored for a peer under a name, or nil.
 func (e *Engine) Note(peer crdt.Device, name string) (note []byte, err error) {
 	for i := 0; i == 0 || len(note) == i*notePiece; i++ {
 		b, err := e.Local(localPeer, peerNote(peer, name, i))
@@ -36,8 +36,8 @@ func (e *Engine) Note(peer crdt.Device, name string) (note []byte, err error) {
 	return note, nil
 }
 
-// PutNote keeps something of a peer in place of what was kept; empty: nothing. A
-// crash may leave it mixed with what was before, which its reader finds out.
+// PutNote replaces the sync state stored for a peer under a name; an empty value clears it. A crash may leave a mix of
+// the old and new value, which the reader must detect.
 func (e *Engine) PutNote(peer crdt.Device, name string, value []byte) error {
 	for i := 0; ; i++ {
 		n := min(len(value), notePiece)
@@ -102,8 +102,7 @@ func (b *batch) writeDeferredNotes() error {
 	return nil
 }
 
-// Local is an item that belongs to this device and is in no log; nil where
-// there is none.
+// Local returns an item that is stored only on this device, outside the logs, or nil if there is none.
 func (e *Engine) Local(kind, name string) (value []byte, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) (err error) {
 		value, err = tx.Local(kind, name)
@@ -112,7 +111,7 @@ func (e *Engine) Local(kind, name string) (value []byte, err error) {
 	return value, err
 }
 
-// StoreLocal writes a local item; it is durable on return.
+// StoreLocal durably stores an item that stays on this device and is not replicated.
 func (e *Engine) StoreLocal(kind, name string, value []byte) error {
 	e.write.Lock()
 	defer e.write.Unlock()

@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Series is with what the numbers begin that a machine gives: BL-261223-1007 is the seventh
-// of a day at the machine with the digit 1, in the office of the letters BL.
+// Series is the prefix of the record numbers that a machine issues. BL-261223-1007 is the day's seventh number from the
+// machine with digit 1, in the office with the letters BL.
 type Series struct {
 	Letters string
 	Digit   int // 1 to 9; 0: it has none, and gives temporary codes
@@ -23,12 +23,12 @@ type Series struct {
 // localNumber is the kind of the items that say how far each run of numbers is given.
 const localNumber = "number"
 
-// run is a row of numbers that this machine counts: those of a day, BL-261223-1007, or those
-// of a year in a register, 117-1/2026: number 117 of the book 1, which is the machine's digit.
+// run is a sequence of numbers that this machine issues: daily, as in BL-261223-1007, or yearly per register, as in
+// 117-1/2026 (number 117 of book 1, which is the machine's digit).
 type run struct {
 	before, after string // what stands around the count
 	digits        int    // of a count, at least
-	word          string // one that all its numbers have, and few others
+	word          string // a search term that all its numbers contain, and few others
 }
 
 func runOf(f *schema.Field, s Series, at time.Time) run {
@@ -43,7 +43,7 @@ func (r run) number(count uint32) string {
 	return fmt.Sprintf("%s%0*d%s", r.before, r.digits, count, r.after)
 }
 
-// count is the other way; 0 of what is no number of the run.
+// count is the inverse of number. It returns 0 for a number of another run.
 func (r run) count(number string) uint32 {
 	rest, ours := strings.CutPrefix(number, r.before)
 	count, also := strings.CutSuffix(rest, r.after)
@@ -54,8 +54,8 @@ func (r run) count(number string) uint32 {
 	return uint32(n)
 }
 
-// counted is the run to which a record's number belongs that this machine gives, and under
-// which name it is remembered how far that was given; false where it has no digit.
+// counted returns the run from which this machine numbers a record, and the name of its stored counter. ok is false if
+// the machine has no digit.
 func (e *Engine) counted(c *schema.Collection, f *schema.Field, values map[string]any) (r run, name string, ok bool, err error) {
 	if e.cfg.Series == nil {
 		return r, "", false, nil
@@ -72,8 +72,8 @@ func (e *Engine) counted(c *schema.Collection, f *schema.Field, values map[strin
 	return r, fmt.Sprintf("%x/%s/%s%s", e.Incarnation(), c.ID, r.before, r.after), true, nil
 }
 
-// number gives the next number of a form's day or year, above all that this machine ever gave
-// for it; "" where it has no digit.
+// number issues the next number for the record's day or year, above all that this machine has issued for it. It returns
+// "" if the machine has no digit.
 func (w *writer) number(c *schema.Collection, f *schema.Field, values map[string]any) (string, error) {
 	r, name, ok, err := w.engine.counted(c, f, values)
 	if err != nil || !ok {
@@ -100,14 +100,14 @@ func (e *Engine) nextOf(tx *store.Tx, c *schema.Collection, f *schema.Field, r r
 	return next, err
 }
 
-// givenNumber is how far a run was given.
+// givenNumber is the last count issued in a run.
 type givenNumber struct {
 	name string
 	last uint32
 }
 
-// lastNumber is how far a run was given: as this machine remembers, or where it has just got
-// the digit, as the records say.
+// lastNumber returns the last count issued in a run, from the stored counter or, if the machine has only just got its
+// digit, from the records.
 func (e *Engine) lastNumber(tx *store.Tx, c *schema.Collection, f *schema.Field, r run, name string) (last uint32, err error) {
 	b, err := tx.Local(localNumber, name)
 	if err != nil || len(b) == 4 {
@@ -135,8 +135,7 @@ func (e *Engine) lastNumber(tx *store.Tx, c *schema.Collection, f *schema.Field,
 	return last, err
 }
 
-// NextNumber is the one that a record gets which is saved here now; "" where this machine
-// gives none.
+// NextNumber returns the number that a record saved here now would get, or "" if this machine issues none.
 func (e *Engine) NextNumber(collection string) (number string, err error) {
 	c, f, err := e.numberedBy(collection)
 	if err != nil {
@@ -154,7 +153,7 @@ func (e *Engine) NextNumber(collection string) (number string, err error) {
 	return number, err
 }
 
-// CountOn has this machine go on with a count: that of a register on paper which it takes over.
+// CountOn sets the next count that this machine issues in a collection, to continue the numbering of a paper register.
 func (e *Engine) CountOn(collection string, next uint32) error {
 	c, f, err := e.numberedBy(collection)
 	if err != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// localJoined is the item that says that the records are yet to be made anew.
+// localJoined marks a store whose records still have to be rebuilt after its forks were joined.
 const localJoined = "joined"
 
 // joinForks converts a store in which an older program kept several histories of a log.
@@ -23,21 +23,21 @@ func (e *Engine) joinForks() error {
 	return e.forgetForks()
 }
 
-// joining is what is wrong in a store whose forks were joined: rows that say which entries wrote a
-// record, and edits of records that were made in a history that doesn't stand.
+// joining lists what must be corrected after forks were joined: history rows, and edits of records that were created in
+// a losing history.
 type joining struct {
 	wrong, missing []historyRow
 	lates          []written
 }
 
-// historyRow is that an entry writes a record.
+// historyRow states that an entry writes a record.
 type historyRow struct {
 	id  crdt.RecordID
 	log store.Log
 	seq uint64
 }
 
-// forgetForks puts that right, and takes away what speaks of forks.
+// forgetForks makes those corrections and removes the stored state of the forks.
 func (e *Engine) forgetForks() error {
 	var j joining
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
@@ -115,8 +115,7 @@ func (j *joining) look(b *batch, l store.Log) error {
 	return nil
 }
 
-// finishJoining makes the records of a store anew whose forks were joined. Where something was
-// compacted they stay as they are.
+// finishJoining rebuilds the records after forks were joined. If anything was compacted, they stay as they are.
 func (e *Engine) finishJoining() error {
 	due, err := e.Local(localJoined, "")
 	if err != nil || due == nil || e.cfg.Store.ReadOnly() {

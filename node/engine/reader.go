@@ -9,9 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// reader reads one record by a pack and by the checkpoints that are held. What was
-// written before what stands is read from the log, and only where what stands
-// doesn't tell.
+// reader interprets one record according to the pack and the stored checkpoints. It reads superseded writes from the
+// log only when the current ones aren't enough.
 type reader struct {
 	crdt.Reader
 	engine *Engine
@@ -31,7 +30,7 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 		Reader: crdt.Reader{Authority: under[r.Scope], Same: sameValue},
 		engine: e, tx: tx, record: r, under: under,
 	}
-	if r.Ref.ByKey() { // what a deletion took stays away from who makes the record anew
+	if r.Ref.ByKey() { // a record that is created again doesn't get its deleted values back
 		x.Reader = x.In(r, func() []crdt.Write { return x.prior(crdt.FieldExistence, "") })
 	}
 	return x
@@ -107,5 +106,5 @@ func (x *reader) set(f *schema.Field) []string {
 	return items
 }
 
-// authorities is what records are read under today.
+// authorities returns the checkpoints under which records are currently read.
 func (e *Engine) authorities() decisions.Authorities { return e.decided.Current() }

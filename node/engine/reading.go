@@ -11,8 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// reading is what a record says, read by the pack.
-// It is a function of the entries, the checkpoints held and the pack alone.
+// reading is a record's interpreted values. It depends only on the entries, the stored checkpoints and the pack.
 type reading = views.Record
 
 // read reads a record under the checkpoints held. Of a collection or field that this
@@ -26,7 +25,7 @@ func (e *Engine) read(tx *store.Tx, r *crdt.Record) (reading, error) {
 	return x.reading(c), x.err
 }
 
-// readNow is read with all that views are told.
+// readNow is read plus the fields that only views need.
 func (e *Engine) readNow(tx *store.Tx, r *crdt.Record) (reading, error) {
 	return e.readUnder(tx, r, e.authorities())
 }

@@ -16,8 +16,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// The engine is the one door to a node's data. This file passes on what the packages below it
-// answer by themselves.
+// The engine is the only entry point to a node's data. This file forwards calls to the packages below it.
 
 // Errors of Ingest about segments that don't fit what is held.
 var (
@@ -32,7 +31,7 @@ const (
 	KindGivenUp = ledger.KindGivenUp
 )
 
-// StagedSegment calls [ledger.StagedSegment].
+// StagedSegment converts a stored item of KindStaged into a segment; see [ledger.StagedSegment].
 func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error) {
 	return ledger.StagedSegment(value, sign)
 }
@@ -40,60 +39,60 @@ func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error
 // ReadableLate calls [ledger.ReadableLate].
 func ReadableLate(name string, value []byte) []byte { return ledger.ReadableLate(name, value) }
 
-// Entry calls [ledger.Ledger.Entry].
+// Entry returns the encoded entry at a position of a log; see [ledger.Ledger.Entry].
 func (e *Engine) Entry(id crdt.LogID, seq uint64) (raw []byte, err error) {
 	return e.ledger.Entry(id, seq)
 }
 
-// Cited calls [ledger.Ledger.Cited].
+// Cited returns the newest checkpoint that each device has cited in a scope; see [ledger.Ledger.Cited].
 func (e *Engine) Cited(scope crdt.Scope) (map[crdt.Device]crdt.Cite, error) {
 	return e.ledger.Cited(scope)
 }
 
-// Fits calls [ledger.Ledger.Fits].
+// Fits checks that a segment continues the stored log; see [ledger.Ledger.Fits].
 func (e *Engine) Fits(s *wire.Segment) error { return e.ledger.Fits(s) }
 
-// Holds calls [ledger.Ledger.Holds].
+// Holds reports whether a segment is already stored; see [ledger.Ledger.Holds].
 func (e *Engine) Holds(s *wire.Segment) (held bool, err error) { return e.ledger.Holds(s) }
 
-// HashAt calls [ledger.Ledger.HashAt].
+// HashAt returns a log's chain hash at seq; see [ledger.Ledger.HashAt].
 func (e *Engine) HashAt(id crdt.LogID, seq uint64) (hash crdt.Hash, held bool, err error) {
 	return e.ledger.HashAt(id, seq)
 }
 
-// Heads calls [ledger.Ledger.Heads].
+// Heads returns the head of each log in a scope; see [ledger.Ledger.Heads].
 func (e *Engine) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	return e.ledger.Heads(scope)
 }
 
-// Segment calls [ledger.Ledger.Segment].
+// Segment returns a sealed range of a log's entries for a peer; see [ledger.Ledger.Segment].
 func (e *Engine) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	return e.ledger.Segment(id, after, upTo)
 }
 
-// Segments calls [ledger.Ledger.Segments].
+// Segments calls yield with the stored logs as segments; see [ledger.Ledger.Segments].
 func (e *Engine) Segments(yield func(*wire.Segment) error) error { return e.ledger.Segments(yield) }
 
-// Salt calls [ledger.Ledger.Salt].
+// Salt returns the salt for the entry keys of one span of a log; see [ledger.Ledger.Salt].
 func (e *Engine) Salt(id crdt.LogID, span uint64) (salt *wire.Salt, err error) {
 	return e.ledger.Salt(id, span)
 }
 
-// HasAside calls [ledger.Ledger.HasAside].
+// HasAside reports whether a fork has set aside an officer's saves; see [ledger.Ledger.HasAside].
 func (e *Engine) HasAside(officer string) (has bool, err error) { return e.ledger.HasAside(officer) }
 
-// CheckLate calls [ledger.Ledger.CheckLate].
+// CheckLate validates a stored item of KindLate; see [ledger.Ledger.CheckLate].
 func (e *Engine) CheckLate(name string, value []byte) error { return e.ledger.CheckLate(name, value) }
 
-// Authority calls [decisions.Book.Authority].
+// Authority returns the state of a scope's checkpoints; see [decisions.Book.Authority].
 func (e *Engine) Authority(scope crdt.Scope) *crdt.Authority { return e.decided.Authority(scope) }
 
-// Newest calls [decisions.Book.Newest].
+// Newest returns a scope's newest checkpoint; see [decisions.Book.Newest].
 func (e *Engine) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	return e.decided.Newest(scope)
 }
 
-// Chain calls [decisions.Book.Chain].
+// Chain returns signed checkpoints to pass on to a peer; see [decisions.Book.Chain].
 func (e *Engine) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
 	return e.decided.Chain(g, scope, after, most)
 }
@@ -122,29 +121,29 @@ const KindErasure = erasure.Kind
 // Reorder calls [erasure.Reorder].
 func Reorder(value []byte) []byte { return erasure.Reorder(value) }
 
-// Unsent calls [ticks.Tracker.Unsent].
+// Unsent counts the saves that haven't reached the province; see [ticks.Tracker.Unsent].
 func (e *Engine) Unsent() (n int, oldestMS *int64, err error) { return e.arrival.Unsent() }
 
-// StoreReceipt calls [ticks.Tracker.StoreReceipt].
+// StoreReceipt stores a verified receipt; see [ticks.Tracker.StoreReceipt].
 func (e *Engine) StoreReceipt(r *identity.Receipt) error { return e.arrival.StoreReceipt(r) }
 
-// Receipts calls [ticks.Tracker.Receipts].
+// Receipts returns the stored receipts of a scope; see [ticks.Tracker.Receipts].
 func (e *Engine) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	return e.arrival.Receipts(scope)
 }
 
-// Carry calls [ticks.Tracker.Carry].
+// Carry records which entries were written to a USB drive; see [ticks.Tracker.Carry].
 func (e *Engine) Carry(name string, upTo map[crdt.LogID]uint64) error {
 	return e.arrival.Carry(name, upTo)
 }
 
-// Loads calls [ticks.Tracker.Loads].
+// Loads lists what was written to USB drives; see [ticks.Tracker.Loads].
 func (e *Engine) Loads() (loads []Load, err error) { return e.arrival.Loads() }
 
-// Heard calls [ticks.Tracker.Heard].
+// Heard records when a device was last in contact; see [ticks.Tracker.Heard].
 func (e *Engine) Heard(d crdt.Device, atMS int64) { e.arrival.Heard(d, atMS) }
 
-// Devices calls [ticks.Tracker.Devices].
+// Devices returns the sync status of the known devices; see [ticks.Tracker.Devices].
 func (e *Engine) Devices() ([]Device, error) { return e.arrival.Devices() }
 
 // UnsentAreSingle calls [ticks.Tracker.UnsentAreSingle] for this device and what figures count.
@@ -152,13 +151,13 @@ func (e *Engine) UnsentAreSingle() (bool, error) {
 	return e.arrival.UnsentAreSingle(e.cfg.Device, func(collection string) bool { return e.cfg.Pack.Counted[collection] != nil })
 }
 
-// What a carrier has, and what is known of a device.
+// Load describes the entries on a USB drive, and Device a device's sync status.
 type (
 	Load   = ticks.Load
 	Device = ticks.Device
 )
 
-// How records and saves are shown.
+// Aliases of package shown's view models for records and saves.
 type (
 	View     = shown.View
 	CellView = shown.CellView
@@ -168,7 +167,7 @@ type (
 	Said     = shown.Said
 )
 
-// CollectAttachments calls [refs.Index.Collect].
+// CollectAttachments removes attachments that nothing refers to; see [refs.Index.Collect].
 func (e *Engine) CollectAttachments(ctx context.Context, s *attach.Store) (attach.Collected, error) {
 	return e.files.Collect(ctx, s)
 }
@@ -178,47 +177,47 @@ func (e *Engine) CollectUnclaimed(ctx context.Context, s *attach.Store, scopes [
 	return e.files.CollectUnclaimed(ctx, s, scopes)
 }
 
-// RequestMissing has peers asked for the attachments that a server has lost.
+// RequestMissing marks the attachments that a server has lost, so that peers are asked for them.
 func (e *Engine) RequestMissing(ctx context.Context, s *attach.Store, pause func()) error {
 	return e.files.RequestMissing(ctx, s, pause)
 }
 
-// Attachments calls [refs.Index.Attachments].
+// Attachments calls f with each attachment that is referred to; see [refs.Index.Attachments].
 func (e *Engine) Attachments(ctx context.Context, f func(attach.Hash) error) error {
 	return e.files.Attachments(ctx, f)
 }
 
-// Unsure calls [refs.Index.Unsure].
+// Unsure lists attachments not known to be at the province; see [refs.Index.Unsure].
 func (e *Engine) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
 	return e.files.Unsure(scopes, most)
 }
 
-// AtProvince calls [refs.Index.AtProvince].
+// AtProvince reports whether the province has an attachment; see [refs.Index.AtProvince].
 func (e *Engine) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err error) {
 	return e.files.AtProvince(scopes, h)
 }
 
-// ArrivedAtProvince calls [refs.Index.ArrivedAtProvince].
+// ArrivedAtProvince records that the province has attachments; see [refs.Index.ArrivedAtProvince].
 func (e *Engine) ArrivedAtProvince(all []attach.Hash) error { return e.files.ArrivedAtProvince(all) }
 
-// Lacked calls [refs.Index.Lacked].
+// Lacked calls f with each attachment that this node is missing; see [refs.Index.Lacked].
 func (e *Engine) Lacked(scopes []crdt.Scope, f func(h attach.Hash, damaged bool) (more bool, err error)) error {
 	return e.files.Lacked(scopes, f)
 }
 
-// PointsTo calls [refs.Index.PointsTo].
+// PointsTo reports whether the scopes refer to an attachment; see [refs.Index.PointsTo].
 func (e *Engine) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err error) {
 	return e.files.PointsTo(scopes, h)
 }
 
-// Arrived calls [refs.Index.Arrived].
+// Arrived records that attachments are now stored here; see [refs.Index.Arrived].
 func (e *Engine) Arrived(all ...attach.Hash) error { return e.files.Arrived(all...) }
 
-// Lost calls [refs.Index.Lost].
+// Lost records that an attachment must be fetched again; see [refs.Index.Lost].
 func (e *Engine) Lost(h attach.Hash) error { return e.files.Lost(h) }
 
-// LostIn calls [refs.Index.LostIn].
+// LostIn is Lost for the given scopes; see [refs.Index.LostIn].
 func (e *Engine) LostIn(scopes []crdt.Scope, h attach.Hash) error { return e.files.LostIn(scopes, h) }
 
-// Named calls [refs.Named].
+// Named returns the attachments that an entry refers to; see [refs.Named].
 func Named(entry *crdt.Entry) []attach.Hash { return refs.Named(entry) }

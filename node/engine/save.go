@@ -20,12 +20,12 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Save is what an officer saves at once: all of it is stored, or none.
+// Save is a set of changes by one officer that is stored atomically.
 type Save struct {
 	Officer string
 	Class   crdt.Class
-	Keeper  string     // which part of the program saves, for a collection that only it writes
-	Scope   crdt.Scope // where a province saves for a commune (Compose); empty: what this device writes
+	Keeper  string     // the part of the program that saves, for a collection that only it may write
+	Scope   crdt.Scope // the commune for which a province saves (Compose); empty: this device's scope
 	Changes []Change
 	// Request, unless nil, is stored with the record of the first change. Engine.Save refuses another save with its
 	// key as node.Conflict, before any number is given; Engine.CreatedBy then returns the record.
@@ -37,15 +37,15 @@ type Change struct {
 	Collection string
 	Record     *crdt.RecordID // nil: create
 	Key        string         // the source's own key: create or write the record of that key
-	// Seen is the version of the record that the officer looked at; empty for
-	// all that is here. What was not seen is not superseded: it stays beside.
+	// Seen is the version of the record that the officer saw; empty means the current one. Writes that she hasn't seen
+	// are not superseded, and stay as concurrent values.
 	Seen   string
 	Values map[string]any // by field name, as schema.Field.Parse gives them
-	// Delete deletes the record, as far as it was seen: what was written unseen
-	// comes to the inbox. Restore takes a deletion back. Neither has values.
+	// Delete deletes the record as of Seen; unseen writes go to the inbox. Restore undoes a deletion. Neither takes
+	// values.
 	Delete, Restore bool
-	// Anew writes what it names also where that stands already, and that the record is
-	// there: what stands lies where it doesn't get on its way (Refused).
+	// Anew writes the given values and the record's existence even if they are unchanged. It repeats a save that is
+	// stuck in a log that a peer refuses; see Refused.
 	Anew bool
 }
 
@@ -121,7 +121,7 @@ func (e *Engine) mayWrite(collection, keeper string) error {
 		"“%[2]s” are changed on their own page in the settings, and not saved or imported as records", c.Label.VI, c.Label.EN)
 }
 
-// writer makes one entry of this device's own log.
+// writer builds one entry of this device's own log.
 type writer struct {
 	*batch
 	log     *store.Log
@@ -393,7 +393,7 @@ func (w *writer) put(t *touched, f *schema.Field, value any, seen []crdt.Pos, an
 	return nil
 }
 
-// existence deletes a record or takes its deletion back.
+// existence deletes or restores a record.
 func (w *writer) existence(collection *schema.Collection, c Change) (crdt.RecordID, error) {
 	if c.Record == nil {
 		return crdt.RecordID{}, notFound()
@@ -457,8 +457,8 @@ func (w *writer) target(c Change) (*touched, bool, error) {
 	return t, true, err
 }
 
-// closed says that a deletion is final: all others may have forgotten the record, and a
-// restore would reach none of them.
+// closed returns the error for a deletion that is final: other devices may have forgotten the record, so a restore
+// would reach none of them.
 func closed() error {
 	return node.Errorf(node.Conflict,
 		"Không khôi phục được nữa: mọi máy đều đã nhận việc xoá này và có thể đã bỏ hồ sơ. Hãy mở hồ sơ đã xoá, chép các nội dung cần giữ và lập hồ sơ mới.",
@@ -477,10 +477,9 @@ func unknownField(name string) error {
 // temporaryPrefix begins a code that stands in until the record has its number.
 const temporaryPrefix = "TẠM-"
 
-// generate fills the fields that the program gives: a number of this office, or a code that
-// is marked as temporary. That is drawn: two copies of a disk give their next records the same
-// id. A record with a key of its source has that of its id, so that two offices that import it
-// agree. Who empties such a field gets a new one.
+// generate fills in generated fields with an office number or a temporary code. The code is random, because two copies
+// of a disk give their next records the same id. For a record with a source key it derives from the id, so that two
+// offices that import it agree. Emptying such a field generates a new value.
 func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.RecordID, values map[string]any) error {
 	for _, f := range c.Fields {
 		v, given := values[f.Name]
@@ -512,8 +511,7 @@ func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.Re
 	return nil
 }
 
-// check holds the record as it will be to the pack's rules; a field that the
-// save doesn't touch is not held against it.
+// check validates the resulting record against the pack. It ignores errors in fields that an edit doesn't touch.
 func check(c *schema.Collection, t *touched, values map[string]any, creating bool) error {
 	merged := maps.Clone(t.before.Values)
 	if merged == nil {
@@ -534,8 +532,8 @@ func check(c *schema.Collection, t *touched, values map[string]any, creating boo
 	}}
 }
 
-// assign adds an operation, unless it would write what stands there alone, or
-// nothing where nothing stands. What stands and isn't shown has to be written again.
+// assign adds an operation, unless it would repeat the field's only value or empty an unwritten field. A hidden value
+// is written again.
 func (w *writer) assign(t *touched, f *schema.Field, value []byte, seen []crdt.Pos) {
 	cell := t.record.Cells[f.ID]
 	nothing := len(cell.Writes) == 0 && slices.Equal(value, []byte{0xf6}) // CBOR null
@@ -545,8 +543,8 @@ func (w *writer) assign(t *touched, f *schema.Field, value []byte, seen []crdt.P
 	w.add(t.record.Assign(f.ID, value, seen))
 }
 
-// visible is what stands in a field and may be shown: no checkpoint hides it, and no
-// deletion took it before the record was made anew.
+// visible returns a field's current writes that no checkpoint hides and no deletion removed before the record was
+// recreated.
 func (w *writer) visible(t *touched, f *schema.Field) []crdt.Write {
 	x := w.engine.reader(w.tx, t.record, w.now)
 	said := x.cell(f)
@@ -556,10 +554,9 @@ func (w *writer) visible(t *touched, f *schema.Field) []crdt.Write {
 	})
 }
 
-// add adds an operation.
 func (w *writer) add(op crdt.Op) { w.entry.Ops = append(w.entry.Ops, op) }
 
-// version names what a reader of the record has seen.
+// version encodes the positions that a reader of the record has seen.
 func version(r *crdt.Record) (string, error) {
 	b, err := wire.EncodePositions(r.Known())
 	if err != nil {

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// What lists are asked, in the words of package search.
+// Aliases of package search's query types.
 type (
 	Query  = search.Query
 	Filter = search.Filter
@@ -21,7 +21,7 @@ type (
 	Heap   = search.Heap
 )
 
-// Its limits, operations and heaps.
+// Aliases of package search's limits, filter operators and work queues.
 const (
 	MaxPage    = search.MaxPage
 	MaxCounted = search.MaxCounted
@@ -39,12 +39,12 @@ const (
 	HeapUrgent   = search.HeapUrgent
 )
 
-// Page is a part of an answer.
+// Page is one page of search results.
 type Page struct {
 	Items  []*View
-	Total  int    // of the whole answer
+	Total  int    // across all pages
 	Next   string // cursor of the page after; empty at the end
-	AsOfMS int64  // by which what is overdue was judged
+	AsOfMS int64  // the time against which deadlines were compared
 }
 
 // Search answers a query from the index; only the page's own records are read whole.
@@ -53,8 +53,7 @@ func (e *Engine) Search(_ context.Context, q Query) (Page, error) {
 	return e.page(now, q.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Find(tx, q, now) })
 }
 
-// Work is the records of some collections that are asked for, the earliest moment first, and
-// how many there are.
+// Work returns a page of a work queue across collections, earliest first, and the total count.
 func (e *Engine) Work(_ context.Context, w Work) (Page, error) {
 	return e.page(e.nowMS(), w.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Work(tx, w) })
 }
@@ -91,8 +90,8 @@ func (e *Engine) fieldOf(tx *store.Tx, r *crdt.Record, f *schema.Field) (any, er
 	return v.Values[f.Name], x.err
 }
 
-// ticked is the ids of the records that have got just as far as tick; or, of what most have,
-// all but the ids.
+// ticked returns the ids of the records whose delivery status is exactly tick. If but is set, ids lists the exceptions
+// instead, because most records have that status.
 func (e *Engine) ticked(tx *store.Tx, collection string, tick Tick) (ids []crdt.RecordID, but bool, err error) {
 	least, most, err := e.ticks(tx)
 	if err != nil || tick < least || tick > most || least == most {

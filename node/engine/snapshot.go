@@ -15,8 +15,8 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Base is how far a snapshot goes in a log: the last entry that is in its records,
-// and what that entry cites.
+// Base is a snapshot's position in one log: the last entry merged into its records, and the checkpoint that entry
+// cites.
 type Base struct {
 	Head crdt.Head
 	Cite crdt.Cite
@@ -25,20 +25,16 @@ type Base struct {
 // maxBlock is how much of a snapshot one transaction takes, in records.
 const maxBlock = crdt.MaxRecords
 
-// tailEntries is how many entries may be left to apply when officers are asked to
-// wait for the last of them.
+// tailEntries is how many entries may be left to replay when saves are blocked for the final step.
 const tailEntries = 64
 
-// InstallSnapshot replaces the records by those of a snapshot: the merge of all
-// entries up to floor. They are loaded as another generation while the office works;
-// the entries held above the floor are merged into them, its own unsent ones among
-// them; and one transaction makes that generation the one that is read. A crash
-// before it leaves everything as it was, after it everything as it is to be.
+// InstallSnapshot replaces the records with those of a snapshot, which is the merge of all entries up to floor. It
+// loads them as a new generation while saves continue, merges in the stored entries above the floor (including unsent
+// ones), and switches generations in one transaction. A crash leaves either the old state or the new one.
 //
-// A log that goes less far here than the floor goes on from the floor. The snapshot
-// must not be older than what compaction has dropped here, must be of the same history
-// of every log, and must not go past unsent entries of this device: else the error is
-// node.Conflict. records is read once; an error in it ends the installing.
+// A log that ends below the floor continues from the floor. The error is node.Conflict if the snapshot is older than
+// what compaction has dropped here, has another history of a log, or goes past unsent entries of this device. records
+// is read once, and an error from it aborts the installation.
 func (e *Engine) InstallSnapshot(ctx context.Context, records iter.Seq2[*crdt.Record, error], floor map[crdt.LogID]Base) error {
 	s := &snapshot{engine: e, floor: floor, done: map[crdt.LogID]uint64{}}
 	err := firstError(s.begin, func() error { return s.load(ctx, records) }, func() error { return s.replay(ctx) },
@@ -50,10 +46,8 @@ func (e *Engine) InstallSnapshot(ctx context.Context, records iter.Seq2[*crdt.Re
 	return nil
 }
 
-// Recompute makes all records and index rows anew from the logs, behind the office,
-// as a snapshot of nothing would: what Verify found wrong with them is right then.
-// Where compaction has dropped entries, what they said is not in the logs any more:
-// then it is node.Conflict, and a snapshot of the hub is what helps.
+// Recompute rebuilds all records and index rows from the logs while saves continue, which corrects what Verify found
+// wrong with them. If compaction has dropped entries the error is node.Conflict, and a snapshot from the hub is needed.
 func (e *Engine) Recompute(ctx context.Context) error {
 	return e.InstallSnapshot(ctx, func(func(*crdt.Record, error) bool) {}, nil)
 }
@@ -88,7 +82,7 @@ func (s *snapshot) begin() error {
 	})
 }
 
-// fits says whether the snapshot and what is held go together.
+// fits checks that the snapshot is compatible with the stored logs.
 func (s *snapshot) fits(tx *store.Tx) error {
 	return tx.Logs(func(l store.Log) error {
 		at := s.floor[l.ID].Head
@@ -113,9 +107,8 @@ func (s *snapshot) fits(tx *store.Tx) error {
 	})
 }
 
-// prefix says whether what is held of a log that goes on from the floor is surely
-// what the snapshot goes past: of this device's own, which a store that was rolled
-// back may have continued otherwise, a receipt of the province has to say so.
+// prefix checks that a stored log that ends below the floor is a prefix of the snapshot's history. This device's own
+// log may have diverged after a rollback, so it needs a receipt from the province.
 func (s *snapshot) prefix(l store.Log) error {
 	e := s.engine
 	if l.ID.Device != e.cfg.Device || l.Head.Seq == l.Dropped.Seq || e.arrival.At(crdt.Pos{Log: l.ID, Seq: l.Head.Seq}) == Province {
@@ -201,8 +194,7 @@ func (s *snapshot) transaction(ctx context.Context, step string, f func(*store.T
 	return e.cfg.Store.Update(f)
 }
 
-// batch reads and writes the generation that is loaded, and takes the logs for what
-// they will be.
+// batch returns a batch on the generation being loaded, with the logs as they will be after the switch.
 func (s *snapshot) batch(tx *store.Tx) (*batch, error) {
 	under := s.engine.authorities()
 	b := s.engine.newBatch(tx.In(s.number, s.number), under, under)
@@ -221,7 +213,7 @@ func (s *snapshot) batch(tx *store.Tx) (*batch, error) {
 	return b, nil
 }
 
-// write is batch.finish for the generation that is loaded: nobody is told of it.
+// write is batch.finish for the generation being loaded. It notifies nobody.
 func (s *snapshot) write(b *batch) error {
 	for _, t := range b.order {
 		if !t.dirty {
@@ -271,9 +263,8 @@ func (s *snapshot) mergeAll(pieces []piece, in func(func(*store.Tx) error) error
 	return nil
 }
 
-// mergeNext merges the next entries of a piece, as many as a transaction takes, and
-// says which comes then. An entry that is too much for one goes record by record; a
-// record that can't hold it stays as it is, as it did when the entry came.
+// mergeNext merges as many of a piece's entries as fit in a transaction, and returns the next seq. An oversized entry
+// is merged record by record. A record that can't hold it stays unchanged, as it did when the entry arrived.
 func (s *snapshot) mergeNext(p piece, in func(func(*store.Tx) error) error) (next uint64, err error) {
 	for _, records := range []int{maxBlock, 0} {
 		err = in(func(tx *store.Tx) (err error) {

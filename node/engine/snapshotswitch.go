@@ -14,8 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// KindFloor is of the floors of snapshots that were installed: what lies below them and is
-// in no record was deleted, whatever floor the checkpoints held say.
+// KindFloor is the kind of the local item that stores the floor of installed snapshots. A record created below it that
+// doesn't exist was deleted, whatever floor the stored checkpoints give.
 const KindFloor = "floor"
 
 const floorName = "snapshots"
@@ -49,7 +49,7 @@ func (s *snapshot) noteFloor(tx *store.Tx) error {
 	return tx.PutLocal(KindFloor, floorName, b)
 }
 
-// snapshotFloor is up to where the records of snapshots said everything, sorted by log.
+// snapshotFloor returns the positions that installed snapshots cover, sorted by log.
 func snapshotFloor(tx *store.Tx) ([]crdt.Pos, error) {
 	b, err := tx.Local(KindFloor, floorName)
 	if err != nil || b == nil {
@@ -148,8 +148,7 @@ func (s *snapshot) arrived(b *batch, name ledger.RecordName) error {
 	return b.putWaits(nil, waitsOf(r))
 }
 
-// commit makes the generation the one that is read, and lets the logs go on from
-// the floor.
+// commit switches reads to the new generation, and advances the logs to the floor.
 func (s *snapshot) commit(tx *store.Tx) error {
 	e := s.engine
 	g, err := tx.Generations()
@@ -193,7 +192,7 @@ func (s *snapshot) commit(tx *store.Tx) error {
 	return tx.PutGenerations(g.Switched())
 }
 
-// abandon gives up a generation that didn't come to be read.
+// abandon discards a generation that never became current.
 func (s *snapshot) abandon() error {
 	if s.number == 0 {
 		return nil

@@ -12,12 +12,12 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// taking is entries on their way into the store.
+// taking tracks the progress of applying a run of entries.
 type taking struct {
 	*ledger.Staged
 	decoded []*crdt.Entry         // nil: they are decoded as they are taken
 	at      int                   // the next of them
-	down    bool                  // they are written down
+	down    bool                  // they are staged in the store
 	with    func(*store.Tx) error // writes in the first transaction, if set
 	last    func(*store.Tx) error // writes in the last, if set
 }
@@ -38,7 +38,7 @@ func (e *Engine) applyStaged(t *taking) error {
 		"this has been recorded, and will be completed as soon as the store can be written to again; don't enter it again: %w", err)
 }
 
-// completeStaged completes what was written down and not wholly applied.
+// completeStaged finishes applying the entries that were staged.
 func (e *Engine) completeStaged() error {
 	all, err := e.ledger.Staged()
 	if err != nil {
@@ -106,8 +106,7 @@ func (t *taking) hash(i int) crdt.Hash {
 	return t.Seals[0].Hash
 }
 
-// begin writes what comes before the entries: where they take more than this transaction,
-// themselves.
+// begin writes what precedes the entries, and stages them if they need more than this transaction.
 func (t *taking) begin(tx *store.Tx, more bool) error {
 	if t.with != nil {
 		if err := t.with(tx); err != nil {
@@ -223,8 +222,8 @@ func (e *Engine) applyLong(t *taking) error {
 	return nil
 }
 
-// portion is how many of the next entries a transaction is likely to take, going by the
-// last one that was well filled. The first of several takes them all as they are, too.
+// portion estimates how many of the next entries fit in a transaction, from the last well-filled one. The first of
+// several transactions must also hold the staged copy.
 func (e *Engine) portion(t *taking) (n int) {
 	next, room := t.Entries[t.at:], cmp.Or(e.filling, 48<<10)
 	if !t.down && sizeOf(next) > room {
@@ -236,7 +235,7 @@ func (e *Engine) portion(t *taking) (n int) {
 	return n
 }
 
-// sizeOf is the size of entries, with something for what each writes whatever it says.
+// sizeOf returns the size of entries, plus a fixed overhead for each.
 func sizeOf(entries [][]byte) (size int) {
 	for _, raw := range entries {
 		size += len(raw) + 40

@@ -11,10 +11,9 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// StateHash is a digest of all that is shown: every record of the pack's
-// collections that is there, with the writes that are visible in its fields, their
-// order and marks. Two nodes that hold the same entries and the same checkpoints
-// have the same, in whatever order these came.
+// StateHash returns a digest of the visible state: every existing record of the pack's collections, with its fields'
+// visible writes, their order and their marks. Two nodes with the same entries and checkpoints have the same hash,
+// whatever the order of arrival.
 func (e *Engine) StateHash() (crdt.Hash, error) {
 	h := sha256.New()
 	err := e.cfg.Store.View(func(tx *store.Tx) error {

@@ -7,10 +7,10 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Tick says where a write has got to.
+// Tick is a write's delivery status: how far it has replicated.
 type Tick = node.Tick
 
-// The ticks, in order.
+// The delivery statuses, from least to most replicated.
 const (
 	Here     = node.Here
 	Office   = node.Office
@@ -18,11 +18,11 @@ const (
 	Covered  = node.Covered
 )
 
-// recordTick is the least tick of the writes that stand in a record.
+// recordTick returns the lowest delivery status among a record's current writes.
 func (e *Engine) recordTick(r *crdt.Record) Tick { return e.arrival.Of(r) }
 
-// ticks are the least and the highest tick, up to Province, of all that was ever saved here:
-// in an office that has never had a line they are one.
+// ticks returns the lowest and highest delivery status of all stored entries, capped at Province. They are equal in an
+// office that has never been connected.
 func (e *Engine) ticks(tx *store.Tx) (least, most Tick, err error) {
 	least, most = Province, Here
 	err = tx.Logs(func(l store.Log) error {
@@ -35,8 +35,8 @@ func (e *Engine) ticks(tx *store.Tx) (least, most Tick, err error) {
 	return least, most, err
 }
 
-// below calls f with every record of a collection that an entry without the
-// tick has written. Which those of a damaged entry are, the history tells.
+// below calls f with every record of a collection written by an entry whose delivery status is below tick. For a
+// damaged entry it finds the records in the history rows.
 func (e *Engine) below(tx *store.Tx, collection string, tick Tick, f func(crdt.RecordID)) error {
 	lost := map[crdt.Pos]bool{}
 	err := tx.Logs(func(l store.Log) error {
@@ -68,8 +68,8 @@ func (e *Engine) below(tx *store.Tx, collection string, tick Tick, f func(crdt.R
 	})
 }
 
-// historyTick is the least tick of the entries that have written a record: of one
-// that can't be read, what can be said of it without saying too much.
+// historyTick returns the lowest delivery status of the entries that wrote a record, a safe lower bound for a damaged
+// record.
 func (e *Engine) historyTick(tx *store.Tx, id crdt.RecordID) (Tick, error) {
 	least := Covered
 	err := tx.History(id, func(l store.Log, seq uint64) (bool, error) {

@@ -23,7 +23,7 @@ const fieldSource uint32 = 1 << 31
 
 var sourceField = &schema.Field{ID: fieldSource}
 
-// Row is what a source says of the record with its key.
+// Row is one imported row: the values that an external source gives for the record with its key.
 type Row struct {
 	Key    string
 	Values map[string]any // as schema.Field.Parse gives them
@@ -41,7 +41,7 @@ type Row struct {
 	Overwrite bool // hold it back for none
 }
 
-// Outcome is what became of a row, or would.
+// Outcome is the result of importing one row, or the predicted result in a dry run.
 type Outcome struct {
 	Record  crdt.RecordID
 	Created bool
@@ -57,8 +57,8 @@ type Outcome struct {
 // errDry ends a transaction that was only tried.
 var errDry = errors.New("dry run")
 
-// Upsert stores rows of a source as one bulk save. With dry it only says what
-// it would do. If the order of the collection is being rebuilt, it finishes that first.
+// Upsert imports rows as one bulk save, creating or updating a record for each. With dry it only reports what it would
+// do. If the collection's sort index is being rebuilt, it finishes that first.
 func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []Row, dry bool) ([]Outcome, error) {
 	if err := e.writable(); err != nil {
 		return nil, err
@@ -220,9 +220,8 @@ func deletedHere() error {
 		"the record was deleted here; restore it first if it is to be imported again")
 }
 
-// meant is what a row writes, and where: into the record of its key, or if there is none
-// into one that was received here and has the row's official code by now. That keeps the
-// number that it was given here.
+// meant returns the change for a row. It targets the record with the row's key or, failing that, a locally received
+// record that now has the row's official code. Such a record keeps its local number.
 func (w *writer) meant(c *schema.Collection, row Row) (Change, error) {
 	change := Change{Collection: c.ID, Key: row.Key, Values: row.Values}
 	official, ok := c.Field(c.OfficialField)
@@ -261,7 +260,7 @@ func (w *writer) meant(c *schema.Collection, row Row) (Change, error) {
 	return change, nil
 }
 
-// rowDigest is what a row says.
+// rowDigest is the hash of a row's values.
 type rowDigest struct {
 	sum      [16]byte
 	exported bool // the row has a mark

@@ -34,7 +34,7 @@ const (
 	Unreadable     = verify.Unreadable
 )
 
-// Verify reports what contradicts itself in the store, while the office works on; see [verify.Run].
+// Verify checks the store for inconsistencies while saves continue, and calls report with each; see [verify.Run].
 func (e *Engine) Verify(ctx context.Context, report func(Finding)) error {
 	return verify.Run(ctx, verify.Source{Store: e.cfg.Store, Index: e.search, CheckSeal: e.cfg.CheckSeal, Read: e.readNow, Merger: e.merger}, report)
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Get is one record as it is shown here, with all that is hidden and was replaced.
+// Get returns one record for display, including its hidden and replaced values.
 func (e *Engine) Get(_ context.Context, collection string, id crdt.RecordID) (*View, error) {
 	var v *View
 	err := e.cfg.Store.View(func(tx *store.Tx) (err error) {
@@ -20,7 +20,7 @@ func (e *Engine) Get(_ context.Context, collection string, id crdt.RecordID) (*V
 	return v, err
 }
 
-// Each calls f with what every record of a collection shows.
+// Each calls f with the values of every visible record of a collection.
 func (e *Engine) Each(collection string, f func(values map[string]any) error) error {
 	return e.EachRecord(collection, func(_ crdt.RecordID, _ int64, values map[string]any) error { return f(values) })
 }
@@ -76,7 +76,7 @@ func madeMS(r *crdt.Record) int64 {
 	return 0
 }
 
-// listed is a record in a list: one that is damaged is there and says so.
+// listed returns a record for a list. A damaged one is returned as a placeholder with Damaged set.
 func (e *Engine) listed(tx *store.Tx, collection string, id crdt.RecordID) (*View, error) {
 	v, err := e.view(tx, collection, id, false)
 	if node.CodeOf(err) == node.Damaged {
@@ -188,8 +188,8 @@ func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 	return s
 }
 
-// valueOf is a write's value; nil of another pack's form, which is kept and not
-// shown, and where it was erased.
+// valueOf decodes a write's value. It returns nil for an erased value, and for one in another pack's format, which is
+// kept but not shown.
 func (x *reader) valueOf(f *schema.Field, w crdt.Write) any {
 	value, err := f.Decode(x.plain(f.ID, w.Value))
 	if err != nil {

@@ -11,14 +11,14 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// What the figures answer, and how far a view is.
+// Aliases for the computed figures and for a view's progress.
 type (
 	KPIs      = figures.Answer
 	KPISet    = figures.Set
 	ViewState = views.State
 )
 
-// openSearch sees to it that there is an index, before anything is written.
+// openSearch opens the search index, which must exist before anything is written.
 func (e *Engine) openSearch() (err error) {
 	of := e.source()
 	of.Read = e.readNow
@@ -52,7 +52,7 @@ func (e *Engine) openViews() (err error) {
 	return nil
 }
 
-// closeViews lets each keep what it can: on a full disk they are computed anew.
+// closeViews lets each view save its state. On a full disk that fails, and the view is recomputed later.
 func (e *Engine) closeViews() error {
 	var errs []error
 	for _, v := range e.views {
@@ -73,7 +73,7 @@ func (e *Engine) source() views.Source {
 	}
 }
 
-// Views are the views and how far they are.
+// Views returns the state and progress of each view.
 func (e *Engine) Views() (all []ViewState, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
 		at, err := views.Position(tx)
@@ -93,15 +93,14 @@ func (e *Engine) Views() (all []ViewState, err error) {
 	return all, err
 }
 
-// renew has the views computed anew. The caller holds e.write.
+// renew makes all views recompute. The caller holds e.write.
 func (e *Engine) renew() {
 	for _, v := range e.views {
 		v.Renew()
 	}
 }
 
-// renewMended has the views computed anew that lack records which couldn't be read. The caller
-// holds e.write.
+// renewMended recomputes the views that skipped damaged records. The caller holds e.write.
 func (e *Engine) renewMended() error {
 	states, err := e.Views()
 	for i, s := range states {
@@ -112,10 +111,10 @@ func (e *Engine) renewMended() error {
 	return err
 }
 
-// KPIs answers for a month; the zero month is the current one.
+// KPIs returns the figures for a month; the zero month is the current one.
 func (e *Engine) KPIs(month kpi.Month) (KPIs, error) { return e.Figures().Answer(month) }
 
-// Figures returns the view that counts. It counts anew if the clock was set back.
+// Figures returns the view that computes the figures. It starts a recount if the clock was set back.
 func (e *Engine) Figures() *figures.Figures {
 	e.write.Lock()
 	if e.figures.Ahead() {
