@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// What a check of the whole store reads, beside what the engine reads every day.
+// This file has the reads that only a check of the whole store needs.
 
 // Entries calls f with the entries of a log after a seq, in order, including any past its
 // head. An entry that isn't in this form comes as a zero Stored.
@@ -22,8 +22,7 @@ func (t *Tx) Entries(l Log, after uint64, f func(seq uint64, e Stored) (more boo
 	})
 }
 
-// NextEntry is the seq of the first entry past a seq, whatever is in it; 0 where
-// there is none.
+// NextEntry returns the seq of the first stored entry after a seq, without decoding it, or 0 if there is none.
 func (t *Tx) NextEntry(l Log, after uint64) (seq uint64, err error) {
 	scan := Scan{Prefix: numberKey(keyEntry, l.number), After: seqKey(keyEntry, l.number, after)}
 	err = t.Scan(scan, func(k, _ []byte) (bool, error) {
@@ -64,18 +63,17 @@ func (t *Tx) HasHistory(id crdt.RecordID, l Log, seq uint64) (bool, error) {
 	return t.has(historyKey(id, l.number, seq))
 }
 
-// has says whether a key is there, whatever is in it.
+// has reports whether a key exists, even if its value is damaged.
 func (t *Tx) has(key []byte) (bool, error) {
 	v, err := t.Get(key)
 	if node.CodeOf(err) == node.Damaged {
-		return true, nil // whoever reads it is told
+		return true, nil // reading it reports the damage
 	}
 	return v != nil, err
 }
 
-// Histories calls f with every history row: the record, and the log and seq of the
-// entry that wrote it. The log is one that nothing is stored of where the row names
-// none.
+// Histories calls f with every history row: the record, and the log and seq of the entry that wrote it. If the row
+// names an unknown log, f gets the zero Log.
 func (t *Tx) Histories(f func(id crdt.RecordID, l Log, seq uint64) error) error {
 	logs := map[uint32]Log{}
 	err := t.Logs(func(l Log) error {
@@ -149,5 +147,5 @@ func (t *Tx) Strays() ([]uint32, error) {
 	return slices.Compact(strays), err
 }
 
-// Number stands for the log's name in keys.
+// Number returns the short number that identifies the log in the store's keys.
 func (l Log) Number() uint32 { return l.number }

@@ -13,9 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// ballast is a file of real, empty blocks: the store's own reserve on a disk that others
-// fill to the last block. It is given up while Badger is opened or closed there, and
-// taken back afterwards as far as there is room.
+// ballast is a preallocated file that reserves space in case others fill the disk. It is released to let Badger open or
+// close on a full disk, and taken back afterwards as far as there is room.
 type ballast struct {
 	name string
 	size int64 // bytes, when it is whole; 0: none is kept
@@ -89,12 +88,12 @@ const replaceSlack = 64 << 10
 // DiskFull says whether an error means that the disk has no block left.
 func DiskFull(err error) bool { return oserr.Is(err, syscall.ENOSPC) }
 
-// noBlock is DiskFull, also of what Badger says: it passes some causes on as words.
+// noBlock is DiskFull that also recognizes the errors that Badger passes on only as text.
 func noBlock(err error) bool {
 	return DiskFull(err) || oserr.Mentions(err, syscall.ENOSPC)
 }
 
-// writeZeros writes zeros to a file of which no blocks can be had otherwise.
+// writeZeros allocates a file's blocks where preallocation isn't supported.
 func writeZeros(f *os.File, size int64) error {
 	zeros := make([]byte, 1<<20)
 	for at := int64(0); at < size; {

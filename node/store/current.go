@@ -25,7 +25,7 @@ const (
 	firstGen    = "g1"
 )
 
-// Current is what CURRENT says: it can be read without a key.
+// Current is the content of a store's CURRENT file, which can be read without a key.
 type Current struct {
 	Format    int
 	StoreID   [16]byte
@@ -33,9 +33,8 @@ type Current struct {
 	body, mac []byte
 }
 
-// ReadCurrent reads a store's CURRENT without any key, so without believing it.
-// The error is fs.ErrNotExist where no store is, and node.Damaged where a store of
-// format 0 is, or CURRENT can't be read.
+// ReadCurrent reads a store's CURRENT file without a key, and so without authenticating it. The error is fs.ErrNotExist
+// if there is no store, and node.Damaged for a store of format 0 or an unreadable file.
 func ReadCurrent(dir string) (Current, error) {
 	b, err := os.ReadFile(filepath.Join(dir, fileCurrent))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -47,7 +46,7 @@ func ReadCurrent(dir string) (Current, error) {
 	return parseCurrent(dir, b)
 }
 
-// formatZero knows a store of format 0 by Badger's files beside each other.
+// formatZero returns an error for a store of format 0, which has Badger's files directly in its directory.
 func formatZero(dir string) error {
 	if _, err := os.Stat(filepath.Join(dir, "MANIFEST")); err != nil {
 		return nil
@@ -115,8 +114,7 @@ func writeCurrent(dir, generation string, opts Options) error {
 	return err
 }
 
-// noRoomToOpen is the sentence about a disk whose last block went while the store was
-// being opened.
+// noRoomToOpen returns the error for a disk that filled up while the store was being opened.
 func noRoomToOpen(dir string, err error) error {
 	return node.Errorf(node.Unavailable,
 		"Ổ đĩa đã đầy, không đủ chỗ để mở kho dữ liệu %s: %w. Những gì đã lưu vẫn còn nguyên. Hãy xóa bớt tệp khác rồi mở lại chương trình.",

@@ -11,19 +11,18 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// DamageKind says what kind of thing is wrong.
+// DamageKind classifies corruption in a store.
 type DamageKind string
 
 // The kinds of damage.
 const (
-	DamagedFile  DamageKind = "file"  // a file wasn't as it was written; the store goes on without what was wrong in it
-	DamagedRange DamageKind = "range" // what lies between two keys can't be believed, until the store is repaired
+	DamagedFile  DamageKind = "file"  // a file was corrupt; the store continues without the bad part
+	DamagedRange DamageKind = "range" // a range of keys can't be trusted until the store is repaired
 	DamagedLog   DamageKind = "log"   // entries of a log are gone
-	DamagedValue DamageKind = "value" // one stored value isn't as it was written
+	DamagedValue DamageKind = "value" // one stored value is corrupt
 )
 
-// Damage is something that isn't as it was written. It names kinds and numbers, never the
-// content of a record.
+// Damage describes corruption found in the store. It names kinds and numbers, never a record's content.
 type Damage struct {
 	Kind  DamageKind
 	Place string    // a file, a kind of key, a log
@@ -59,8 +58,8 @@ func (s *Store) Wants() []Want {
 	return wants
 }
 
-// Settle removes from the damage list what done returns true for: it is mended, or
-// someone has decided to live with it. The list is durable when it returns.
+// Settle removes the items for which done returns true from the damage list, because they were repaired or someone
+// accepted the loss. The list is durable when it returns.
 func (s *Store) Settle(done func(Damage) bool) error {
 	s.write.Lock()
 	defer s.write.Unlock()
@@ -71,14 +70,13 @@ func (s *Store) Settle(done func(Damage) bool) error {
 	return s.noteDamage()
 }
 
-// ReadOnly says whether the store refuses writes until it is repaired, because nobody
-// knows how far its damage goes.
+// ReadOnly reports whether the store refuses writes until it is repaired, because the extent of its damage is unknown.
 func (s *Store) ReadOnly() bool { return s.distrusted() }
 
-// distrusted says whether some of the store can't be believed.
+// distrusted reports whether some range of keys can't be trusted.
 func (s *Store) distrusted() bool { return s.doubt.Load() }
 
-// found puts something on the list, once.
+// found adds an item to the damage list, unless it is already there.
 func (s *Store) found(d Damage) {
 	if s.opts.Now != nil {
 		d.Since = s.opts.Now()
@@ -103,8 +101,8 @@ func (d Damage) same(o Damage) bool {
 	return d.Kind == o.Kind && d.Place == o.Place && d.Log == o.Log && d.From == o.From && d.To == o.To && bytes.Equal(d.first, o.first)
 }
 
-// uncertain says whether a key lies where nothing can be believed. Entries and
-// seals are never written twice, so one with a good MAC is the right one.
+// uncertain returns an error if a range of keys overlaps an untrusted one. Entries and seals are never written twice,
+// so one with a good MAC is the right one.
 func (s *Store) uncertain(from, to []byte) error {
 	if !s.doubt.Load() {
 		return nil
@@ -126,7 +124,7 @@ func immutable(key []byte) bool {
 	return len(key) > 0 && (key[0] == keyEntry || key[0] == keySeal)
 }
 
-// badValue tells of a value whose MAC is wrong, and keeps it in mind.
+// badValue adds a value with a wrong MAC to the damage list, and returns the error for it.
 func (s *Store) badValue(key []byte) error {
 	s.noteValue(key)
 	return node.Errorf(node.Damaged, "Một mục trong kho bị hỏng (%s). Hãy sửa kho bằng `vungxa repair`.",

@@ -13,10 +13,9 @@ import (
 // none of them.
 const localSecret = "secret"
 
-// notExported are the prefixes of what a backup doesn't carry: what this store makes
-// for itself (index rows, counts, its format), and what a restored device must not
-// go on with. It draws a new incarnation, since what it wrote since is elsewhere,
-// begins raft's log anew, and finds out again what its peers hold.
+// notExported lists the key prefixes that backups omit: what each store derives for itself (index rows, counters,
+// format), and what a restored device must not reuse. Such a device starts a new incarnation, since its later writes
+// are elsewhere, starts a new raft log, and learns again what its peers hold.
 var notExported = append([][]byte{
 	{keyIndex}, metaKey("format"), metaKey("commit"), metaKey(metaGenerations), metaKey("incarnation"), metaKey("place"), metaKey("raft/"),
 	metaKey(metaBackup),
@@ -35,13 +34,12 @@ func exported(key []byte) bool {
 	return true
 }
 
-// Export calls f with everything that a backup contains, as of one moment: keys
-// ascending, values without what this store adds to them. f may use the slices only until
-// it returns. The store may be written meanwhile. Damaged items are an error, and are
-// never exported.
+// Export calls f with a consistent snapshot of everything that belongs in a backup: keys ascending, values without
+// their MACs. The slices are valid only during the call. The store may be written meanwhile. Damaged items are an
+// error, and are never exported.
 //
-// Badger can't be opened anew while Export reads. So if the store's disk fills meanwhile,
-// Export stops with an error that says so; on a disk that was full before, it goes on.
+// Badger can't be reopened during an export. So Export stops with an error if the store's disk fills meanwhile, but
+// continues on a disk that was already full.
 func (s *Store) Export(f func(key, value []byte) error) error {
 	if err := s.Tend(); err != nil && node.CodeOf(err) != node.ReadOnly {
 		return err
@@ -77,7 +75,7 @@ func (s *Store) Export(f func(key, value []byte) error) error {
 	})
 }
 
-// exportLooks is after how many items Export looks at the disk.
+// exportLooks is the number of items between two checks of the free space.
 const exportLooks = 1024
 
 var errMakesWay = node.Errorf(node.Unavailable,
@@ -99,10 +97,9 @@ const (
 	loadKeys  = 2048
 )
 
-// Load fills a new store with items of Export; items calls its argument with each. They
-// are durable when it returns. The engine builds its indexes afterwards. Loaded gives the
-// items again, and Forget then removes those that another program exported and this one
-// doesn't use.
+// Load fills a new store with the items of an Export; items calls put with each. They are durable when it returns, and
+// the engine builds the indexes afterwards. Use Loaded to read the items back, and then Forget to remove those that
+// another version exported and this one doesn't use.
 func (s *Store) Load(items func(put func(key, value []byte) error) error) error {
 	if err := s.fill(items); err != nil {
 		return fmt.Errorf("load the store: %w", err)
@@ -110,10 +107,10 @@ func (s *Store) Load(items func(put func(key, value []byte) error) error) error 
 	return nil
 }
 
-// Loaded calls f with what was loaded, keys ascending.
+// Loaded calls f with the items that Load has stored, keys ascending, so that a restore can be verified.
 func (s *Store) Loaded(f func(key, value []byte) error) error { return s.walkAll(f) }
 
-// Forget removes what Export leaves out.
+// Forget removes the loaded items that this version's Export would have omitted.
 func (s *Store) Forget() error {
 	return s.Update(func(tx *Tx) error {
 		for _, prefix := range notExported {

@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Gaps gives, of each log that the damage list names, the first entry that can't be
-// read, or the newest sealed one whose seal can't.
+// Gaps returns, for each log on the damage list, the seq of its first unreadable entry. An entry also counts if it has
+// the log's newest seal and that is unreadable.
 func (t *Tx) Gaps() (map[crdt.LogID]uint64, error) {
 	gaps := map[crdt.LogID]uint64{}
 	for _, d := range t.store.Damage() {
@@ -36,8 +36,7 @@ func (t *Tx) Gaps() (map[crdt.LogID]uint64, error) {
 	return gaps, nil
 }
 
-// pieceOf is the piece of a log that an item of the damage list is about; of a log
-// with no entries if it is about none.
+// pieceOf returns the log and range of entries that a damage concerns, or an empty Log if it concerns none.
 func (t *Tx) pieceOf(d Damage) (l Log, from, to uint64, err error) {
 	if d.Kind == DamagedLog {
 		l, err = t.Log(d.Log)
@@ -51,7 +50,7 @@ func (t *Tx) pieceOf(d Damage) (l Log, from, to uint64, err error) {
 	return l, seq, seq, err
 }
 
-// entryOf is the entry, by its log's number, that a damaged value is, or seals.
+// entryOf returns the log number and seq of a damaged entry or seal.
 func entryOf(d Damage) (number uint32, seq uint64, ok bool) {
 	if d.Kind != DamagedValue || len(d.first) != 13 || !immutable(d.first) {
 		return 0, 0, false
@@ -87,8 +86,8 @@ func (t *Tx) SealAt(l Log, seq uint64) (seal wire.Seal, err error) {
 	return t.decodeSeal(key, b)
 }
 
-// SealedBelow is the newest sealed entry below a seq whose seal can be read, or the
-// last that was dropped if that is newer: the zero Head where there is neither.
+// SealedBelow returns the newest entry below seq that has a readable seal, or the last compacted entry if that is
+// newer. It returns the zero Head if there is neither.
 func (t *Tx) SealedBelow(l Log, seq uint64) (head crdt.Head, err error) {
 	scan := Scan{
 		Prefix: numberKey(keySeal, l.number), After: seqKey(keySeal, l.number, seq), Reverse: true, Values: true,
@@ -108,7 +107,7 @@ func (t *Tx) SealedBelow(l Log, seq uint64) (head crdt.Head, err error) {
 	return head, err
 }
 
-// DamagedSeals gives the places of the seals on the damage list.
+// DamagedSeals returns the positions of the seals on the damage list.
 func (t *Tx) DamagedSeals() (seals []crdt.Pos, err error) {
 	for _, d := range t.store.Damage() {
 		number, seq, ok := entryOf(d)
@@ -132,8 +131,7 @@ func (t *Tx) DropSeal(l Log, seq uint64) error {
 	return t.Delete(seqKey(keySeal, l.number, seq))
 }
 
-// DamagedRecords gives the places of the records on the damage list, of those that
-// are read now.
+// DamagedRecords returns the keys (see Place) of the current generation's records that are on the damage list.
 func (t *Tx) DamagedRecords() (places [][]byte, err error) {
 	head, err := t.recordsKey(nil)
 	if err != nil {
@@ -167,7 +165,7 @@ func (s *Store) Recheck() error {
 	return s.Settle(func(d Damage) bool { return mended[d.name()] })
 }
 
-// name tells an item of the list from the others.
+// name returns a string that identifies the item in the damage list.
 func (d Damage) name() string {
 	return fmt.Sprintf("%s %s %v %d %d %x", d.Kind, d.Place, d.Log, d.From, d.To, d.first)
 }

@@ -35,7 +35,8 @@ type Build struct {
 	Done uint64 // how many records that is
 }
 
-// Switched is what is read once the build is done.
+// Switched returns the state after the build has finished: the built generation is current, and those it replaces are
+// to be dropped.
 func (g Generations) Switched() Generations {
 	if g.Index != 0 {
 		g.Drop = append(g.Drop, g.Index)
@@ -51,7 +52,7 @@ func (g Generations) Switched() Generations {
 
 const metaGenerations = "generations"
 
-// Generations is the item as the transaction sees it.
+// Generations returns which generations are current, being built and to be dropped.
 func (t *Tx) Generations() (Generations, error) {
 	b, err := t.Meta(metaGenerations)
 	if err != nil {
@@ -71,8 +72,8 @@ func decodeGenerations(b []byte) (Generations, error) {
 	return g, nil
 }
 
-// PutGenerations writes the item: what the transaction reads and writes from then
-// on, unless In said otherwise, is of the generations that it names.
+// PutGenerations stores the state of the generations. From then on the transaction uses the ones that g names, unless
+// In overrides them.
 func (t *Tx) PutGenerations(g Generations) error {
 	b, err := wire.Marshal(g)
 	if err != nil {
@@ -85,7 +86,7 @@ func (t *Tx) PutGenerations(g Generations) error {
 // pair is the generations that a transaction reads and writes.
 type pair struct{ records, index uint32 }
 
-// In is the same transaction, reading and writing other generations.
+// In returns the same transaction, but reading and writing other generations of the records and the index.
 func (t *Tx) In(records, index uint32) *Tx {
 	c := *t
 	c.pair = &pair{records, index}
@@ -171,8 +172,8 @@ func (t *Tx) DeleteRow(row []byte) error {
 	return t.Delete(k)
 }
 
-// ScanRows is Scan over index rows: the keys of s, and those that f is given, are
-// rows. Single items among them (IndexItem) come too.
+// ScanRows is Scan over the current index. The keys in s and those passed to f are rows, without the generation prefix.
+// Named items (see IndexItem) are included.
 func (t *Tx) ScanRows(s Scan, f func(row []byte) (bool, error)) error {
 	head, err := t.rowKey(nil)
 	if err != nil {
@@ -186,9 +187,8 @@ func (t *Tx) ScanRows(s Scan, f func(row []byte) (bool, error)) error {
 	return t.Scan(s, func(k, _ []byte) (bool, error) { return f(k[generationKey:]) })
 }
 
-// IndexItem is a single item that belongs to the generation of the index and goes
-// with it: what made it, how many records are shown. nil where there is none. Its
-// name has no collection of that name.
+// IndexItem returns a named value that is stored and dropped with the index's generation, such as a count of records,
+// or nil if there is none. The name must not be a collection's.
 func (t *Tx) IndexItem(name string) ([]byte, error) {
 	k, err := t.rowKey(itemRow(name))
 	if err != nil {
@@ -227,9 +227,9 @@ func itemRow(name string) []byte { return append([]byte{0}, name...) }
 // IsItem says whether a row that ScanRows gives is a single item (IndexItem).
 func IsItem(row []byte) bool { return len(row) > 0 && row[0] == 0 }
 
-// DropSome removes up to n keys of a generation that is no longer read, from behind the one
-// that a step before gave, and gives the last of them; nil when that was all. What the read
-// generations use stays. A step that begins anew reads past all that is removed already.
+// DropSome removes up to n keys of an unused generation, starting after the key that the previous call returned. It
+// returns the last key removed, or nil when it is done. Keys that current generations use stay. Starting over has to
+// skip all the keys already removed.
 func (t *Tx) DropSome(number uint32, after []byte, n int) (last []byte, err error) {
 	g, err := t.Generations()
 	if err != nil {
@@ -312,8 +312,8 @@ func (t *Tx) first(kind byte, from uint32) (key []byte, err error) {
 	return key, err
 }
 
-// GoOn lets a log continue from a head without its entries, where a snapshot holds what
-// they said. Entries before it that are stored are swept.
+// GoOn advances a log to a head without storing the entries up to it, because a snapshot includes their effect. Stored
+// entries below the head are swept later.
 func (t *Tx) GoOn(l *Log, head crdt.Head, cite crdt.Cite) error {
 	l.Head, l.Sealed, l.Dropped, l.Cite, l.Unsealed = head, head, head, cite, 0
 	return t.putLog(l)

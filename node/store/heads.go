@@ -77,7 +77,7 @@ func (m logMark) id() crdt.LogID {
 
 func (m logMark) head() crdt.Head { return crdt.Head{Seq: m.Seq, Hash: m.Hash} }
 
-// known is what a heads file says: its newest frame, and the heads of all logs.
+// known is the content of a heads file: its newest frame, and the heads of all logs.
 type known struct {
 	frame
 	heads map[crdt.LogID]crdt.Head
@@ -153,7 +153,7 @@ type headsFile struct {
 	size  int64
 }
 
-// put writes a frame, durably, starting the file anew when it is full.
+// put durably writes a frame, and starts a new file when this one is full.
 func (h *headsFile) put(f frame, moved map[crdt.LogID]crdt.Head) (err error) {
 	defer func() {
 		if err == nil {
@@ -207,7 +207,7 @@ func (h *headsFile) write(b []byte) error {
 	return nil
 }
 
-// restart writes the file anew, with all heads in its first frame.
+// restart rewrites the file, with all heads in its first frame.
 func (h *headsFile) restart(f frame) (err error) {
 	h.nonce = make([]byte, 8)
 	rand.Read(h.nonce) // never fails: crypto/rand

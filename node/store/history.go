@@ -19,12 +19,12 @@ func historyKey(id crdt.RecordID, number uint32, seq uint64) []byte {
 	return binary.BigEndian.AppendUint64(k, seq)
 }
 
-// PutHistory notes that an entry of a log that is stored writes a record.
+// PutHistory records that a stored entry writes a record.
 func (t *Tx) PutHistory(id crdt.RecordID, l Log, seq uint64) error {
 	return t.Put(historyKey(id, l.number, seq), []byte{})
 }
 
-// DeleteHistory takes the note away again, as the entry goes.
+// DeleteHistory removes a history row when its entry is dropped.
 func (t *Tx) DeleteHistory(id crdt.RecordID, l Log, seq uint64) error {
 	return t.Delete(historyKey(id, l.number, seq))
 }

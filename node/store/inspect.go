@@ -17,22 +17,21 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// inspection looks at a store's files before Badger does, which would believe,
-// cut off or delete them. What it finds wrong goes to the damage list; what can be
-// put right from elsewhere is.
+// inspection checks a store's files before Badger opens them, since Badger would trust, truncate or delete bad ones. It
+// adds what it finds to the damage list, and repairs what it can from other files.
 type inspection struct {
 	*Store
 	known  known      // what the heads file says
 	before tablesFile // what the tables file says
 	wals   map[uint64]*wal
-	// suspect says that Badger may fall over what is there, so that a child opens
-	// it first, and that everything is read before the first answer.
+	// suspect is set if the files may crash Badger. A child process then opens the store first, and everything is
+	// verified before the first read.
 	suspect bool
-	// rolledBack says that tables file and MANIFEST are of one earlier time: then
-	// the store is how it was, and what came since is gone.
+	// rolledBack is set if the tables file and the MANIFEST are both from one earlier time. The store is then
+	// consistent, but later commits are lost.
 	rolledBack bool
-	// remade says that Badger wrote the MANIFEST anew just before the end, so that
-	// it doesn't tell what was flushed since the heads file spoke of it.
+	// remade is set if Badger rewrote the MANIFEST just before the process ended, so that it doesn't show what was
+	// flushed after the last frame of the heads file.
 	remade bool
 	// lost says that commits may be missing which the heads file can't name.
 	lost bool
@@ -50,13 +49,13 @@ func (s *Store) inspect() (*inspection, error) {
 	return i, nil
 }
 
-// wrong notes a file that isn't as it was written.
+// wrong marks a file as damaged.
 func (i *inspection) wrong(name string) {
 	i.suspect = true
 	i.found(Damage{Kind: DamagedFile, Place: name})
 }
 
-// distrust says that nothing between two keys can be believed.
+// distrust marks a range of keys as untrusted.
 func (i *inspection) distrust(name string, first, last []byte) {
 	i.suspect = true
 	i.found(Damage{Kind: DamagedRange, Place: name, first: first, last: last})
@@ -142,9 +141,8 @@ func (i *inspection) checkRegistry() error {
 	return errors.Join(i.aside(name), durable.WriteFile(name, i.before.Registry))
 }
 
-// checkManifest holds the MANIFEST to what the heads file says of its beginning.
-// Where it isn't that, it is made anew of the tables file, if that is of the same
-// moment.
+// checkManifest verifies the start of the MANIFEST against the digest in the heads file. On a mismatch it rebuilds the
+// MANIFEST from the tables file, if that is from the same moment.
 func (i *inspection) checkManifest() error {
 	said := i.known.Manifest
 	if said.Len == 0 || !i.opts.keeps(RuleManifest) {
@@ -188,7 +186,7 @@ func (i *inspection) keepTables() error {
 	return i.refuseTables()
 }
 
-// refuseTables says that the store is gone but for its tables, if there are any.
+// refuseTables returns an error if only the tables are left of a store.
 func (s *Store) refuseTables() error {
 	ids, err := fileIDs(s.gen, ".sst")
 	if len(ids) > 0 {
@@ -199,15 +197,14 @@ func (s *Store) refuseTables() error {
 	return ignore(err, fs.ErrNotExist)
 }
 
-// names says whether the MANIFEST begins as said.
+// names reports whether the MANIFEST begins with the given prefix.
 func (i *inspection) names(said prefix) bool {
 	ok, err := i.files.holdsPrefix(manifestName(i.gen), said.Len, said.Sum)
 	return err == nil && ok && said.Len > 0
 }
 
-// rewritten says whether Badger may have written the MANIFEST anew just before the
-// end, as it does when it has grown long: it names no table that was gone before,
-// and if it lacks one, newer ones have taken its place.
+// rewritten reports whether Badger may have rewritten the MANIFEST just before the process ended, as it does with a
+// long one. Then it lists no table that was already gone, and any missing table has been replaced by newer ones.
 func (i *inspection) rewritten(m manifest) bool {
 	newest, newer, marks := uint64(0), false, i.before.byID()
 	for id := range marks {
@@ -227,8 +224,7 @@ func (i *inspection) rewritten(m manifest) bool {
 	return m.rewritten
 }
 
-// checkWALs holds the write-ahead logs to what the heads file says of them. One
-// that is gone has to have become a table since.
+// checkWALs verifies the write-ahead logs against the heads file. A missing one must have become a table since.
 func (i *inspection) checkWALs() error {
 	if !i.opts.keeps(RuleWAL) {
 		return nil
@@ -263,8 +259,8 @@ func (i *inspection) checkWALs() error {
 	return nil
 }
 
-// lose notes that commits are gone. If they are the newest, what is left is how
-// the store was before them; else it is no state that ever was.
+// lose records that commits are missing. If they are the newest, the store is in a consistent earlier state; otherwise
+// nothing in it can be trusted.
 func (i *inspection) lose(name string, newest bool) {
 	i.wrong(name)
 	if !newest && !i.rolledBack {
@@ -272,8 +268,8 @@ func (i *inspection) lose(name string, newest bool) {
 	}
 }
 
-// readFiles takes in how far the write-ahead logs and the MANIFEST have come, just
-// before Badger opens them and makes tables of the logs.
+// readFiles records how far the write-ahead logs and the MANIFEST go, just before Badger opens them and flushes the
+// logs.
 func (i *inspection) readFiles() error {
 	if info, err := os.Stat(manifestName(i.gen)); err == nil {
 		m, _, err := readManifest(i.gen, 0)
@@ -330,8 +326,8 @@ func (i *inspection) clearValueLog() error {
 	return errors.Join(err, ignore(os.Remove(filepath.Join(i.gen, "DISCARD")), fs.ErrNotExist))
 }
 
-// noteOpening takes back that the store was closed: from here on Badger may change
-// its files, and a crash may leave that unsaid.
+// noteOpening clears the heads file's mark of a clean shutdown, because Badger may now change its files without a frame
+// recording it before a crash.
 func (i *inspection) noteOpening() error {
 	if !i.known.Clean {
 		return nil
@@ -341,7 +337,7 @@ func (i *inspection) noteOpening() error {
 	return i.heads.put(f, i.known.heads)
 }
 
-// settleHeads compares what Badger has come up with to the heads file.
+// settleHeads compares the state that Badger has recovered with the heads file.
 func (i *inspection) settleHeads() error {
 	if !i.opts.keeps(RuleHeads) {
 		return nil
@@ -372,8 +368,8 @@ func (i *inspection) settleHeads() error {
 	})
 }
 
-// unread passes an error on, unless it says that what the logs are can't be believed:
-// that is on the list, and what the heads file knows of them stays as it is.
+// unread returns err unless it reports damage to the logs' state. That is already on the damage list, and the heads
+// file keeps what it knows of those logs.
 func (i *inspection) unread(err error) error {
 	if node.CodeOf(err) != node.Damaged {
 		return err
@@ -382,35 +378,34 @@ func (i *inspection) unread(err error) error {
 	return nil
 }
 
-// Recovered says what Open found that the engine must know.
+// Recovered describes the loss of commits that Open detected, which the engine must act on.
 type Recovered struct {
 	// Commits that were acknowledged and are gone, as far as they are known.
 	Commits uint64
 	// Behind are the logs that had come further than the store now knows.
 	Behind []Behind
-	// Unknown says that nobody knows how far the logs had come.
+	// Unknown is set if it is not known how far the logs had come.
 	Unknown bool
 }
 
 func (r Recovered) any() bool { return r.Commits > 0 || len(r.Behind) > 0 || r.Unknown }
 
-// Behind is a log that had come further (Known) than what is held here.
+// Behind is a log that has lost entries: its stored head (Held) is behind the one it once had (Known).
 type Behind struct {
 	Log         crdt.LogID
 	Held, Known crdt.Head
 }
 
-// Recovered says what Open found. Where it names a log of this device, or is
-// Unknown, this device begins a new incarnation: what it wrote under the old name
-// may be elsewhere, and would be forked.
+// Recovered returns the loss of commits that Open detected. If that concerns a log of this device, or is Unknown, the
+// device must start a new incarnation: the lost entries may exist elsewhere, and new ones would fork the log.
 func (s *Store) Recovered() Recovered { return s.recovered }
 
-// OwnAhead says whether logs of a device may have come further than is held here.
+// OwnAhead reports whether the store may have lost entries of a device's logs.
 func (r Recovered) OwnAhead(device crdt.Device) bool {
 	return r.Unknown || slices.ContainsFunc(r.Behind, func(b Behind) bool { return b.Log.Device == device })
 }
 
-// aside moves a damaged file to the directory of lost things.
+// aside moves a damaged file to lost/.
 func (s *Store) aside(name string) error { return s.putAside(name, osfile.Rename) }
 
 // copyAside keeps a copy there of a file that Badger still needs.
@@ -424,7 +419,7 @@ func (s *Store) copyAside(name string) error {
 	})
 }
 
-// putAside sees to it that nothing which someone might still read is destroyed.
+// putAside moves or copies a file into lost/ under an unused name, so that nothing recoverable is destroyed.
 func (s *Store) putAside(name string, put func(from, to string) error) error {
 	if !exists(name) {
 		return nil

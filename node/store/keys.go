@@ -21,10 +21,10 @@ const (
 
 func metaKey(name string) []byte { return append([]byte{keyMeta}, name...) }
 
-// Meta is the value of a named single item; nil where there is none.
+// Meta returns the store's metadata value with a name, or nil if there is none.
 func (t *Tx) Meta(name string) ([]byte, error) { return t.Get(metaKey(name)) }
 
-// PutMeta writes a named single item.
+// PutMeta writes a named metadata value.
 func (t *Tx) PutMeta(name string, value []byte) error { return t.Put(metaKey(name), value) }
 
 func localKey(kind, name string) []byte {
@@ -41,8 +41,8 @@ func LocalOf(key []byte) (kind, name string, ok bool) {
 	return strings.Cut(string(key[1:]), "\x00")
 }
 
-// Local is an item that belongs to this device and is in no log: officers,
-// receipts, when a device was last heard from. nil where there is none.
+// Local returns an item that is stored only on this device, outside the logs, or nil if there is none. Examples are
+// officers, receipts and the time of a device's last contact.
 func (t *Tx) Local(kind, name string) ([]byte, error) { return t.Get(localKey(kind, name)) }
 
 // PutLocal writes a local item. Its kind belongs in the table in locals.go.

@@ -9,7 +9,7 @@ type LocalKind struct {
 	Erasure OnErasure
 }
 
-// OnRepair is what a repair does with the items that it finds in a damaged store.
+// OnRepair is what a repair of a damaged store does with the local items of a kind.
 type OnRepair int
 
 // What a repair does.
@@ -19,15 +19,15 @@ const (
 	Newest                  // kept, with a warning where an older version may have come back
 )
 
-// OnErasure is what becomes of values of records in the items when they are ordered to be erased.
+// OnErasure is how an erasure order affects record values that are held in the local items of a kind.
 type OnErasure int
 
-// What an order to erase does. The owner of a kind sees to it.
+// The effects of an erasure order. The package that owns a kind implements them.
 const (
 	NoValues OnErasure = iota // the items hold no value of a record, or only its number
-	Obeys                     // the order reaches them
-	Expires                   // it doesn't, but they go by themselves
-	Stays                     // it doesn't
+	Obeys                     // the order erases them
+	Expires                   // not erased, but they expire
+	Stays                     // not erased
 )
 
 // localKinds lists the kinds of local items. One that ends in a slash stands for all that

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Log is what the store knows of a log: Head is its last entry, Sealed the last one that
-// a seal covers. No other device may see the entries between them.
+// Log is the stored state of a log. Head is its last entry, and Sealed the last one that a seal covers. The entries
+// between them must not be sent to other devices.
 type Log struct {
 	ID     crdt.LogID
 	Head   crdt.Head
@@ -133,8 +133,7 @@ func (t *Tx) number(l *Log) error {
 	return t.Put(logNameKey(l.ID), n)
 }
 
-// Stored is an entry as it is stored: its carried bytes, and what would otherwise need a
-// walk along the log.
+// Stored is an entry in its wire encoding, with metadata that would otherwise require a walk along the log.
 type Stored struct {
 	Raw  []byte
 	Hash crdt.Hash // the chain hash there
@@ -251,14 +250,14 @@ func (t *Tx) Seal(l *Log, seal wire.Seal) error {
 // ErrDropped is wrapped by errors about entries that compaction took away.
 var ErrDropped = errors.New("dropped by compaction")
 
-// Entry is the carried bytes of an entry.
+// Entry returns an entry's wire encoding.
 func (t *Tx) Entry(l Log, seq uint64) ([]byte, error) {
 	e, err := t.Stored(l, seq)
 	return e.Raw, err
 }
 
-// Stored is an entry with what is known of it besides. If it is missing though it lies
-// below the log's head and wasn't dropped, that is damage.
+// Stored returns an entry with its metadata. An entry that is missing below the log's head and wasn't compacted is
+// reported as damage.
 func (t *Tx) Stored(l Log, seq uint64) (Stored, error) {
 	if seq <= l.Dropped.Seq {
 		return Stored{}, node.Errorf(node.NotFound, "Mục %d của nhật ký %v đã được nén: %w", "entry %d of log %v: %w", seq, l.ID, ErrDropped)
@@ -325,7 +324,7 @@ func (t *Tx) SoundSeals(l Log, after uint64, f func(wire.Seal) (more bool, err e
 	return err
 }
 
-// decodeSeal reads a seal. One that can't be read goes on the list.
+// decodeSeal decodes a seal, and adds an unreadable one to the damage list.
 func (t *Tx) decodeSeal(key, value []byte) (s wire.Seal, err error) {
 	if wire.Unmarshal(value, MaxValue, &s) != nil {
 		return s, t.store.badValue(key)

@@ -43,8 +43,7 @@ func (d *digester) hasher() *hasher {
 	return &hasher{Hash: blake3.New(macSize, d.key[:])}
 }
 
-// hasher has room for what is hashed first and for the sum: a list checks a hundred
-// thousand rows.
+// hasher has buffers for the header and the sum, to avoid allocations: one list may check a hundred thousand rows.
 type hasher struct {
 	hash.Hash
 	head [24]byte
@@ -75,7 +74,7 @@ type valueMACs struct {
 	format uint32
 }
 
-// sum is the MAC, which stands in h.
+// sum computes a value's MAC into h's buffer.
 func (m valueMACs) sum(h *hasher, key, value []byte) []byte {
 	head := append(h.head[:0], m.id[:]...)
 	head = binary.BigEndian.AppendUint32(head, m.format)
@@ -93,8 +92,8 @@ func (m valueMACs) seal(key, value []byte) []byte {
 	return append(append(out, value...), m.sum(h, key, value)...)
 }
 
-// open gives the value of what is stored; false where it isn't this store's for
-// this key.
+// open verifies a stored value's MAC and returns the value without it. It fails unless the MAC is for this store and
+// key.
 func (m valueMACs) open(key, stored []byte) ([]byte, bool) {
 	at := len(stored) - macSize
 	if at < 0 {

@@ -6,8 +6,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Machine refuses a program of 32 bits: the allocator beneath Badger (ristretto's) hands
-// out the same memory twice there, and stores are spoiled within megabytes.
+// Machine returns an error in a 32-bit build. There Badger's allocator (ristretto's) hands out the same memory twice,
+// which corrupts a store within megabytes.
 func Machine() error {
 	if strconv.IntSize >= 64 {
 		return nil
@@ -17,7 +17,7 @@ func Machine() error {
 		"this is a 32-bit build of the program, which would spoil what it stores, so it doesn't run; use the 64-bit build, on a 64-bit machine and system")
 }
 
-// check refuses what no store is opened with.
+// check refuses a 32-bit build and uninitialized keys.
 func (o Options) check() error {
 	if err := Machine(); err != nil {
 		return err

@@ -20,14 +20,13 @@ import (
 // successors, which are never made again.
 type migration struct {
 	from uint32 // to the next number
-	// item gives what an item of the old format is in the new one: none, the same
-	// under its new form, or several. Index rows are not asked for: the engine makes
-	// them anew.
+	// item converts an item of the old format into zero or more of the new one. It isn't called for index rows, which
+	// the engine rebuilds.
 	item func(key, value []byte, put func(key, value []byte) error) error
 }
 
-// migrations are the steps there are. Format 1 is the first that a promise was made
-// for, so there is none yet; the tests bring their own.
+// migrations lists the conversion steps. Format 1 is the first supported one, so there is none yet; tests add their
+// own.
 var migrations []migration
 
 // newest is the format that Open brings a store to.
@@ -63,7 +62,7 @@ func migrateOne(dir string, from uint32, opts Options) error {
 	return wrongFormat(dir, fmt.Sprint(from))
 }
 
-// removeOlder takes away what a newer store holds as well.
+// removeOlder removes the old-format copies that a conversion has left.
 func removeOlder(dir string) error {
 	older, err := listing.WithPrefix(filepath.Clean(dir) + olderSuffix)
 	for _, name := range older {

@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// journal follows what Badger does to its files, so that the heads file can say
-// how they were after a commit. Guarded by Store.write.
+// journal tracks Badger's files, so that the heads file can record their state after each commit. Guarded by
+// Store.write.
 type journal struct {
 	commit    uint64
 	wals      []*wal // those that hold a commit
@@ -28,7 +28,7 @@ type journal struct {
 	piece     []byte
 }
 
-// buffer is what Badger's files are read with, piece by piece, by whoever writes.
+// buffer returns the writer's buffer for reading Badger's files.
 func (j *journal) buffer() []byte {
 	if j.piece == nil {
 		j.piece = make([]byte, pieceOfFile)
@@ -36,7 +36,7 @@ func (j *journal) buffer() []byte {
 	return j.piece
 }
 
-// followed is a file that grows, up to a length.
+// followed is the part of an append-only file that has been read so far.
 type followed struct {
 	info   os.FileInfo // of the file, to see that it was replaced
 	size   int64       // of the file when it was looked at
@@ -52,7 +52,7 @@ func (f followed) prefix() prefix {
 	return prefix{Len: f.len, Sum: f.digest}
 }
 
-// note makes a commit part of the heads file; with it Update may return.
+// note records a commit in the heads file, after which Update may return.
 func (s *Store) note(moved map[crdt.LogID]crdt.Head, clean bool) error {
 	// First the logs: one may be a table already when its successor is seen for the
 	// first time, and would else be kept as the newest, of which no table is made.
@@ -189,7 +189,7 @@ func (s *Store) newDamage() bool {
 	return s.unwritten
 }
 
-// noteClosed writes how Badger has left its files.
+// noteClosed records the state of Badger's files after a clean close.
 func (s *Store) noteClosed() error {
 	if s.pending {
 		return nil
@@ -257,7 +257,7 @@ func exists(name string) bool {
 	return err == nil
 }
 
-// stop makes the store refuse writes: what is on the disk is no longer known.
+// stop makes the store refuse writes, because the state on disk is no longer known.
 func (s *Store) stop(err error) error {
 	s.broken = err
 	return s.refusesWrites()

@@ -30,27 +30,27 @@ import (
 type Options struct {
 	Log  *slog.Logger
 	Keys keyring.Keys
-	Now  func() time.Time // says since when something is known to be damaged; may be nil
+	Now  func() time.Time // timestamps damage when it is found; may be nil
 	// Ballast is the size in bytes of the file that is given up when the disk fills;
 	// 0 is 24 MiB, negative none.
 	Ballast int64
 	// Room says how much of a directory's disk is free; nil asks the system.
 	Room func(dir string) (Room, error)
-	// Busy says that the process holds more memory than it should: whoever writes
-	// much then waits, by Pause, a second at most for each MiB. nil: never.
+	// Busy reports that the process is over its memory budget. A bulk writer then waits, by calling Pause, for at most
+	// a second per MiB written. nil means never.
 	Busy  func() bool
 	Pause func() // nil: 20 ms
 	// ServerMemory is how many bytes of memory a server has. With it, a growing store takes larger tables and caches.
 	// It is 0 on an office's machine.
 	ServerMemory uint64
-	// Without switches rules off, for tests only: deploy/tidy sees to that.
+	// Without disables integrity checks. It is for tests only, which deploy/tidy enforces.
 	Without Rules
 	// Unconverted opens a store of an older format as it is, so that the former program can still read it.
 	Unconverted bool
 
 	format uint32 // 0: the newest
-	early  bool   // hold all tables to their digests before the first answer
-	held   bool   // nothing is read behind the answers
+	early  bool   // verify all tables before the first read
+	held   bool   // don't verify tables in the background
 	// replace writes the tables file; nil: replaceFile.
 	replace func(name string, b []byte) error
 }
@@ -148,7 +148,7 @@ func (s *Store) open() error {
 	return nil
 }
 
-// abandon lets go of a store that isn't opened after all.
+// abandon releases the resources of a store that failed to open.
 func (s *Store) abandon() error {
 	var errs []error
 	if s.db != nil {
@@ -299,10 +299,8 @@ func (s *Store) badgerKey() []byte {
 	return key[:]
 }
 
-// begun says that a crash left a log of Badger's that was made and not yet given
-// its length. It holds nothing. Badger fails on it with an error that means no
-// failure (its issue 2207), but has finished making it by then; there may be one
-// of each kind.
+// begun reports whether err is due to a log file that a crash left empty. Badger fails on such a file with a spurious
+// error (its issue 2207), but has initialized it by then. There may be one of each kind of log.
 func begun(err error) bool { return err != nil && strings.Contains(err.Error(), "Create a new file") }
 
 // openBadger opens Badger; a panic of it becomes an error.
@@ -351,9 +349,8 @@ func openError(dir string, err error) error {
 		"can't open the store %s: %w; use `vungxa repair`, or restore a backup", dir, err)
 }
 
-// begin takes up where the store was left: it compares what Badger came up with to
-// the files beside it, reads everything if that isn't the same, and starts both
-// files anew.
+// begin resumes after Badger has opened. It compares Badger's state with the heads and tables files, scrubs the store
+// if they differ, and rewrites both files.
 func (s *Store) begin(i *inspection) error {
 	if err := s.readCommit(i); err != nil {
 		return err
@@ -392,7 +389,7 @@ func (s *Store) readCommit(i *inspection) error {
 	})
 }
 
-// takeUp prepares what note follows.
+// takeUp initializes the journal that note maintains.
 func (s *Store) takeUp(i *inspection) error {
 	ids, err := walIDs(s.gen)
 	if err != nil {

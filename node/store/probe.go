@@ -16,23 +16,19 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Badger answers much damage with a panic, often in a goroutine of its own, which
-// no one can recover from. So a store that looks suspect is opened by a copy of the
-// program first. It gets the key through a pipe, never by an argument or the
-// environment, and the store is opened here only if the copy came through. The pipe
-// stays open until then: where it ends, whoever asked is gone, and the copy must not
-// keep the store from who comes next.
+// Badger reacts to much damage with a panic, often in its own goroutine, where it can't be recovered. So a suspect
+// store is first opened in a child process, and opened here only if that succeeds. The child gets the key through a
+// pipe, never in an argument or the environment. The pipe stays open meanwhile: if it closes the parent is gone, and
+// the child must exit so as not to keep the store locked.
 
 // probeAsked is set in the environment of the copy.
 const probeAsked = "VUNGXA_STORE_PROBE"
 
-// hooked says that this program calls Probe, so that a copy of it would not do what
-// the program does otherwise.
+// hooked is set once this program has called Probe. Otherwise a child process would run the normal program.
 var hooked bool
 
-// Probe has to be called first by every program that opens stores, and by tests'
-// TestMain. In a child process that was started to try a store, it does that and returns
-// the exit code.
+// Probe must be called first by every program that opens stores, and by TestMain. If this process was started to
+// test-open a suspect store, Probe does that and returns true and the exit code.
 func Probe() (code int, asked bool) {
 	hooked = true
 	if os.Getenv(probeAsked) == "" {
@@ -46,7 +42,7 @@ func Probe() (code int, asked bool) {
 	return 0, true
 }
 
-// tryFor tries the store for who asks, and gives up where that ends.
+// tryFor test-opens the store that the parent asks for, and gives up if the parent's pipe closes.
 func tryFor(asker io.Reader) error {
 	b, err := readOrder(asker)
 	if err != nil {
@@ -118,7 +114,7 @@ func touch(db *badger.DB) error {
 	})
 }
 
-// probe has a copy of the program try the store.
+// probe test-opens the store in a child process.
 func (s *Store) probe() error {
 	if !hooked {
 		return nil // a copy would do something else; Open recovers what it can
@@ -148,7 +144,7 @@ func (s *Store) probe() error {
 	return err
 }
 
-// runAsking runs a copy of the program with its order, and gives what it said.
+// runAsking runs the child process with its request, and returns its output.
 func runAsking(copy *exec.Cmd, order []byte) ([]byte, error) {
 	var said bytes.Buffer
 	copy.Stdout, copy.Stderr = &said, &said
@@ -159,7 +155,7 @@ func runAsking(copy *exec.Cmd, order []byte) ([]byte, error) {
 	if err := copy.Start(); err != nil {
 		return nil, err
 	}
-	// What it says of an order that it didn't read to the end is more to the point.
+	// If the child doesn't read the whole request, its own error is the more useful one.
 	_, _ = asking.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(order))), order...))
 	err = copy.Wait() // which closes the pipe
 	return said.Bytes(), err

@@ -93,8 +93,8 @@ func (s *Store) purgeClosed() error {
 // ErrPurgeLater is for whoever puts a purge off, as a large province does until the night. It is no failure.
 var ErrPurgeLater = errors.New("older copies of erased values stay until the nightly purge")
 
-// aloneTries is how often Purge looks whether nobody reads, 20 ms apart: it doesn't
-// queue for the gate, because a reader who reads within reading would then wait for it.
+// aloneTries is how often Purge checks, 20 ms apart, that there are no readers. It doesn't block on the gate, because a
+// nested read would then deadlock.
 const aloneTries = 500
 
 func (s *Store) alone() bool {

@@ -9,11 +9,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Place is a record's position among all: Records and RecordsAfter go through them in
+// Place returns a record's key in the store: its collection followed by its id. Records and RecordsAfter iterate in
 // this order.
 func Place(collection string, id crdt.RecordID) []byte { return Row(collection, id[:]) }
 
-// Record is a record, nil where nothing of it is stored.
+// Record returns a stored record, or nil if there is none.
 func (t *Tx) Record(collection string, id crdt.RecordID) (*crdt.Record, error) {
 	k, err := t.recordsKey(Place(collection, id))
 	if err != nil {
@@ -88,7 +88,7 @@ func (t *Tx) Places(after []byte, f func(place []byte) (bool, error)) error {
 	return t.Scan(s, func(k, _ []byte) (bool, error) { return f(k[generationKey:]) })
 }
 
-// NextPlaces is the next n places after one.
+// NextPlaces returns the keys (see Place) of the n records that follow a key.
 func (t *Tx) NextPlaces(after []byte, n int) (places [][]byte, err error) {
 	err = t.Places(after, func(place []byte) (bool, error) {
 		places = append(places, bytes.Clone(place))
@@ -97,7 +97,7 @@ func (t *Tx) NextPlaces(after []byte, n int) (places [][]byte, err error) {
 	return places, err
 }
 
-// RecordAt is the record at a place; nil where there is none.
+// RecordAt returns the record with a key (see Place), or nil if there is none.
 func (t *Tx) RecordAt(place []byte) (*crdt.Record, error) {
 	id, err := IDOf(place)
 	if err != nil {

@@ -13,8 +13,8 @@ import (
 // Rows are the index rows in [From, To), which all begin with Prefix.
 type Rows struct{ Prefix, From, To []byte }
 
-// RowIDs appends the ids that end the first n rows, or somewhat more, in the rows' order. It
-// gives the rows that are left; their From is nil where none are.
+// RowIDs appends to ids the record ids of the first n index rows of a range, or somewhat more, in row order. It also
+// returns the remaining range, whose From is nil at the end.
 func (t *Tx) RowIDs(r Rows, n int, ids []crdt.RecordID) ([]crdt.RecordID, Rows, error) {
 	head, err := t.rowKey(nil)
 	if err != nil {
@@ -40,8 +40,8 @@ func (t *Tx) RowIDs(r Rows, n int, ids []crdt.RecordID) ([]crdt.RecordID, Rows, 
 	return ids, Rows{}, nil
 }
 
-// readIDs reads rows before a key, as many as are wanted, and gives where the next begin. If
-// they are many, they are kept, and the last piece is a whole one.
+// readIDs reads the wanted number of rows before a key, and returns where the next row begins. A large read is cached,
+// and continues to the end of a piece.
 func (t *Tx) readIDs(s Scan, until []byte, wanted int, ids []crdt.RecordID) ([]crdt.RecordID, []byte, error) {
 	begun, next, pieces, many := len(ids), until, [][]byte{s.From}, wanted >= pieceRows
 	err := t.Scan(s, func(row, _ []byte) (bool, error) {
@@ -67,10 +67,9 @@ func (t *Tx) readIDs(s Scan, until []byte, wanted int, ids []crdt.RecordID) ([]c
 	return ids, next, err
 }
 
-// rowIDs keeps the record ids of index rows in memory, as a list may need all of them and
-// reading a row takes a microsecond. They are kept in pieces of neighbouring rows.
-// Whoever writes a row drops its piece before anybody can see the row, and a reader that
-// began before that neither uses nor keeps a piece with it.
+// rowIDs caches the record ids of index rows, because a list may need all of them and reading a row takes a
+// microsecond. It holds them in pieces of adjacent rows. A writer drops a row's piece before the row becomes visible,
+// and a reader that began earlier neither uses nor caches a piece with that row.
 type rowIDs struct {
 	lock    sync.Mutex  // guards what follows, and the readers
 	pieces  []*rowPiece // in order; none lies in another
@@ -93,7 +92,7 @@ type rowPiece struct {
 	reader   uint64 // the last that used it
 }
 
-// idReader gives a reading transaction the ids; it is nil in one that writes.
+// idReader is a read transaction's access to the cache. It is nil in a write transaction.
 type idReader struct {
 	*rowIDs
 	number uint64
@@ -137,8 +136,8 @@ func (r *idReader) current(from, to []byte) bool {
 	})
 }
 
-// find gives the piece that begins at a key and ends before another; if there is none, until
-// where its place is free, or another piece ends in which the key lies.
+// find returns the cached piece that begins at a key and ends by to. Without one, until is where the uncached stretch
+// or the unusable piece ends.
 func (r *idReader) find(at, to []byte) (p *rowPiece, until []byte) {
 	if r == nil {
 		return nil, to
@@ -163,12 +162,12 @@ func (r *idReader) find(at, to []byte) (p *rowPiece, until []byte) {
 	return nil, to
 }
 
-// behind is the place of the first piece that begins behind a key.
+// behind returns the index of the first piece that begins after a key.
 func (r *rowIDs) behind(key []byte) int {
 	return sort.Search(len(r.pieces), func(i int) bool { return bytes.Compare(r.pieces[i].from, key) > 0 })
 }
 
-// keep takes ids that were read in pieces between some keys.
+// keep caches ids, split into pieces at the given keys.
 func (r *idReader) keep(between [][]byte, ids []crdt.RecordID) {
 	if r == nil {
 		return
@@ -192,8 +191,8 @@ func (r *idReader) keep(between [][]byte, ids []crdt.RecordID) {
 	}
 }
 
-// room removes what was not used for longest, but nothing that this reader has used: a list
-// that is longer than all room would drive itself out.
+// room evicts the least recently used pieces, but none that this reader has used: a list longer than the cache would
+// evict itself.
 func (r *idReader) room(n int) bool {
 	for r.size+n > maxRowIDs {
 		oldest := uint64(math.MaxUint64)

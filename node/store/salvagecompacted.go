@@ -69,8 +69,8 @@ func citeAfter(txn *badger.Txn, l Log) (crdt.Cite, error) {
 	return l.Cite, err
 }
 
-// Records are those of the generation that was read, each in the newest copy that can
-// be read. It reads the store's files once more. An error ends them.
+// Records yields the salvaged records of the current generation, each in its newest readable version. It reads the
+// store's files again. An error ends the sequence.
 func (s *Salvaged) Records(ctx context.Context) iter.Seq2[*crdt.Record, error] {
 	return func(yield func(*crdt.Record, error) bool) {
 		err := s.pass(ctx, recordKinds)

@@ -11,11 +11,11 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// Piece is a run of a log's entries without a gap.
+// Piece is a contiguous run of salvaged entries of one log.
 type Piece struct {
 	Log     crdt.LogID
 	First   uint64
-	Entries [][]byte    // carried
+	Entries [][]byte    // in wire encoding
 	Seals   []wire.Seal // over entries of it, in order
 }
 
@@ -100,7 +100,7 @@ func (s *Salvaged) Locals(f func(kind, name string, value []byte) error) error {
 	})
 }
 
-// Meta is the newest copy of a single item that was found; nil where there is none.
+// Meta returns the newest salvaged version of a metadata value, or nil if none was found.
 func (s *Salvaged) Meta(name string) (value []byte, err error) {
 	err = s.view(func(txn *badger.Txn) error {
 		item, err := txn.Get(metaKey(name))

@@ -11,26 +11,26 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 )
 
-// metaBackup begins the items that mark when a backup was begun, one for each set: what
-// was written behind its mark is newer than what the backup holds. They stay here.
+// metaBackup is the prefix of the items that mark when each set's last backup began. Anything written after a mark is
+// newer than that backup. They are not backed up.
 const metaBackup = "backup/"
 
-// MarkBackup notes that a backup of a set is being made, of this moment.
+// MarkBackup records that a backup to a set begins now, so that a repair can tell which items are newer than it.
 func (t *Tx) MarkBackup(set [16]byte, madeMS int64) error {
 	return t.PutMeta(metaBackup+hex.EncodeToString(set[:]), binary.BigEndian.AppendUint64(nil, uint64(madeMS)))
 }
 
-// Age is how old the copy of an item is that was found.
+// Age compares a salvaged item with its copy in a backup.
 type Age int
 
 // The ages.
 const (
-	Unknown Age = iota // than what a backup holds: nobody knows
+	Unknown Age = iota // the order can't be determined
 	Newer
 	Older // or the same
 )
 
-// Than says whether the copy of a local item that was found was written after a backup.
+// Than reports whether a salvaged local item is newer or older than the backup made to a set at madeMS.
 func (s *Salvaged) Than(set [16]byte, madeMS int64, kind, name string) (age Age, err error) {
 	err = s.view(func(txn *badger.Txn) error {
 		mark, err := txn.Get(metaKey(metaBackup + hex.EncodeToString(set[:])))
@@ -56,9 +56,8 @@ func (s *Salvaged) Than(set [16]byte, madeMS int64, kind, name string) (age Age,
 	return age, err
 }
 
-// Whole says whether everything that was written has surely been read: every file that
-// counts was without a fault, up to the newest commit. Then each item found is the newest
-// version.
+// Whole reports whether the salvage is certainly complete: every relevant file was read without a fault, up to the
+// newest commit. Each item found is then the newest version.
 func (s *Salvaged) Whole() (bool, error) {
 	if len(s.damaged) > 0 || s.ValuesBad > 0 {
 		return false, nil

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Scrubbed is what Scrub read.
+// Scrubbed is the result of Scrub: how much it read, and the known damage.
 type Scrubbed struct {
 	Keys, Entries uint64
 	Damage        []Damage // all that is known now
@@ -69,7 +69,7 @@ type chain struct {
 	hash crdt.Hash
 }
 
-// readLogs takes the heads that the walk holds the entries to.
+// readLogs reads the heads against which the walk checks the entries.
 func (w *walk) readLogs(tx *Tx) error {
 	scan := Scan{Prefix: []byte{keyLog}, Damaged: func([]byte) bool { return true }} // the walk comes by it
 	return tx.scanAll(scan, func(k, v []byte) (bool, error) {
@@ -113,7 +113,7 @@ func (w *walk) piece(tx *Tx) error {
 	return err
 }
 
-// scanAll is Scan, with values, where nothing is believed beforehand.
+// scanAll is Scan with values that also reads untrusted ranges.
 func (t *Tx) scanAll(s Scan, f func(key, value []byte) (bool, error)) error {
 	s.Values = true
 	for {
@@ -206,10 +206,9 @@ func (w *walk) gap(id crdt.LogID, seq uint64) {
 	w.found = append(w.found, Damage{Kind: DamagedLog, Place: "log", Log: id, From: seq, To: seq})
 }
 
-// replaceFound puts what a whole walk found in the place of what was known of
-// values and logs. That a log was once longer stays known until it is again. A file
-// that was put right stays on the list until the store was opened once more, with
-// nothing wrong with the file, and then read without finding anything.
+// replaceFound replaces the known damage to values and logs with the findings of a complete walk. A truncated log stays
+// listed until it has regained its length. A repaired file stays listed until the store has been reopened with that
+// file intact, and then scrubbed without findings.
 func (s *Store) replaceFound(w *walk) {
 	heads := map[crdt.LogID]uint64{}
 	for _, l := range w.logs {

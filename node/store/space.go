@@ -35,7 +35,7 @@ const (
 	largeBallast  = 96 << 20
 )
 
-// Room is how much of a disk is there, in bytes.
+// Room is a disk's free and total space, in bytes.
 type Room struct{ Free, Total uint64 }
 
 // RoomAt returns the room on the disk that holds a directory.
@@ -83,15 +83,15 @@ func (s *space) enlarge() {
 	}
 }
 
-// calm is how long nothing was written, as Tend sees it.
+// calm counts the calls of Tend during which nothing was written.
 type calm struct {
 	looks    int
 	commit   uint64
 	manifest int64 // its length: what the compactors do is written there
 }
 
-// calmLooks is after how many looks in a row that found nothing written Badger goes on
-// without compactors: a minute, as the daemon looks.
+// calmLooks is the number of consecutive idle checks after which the compactors are stopped: a minute at the daemon's
+// rate.
 const calmLooks = 240
 
 func newSpace(dir string, o Options) space {
@@ -107,8 +107,8 @@ func newSpace(dir string, o Options) space {
 	return s
 }
 
-// find looks at the disk. One that fills makes the store read-only; with room
-// again, and the ballast whole, writing goes on.
+// find checks the free space. A filling disk makes the store read-only; writing resumes when there is room and the
+// ballast is restored.
 func (s *space) find(dir string) (room Room, err error) {
 	if room, err = s.ask(dir); err != nil {
 		return room, fmt.Errorf("ask how much room the disk has: %w", err)
@@ -152,7 +152,7 @@ func (s *space) restock(dir string) error {
 	return err
 }
 
-// refusal is the sentence for the officer.
+// refusal returns the error that tells the officer that the disk is full.
 func (s *space) refusal(room Room) error {
 	return node.Errorf(node.ReadOnly,
 		"Ổ đĩa sắp đầy (còn %d MiB) nên máy này tạm thời chỉ xem, chưa lưu thêm được. Những gì đã lưu vẫn còn nguyên. Hãy xóa bớt hoặc chuyển tệp khác đi cho đến khi còn trống %d MiB; sau đó lại lưu được ngay.",
@@ -186,8 +186,8 @@ func (s *Store) prepareRoom() error {
 	return err
 }
 
-// Tend checks the room on the disk, as Update does before it writes, for times when
-// nobody writes. While there is too little, it returns the sentence for the officer.
+// Tend checks the free disk space, as Update does before it writes; call it periodically while nothing is written.
+// While there is too little it returns a node.ReadOnly error for the officer.
 func (s *Store) Tend() error {
 	s.write.Lock()
 	defer s.write.Unlock()
@@ -204,19 +204,18 @@ func (s *Store) Room() (Room, error) {
 	return s.space.ask(s.dir)
 }
 
-// Resting says whether Badger writes nothing by itself, so that only those who write have
-// to check the room on the disk.
+// Resting reports whether Badger's background compaction is off, so that only writers have to check the free space.
 func (s *Store) Resting() bool {
 	s.write.Lock()
 	defer s.write.Unlock()
 	return s.space.resting || s.distrusted()
 }
 
-// Stirs signals when Badger begins to write by itself again.
+// Stirs returns a channel that signals when Badger's background compaction starts again.
 func (s *Store) Stirs() <-chan struct{} { return s.stirs }
 
-// settle sees when the compactors have nothing to do. They ask twenty times a second each,
-// which keeps a processor awake for nothing. What they have made is noted then.
+// settle detects that the compactors are idle, and records their work. Each polls twenty times a second, which
+// needlessly keeps a processor awake.
 func (s *Store) settle() error {
 	if s.db == nil || s.broken != nil || s.space.resting || s.pending || s.distrusted() {
 		return nil
@@ -240,9 +239,8 @@ func (s *Store) settle() error {
 	return nil
 }
 
-// tend follows the disk: while it is full Badger is opened anew without compactors,
-// so that it writes nothing by itself and nobody's filling of the disk can end the
-// program. The caller holds write.
+// tend reacts to the free space. While the disk is full Badger is reopened without compactors, so that it writes
+// nothing by itself and a filling disk can't crash the program. The caller holds write.
 func (s *Store) tend() error {
 	if s.db == nil {
 		return errClosed
@@ -274,8 +272,8 @@ func (s *Store) rests() bool {
 	return s.space.full || s.unreadNow() != nil || s.space.idle && !s.Large() && !s.crowded()
 }
 
-// crowded says whether level 0 has more tables than Badger leaves there: one more, since
-// opening it anew makes a table of what was saved last.
+// crowded reports whether level 0 needs compaction. It allows one extra table, since reopening flushes the latest saves
+// into one.
 func (s *Store) crowded() bool {
 	n := 0
 	for _, t := range s.tables.Tables {
@@ -286,8 +284,7 @@ func (s *Store) crowded() bool {
 	return n > s.sizes.levelZero
 }
 
-// change opens Badger anew with or without compactors, unless somebody reads just
-// now: then it is tried again the next time.
+// change reopens Badger with or without compactors. If a read is in progress it does nothing, and is retried later.
 func (s *Store) change(rest bool) error {
 	if !s.gate.TryLock() {
 		return nil
@@ -326,9 +323,8 @@ func (s *Store) change(rest bool) error {
 	return s.space.restock(s.dir)
 }
 
-// shut closes Badger to open it anew. It makes tables of all its logs, and counts new
-// ones from the start: a heads file that still spoke of the old ones would tell of
-// damage if the program ended before the next note.
+// shut closes Badger in order to reopen it. Badger flushes its write-ahead logs and restarts their numbering, so the
+// heads file must forget them, or a crash before the next note would look like damage.
 func (s *Store) shut() error {
 	err := s.db.Close()
 	s.db = nil
@@ -339,9 +335,8 @@ func (s *Store) shut() error {
 	return s.noteWithRoom(nil)
 }
 
-// noteWithRoom is note, also where somebody else has taken the last block: then the
-// frame, which is written in place, speaks of the MANIFEST as it was before, as after
-// a crash, and the digests of the tables that came since are written with a later one.
+// noteWithRoom is note that also works on a completely full disk. The frame, which is written in place, then describes
+// the previous MANIFEST, as after a crash, and the digests of newer tables are written later.
 func (s *Store) noteWithRoom(moved map[crdt.LogID]crdt.Head) error {
 	before := s.journal
 	err := s.note(moved, false)
@@ -374,9 +369,8 @@ func (s *Store) restartWALs() error {
 	return errors.Join(err, s.backWALs())
 }
 
-// backWALs puts blocks behind the write-ahead logs, which Badger makes sparse: a
-// save then finds its place even if somebody else fills the disk in the same
-// moment. Where there are none left, the next look at the disk finds that.
+// backWALs allocates the blocks of the write-ahead logs, which Badger creates sparse, so that a save succeeds even if
+// the disk fills at that moment. If no blocks are left, the next check of the disk notices.
 func (s *Store) backWALs() error {
 	if !sparseFiles {
 		return nil // and on Windows, opening a log would fail while Badger removes it
@@ -404,15 +398,15 @@ func (s *Store) backWALs() error {
 	return nil
 }
 
-// pieces of ingest between which the store looks whether memory is short.
+// ingestPiece is the number of bytes written between two checks of memory.
 const ingestPiece = 1 << 20
 
 // holdsMax bounds how often a write waits in a row: some memory may never come
 // back, and an officer's save must not wait for it.
 const holdsMax = 50
 
-// hold lets a writer that has written much wait until the process is in its
-// budget of memory again: Badger's tables are made behind the writes.
+// hold makes a bulk writer wait until the process is within its memory budget again, since Badger builds its tables in
+// the background.
 func (s *Store) hold() {
 	if s.opts.Busy == nil || s.ingested < ingestPiece {
 		return

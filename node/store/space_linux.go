@@ -18,8 +18,8 @@ func preallocate(f *os.File, size int64) error {
 // sparseFiles is true where a file that was only given its length has no blocks yet.
 const sparseFiles = true
 
-// back gives a file that has its length the blocks behind it; what is in it stays.
-// File systems that can't leave it sparse.
+// back allocates the blocks of a sparse file without changing its content. It does nothing on file systems that don't
+// support that.
 func back(f *os.File, size int64) error {
 	err := uninterrupted(func() error { return syscall.Fallocate(int(f.Fd()), 0, 0, size) })
 	if errors.Is(err, syscall.EOPNOTSUPP) {

@@ -23,7 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Format is the number of the layout on disk, which every later program reads.
+// Format is the version of the on-disk layout. Every later program can read it.
 const Format = 1
 
 // MaxValue is the largest value in bytes; what is larger would go, with its MAC, to
@@ -54,7 +54,7 @@ type Store struct {
 	space     space
 	sizes     sizes           // that Badger is open with
 	largest   int64           // the most bytes of tables since Open
-	stirs     chan struct{}   // holds a word when Badger has compactors again
+	stirs     chan struct{}   // signals that Badger has compactors again
 	first     func(*Tx) error // writes before anything else is written; nil: nothing has to
 	ingested  int             // bytes written since memory was last looked at
 	recovered Recovered       // set by Open
@@ -69,7 +69,7 @@ type Store struct {
 	ids   rowIDs // of index rows that were read
 	merge merge
 
-	unread     atomic.Pointer[unread] // tables that are still to be held to their digests; nil: none
+	unread     atomic.Pointer[unread] // tables not yet verified against their digests; nil: none
 	behind     <-chan struct{}        // closed when they have been, or stopBehind was called; set by Open
 	stopBehind context.CancelFunc
 }
@@ -108,7 +108,7 @@ func (s *Store) Close() error {
 
 var errClosed = errors.New("the store is closed")
 
-// View reads one consistent state.
+// View runs f in a read-only transaction on a consistent snapshot.
 func (s *Store) View(f func(*Tx) error) error {
 	s.gate.RLock()
 	defer s.gate.RUnlock()
@@ -165,8 +165,8 @@ func (s *Store) Update(f func(*Tx) error) error {
 	return nil
 }
 
-// First has f write at the start of the next Update that succeeds, whoever makes it. It
-// is for what must be stored before anything else while the store can't be written.
+// First registers f to run at the start of the next successful Update, whoever calls it. It is for data that must be
+// stored before anything else, but can't be while the store is unwritable.
 func (s *Store) First(f func(*Tx) error) {
 	s.write.Lock()
 	defer s.write.Unlock()
@@ -218,7 +218,7 @@ type Tx struct {
 	ids   *idReader // nil where the transaction writes
 }
 
-// Get is the value of a key; nil where there is none.
+// Get returns the value of a key, or nil if there is none.
 func (t *Tx) Get(key []byte) ([]byte, error) {
 	if u := t.store.unreadNow(); u != nil {
 		u.onTheWay(key, key)
@@ -240,8 +240,7 @@ func (t *Tx) Get(key []byte) ([]byte, error) {
 	return t.value(item)
 }
 
-// guard turns a panic of Badger's, which is how it tells of most damage, into an
-// error.
+// guard turns a panic, which is how Badger reports most damage, into an error.
 func guard(f func() error) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
@@ -252,7 +251,7 @@ func guard(f func() error) (err error) {
 	return f()
 }
 
-// believable says whether what lies between two keys can be.
+// believable returns an error if a range of keys can't be trusted.
 func (t *Tx) believable(from, to []byte) error {
 	if immutable(from) && immutable(to) {
 		return nil
@@ -308,8 +307,8 @@ func (t *Tx) Put(key, value []byte) error {
 	return nil
 }
 
-// writes says whether a key may be written; where part of the store can't be
-// believed, none may: the rest would rest on it.
+// writes returns an error if the store can't be written. While any part is untrusted nothing may be written, since it
+// could depend on that part.
 func (t *Tx) writes(key []byte) error {
 	if t.does.room != nil {
 		return t.does.room
@@ -339,7 +338,7 @@ func (t *Tx) Delete(key []byte) error {
 	return nil
 }
 
-// Full says how much of what a transaction takes has been written, from 0 to 1.
+// Full returns the fraction of the transaction's capacity that is used, from 0 to 1.
 func (t *Tx) Full() float64 {
 	return max(float64(t.does.keys)/MaxKeys, float64(t.does.size)/maxWritten)
 }
@@ -351,8 +350,8 @@ type Scan struct {
 	After   []byte // begin past this key, if set
 	Reverse bool
 	Values  bool // values are wanted too
-	// Damaged is called for an item that isn't as it was written, and says whether
-	// to go on; nil ends the scan with an error.
+	// Damaged is called for a corrupt item and reports whether to continue. If it is nil, a corrupt item ends the scan
+	// with an error.
 	Damaged func(key []byte) (more bool)
 }
 

@@ -141,9 +141,8 @@ func (s *Store) sound(id uint64, t manifestTable) bool {
 	}) == nil
 }
 
-// checkTables holds each table that the MANIFEST names to its digest, or leaves that
-// for later. One that has none was made just before the end, and has Badger's own
-// checksums.
+// checkTables verifies each table in the MANIFEST against its digest, or defers that. A table without a digest was
+// written just before the process ended, and is checked by Badger's own checksums.
 func (i *inspection) checkTables() error {
 	if !i.opts.keeps(RuleTables) {
 		return nil

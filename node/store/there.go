@@ -2,9 +2,8 @@ package store
 
 import "path/filepath"
 
-// There says whether a directory holds a store, damaged or not and of any format, or one
-// that was about to replace it. It changes nothing. Badger's files alone, without CURRENT
-// and heads, don't count: Open wouldn't know them.
+// There reports whether a directory holds a store, of any format and even if damaged, or a replacement is ready for it.
+// It changes nothing. Badger's files without CURRENT and heads don't count, since Open wouldn't recognize them.
 func There(dir string) bool {
 	dir = filepath.Clean(dir)
 	return exists(filepath.Join(dir, fileCurrent)) || exists(filepath.Join(dir, fileHeads)) ||

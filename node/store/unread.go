@@ -12,17 +12,14 @@ import (
 	"github.com/dgraph-io/badger/v4/table"
 )
 
-// A store that was closed and looks as it was left answers before all its tables
-// were held to their digests: that takes seconds where there are gigabytes. But no
-// answer rests on a table that wasn't. Each read first checks those that Badger
-// consults for it, and the others are checked behind the first answers. What is
-// found takes effect as what is found at open does. Until all are checked, Badger
-// runs without compactors, which would read what nobody has checked and give it a
-// new digest.
+// A cleanly closed store that looks unchanged serves reads before all its tables are verified against their digests,
+// which takes seconds for gigabytes. But no read depends on an unverified table: each first verifies the tables that
+// Badger consults for it, and the rest are verified in the background. Damage found then has the same effect as at
+// open. Until all are verified Badger runs without compactors, which would give unverified data a new digest.
 
 // unread is the tables that have yet to be compared with their digests.
 type unread struct {
-	hold   func(tableMark) // holds one to its digest, and tells of damage
+	hold   func(tableMark) // verifies one table and reports damage
 	all    []*unreadTable  // newest first
 	levels [][]*unreadTable
 	total  int64
@@ -118,8 +115,7 @@ func (t *Tx) way(s Scan) *way {
 	return &way{unread: u, tx: t, scan: s, at: s.start()}
 }
 
-// to checks what the walk up to a key rests on. The error says that this can't be
-// believed.
+// to verifies the tables that the scan consults up to a key. It fails if the scan's range can't be trusted.
 func (w *way) to(key []byte) error {
 	if w == nil || w.free {
 		return nil
@@ -156,7 +152,7 @@ func (s *Store) leaveUnread(marks []tableMark) {
 	s.unread.Store(newUnread(marks, s.holdTable))
 }
 
-// holdTable holds a table to its digest. One that can't be read is damaged.
+// holdTable verifies a table against its digest. An unreadable table counts as damaged.
 func (s *Store) holdTable(mark tableMark) {
 	if ok, err := s.files.checkTable(s.gen, mark, make([]byte, pieceOfFile)); err != nil || !ok {
 		name := table.IDToFilename(mark.ID)
@@ -181,8 +177,8 @@ func (s *Store) readRest(ctx context.Context) error {
 	return nil
 }
 
-// readBehind checks what is left while the store is used, until stopReading. What is
-// found is made durable; where that fails, Close tries it again.
+// readBehind verifies the remaining tables in the background, until stopReading. It stores any damage that it finds; if
+// that fails, Close retries.
 func (s *Store) readBehind() {
 	if s.unreadNow() == nil || s.opts.held {
 		return
@@ -222,8 +218,8 @@ func (s *Store) warn(message string, err error) {
 	}
 }
 
-// Checking says how many bytes of tables have yet to be compared with their digests,
-// which happens in the background, and of how many; 0 when all are done.
+// Checking returns how many bytes of tables the background verification has left, and their total. Both are 0 when it
+// is done.
 func (s *Store) Checking() (left, total int64) {
 	u := s.unreadNow()
 	if u == nil {

@@ -11,7 +11,7 @@ import (
 // w log 0 seq place -> nothing. They are written with the record.
 const keyWaits = 'w'
 
-// Wait says that a record waits for an entry of a log.
+// Wait records that a record depends on a log entry that hasn't arrived yet.
 type Wait struct {
 	For   crdt.Pos
 	Place string // of the record
@@ -28,14 +28,13 @@ func (w Wait) key() []byte {
 	return append(k, w.Place...)
 }
 
-// PutWait notes that a record waits.
+// PutWait stores a record's dependency on a missing entry.
 func (t *Tx) PutWait(w Wait) error { return t.Put(w.key(), []byte{}) }
 
-// DeleteWait takes the note away.
+// DeleteWait removes a dependency that PutWait has stored.
 func (t *Tx) DeleteWait(w Wait) error { return t.Delete(w.key()) }
 
-// Waiting gives the places of the records that wait for entries of a log past after,
-// up to to.
+// Waiting returns the keys (see Place) of the records that wait for a log's entries in (after, to].
 func (t *Tx) Waiting(l crdt.LogID, after, to uint64) (places [][]byte, err error) {
 	prefix := waitsPrefix(l)
 	scan := Scan{Prefix: prefix, From: binary.BigEndian.AppendUint64(bytes.Clone(prefix), after+1)}

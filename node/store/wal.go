@@ -148,7 +148,7 @@ func walEntry(b []byte) (size int, last, ok bool) {
 	return end + crc32.Size, b[0]&walEnd != 0, true
 }
 
-// holdsPrefix says whether a file begins with so many bytes of that digest.
+// holdsPrefix reports whether the first size bytes of a file have the given digest.
 func (d *digester) holdsPrefix(name string, size int64, sum []byte) (bool, error) {
 	f, err := openShared(name)
 	if errors.Is(err, fs.ErrNotExist) {

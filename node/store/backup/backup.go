@@ -41,14 +41,14 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// Format is the number of the form of a set of backups.
+// Format is the version of the backup format.
 const Format = 1
 
 // Files of a set.
 const (
 	fileKey     = "set.key"
 	fileLock    = "lock"
-	fileNew     = "new-" // began the names of files that weren't whole yet, once
+	fileNew     = "new-" // the prefix that temporary files used to have
 	dirParts    = "parts"
 	endManifest = ".backup"
 )
@@ -81,9 +81,9 @@ type setKey struct {
 	Recipients []string // age1..., in order
 }
 
-// Writable opens a set to add a backup, making it where there is none. Who adds to
-// it is the store whose keys it was made with. New recovery recipients (age1...) are
-// added to those that it has. Only one process at a time has it open.
+// Writable opens a set for adding a backup, and creates it if necessary. keys must be those of the store that created
+// it. New recovery recipients (age1...) are added to the existing ones. Only one process at a time can have a set open
+// for writing.
 func Writable(dir string, keys keyring.Keys, recipients []string, random io.Reader) (_ *Set, err error) {
 	err = durable.MakeDir(dir)
 	if err == nil {
@@ -131,19 +131,19 @@ func Exists(dir string) bool {
 	return err == nil && keyErr == nil
 }
 
-// Own is the identity of the store that made a set.
+// Own returns the age identity with which a store opens its own backups.
 func Own(keys keyring.Keys) age.Identity { return sealed.Own(keys, purposeSet) }
 
-// Close lets others open the set.
+// Close releases the set's lock.
 func (s *Set) Close() error {
 	s.pack.close()
 	return s.unlock()
 }
 
-// ID is the set's random name.
+// ID returns the set's random identifier.
 func (s *Set) ID() [16]byte { return s.keys.StoreID }
 
-// Recipients are the recovery keys (age1...) that open the set beside the store's.
+// Recipients returns the public recovery keys (age1...) that the set is encrypted for, besides the store's key.
 func (s *Set) Recipients() []string { return s.recipients }
 
 func (s *Set) lock() error {
@@ -160,7 +160,7 @@ func (s *Set) lock() error {
 	return nil
 }
 
-// clean removes what an interrupted backup was writing just then.
+// clean removes the temporary files of an interrupted backup.
 func (s *Set) clean() error {
 	return filepath.WalkDir(s.dir, func(name string, d fs.DirEntry, err error) error {
 		if err == nil && !d.IsDir() && (strings.HasPrefix(d.Name(), fileNew) || durable.Unfinished(name)) {
@@ -170,7 +170,7 @@ func (s *Set) clean() error {
 	})
 }
 
-// draw makes a new set's id and key.
+// draw generates a new set's id and key.
 func (s *Set) draw(random io.Reader) error {
 	if _, err := io.ReadFull(random, s.keys.StoreID[:]); err != nil {
 		return fmt.Errorf("draw the backup's key: %w", err)
@@ -238,7 +238,7 @@ func openKey(b []byte, who []age.Identity) (*setKey, error) {
 	return k, nil
 }
 
-// wrongKey keeps the cause for the log: it tells a person nothing more.
+// wrongKey returns the error for a key that doesn't open the set. The cause is kept only for the log.
 func wrongKey(err error) error {
 	return &node.Error{Code: node.Damaged, Err: err, Message: node.Text{
 		VI: "Khóa này không mở được bộ sao lưu: bộ này của nút khác, khóa đã đổi từ đó, hoặc tệp khóa của nó hỏng. Để đọc nó, hãy dùng khóa khôi phục của nó; để sao lưu thêm, hãy chọn một thư mục khác.",

@@ -29,13 +29,13 @@ type File struct {
 	Open func() (io.ReadCloser, error)
 }
 
-// Bytes is a small file.
+// Bytes returns a File with the content b.
 func Bytes(name string, b []byte) File {
 	return File{name, func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(b)), nil }}
 }
 
-// Node is what is backed up of a node: files, and the items of its store, as export
-// gives them. Two files of one name are an error.
+// Node returns the items of a node's backup: its files, followed by the store's items from export. Two files with the
+// same name are an error.
 func Node(files []File, export Items) Items {
 	files = order.Sorted(slices.Values(files), func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
 	return func(yield func(key, value []byte) error) error {
@@ -77,15 +77,14 @@ func (f File) items(yield func(key, value []byte) error) (err error) {
 	}
 }
 
-// Sink takes what a backup of a node holds, first its files piece by piece, then
-// the store's items. Slices are the sink's only until it returns. A nil function
-// passes over what it would take.
+// Sink receives the content of a node's backup: first its files, piece by piece, and then the store's items. The slices
+// are valid only during the call. A nil function skips that kind of item.
 type Sink struct {
 	File func(name string, offset uint64, piece []byte) error
 	Item func(key, value []byte) error
 }
 
-// Restore gives a backup of a node to a sink.
+// Restore reads a node's backup and passes its files and items to a sink.
 func (s *Set) Restore(ctx context.Context, m *Manifest, to Sink) error {
 	return s.Items(ctx, m, to.take)
 }
@@ -110,8 +109,7 @@ func (to Sink) take(key, value []byte) error {
 		"the backup holds a kind of item that this program doesn't know; use a newer version of it")
 }
 
-// Same says whether items are exactly those of a backup: what a restored store must
-// give. It writes nothing.
+// Same reports whether items are exactly those of a backup, to verify a restored store. It writes nothing.
 func (s *Set) Same(ctx context.Context, m *Manifest, items Items) (bool, error) {
 	w := &writer{set: s, ctx: ctx, dry: true, nameKey: s.derive("part name")}
 	err := items(w.item)

@@ -28,19 +28,19 @@ const maxManifest = 1 << 30
 // magic begins every manifest's file.
 const magic = "vungxa backup 1\n"
 
-// About says what a backup is of.
+// About is a backup's metadata: when it was made, and of which device and store.
 type About struct {
 	MadeMS      int64  // by the device's clock
 	Program     string // version of the program
 	Device      crdt.Device
 	StoreID     [16]byte // of the store
 	StoreFormat uint32   // of its keys and values
-	// Certificate is the device's, by whose key Sign signs. Both may be missing.
+	// Certificate is the device's certificate, and Sign signs with its key. Both are optional.
 	Certificate []byte
 	Sign        func(message []byte) []byte
 }
 
-// Manifest is a backup: what it is of, and the parts that it consists of.
+// Manifest describes one backup: its metadata and the parts that it consists of.
 type Manifest struct {
 	About
 	Number   uint64
@@ -79,9 +79,8 @@ func (m storedManifest) message() ([]byte, error) {
 	return append([]byte("vungxa backup manifest 1\x00"), digest[:]...), err
 }
 
-// SignedBy says whether a device signed the backup with its seal key. A recovery key
-// opens a backup, and doesn't say who made it: whoever knows the recipient can make
-// one for it. The signature does.
+// SignedBy reports whether the backup was signed with a device's seal key. Only the signature shows who made a backup:
+// anyone who knows the public recovery key can make one that the recovery key opens.
 func (m *Manifest) SignedBy(key ed25519.PublicKey) bool {
 	return ed25519.Verify(key, m.signed, m.signature)
 }
@@ -125,8 +124,7 @@ func (s *Set) newest() (*Manifest, error) {
 	return s.Manifest(numbers[len(numbers)-1])
 }
 
-// Manifests are the numbers of the backups that are there, ascending; a set without
-// any is an error.
+// Manifests returns the numbers of the set's backups in ascending order. It fails if there are none.
 func (s *Set) Manifests() ([]uint64, error) {
 	numbers, err := s.numbers()
 	if err == nil && len(numbers) == 0 {
@@ -136,7 +134,7 @@ func (s *Set) Manifests() ([]uint64, error) {
 	return numbers, err
 }
 
-// Manifest is the backup of a number; 0 stands for the newest.
+// Manifest reads the manifest of the backup with a number, or of the newest if number is 0.
 func (s *Set) Manifest(number uint64) (*Manifest, error) {
 	if number == 0 {
 		numbers, err := s.Manifests()

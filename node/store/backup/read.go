@@ -40,7 +40,7 @@ func (s *Set) Items(ctx context.Context, m *Manifest, f func(key, value []byte) 
 	return nil
 }
 
-// stop is wrapped by errors of f, so that they are not told as damage.
+// stop wraps an error of the callback, so that it isn't reported as damage.
 type stop struct{ error }
 
 func (s stop) Unwrap() error { return s.error }
@@ -61,8 +61,8 @@ func partError(i int, m *Manifest, err error) error {
 	}}
 }
 
-// Present says whether all parts of a backup are there in their length, without
-// reading them: what can be told before anything is begun.
+// Present checks that all parts of a backup exist and have the right size, without reading them. It is a quick check
+// before starting a restore.
 func (s *Set) Present(m *Manifest) error {
 	i := 0
 	for row := range m.rows() {
@@ -86,7 +86,7 @@ func (s *Set) readPart(row part) ([]byte, error) {
 	return s.openPart(row, b)
 }
 
-// reader walks items and sees to their order.
+// reader iterates over items and checks their order.
 type reader struct {
 	f     func(key, value []byte) error
 	last  []byte
@@ -111,15 +111,15 @@ func (r *reader) part(b []byte) error {
 	return nil
 }
 
-// Problem is something wrong with a set.
+// Problem is a defect that a check found in a set of backups.
 type Problem struct {
 	Number uint64    `json:"number"` // of the backup
 	Where  string    `json:"where"`
 	What   node.Text `json:"what"`
 }
 
-// Check reads everything that a backup consists of and tells found of what is wrong.
-// Parts that checked has are passed over; nil checks all.
+// Check reads all parts of a backup and calls found with each problem. It skips the parts in checked, and adds the good
+// ones to it; nil checks all.
 func (s *Set) Check(ctx context.Context, m *Manifest, checked map[Digest]bool, found func(Problem)) error {
 	i, r := 0, reader{f: func(_, _ []byte) error { return nil }}
 	whole := true
@@ -182,7 +182,7 @@ func (s *Set) CheckAll(ctx context.Context, found func(Problem)) (backups int, e
 	return len(numbers), nil
 }
 
-// follows says whether a backup names the one before it, where that is still there.
+// follows checks that a backup has the digest of its predecessor, if that still exists.
 func (s *Set) follows(m *Manifest, before []uint64) error {
 	if len(before) == 0 {
 		return nil // older ones have expired

@@ -17,8 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// Items calls yield with the items of one moment, keys strictly ascending. Neither
-// slice is kept by yield.
+// Items is a backup's source. It calls yield with a consistent snapshot of key-value pairs, keys strictly ascending.
+// yield retains neither slice.
 type Items func(yield func(key, value []byte) error) error
 
 // Report says what a backup did.
@@ -33,10 +33,9 @@ type Report struct {
 	PartsLeft int    `json:"parts_left"` // found from an earlier backup, or from this one's interrupted try
 }
 
-// Add makes a backup of all items. Until its manifest is there, at the very end, it
-// doesn't exist, and the earlier ones are as they were; called again after an error
-// or a crash, it finds the parts that it wrote. It believes no part which is there
-// already: it reads each that it needs, and writes anew what isn't right.
+// Add writes a backup of all items. The backup exists only once its manifest is written, at the very end, and earlier
+// backups are untouched. After an error or a crash, another call reuses the parts already written. It verifies each
+// existing part that it needs, and rewrites a bad one.
 func (s *Set) Add(ctx context.Context, about About, items Items) (Report, error) {
 	latest, err := s.newest()
 	if err != nil {
@@ -64,7 +63,7 @@ const (
 	mostPart  = 512 << 10
 )
 
-// writer cuts items into parts and sees to it that they are there.
+// writer splits items into parts and writes those that are missing.
 type writer struct {
 	set     *Set
 	ctx     context.Context
@@ -126,11 +125,11 @@ func (w *writer) flush() error {
 	return nil
 }
 
-// ensure writes a part unless it is there. It is read before it is believed, also
-// where an earlier manifest vouches for it: it may be half of one, or have rotted.
+// ensure writes a part unless a good copy exists. It reads the copy even if an earlier manifest lists it, because it
+// may be incomplete or corrupt.
 func (w *writer) ensure(name Digest) (size uint32, err error) {
 	file := w.set.partFile(name)
-	w.touched[filepath.Dir(file)] = true // also of one that is there: a try that was cut off may have left it
+	w.touched[filepath.Dir(file)] = true // even if the part exists: an interrupted attempt may have left it
 	if sealedPart, err := os.ReadFile(file); err == nil {
 		if _, err := w.set.openPart(part{name: name, plain: uint32(len(w.plain))}, sealedPart); err == nil {
 			w.report.PartsLeft++
@@ -164,7 +163,7 @@ func (w *writer) end() error {
 	return durable.SyncDir(filepath.Join(w.set.dir, dirParts))
 }
 
-// explainWrite makes a sentence of a disk's failure.
+// explainWrite turns a disk error into a message for the user.
 func explainWrite(err error) error {
 	var failed *fs.PathError
 	switch {

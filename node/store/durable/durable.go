@@ -20,8 +20,7 @@ import (
 
 const beside = ".new-"
 
-// WriteFile replaces a file of this user alone (mode 0600) and makes its directory
-// where there is none.
+// WriteFile atomically and durably replaces a file, with mode 0600, and creates its directory if necessary.
 func WriteFile(name string, b []byte) error {
 	if _, err := os.Stat(filepath.Dir(name)); errors.Is(err, fs.ErrNotExist) {
 		if err := MakeDir(filepath.Dir(name)); err != nil {
@@ -34,8 +33,8 @@ func WriteFile(name string, b []byte) error {
 	return SyncDir(filepath.Dir(name))
 }
 
-// Put is WriteFile whose name is durable only when its directory has been synced: for
-// many files at once.
+// Put is WriteFile without the sync of the directory, for writing many files at once. The file's name is durable only
+// after [SyncDir].
 func Put(name string, b []byte) (err error) {
 	if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
 		return err
@@ -63,8 +62,8 @@ func Put(name string, b []byte) (err error) {
 	return osfile.SyncFile(name)
 }
 
-// MakeDir makes a directory, and those above it, where there are none, and its name
-// durable. That of one which is there too: whoever made it may not have done so.
+// MakeDir durably creates a directory and its parents. It also syncs the name of an existing directory, whose creator
+// may not have done so.
 func MakeDir(dir string) error {
 	above := filepath.Dir(filepath.Clean(dir))
 	if _, err := os.Stat(above); errors.Is(err, fs.ErrNotExist) {
@@ -83,10 +82,10 @@ func MakeDir(dir string) error {
 	return err
 }
 
-// Unfinished says whether a file's name is that of one which isn't whole yet.
+// Unfinished reports whether name is that of a temporary file of this package.
 func Unfinished(name string) bool { return strings.Contains(filepath.Base(name), beside) }
 
-// Sweep removes what crashes left beside a file. Nobody may be writing it.
+// Sweep removes the temporary files that crashes left beside a file. Nobody may be writing the file.
 func Sweep(name string) error {
 	left, err := listing.WithPrefix(name + beside)
 	if err != nil {

@@ -25,7 +25,7 @@ const (
 	lockName = "keys.lock"
 )
 
-// file is what both copies say together.
+// file is the merged content of both copies of the key file.
 type file struct {
 	revision uint64
 	mask     uint16

@@ -5,8 +5,8 @@ import (
 	"errors"
 )
 
-// handed is a Secret on its way through a pipe, from a launcher to a program that may be years
-// newer: the names stay.
+// handed is the form in which a launcher pipes a Secret to a program that may be years newer. Its names must not
+// change.
 type handed struct {
 	Kind     Kind   `json:"kind"`
 	Password string `json:"password"`
@@ -15,7 +15,7 @@ type handed struct {
 	Number   uint64 `json:"number,omitempty"`
 }
 
-// Hand writes secrets as one line, for a pipe to a child process and nothing else.
+// Hand encodes secrets as one line of JSON. Use it only for a pipe to a child process.
 func Hand(secrets []Secret) ([]byte, error) {
 	var line struct {
 		Secrets []handed `json:"secrets"`
@@ -30,7 +30,7 @@ func Hand(secrets []Secret) ([]byte, error) {
 	return json.Marshal(line)
 }
 
-// Handed reads what Hand wrote.
+// Handed decodes the secrets that Hand has encoded.
 func Handed(b []byte) (secrets []Secret, err error) {
 	var line struct {
 		Secrets []handed `json:"secrets"`

@@ -23,13 +23,13 @@ import (
 // KeySize is the size of a key, in bytes.
 const KeySize = 32
 
-// Keys are what a store is opened with: plain data, never written anywhere.
+// Keys are a store's id and its unwrapped data key. They are kept only in memory.
 type Keys struct {
 	StoreID [16]byte // random, the same for the store's whole life
 	Data    [KeySize]byte
 }
 
-// ErrNoKey says that keys were used that nobody set.
+// ErrNoKey reports the use of uninitialized Keys.
 var ErrNoKey = errors.New("the data key is all zero: keys were not read")
 
 // Check is ErrNoKey for the zero value, which must never encrypt anything.

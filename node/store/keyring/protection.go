@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Slot is what is told of a slot without opening it.
+// Slot describes one way to open a store. It can be read without a secret.
 type Slot struct {
 	Number  int    `json:"slot"`
 	Kind    string `json:"kind"` // as Kind.String; "damaged" where neither copy is readable
@@ -17,8 +17,7 @@ type Slot struct {
 	Damaged bool   `json:"damaged"`
 }
 
-// Protection is what the slots of a store protect it from, together: as much as
-// the weakest of them.
+// Protection summarizes how well a store's key slots protect it, which is as well as the weakest of them.
 type Protection struct {
 	Class    Class
 	StoreID  [16]byte
@@ -27,7 +26,7 @@ type Protection struct {
 	Rotating bool // a change of the data key was begun and not finished
 }
 
-// Class names what protects a store.
+// Class is a store's level of protection, named after its weakest kind of slot.
 type Class string
 
 // The classes, from the weakest: each is that of its kind of slot. Unknown is that
@@ -42,7 +41,7 @@ const (
 
 var weakest = []Kind{Beside, Environment, KeyFile, Password}
 
-// Says is what a class protects from and what it doesn't, as a sentence.
+// Says returns a sentence for the user about what the class does and doesn't protect from.
 func (c Class) Says() node.Text {
 	switch c {
 	case ClassNone:
@@ -69,7 +68,7 @@ func (c Class) Says() node.Text {
 	return node.Text{VI: "Không đọc được kho được bảo vệ bằng gì.", EN: "It isn't known what protects the store, because the key file can't be read."}
 }
 
-// Read tells of a directory's slots without opening any.
+// Read describes the key slots in a directory without opening any.
 func Read(dir string) (Protection, error) {
 	f, err := readFile(dir)
 	if err != nil {
@@ -78,7 +77,7 @@ func Read(dir string) (Protection, error) {
 	return f.protection(), nil
 }
 
-// Protection is what the ring's slots protect from.
+// Protection describes the ring's slots and the protection that they give.
 func (r *Ring) Protection() Protection { return r.file.protection() }
 
 // Has reports whether there is a slot of a kind.

@@ -60,10 +60,9 @@ func Create(dir string, first Secret, label string, rand io.Reader) (_ *Ring, er
 	return r, r.put([]*block{b})
 }
 
-// Open opens the key file with whichever of the secrets fits a slot; slots that
-// need none are tried in any case, and passwords last. Copies that a crash or a
-// bad sector made differ are made equal again. Errors are sentences: node.NotFound
-// (no file), node.Damaged, node.Unauthenticated (nothing fits).
+// Open unlocks the key file with any secret that fits a slot. It always tries the slots that need no secret, and tries
+// passwords last. It repairs copies that a crash or a bad sector made differ. Errors are meant for the user:
+// node.NotFound (no file), node.Damaged or node.Unauthenticated (no secret fits).
 func Open(dir string, rand io.Reader, secrets ...Secret) (_ *Ring, err error) {
 	if is, err := Exists(dir); !is {
 		return nil, errors.Join(err, missing(dir))
@@ -152,7 +151,7 @@ func cost(k Kind) int {
 	return 0
 }
 
-// closed says why nothing opens, and what would.
+// closed returns the error that explains why no slot opened, and what would open one.
 func (f *file) closed(secrets []Secret) error {
 	given := func(k Kind) bool { return slices.ContainsFunc(secrets, func(s Secret) bool { return s.Kind == k }) }
 	has := func(k Kind) bool { return slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == k }) }
@@ -187,8 +186,8 @@ func (f *file) closed(secrets []Secret) error {
 		"no slot of the key file opens; it may be damaged: put back a kept copy of it")
 }
 
-// Keys are the keys of the store. While the data key is changed they are the old
-// ones: see Rotating. A slot that the change drops opens with those alone.
+// Keys returns the store's keys. During a rotation of the data key these are the old ones; see Rotating. A slot that
+// the rotation drops has only those.
 func (r *Ring) Keys() Keys { return r.keys[r.numbers()[0]] }
 
 func (r *Ring) numbers() (n []uint64) {
@@ -253,9 +252,9 @@ func (r *Ring) free() uint8 {
 	return 0
 }
 
-// Remove takes a slot away, damaged or not; never the last that this program can
-// open. The bytes stay on the disk until it writes over them: who had the secret
-// and copies the old file can still open the data, until the data key is changed.
+// Remove deletes a slot, damaged or not, unless it is the last that this program can open. The old bytes stay on the
+// disk until overwritten, and someone with the secret and a copy of the old file can open the data until the data key
+// is rotated.
 func (r *Ring) Remove(slot int) error {
 	return r.change(func(slots []*block) ([]*block, error) {
 		if slot < 1 || slot > SlotsMax || r.file.mask&(1<<(slot-1)) == 0 {

@@ -23,7 +23,7 @@ import (
 // keys from before the first byte under the new one until after the last under the
 // old.
 
-// Rotating are the old and the new keys while the data key is changed.
+// Rotating returns the old and the new keys during a rotation of the data key, and reports whether one is under way.
 func (r *Ring) Rotating() (old, next Keys, is bool) {
 	n := r.numbers()
 	if len(n) < 2 {
@@ -32,9 +32,9 @@ func (r *Ring) Rotating() (old, next Keys, is bool) {
 	return r.keys[n[0]], r.keys[n[1]], true
 }
 
-// Begin draws a new data key, and wraps it in every slot that one of the secrets opens, and in those of a sheet or a
-// province. Settle(true) drops the others, whose numbers it returns. A change that was begun before goes on with its
-// key. At least one slot must stay.
+// Begin starts a rotation. It generates a new data key and wraps it in every slot that one of the secrets opens, and in
+// those of a sheet or a province. It returns the numbers of the other slots, which Settle(true) drops. A rotation that
+// is already under way keeps its key. At least one slot must stay.
 func (r *Ring) Begin(secrets ...Secret) (dropped []int, err error) {
 	return r.begin(append([]Secret{BesideSecret()}, secrets...))
 }
@@ -75,8 +75,7 @@ func (r *Ring) begin(secrets []Secret) (dropped []int, err error) {
 	return r.lacking(), nil
 }
 
-// Lacking are the readable slots that none of the secrets opens: Begin with the same
-// secrets leaves them out.
+// Lacking returns the readable slots that none of the secrets opens, and that a rotation with these secrets would drop.
 func (r *Ring) Lacking(secrets ...Secret) (slots []int, err error) {
 	secrets = append([]Secret{BesideSecret()}, secrets...)
 	for _, b := range r.file.slots {
@@ -141,8 +140,8 @@ func (r *Ring) lacking() (slots []int) {
 	return slots
 }
 
-// Settle ends a change of the data key: with the new key, if the store is under it,
-// and else with the old. Without a change it does nothing.
+// Settle ends a rotation of the data key. It keeps the new key if next is set, which the caller does once the store is
+// encrypted with it, and otherwise the old one. Without a rotation it does nothing.
 func (r *Ring) Settle(next bool) error {
 	n := r.numbers()
 	if len(n) < 2 {

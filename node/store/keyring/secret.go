@@ -16,14 +16,14 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Kind says what opens a slot. The numbers are those of FORMAT.md.
+// Kind is the type of secret that opens a key slot. The numbers are those of FORMAT.md.
 type Kind uint8
 
 // The kinds. A number that this program doesn't know is a slot of a later one: it
 // is kept and shown, and opens nothing here.
 const (
 	Password    Kind = 1 // what an officer types, through argon2id
-	KeyFile     Kind = 2 // a file that lies elsewhere: a token, a stick
+	KeyFile     Kind = 2 // a file kept elsewhere, such as on a token or USB drive
 	Environment Kind = 3 // a variable, or a credential that systemd hands over
 	Beside      Kind = 4 // a key in the slot itself: opens for everyone who has the disk
 	Sheet       Kind = 5 // the code on a printed recovery sheet
@@ -65,8 +65,8 @@ const (
 	MaxPassword = 256
 )
 
-// PasswordSecret is a password to come, in NFC: input methods differ in how they compose
-// Vietnamese letters.
+// PasswordSecret validates a new password and returns its secret. It normalizes to NFC, because input methods differ in
+// how they compose Vietnamese letters.
 func PasswordSecret(password string) (Secret, error) {
 	password = norm.NFC.String(password)
 	if n := utf8.RuneCountInString(password); !utf8.ValidString(password) || n < MinPassword || len(password) > MaxPassword {
@@ -77,19 +77,18 @@ func PasswordSecret(password string) (Secret, error) {
 	return Secret{Kind: Password, password: password}, nil
 }
 
-// TypedPassword is a password that someone gives to open a slot. It is not judged:
-// one that is too short is a wrong one, like any other.
+// TypedPassword returns the secret for a password entered to open a slot. It doesn't validate it: one that is too short
+// is simply wrong.
 func TypedPassword(password string) Secret {
 	return Secret{Kind: Password, password: norm.NFC.String(password)}
 }
 
-// BesideSecret is none at all.
+// BesideSecret returns the empty secret, which opens slots whose key is stored beside the data.
 func BesideSecret() Secret { return Secret{Kind: Beside} }
 
 const keyPrefix = "vungxa-key-1 "
 
-// NewKeyText draws a key for a key file or a variable, in its written form: a
-// prefix and 64 hexadecimal digits.
+// NewKeyText generates a random key for a key file or an environment variable, as a prefix and 64 hexadecimal digits.
 func NewKeyText(rand io.Reader) (string, error) {
 	var key [KeySize]byte
 	if _, err := io.ReadFull(rand, key[:]); err != nil {
@@ -119,7 +118,7 @@ func (s Secret) String() string { return "keyring.Secret{" + s.Kind.String() + "
 // GoString keeps secrets out of %#v.
 func (s Secret) GoString() string { return s.String() }
 
-// params are what a slot tells of how its key comes from the secret.
+// params are a slot's parameters for deriving its wrapping key from the secret.
 type params struct {
 	_         struct{} `cbor:",toarray"`
 	Salt      [16]byte
@@ -139,7 +138,7 @@ const (
 	lanesMax     = 8
 )
 
-// check bounds what a file asks for.
+// check reports whether the parameters are within the limits for a kind of slot.
 func (p params) check(kind Kind) bool {
 	switch kind {
 	case Password:
@@ -180,7 +179,7 @@ func (s Secret) wrappingKey(p params) ([]byte, error) {
 	secret := s.key[:]
 	switch s.Kind {
 	case Password:
-		// 64 MiB are given back at once: the node that goes on for months needs less.
+		// Return the 64 MiB to the system at once: the long-running node needs less.
 		defer debug.FreeOSMemory()
 		secret = argon2.IDKey([]byte(s.password), p.Salt[:], p.Passes, p.MemoryKiB, p.Lanes, KeySize)
 	case Beside:

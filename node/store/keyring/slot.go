@@ -52,7 +52,7 @@ type wrap struct {
 	Box    [KeySize + chacha20poly1305.Overhead]byte
 }
 
-// about is what a wrap authenticates beside the key.
+// about is a wrap's additional authenticated data.
 type about struct {
 	_       struct{} `cbor:",toarray"`
 	Domain  string
@@ -157,7 +157,7 @@ func decode(raw []byte) (*block, error) {
 	return b, b.valid()
 }
 
-// valid bounds what a block says.
+// valid checks a block's fields against their limits.
 func (b *block) valid() error {
 	ordered := len(b.Wraps) == 1 || len(b.Wraps) == 2 && b.Wraps[0].Number < b.Wraps[1].Number
 	inside := b.Slot >= 1 && b.Slot <= SlotsMax && b.Slots&(1<<(b.Slot-1)) != 0

@@ -8,9 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// NewReaderAt is NewReader from any place on: src holds size bytes of what NewWriter
-// wrote. It gives the length of what was written, too. Only the chunks that are read
-// are authenticated, and that the stream ends where it should.
+// NewReaderAt is NewReader with random access; src holds size bytes written by NewWriter. It also returns the
+// plaintext's length. It authenticates only the chunks that are read, and the end of the stream.
 func NewReaderAt(src io.ReaderAt, size int64, keys keyring.Keys, purpose string) (io.ReaderAt, int64, error) {
 	r, plain, err := age.DecryptReaderAt(src, size, Own(keys, purpose))
 	if err != nil {

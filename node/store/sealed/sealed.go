@@ -46,8 +46,8 @@ func Seal(keys keyring.Keys, purpose string, plain []byte) ([]byte, error) {
 	return seal(keys, purposeBox, []byte{itemFormat}, purpose, plain)
 }
 
-// Open gives what Seal was given. Its error is node.Damaged: the item was changed,
-// belongs elsewhere, or is of another store.
+// Open decrypts an item encrypted by Seal. The error is node.Damaged if the item was modified, or has another purpose
+// or store.
 func Open(keys keyring.Keys, purpose string, item []byte) ([]byte, error) {
 	if len(item) < Overhead || item[0] != itemFormat {
 		return nil, damaged(errors.New("no sealed item of format 1"))
@@ -69,9 +69,8 @@ func NewWriter(dst io.Writer, keys keyring.Keys, purpose string, extra ...age.Re
 	return age.Encrypt(dst, append([]age.Recipient{Own(keys, purpose)}, extra...)...)
 }
 
-// NewReader decrypts what NewWriter wrote. No byte is given before it is
-// authenticated, and the end only if it is the writer's end. Errors are
-// node.Damaged but for those of src's file.
+// NewReader decrypts a stream written by NewWriter. It returns only authenticated bytes, and detects truncation. Errors
+// are node.Damaged, except for file errors from src.
 func NewReader(src io.Reader, keys keyring.Keys, purpose string) (io.Reader, error) {
 	return NewReaderFor(src, Own(keys, purpose))
 }
@@ -95,7 +94,7 @@ func (r reader) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// explain makes a sentence of a failure, unless it is the disk's.
+// explain turns an error into node.Damaged, unless it is a file error.
 func explain(err error) error {
 	var disk *fs.PathError
 	if errors.As(err, &disk) || node.CodeOf(err) == node.Damaged {
@@ -117,7 +116,7 @@ type OwnKey struct {
 	purpose string
 }
 
-// Own is the store's own key for a purpose.
+// Own returns a store's age recipient and identity for a purpose.
 func Own(keys keyring.Keys, purpose string) OwnKey { return OwnKey{keys, purpose} }
 
 func (o OwnKey) args() []string {
