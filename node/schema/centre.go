@@ -2,8 +2,8 @@ package schema
 
 import "fmt"
 
-// ForCentre returns what of a record may go to the centre: the fields that the pack marks, and
-// nothing of a record that is secret or that doesn't meet the pack's condition.
+// ForCentre returns the filled fields of a record that may be sent to the national centre: those that the pack marks,
+// and none if the record is secret or fails the pack's condition.
 func (c *Collection) ForCentre(values map[string]any) (fields []*Field) {
 	if c.IsSecret(values) || c.CentreWhen != nil && !c.CentreWhen.met(values) {
 		return nil

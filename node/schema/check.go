@@ -38,9 +38,8 @@ type Check struct {
 	pattern *regexp.Regexp
 }
 
-// Condition asks one thing of one field: that it has a value or has none (Set),
-// or that its value is one of some codes (In) or is there and is none of them
-// (NotIn).
+// Condition tests one field: whether it has a value (Set), has one of some codes (In), or has a value that is none of
+// them (NotIn).
 type Condition struct {
 	Field string   `yaml:"field"`
 	Set   *bool    `yaml:"set"`
@@ -48,7 +47,7 @@ type Condition struct {
 	NotIn []string `yaml:"not_in"`
 }
 
-// Flag says which check a record fails, in which fields.
+// Flag is a warning on a record: the check that it fails, and the fields concerned.
 type Flag struct {
 	Check   string
 	Message node.Text
@@ -57,16 +56,15 @@ type Flag struct {
 	Advisory bool
 }
 
-// Flags are the checks of severity flag that the record fails, and a change since it was signed. values is the
-// whole record as it is shown.
+// Flags returns a record's warnings: its failed checks of severity flag, and any change since it was signed. values is
+// the whole record as it is shown.
 func (c *Collection) Flags(values map[string]any) []Flag {
 	return append(c.failing(SeverityFlag, values), c.signatureFlags(values)...)
 }
 
-// Validate names what refuses a save. When creating, values is the whole record
-// and a required field must be there, unless the program generates it; when
-// changing, a key that is absent stands for a field that stays as it is, so pass
-// the merged values if checks of severity refuse are to see the whole record.
+// Validate returns the errors that prevent a save. When creating, values is the whole record, and required fields must
+// be present unless they are generated. When editing, an absent key means an unchanged field, so pass the merged values
+// if checks of severity refuse are to see the whole record.
 func (c *Collection) Validate(values map[string]any, creating bool) []node.FieldError {
 	var out []node.FieldError
 	for _, f := range c.Fields {

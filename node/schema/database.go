@@ -6,20 +6,20 @@ import (
 	"strings"
 )
 
-// Column is what a collection marks for a database: a field, or something that its figures rest on.
+// Column is a column of a collection's table in an external SQL database: a field, or a derived value that figures use.
 type Column struct {
 	Name  string // in lower case, as SQL reads a name without quotes
 	Type  Type
 	Value func(values map[string]any) any // in the type's Go form; nil: missing
 }
 
-// figureColumns are the names of formulas that a database may have too, with _ before them.
+// figureColumns are the derived values that can be exported: their names in formulas, prefixed with _.
 var figureColumns = map[string]Type{
 	"_received": Datetime, "_resolved": Datetime, "_due": Datetime, "_first_due": Datetime, "_extended": Datetime,
 	"_closed": Bool,
 }
 
-// DatabaseColumns are those of Database.
+// DatabaseColumns returns the columns that the collection's Database key names for export to SQL.
 func (c *Collection) DatabaseColumns() (columns []Column) {
 	for _, name := range c.Database {
 		if f, ok := c.Field(name); ok {

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// KeeperExtensions keeps the datetime field that says when a deadline was first extended.
+// KeeperExtensions is the KeptBy value of the datetime field that records when a deadline was first extended.
 const KeeperExtensions = "extensions"
 
 const dayMS = 24 * 60 * 60 * 1000

@@ -26,9 +26,8 @@ func (f *Field) Encode(v any) []byte {
 	return b
 }
 
-// Decode reads what Encode wrote. It judges the form only, so that a value
-// written under another version of the pack, with other codes or limits, is
-// still read; a form that is not the field's is an error.
+// Decode reads what Encode wrote. It checks only the value's type, so that a value written under another version of the
+// pack, with other codes or limits, is still read. A value of another type is an error.
 func (f *Field) Decode(b []byte) (any, error) {
 	var raw any
 	if err := wire.Unmarshal(b, len(b), &raw); err != nil {
@@ -85,8 +84,8 @@ func goForm(raw any) any {
 	return raw
 }
 
-// fits says whether v, not missing, has the form of the field's type. An empty
-// text or list has not: what is nothing is written as null.
+// fits reports whether a non-nil v has the Go form of the field's type. An empty text or list doesn't: it is written as
+// null.
 func (f *Field) fits(v any) bool {
 	switch f.Type {
 	case Text, Multiline, Code:

@@ -5,13 +5,13 @@ import (
 	"slices"
 )
 
-// What a record says of an attachment whose own name, type and content only marked machines can read.
+// The placeholder type and name of an encrypted attachment, whose real ones only marked machines can read.
 const (
 	EncryptedType = "application/vnd.vungxa.encrypted"
 	EncryptedName = "Tệp mã hóa"
 )
 
-// EncryptedMark begins the array that an encrypted value is.
+// EncryptedMark is the first element of the CBOR array that holds an encrypted value.
 const EncryptedMark = "vxr1"
 
 // IsEncrypted reports whether an encoded value is an encrypted one.

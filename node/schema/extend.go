@@ -18,7 +18,7 @@ const (
 	FirstProvinceField = 10000
 )
 
-// KeeperEntry keeps the datetime field in which the program notes when a record was first saved. Figures count the
+// KeeperEntry is the KeptBy value of the datetime field that records when a record was first saved. Figures count the
 // record from then on, unless the collection has kpi.received.
 const KeeperEntry = "entry"
 

@@ -5,8 +5,8 @@ import (
 	"time"
 )
 
-// Fact gives the moments that the figures are made of, in milliseconds since
-// the Unix epoch; nil where the field is missing or the collection names none.
+// Fact returns when a record was received, resolved and due, in Unix milliseconds, as the figures use them. Each is nil
+// if its field is empty or the collection has none, and due also while the office waits for the citizen.
 func (c *Collection) Fact(values map[string]any) (received, resolved, due *int64) {
 	if c.KPI == nil {
 		return nil, nil, nil
@@ -20,7 +20,7 @@ func (c *Collection) Fact(values map[string]any) (received, resolved, due *int64
 	return received, resolved, due
 }
 
-// Closed says whether the record is done by its status.
+// Closed reports whether the record's status is one that counts as finished.
 func (c *Collection) Closed(values map[string]any) bool {
 	status, _ := values[c.StatusField].(string)
 	return c.KPI != nil && slices.Contains(c.KPI.Closed, status)
@@ -42,7 +42,7 @@ func (c *Collection) EverOpen(values map[string]any) bool {
 	return !dropped && !isBook && !c.IsPrepared(values)
 }
 
-// Waiting says whether the office waits for the citizen.
+// Waiting reports whether a record's dates show that the office is waiting for the citizen.
 func (c *Collection) Waiting(values map[string]any) bool {
 	if c.KPI == nil {
 		return false
@@ -52,7 +52,7 @@ func (c *Collection) Waiting(values map[string]any) bool {
 	return since != nil && (until == nil || *until < *since)
 }
 
-// Pausing are the statuses in which the office waits for the citizen.
+// Pausing returns the statuses in which the office waits for the citizen.
 func (c *Collection) Pausing() (statuses []string) {
 	for _, m := range c.Moves {
 		if m.Clock == ClockPause {
@@ -62,13 +62,14 @@ func (c *Collection) Pausing() (statuses []string) {
 	return statuses
 }
 
-// Awaits is Waiting, or a status that says so where the day isn't known.
+// Awaits reports whether the office is waiting for the citizen, by the record's dates (see Waiting) or by its status.
 func (c *Collection) Awaits(values map[string]any) bool {
 	status, _ := values[c.StatusField].(string)
 	return c.Waiting(values) || slices.Contains(c.Pausing(), status)
 }
 
-// Moment is that of a datetime field, or the last of a day without an hour; nil where it is missing.
+// Moment returns a date or datetime field's value in Unix milliseconds, or nil if it is empty. For a day without an
+// hour that is its last millisecond.
 func (c *Collection) Moment(field string, values map[string]any) *int64 {
 	_, last := c.span(field, values)
 	return last

@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// FigureDefinition is a figure as a pack writes it (kpi/FORMAT.md). With Value it is worked
-// out from earlier figures; otherwise it counts records.
+// FigureDefinition is a figure (KPI) as a pack's YAML defines it; see kpi/FORMAT.md. With Value it is computed from
+// earlier figures; otherwise it counts records.
 type FigureDefinition struct {
 	ID    string    `yaml:"id"`
 	Of    []string  `yaml:"of"` // it is defined once for each of these collections, or AllRegisters
@@ -44,13 +44,13 @@ const AllRegisters = "all"
 // FillFigures fills a code list with the figures for which higher or lower is better.
 const FillFigures = "figures"
 
-// Figure is a definition made ready for one collection. Its ID and Label name the collection.
+// Figure is a FigureDefinition compiled for one collection. Its ID and Label include the collection.
 type Figure struct {
 	FigureDefinition
 	Name node.Text // the label without the collection
 	File string
 
-	Counted *Counted // nil if it is worked out
+	Counted *Counted // nil if it is computed from other figures
 	Measure *tally.Measure
 	Date    *Field // by which its records are found
 
@@ -61,7 +61,7 @@ type Figure struct {
 	Listed   *Figure // the one that Rows names, or itself
 }
 
-// FigureSet is figures that are shown together.
+// FigureSet is a group of figures that are shown together.
 type FigureSet struct {
 	ID         string        `yaml:"id"`
 	Label      node.Text     `yaml:"label"`

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 )
 
-// Counted is a collection as its figures read it.
+// Counted adapts a collection for the figures: it extracts the values that their formulas use from each record.
 type Counted struct {
 	tally.Register
 	Collection *Collection
@@ -18,7 +18,7 @@ type Counted struct {
 	readers    []func(Standing) formula.Value
 }
 
-// Standing is what a formula may know of a record.
+// Standing is the state of a record that formulas can read: its values, and whether it has warnings or conflicts.
 type Standing struct {
 	Values              map[string]any
 	Flagged, Conflicted bool
@@ -47,7 +47,7 @@ func (c *Counted) Row(scope string, s Standing) *tally.Row {
 	return row
 }
 
-// FieldFor finds a field by its own name or by the part that it plays.
+// FieldFor finds a field by its name or by its role, such as "received" or "status".
 func (c *Counted) FieldFor(name string) (*Field, bool) {
 	dates := cmp.Or(c.Collection.KPI, &KPIFields{})
 	parts := map[string]string{"received": dates.Received, "resolved": dates.Resolved, "due": dates.Due, "status": c.Collection.StatusField}

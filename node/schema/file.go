@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// File is what a record keeps of a scan or another file: where its content is found, and what
-// people call it. The Go form of a field of type Files is a list of Item.
+// File describes an attachment of a record: its content's hash, its size, type and name. A field of type Files holds a
+// list of the strings that [File.Item] returns.
 type File struct {
 	Hash [32]byte // SHA-256 of the content
 	Size int64    // in bytes
@@ -18,7 +18,7 @@ type File struct {
 	Name string
 }
 
-// Item is the file as one line of text.
+// Item encodes the file as one line of text, the form in which a field of type Files holds it.
 func (f File) Item() string {
 	return strings.Join([]string{hex.EncodeToString(f.Hash[:]), strconv.FormatInt(f.Size, 10), f.Type, f.Name}, " ")
 }
@@ -37,8 +37,8 @@ func ParseFile(item string) (f File, err error) {
 	return f, err
 }
 
-// pointed is a file as a log and the store have it. The first element is a reference of package
-// node/attach, by which the content follows the record and is kept for as long as it.
+// pointed is a File as it is encoded in logs and records. Its first element is a node/attach reference, which makes the
+// content replicate with the record and be kept as long as it.
 type pointed struct {
 	_         struct{} `cbor:",toarray"`
 	Reference []byte

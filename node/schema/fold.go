@@ -89,8 +89,8 @@ func Words(s string) []string {
 
 var ungrouped = strings.NewReplacer(" ", "", ".", "", "-", "", "(", "", ")", "")
 
-// Number is the one long number that a text is, as of a telephone or an identity card, however
-// its digits are grouped: 0902 222 222, +84 902 222 222, (0204) 3888 999, 001.203.004.567. Empty of other texts.
+// Number returns the digits of a text that is one long number, such as a telephone or identity number, however they are
+// grouped: 0902 222 222, +84 902 222 222, (0204) 3888 999, 001.203.004.567. For any other text it returns "".
 func Number(s string) string {
 	if from, abroad := strings.CutPrefix(strings.TrimSpace(s), "+84"); abroad {
 		s = "0" + from
@@ -102,8 +102,8 @@ func Number(s string) string {
 	return digits
 }
 
-// Tokens are the distinct words of the fields marked search, sorted, at most
-// MaxTokens of them.
+// Tokens returns the words under which a record is indexed: the distinct words of its searchable fields, sorted, at
+// most MaxTokens.
 func (c *Collection) Tokens(values map[string]any) []string {
 	seen := map[string]bool{}
 	for _, f := range c.Fields {

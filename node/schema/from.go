@@ -8,23 +8,23 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Who writes a collection or a field.
+// The sides that may write a collection or a field.
 const (
 	FromOffice   = "office"
 	FromProvince = "province"
 	FromBoth     = "both" // of a field only
 )
 
-// WrittenBy says whether a side makes and deletes the records of the collection.
+// WrittenBy reports whether a side (FromOffice or FromProvince) creates and deletes the collection's records.
 func (c *Collection) WrittenBy(side string) bool { return cmp.Or(c.From, FromOffice) == side }
 
-// FieldBy says whether a side writes a field.
+// FieldBy reports whether a side (FromOffice or FromProvince) may write a field.
 func (c *Collection) FieldBy(f *Field, side string) bool {
 	return f.From == FromBoth || cmp.Or(f.From, c.From, FromOffice) == side
 }
 
-// MayWrite refuses what the other side writes: its records, if they are made or deleted,
-// and its fields. Of a field that the pack doesn't know it says nothing.
+// MayWrite returns an error if a side (FromOffice or FromProvince) writes fields that belong to the other side, or,
+// with makes, creates or deletes its records. It ignores fields that the pack doesn't know.
 func (c *Collection) MayWrite(side string, makes bool, values map[string]any) error {
 	if makes && !c.WrittenBy(side) {
 		return c.othersWrite(side)

@@ -12,10 +12,9 @@ type ListItem struct {
 	Item Item
 }
 
-// WithItems is the pack with further items in its open code lists. An item with
-// a code that the list has already replaces that item; one for a list that is
-// unknown or closed is left out. The collections are shared with p: an open
-// list takes any code, so no value is read differently for it.
+// WithItems returns a copy of the pack with further items in its open code lists. An item replaces one with the same
+// code, and is ignored if its list is unknown or closed. The collections are shared with p: an open list accepts any
+// code, so no value is read differently.
 func (p *Pack) WithItems(items []ListItem) *Pack {
 	out := *p
 	out.CodeLists = maps.Clone(p.CodeLists)

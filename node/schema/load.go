@@ -33,14 +33,14 @@ type head struct {
 	UTCOffset string    `yaml:"utc_offset"`
 }
 
-// source is a file read: its content and where to say that a mistake stands.
+// source is a parsed file of a pack, with what is needed to report the position of a mistake.
 type source struct {
 	document
 	file    *yamlfile.File
 	overlay bool
 }
 
-// maxProblems is how many mistakes one error tells of.
+// maxProblems is how many mistakes one error lists.
 const maxProblems = 20
 
 // Load reads the pack in base and adds the collections and code lists of the
@@ -117,7 +117,7 @@ func readFile(fsys fs.FS, name string) (*source, error) {
 	return s, err
 }
 
-// join puts the documents together; what stands twice is a problem.
+// join merges the documents into a pack, and reports duplicates.
 func join(files []*source) (*Pack, []*yamlfile.Problem) {
 	p := &Pack{CodeLists: map[string]*CodeList{}}
 	var problems []*yamlfile.Problem

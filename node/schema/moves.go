@@ -7,13 +7,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Whose step a move is.
+// The values of Move.By, which restricts who may take a move.
 const (
 	ByHolder = "holder" // offered to nobody else while the record is assigned
 	ByLeader = "leader" // reserved for roles that oversee, where the office has such an officer
 )
 
-// The keepers of the fields that moves write.
+// The KeptBy values of the fields that moves write.
 const (
 	KeeperSteps    = "steps"    // the list of steps that were taken
 	KeeperRequests = "requests" // since when a request has waited, and the values that it holds
@@ -62,7 +62,7 @@ func (c *Collection) Pending(values map[string]any) (requests []*Field) {
 	return requests
 }
 
-// Held returns the values that a request holds, by the fields that they are meant for.
+// Held returns the values that a pending request proposes, keyed by the fields that they are meant for.
 func (c *Collection) Held(request string, values map[string]any) map[string]any {
 	held := map[string]any{}
 	for _, m := range c.Moves {

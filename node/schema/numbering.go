@@ -8,7 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// KeeperNumbering keeps the series of consecutive numbers, and the fields that tie a record to its series.
+// KeeperNumbering is the KeptBy value of the series of consecutive numbers, and of the fields that tie a record to its
+// series.
 const KeeperNumbering = "numbering"
 
 // Numbering names the fields of a register whose records get consecutive numbers, counted by the year.

@@ -13,8 +13,8 @@ import (
 // source before it.
 var officialCode = regexp.MustCompile(`(?:^|/)((?:[0-9]{3}\.[0-9]{2}\.[0-9]{2}\.)?[A-Z][0-9]{2}(?:\.[0-9]+)*-([0-9]{6}|[0-9]{8})-[0-9]{4,7})$`)
 
-// OfficialCode is the national system's code in a number that a source gives; "" if that is
-// none, as an office's own, whose first part are letters alone.
+// OfficialCode extracts the national portal's dossier code from an imported number. It returns "" if there is none, as
+// in an office's own number, which begins with letters only.
 func OfficialCode(number string) string {
 	if found := officialCode.FindStringSubmatch(number); found != nil {
 		return found[1]
@@ -22,8 +22,8 @@ func OfficialCode(number string) string {
 	return ""
 }
 
-// TypedOfficialCode is the code that somebody typed or pasted, whatever spaces, line breaks,
-// dashes and lower-case letters came with it; "" where it is none, or names no day.
+// TypedOfficialCode normalizes a national portal's dossier code that someone typed or pasted, ignoring spaces, line
+// breaks, dash variants and case. It returns "" if the text isn't such a code or has an invalid date.
 func TypedOfficialCode(typed string) string {
 	text := strings.Map(func(r rune) rune {
 		switch {

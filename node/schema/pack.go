@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Pack is a set of collections and code lists, loaded and found sound. It is
-// never changed after Load: readers need no lock.
+// Pack is a loaded and validated set of collections, code lists, roles and figures. It is immutable after Load, so
+// readers need no lock.
 type Pack struct {
 	ID      string
 	Version uint32 // goes up with every change; entries name it
@@ -33,20 +33,20 @@ type Pack struct {
 	SafeCopies []*Collection // at a province, the confidential collections, which Collections then lacks
 }
 
-// Right is what a role may do. One is enough for each route of the API.
+// Right is a permission that a role grants. Each route of the API requires one.
 type Right string
 
 // The rights.
 const (
 	Read    Right = "read"    // see records
-	Write   Right = "write"   // save records; the inbox, imports, sticks
+	Write   Right = "write"   // save records; use the inbox, imports and USB drives
 	Figures Right = "figures" // see figures, which name nobody
 	Manage  Right = "manage"  // officers, settings, keys, backup
 )
 
 var allRights = []Right{Read, Write, Figures, Manage}
 
-// Role is what an officer may be; who is several may do what any of them may.
+// Role is a named set of rights. An officer with several roles has the rights of all of them.
 type Role struct {
 	ID       string    `yaml:"id"`
 	Label    node.Text `yaml:"label"`
@@ -58,7 +58,7 @@ type Role struct {
 	Withholds []Right `yaml:"withholds"`
 }
 
-// RolesAt are the roles of a province's officers, or of a commune's.
+// RolesAt returns the roles for a province's officers, or for a commune's.
 func (p *Pack) RolesAt(province bool) (roles []*Role) {
 	for _, r := range p.Roles {
 		if r.Province == province {
@@ -68,7 +68,7 @@ func (p *Pack) RolesAt(province bool) (roles []*Role) {
 	return roles
 }
 
-// Rights are those of someone with these roles.
+// Rights returns the combined rights of the given roles.
 func (p *Pack) Rights(roles []string) (rights []Right) {
 	for _, right := range allRights {
 		if slices.ContainsFunc(p.Roles, func(r *Role) bool { return slices.Contains(roles, r.ID) && slices.Contains(r.Rights, right) }) {
@@ -78,7 +78,7 @@ func (p *Pack) Rights(roles []string) (rights []Right) {
 	return rights
 }
 
-// Day is a day of the calendar that isn't as its weekday: off, or worked in exchange.
+// Day is an exception in the working calendar: a weekday that is off, or a weekend day worked in exchange.
 type Day struct {
 	Day        string     `yaml:"day"` // "2006-01-02"
 	Work       bool       `yaml:"work"`
@@ -109,9 +109,8 @@ type Collection struct {
 	ID    string    `yaml:"id"`
 	Label node.Text `yaml:"label"`
 
-	// Names of fields with a part to play. CodeField, StatusField and KeyField
-	// may be empty. KeyField holds the natural key: the number that the record
-	// has at its source, by which an import recognises it; never a personal
+	// The names of the fields with special roles. CodeField, StatusField and KeyField may be empty. KeyField holds the
+	// natural key: the record's number in its source, by which an import recognises it. It is never a personal
 	// identifier.
 	TitleField  string `yaml:"title"`
 	CodeField   string `yaml:"code"`
@@ -136,17 +135,17 @@ type Collection struct {
 	KPI      *KPIFields `yaml:"kpi"` // nil: the collection has no figures
 
 	Place    string           `yaml:"place"`    // PlaceSettings, or a place of its own
-	KeptBy   string           `yaml:"kept_by"`  // the part of the program that alone writes it; empty: whoever may
+	KeptBy   string           `yaml:"kept_by"`  // the only part of the program that may write it; empty: no restriction
 	From     string           `yaml:"from"`     // who writes it: FromOffice, which "" means too, or FromProvince
 	Single   bool             `yaml:"single"`   // it has one record
-	Defaults []map[string]any `yaml:"defaults"` // what holds while it has no record
+	Defaults []map[string]any `yaml:"defaults"` // the rows that apply while it has no record
 
 	// Next lists the statuses that may follow each status; nil when no source
 	// for such a table is known, and then any status may follow any.
 	Next map[string][]string `yaml:"next"`
 
-	// Starts is the status of a new record of which an officer says none: it is received
-	// then. Empty: it stays without.
+	// Starts is the status of a new record for which the officer gives none; the record then counts as received. If it
+	// is empty, such a record has no status.
 	Starts string `yaml:"starts"`
 
 	Person *PersonFields `yaml:"person"` // nil: the records are about nobody
@@ -193,7 +192,7 @@ type Collection struct {
 	office *time.Location
 }
 
-// PlaceSettings is the place of what only who manages the office may write.
+// PlaceSettings is the Collection.Place of settings, which only those who manage the office may write.
 const PlaceSettings = "settings"
 
 // Sort orders a list by one field.
@@ -219,8 +218,7 @@ type KPIFields struct {
 	Closed []string `yaml:"closed"`
 	// Dropped are the closed statuses of work that ended without a result, each with a short word for lists.
 	Dropped map[string]node.Text `yaml:"dropped" json:",omitempty"`
-	// Waits and Complete are since when the office waits for the citizen and when that
-	// ended: meanwhile nothing is due.
+	// Waits and Complete hold when the office began and stopped waiting for the citizen. Nothing is due in between.
 	Waits    string `yaml:"waits"`
 	Complete string `yaml:"complete"`
 }
@@ -235,7 +233,7 @@ type PersonFields struct {
 	Born    string `yaml:"born"`
 }
 
-// ClockFields names the fields of which a due date is made, and where it is explained.
+// ClockFields names the fields from which a due date is computed, and those that explain the result.
 type ClockFields struct {
 	Procedure string `yaml:"procedure"` // the code of what is asked for
 	Elsewhere string `yaml:"elsewhere"` // when it came to the competent office, where reception was at another
@@ -244,8 +242,8 @@ type ClockFields struct {
 	First     string `yaml:"first"`     // the due moment before it was extended
 }
 
-// CopiesFields names the fields of certified copies, which are taken down one after the
-// other on a page of their own. A book of signatures or transactions has no Pages and no Copies.
+// CopiesFields names the fields of a register of certified copies, which are entered one after another on a page of
+// their own. A register of signatures or transactions has no Pages and no Copies.
 type CopiesFields struct {
 	Name    string `yaml:"name"`    // who asks for them
 	Paper   string `yaml:"paper"`   // what is copied
@@ -258,8 +256,8 @@ type CopiesFields struct {
 	Note    string `yaml:"note"`
 }
 
-// Move is a step that an officer takes with one button: another status, and what has to
-// be said with it.
+// Move is a workflow transition that an officer takes with one button: the new status, and the fields to fill in with
+// it.
 type Move struct {
 	ID     string    `yaml:"id"`
 	Label  node.Text `yaml:"label"`
@@ -267,11 +265,11 @@ type Move struct {
 	To     string    `yaml:"to"`   // "": the status stays
 	Asks   []string  `yaml:"asks"`
 	Offers []string  `yaml:"offers"` // may be left out
-	Sets   []string  `yaml:"sets"`   // moments that are now, unless they are said
+	Sets   []string  `yaml:"sets"`   // datetime fields that default to now
 	Clock  string    `yaml:"clock"`  // what it does to the due date: one of the following, or nothing
 	Slip   string    `yaml:"slip"`   // the form that is printed with it
 
-	Takes    bool       `yaml:"takes"`    // who takes it holds the record, unless somebody does
+	Takes    bool       `yaml:"takes"`    // the officer who takes it is assigned the record, if nobody is
 	Approves bool       `yaml:"approves"` // only for who gave the work, the department's head and leaders
 	When     *Condition `yaml:"when"`     // a save that meets it takes the move by itself
 
@@ -296,13 +294,13 @@ const (
 	ClockExtend = "extend" // only once for a collection with a Clock
 )
 
-// Who keeps the slips that were printed, and the files of a record.
+// The KeptBy values of the fields that hold a record's printed slips and its attachments.
 const (
 	KeeperSlips = "slips"
 	KeeperFiles = "files"
 )
 
-// Kept finds the field that a part of the program keeps.
+// Kept returns the first field whose KeptBy is by, that is, which that part of the program maintains.
 func (c *Collection) Kept(by string) (*Field, bool) {
 	for _, f := range c.Fields {
 		if f.KeptBy == by {
@@ -324,7 +322,7 @@ func (c *Collection) FieldByID(id uint32) (*Field, bool) {
 	return f, ok
 }
 
-// Type is what may stand in a field.
+// Type is a field's data type.
 type Type string
 
 // The types; the comment gives the Go form of a value that is not missing.
@@ -342,14 +340,14 @@ const (
 	Files     Type = "files"     // []string: each the Item of a File
 )
 
-// Confidence is how well a statement is founded: V read in a primary text,
-// S from a secondary source, ? looked for and not found. Empty: our own.
+// Confidence says how well a definition in a pack is sourced: V is verified in a primary text, S comes from a secondary
+// source, and ? was looked for and not found. Empty means that it is the project's own.
 type Confidence string
 
-// FormTime is a text that says an hour of the day, as "07:30".
+// FormTime is the Field.Form of a text that holds a time of day, such as "07:30".
 const FormTime = "time"
 
-// FormHours is an integer that counts working hours, from 0 to MaxHours.
+// FormHours is the Field.Form of an integer that counts working hours, from 0 to MaxHours.
 const (
 	FormHours = "hours"
 	MaxHours  = 1000
@@ -357,23 +355,22 @@ const (
 
 // Merge kinds, fixed for ever per field.
 const (
-	KindAssign = "assign" // one value; writes that don't know each other stand side by side
+	KindAssign = "assign" // one value; concurrent writes are kept side by side
 	KindSet    = "set"    // a list whose items are added and removed one by one; adding wins
 )
 
-// Policies are ways of reading the writes that stand in a field of kind assign. A
-// pack may change them.
+// Policies decide which of the concurrent writes to a field of kind assign is shown. A pack may change them.
 const (
 	PolicyLWW    = "lww"    // the newest by its effective time is shown
-	PolicyReview = "review" // so it is, and writes that differ wait for a person
+	PolicyReview = "review" // like lww, and differing writes need a person's review
 	PolicyMax    = "max"    // the largest is shown
 	PolicyMin    = "min"    // the smallest is shown
-	PolicySerial = "serial" // the earliest stands: what was printed never changes; more is a conflict
+	PolicySerial = "serial" // the earliest wins, as printed numbers never change; others conflict
 	PolicyState  = "state"  // a step of a workflow: confirmed before provisional
 )
 
-// What the program fills a code with: a temporary one, or a number of the office where the
-// machine has a digit for them, counted by the day or, as in a register, by the year.
+// The values of Field.Generated: a temporary code, or an office number counted by the day or by the year. A machine
+// issues numbers only if it has a digit for them.
 const (
 	GeneratedTemporary = "temporary"
 	GeneratedNumber    = "number"
@@ -440,7 +437,7 @@ type Field struct {
 	codes *CodeList // of List; nil without one
 }
 
-// Reading is how the writes that stand in the field are read.
+// Reading returns the crdt policy that resolves the field's concurrent writes.
 func (f *Field) Reading() crdt.Policy {
 	switch f.Policy {
 	case PolicyReview:
@@ -457,9 +454,8 @@ func (f *Field) Reading() crdt.Policy {
 	return crdt.LWW
 }
 
-// Compare orders two encoded values for the policies max and min: by the field's
-// order, and a missing value, or one of another form, is never the one that is
-// shown while there is another.
+// Compare orders two encoded values for the policies max and min, by the field's sort order. A missing or undecodable
+// value always loses to a valid one.
 func (f *Field) Compare(a, b []byte) int {
 	va, errA := f.Decode(a)
 	vb, errB := f.Decode(b)
@@ -480,10 +476,10 @@ func (f *Field) Compare(a, b []byte) int {
 	return bytes.Compare(f.SortKey(va), f.SortKey(vb))
 }
 
-// Review says whether differing writes of the field wait for a person.
+// Review reports whether differing concurrent writes to the field need a person's review.
 func (f *Field) Review() bool { return f.Policy == PolicyReview || f.Policy == PolicySerial }
 
-// Numbered says whether the office's numbers stand in the field.
+// Numbered reports whether the field holds a generated office number.
 func (f *Field) Numbered() bool {
 	return f.Generated == GeneratedNumber || f.Generated == GeneratedYearly
 }
@@ -517,9 +513,8 @@ const (
 	FillRegisters = "registers"
 )
 
-// Item is one code. From and To are the first and last day of its use
-// ("2006-01-02"), empty where unknown: they inform, since an old record keeps
-// the code that it was given.
+// Item is one code of a code list. From and To are its first and last day of use ("2006-01-02"), or empty if unknown.
+// They are only informative, since an old record keeps its code.
 type Item struct {
 	Code       string     `yaml:"code"`
 	Label      node.Text  `yaml:"label"`
@@ -550,7 +545,7 @@ func (l *CodeList) Item(code string) (Item, bool) {
 	return Item{}, false
 }
 
-// OtherHeadings returns the list that Also points to, if any.
+// OtherHeadings returns the further column headings by which an import recognises the field; see Field.Also.
 func (f *Field) OtherHeadings() []string {
 	if f.Also == nil {
 		return nil

@@ -27,13 +27,14 @@ type Privacy struct {
 	Confidence Confidence `yaml:"confidence"`
 }
 
-// When an order to erase is refused.
+// The values of Privacy.Keep, which say when an erasure order is refused.
 const (
 	KeepForever   = "forever"
 	KeepWhileOpen = "while_open"
 )
 
-// KeeperErasures keeps the integer field in which an erasure notes how many files a record had, for the figures.
+// KeeperErasures is the KeptBy value of the integer field in which an erasure records how many files a record had, for
+// the figures.
 const KeeperErasures = "erasures"
 
 // personalKeepers keep fields that quote a record's values, or from which those could be guessed.

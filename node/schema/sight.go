@@ -20,8 +20,9 @@ func (c *Collection) IsSecret(values map[string]any) bool {
 		slices.ContainsFunc(s.When, func(q Condition) bool { return q.met(values) }))
 }
 
-// Tag says whose a record is: a letter and a folded name. The search index stores tags, so
-// lists and single records are judged by the same rule.
+// Tag links a record to an officer, department, hamlet or field of work, for access control and work lists. It is a
+// letter for its kind and a folded name. The search index stores tags, so lists and single records follow the same
+// rule.
 type Tag string
 
 // The kinds of tag.
@@ -69,13 +70,13 @@ type Viewer struct {
 	SeesResidents bool // she has the right to the confidential collections
 }
 
-// Held returns the tags of what is given to the viewer.
+// Held returns the tags of the records that are assigned to the viewer.
 func (v *Viewer) Held() []Tag { return tagHolder.of(v.Names) }
 
-// Named returns the tags of what the viewer holds, has given or helps with.
+// Named returns the tags of the records that the viewer is assigned, has assigned or helps with.
 func (v *Viewer) Named() []Tag { return append(v.Held(), tagNamed.of(v.Names)...) }
 
-// Concerned is Named with all that belongs to some departments and hamlets.
+// Concerned returns the tags of Named, plus those of some departments and hamlets.
 func (v *Viewer) Concerned(departments, hamlets []string) []Tag {
 	return slices.Concat(v.Named(), tagDepartment.of(departments), tagHamlet.of(hamlets))
 }

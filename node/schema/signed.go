@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// KeeperSignature keeps the text field with the fingerprint of what was signed.
+// KeeperSignature is the KeptBy value of the text field that holds the fingerprint of what was signed.
 const KeeperSignature = "signature"
 
 // The checks that flag a record whose signed fields differ from its fingerprint.

@@ -28,10 +28,9 @@ const (
 	maxMillis = 253402300799999
 )
 
-// Parse makes a value of v, which is as encoding/json gives it (string, bool,
-// float64 or json.Number, []any, nil) or already of the Go form. The error says
-// what is wanted and what to do; it does not repeat the value, which could be
-// personal.
+// Parse validates an input and converts it to the field's Go form. v is a value from encoding/json (string, bool,
+// float64, json.Number, []any or nil) or already has the Go form. The error says what is expected and what to do. It
+// doesn't repeat the value, which could be personal.
 func (f *Field) Parse(v any) (any, *node.FieldError) {
 	if v == nil {
 		return nil, nil
@@ -67,7 +66,7 @@ func (f *Field) fault(vi, en string, args ...any) *node.FieldError {
 	return &node.FieldError{Field: f.Name, Message: node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}}
 }
 
-// parseText cleans s as text is cleaned and holds it to the field's limit.
+// parseText normalizes a text and checks it against the field's limit.
 func (f *Field) parseText(s string) (string, *node.FieldError) {
 	if !utf8.ValidString(s) {
 		return "", f.fault("không phải chữ UTF-8; hãy nhập lại bằng bộ gõ Unicode", "not UTF-8 text; type it again with a Unicode keyboard")
@@ -135,7 +134,7 @@ func (f *Field) parseCode(s string) *node.FieldError {
 		f.codes.Label.EN, f.codes.some(func(t node.Text) string { return t.EN }))
 }
 
-// some are the first items of a list, for a message.
+// some lists the first items of a code list, for a message.
 func (l *CodeList) some(label func(node.Text) string) string {
 	const shown = 12
 	var out []string
@@ -250,8 +249,8 @@ func day(s string) (time.Time, bool) {
 	return t, err == nil && t.Year() >= 1
 }
 
-// Present gives the value its form in JSON: a datetime as UTC text with
-// milliseconds only where there are any, everything else as it is.
+// Present converts a value to its JSON form: a datetime becomes UTC text, with milliseconds only if they aren't zero,
+// and everything else is unchanged.
 func (f *Field) Present(v any) any {
 	ms, ok := v.(int64)
 	if !ok || f.Type != Datetime {

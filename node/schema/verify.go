@@ -25,7 +25,7 @@ type verifier struct {
 	problems []*yamlfile.Problem
 }
 
-// verify holds the joined pack to every rule of FORMAT.md.
+// verify checks the joined pack against every rule of FORMAT.md.
 func verify(p *Pack, files []*source) []*yamlfile.Problem {
 	var problems []*yamlfile.Problem
 	seen := map[string]bool{}
@@ -155,7 +155,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.defaults(key, c, fields)
 }
 
-// defaults holds the rows that the pack gives to what may stand in the fields.
+// defaults validates a collection's default rows against its fields.
 func (v *verifier) defaults(key string, c *Collection, fields map[string]*Field) {
 	for i, row := range c.Defaults {
 		for name, value := range row {
@@ -175,8 +175,7 @@ func (v *verifier) defaults(key string, c *Collection, fields map[string]*Field)
 	}
 }
 
-// officerRoles are what officers may be. Who saves a record sees it, so no role writes
-// without reading.
+// officerRoles checks the roles. Saving a record shows it, so no role may write without reading.
 func (v *verifier) officerRoles() {
 	seen := map[string]bool{}
 	for i, r := range v.src.Roles {
@@ -220,7 +219,7 @@ func (v *verifier) named(fields map[string]*Field, name, key string, types ...Ty
 	v.want(len(types) == 0 || slices.Contains(types, f.Type), key, "the field %s is a %s; want one of %v", name, f.Type, types)
 }
 
-// roles are the fields with a part to play.
+// roles checks the keys that give fields special roles.
 func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 	v.named(fields, c.TitleField, key+".title", Text, Multiline, Code)
 	optional := func(name, part string, types ...Type) { v.optional(fields, name, key+"."+part, types...) }
@@ -291,7 +290,7 @@ func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 	}
 }
 
-// sections hold each field once: a field in none can't be reached on the form.
+// sections checks that each field is in exactly one section; otherwise the form wouldn't show it.
 func (v *verifier) sections(key string, c *Collection, fields map[string]*Field) {
 	v.want(len(c.Sections) > 0, key+".sections", "a form has at least one section")
 	placed := map[string]bool{}

@@ -63,7 +63,7 @@ var policyTypes = map[string][]Type{
 	PolicySerial: {Text}, PolicyState: {Code},
 }
 
-// fieldMerge holds kind and policy to each other and to the type.
+// fieldMerge checks that a field's kind, policy and type are compatible.
 func (v *verifier) fieldMerge(key string, f *Field) {
 	v.want(f.Kind == "" || f.Kind == KindAssign || f.Kind == KindSet, key+".kind", "want %s or %s, not %q", KindAssign, KindSet, f.Kind)
 	v.want(f.Type != Files || f.Kind == KindSet && f.KeptBy == KeeperFiles, key+".type", "files are a set that the program keeps; say kind: set and kept_by: files")
@@ -88,7 +88,7 @@ func (v *verifier) fieldList(key string, f *Field) {
 	}
 }
 
-// fieldUse holds what the field is used for to what its type can do.
+// fieldUse checks that a field's type supports its options.
 func (v *verifier) fieldUse(key string, f *Field) {
 	is := func(types ...Type) bool { return slices.Contains(types, f.Type) }
 	v.want(f.Max == 0 || is(textTypes...), key+".max", "a %s has no length; delete this key", f.Type)

@@ -7,8 +7,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// WorkFields names the fields of a register whose records are given to somebody. Any may be
-// empty. Who holds a record is Collection.AssignedField.
+// WorkFields names the fields of a register whose records are assigned to officers. Any may be empty. The assignee is
+// in Collection.AssignedField.
 type WorkFields struct {
 	Department string   `yaml:"department"`
 	Hamlet     string   `yaml:"hamlet"`
@@ -109,7 +109,7 @@ func (c *Collection) Done(values map[string]any) bool {
 	return resolved != nil || c.Closed(values)
 }
 
-// Backlink is a link as its origin sees it.
+// Backlink is a field, with its collection, that links to another collection.
 type Backlink struct {
 	Collection *Collection
 	Field      *Field

@@ -40,7 +40,7 @@ func (p *Problem) Error() string {
 	return at.String() + ": " + p.What
 }
 
-// File is a file that was read, for telling where a key of it stands.
+// File is a parsed YAML file, which can report the line of a key.
 type File struct {
 	Name string
 	root *ast.File
@@ -133,8 +133,8 @@ func problem(name string, err error) error {
 	return p
 }
 
-// Problem is a mistake at key, written as collections[0].fields[3].list. Its
-// line is that of the key, or of the nearest thing around it that is there.
+// Problem returns a mistake at a key such as collections[0].fields[3].list. Its line is that of the key, or of the
+// nearest enclosing key that exists.
 func (f *File) Problem(key, format string, args ...any) *Problem {
 	return &Problem{File: f.Name, Line: f.line(key), Key: key, What: fmt.Sprintf(format, args...)}
 }
