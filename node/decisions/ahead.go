@@ -10,16 +10,16 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// localAhead is the kind of the items that name records with a claim further in the
-// future than is believed: scope, ms and place, so that the checkpoint which makes
-// it believable finds them.
+// localAhead is the kind of the local items that mark records with a timestamp too far in the future to be trusted.
+// They are named by scope, time and record key, so that the checkpoint that makes the time plausible finds them.
 const localAhead = "ahead"
 
 func aheadName(scope crdt.Scope, ms int64, place []byte) string {
 	return fmt.Sprintf("%s/%016x/%s", scope, ms, place)
 }
 
-// NoteClaims notes a record if a claim of it lies too far ahead.
+// NoteClaims marks a record that has a timestamp too far ahead of the newest checkpoint, so that a later checkpoint
+// rereads it.
 func (a Authorities) NoteClaims(tx *store.Tx, r *crdt.Record) error {
 	said := a[r.Scope]
 	if said == nil {
@@ -52,16 +52,15 @@ func aheadUntil(tx *store.Tx, scope crdt.Scope, ms int64, places map[string]bool
 	})
 }
 
-// localCited is the kind of the items that name records of which an entry cites a
-// checkpoint that wasn't held when it came: scope, cite and place. What it says
-// counts from that checkpoint on.
+// localCited is the kind of the local items that mark records written by an entry that cites a checkpoint not yet
+// stored. They are named by scope, checkpoint and record key. The citation counts once that checkpoint arrives.
 const localCited = "cited"
 
 func citedName(c crdt.Cite, scope crdt.Scope, place string) string {
 	return fmt.Sprintf("%s/%016x/%016x/%s", scope, c.Epoch, c.Index, place)
 }
 
-// NoteCite notes a record that an entry wrote, if the checkpoint cited isn't held.
+// NoteCite marks a record for rereading if the entry that wrote it cites a checkpoint that hasn't arrived yet.
 func (a Authorities) NoteCite(tx *store.Tx, entry *crdt.Entry, name ledger.RecordName) error {
 	var newest crdt.Cite
 	if said := a[entry.Log.Scope]; said != nil {
@@ -74,7 +73,7 @@ func (a Authorities) NoteCite(tx *store.Tx, entry *crdt.Entry, name ledger.Recor
 	return tx.PutLocal(localCited, citedName(entry.Cites, entry.Log.Scope, place), []byte{})
 }
 
-// Citing adds the places of the records that wait for a checkpoint.
+// Citing adds to places the keys of the records that NoteCite has marked as waiting for a checkpoint.
 func Citing(tx *store.Tx, at crdt.Cite, scope crdt.Scope, places map[string]bool) error {
 	prefix := citedName(at, scope, "")
 	return tx.Locals(localCited, func(name string, _ []byte) error {
@@ -85,7 +84,7 @@ func Citing(tx *store.Tx, at crdt.Cite, scope crdt.Scope, places map[string]bool
 	})
 }
 
-// DropCite forgets that the record at a place waited for a checkpoint.
+// DropCite removes a record's mark of waiting for a checkpoint; see NoteCite.
 func DropCite(tx *store.Tx, c *crdt.Checkpoint, place []byte) error {
 	return tx.DeleteLocal(localCited, citedName(c.At, c.Scope, string(place)))
 }

@@ -19,7 +19,7 @@ const (
 	localFlip       = "flip"
 )
 
-// Name is what the items of a checkpoint are called. Names sort in the order of the chain.
+// Name returns the name under which a checkpoint's local items are stored. Names sort in chain order.
 func Name(c *crdt.Checkpoint) string {
 	return fmt.Sprintf("%s/%016x/%016x", c.Scope, c.At.Epoch, c.At.Index)
 }
@@ -53,12 +53,12 @@ func Keep(tx *store.Tx, c *crdt.Checkpoint, hash crdt.Hash, signed []byte) error
 	return PutSigned(tx, c, signed)
 }
 
-// Progress notes up to which place records were reread under a pending checkpoint.
+// Progress records the key of the last record that was reread under a pending checkpoint, to resume after a crash.
 func Progress(tx *store.Tx, c *crdt.Checkpoint, place []byte) error {
 	return tx.PutLocal(localFlip, Name(c), place)
 }
 
-// Obeyed lets a pending checkpoint count; now is Current with it.
+// Obeyed puts a pending checkpoint into effect. now must be Current with that checkpoint added.
 func (d *Book) Obeyed(c *crdt.Checkpoint, now Authorities) error {
 	err := d.Store.Update(func(tx *store.Tx) error {
 		if err := tx.DeleteLocal(localFlip, string(c.Scope)); err != nil { // see marked
@@ -72,13 +72,13 @@ func (d *Book) Obeyed(c *crdt.Checkpoint, now Authorities) error {
 	return err
 }
 
-// Pending is a checkpoint that is kept and doesn't count yet.
+// Pending is a checkpoint that is stored but not yet in effect.
 type Pending struct {
 	Kept
 	From []byte // records past this place are still to be reread
 }
 
-// Pending lists such checkpoints in their order.
+// Pending returns the checkpoints that are stored but not yet in effect, in order.
 func (d *Book) Pending() (all []Pending, err error) {
 	err = d.Store.View(func(tx *store.Tx) error {
 		marks, err := marked(tx)
@@ -129,7 +129,7 @@ func lastOf(tx *store.Tx, scope crdt.Scope) (last string, err error) {
 	return last, err
 }
 
-// Load reads the checkpoints that were obeyed, and says whether others are pending.
+// Load reads the checkpoints that are in effect, and reports whether others are pending.
 func (d *Book) Load() (pending bool, err error) {
 	now := Authorities{}
 	err = d.Store.View(func(tx *store.Tx) error {

@@ -13,15 +13,15 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Book is the checkpoints of one store. Load it before use.
+// Book holds the province's checkpoints that are in one store. Call Load before use.
 type Book struct {
 	Store *store.Store
 
 	current atomic.Pointer[Authorities]
 }
 
-// Authorities is what the checkpoints say, by scope. A missing scope gives nil, which reads as
-// having heard none. It is never changed: the next checkpoint makes another.
+// Authorities is the accumulated state of the checkpoints, by scope. A missing scope gives nil, which acts as having no
+// checkpoints. It is immutable: each checkpoint produces a new value.
 type Authorities map[crdt.Scope]*crdt.Authority
 
 // With returns a with one more checkpoint.
@@ -39,7 +39,7 @@ func (a Authorities) With(c *crdt.Checkpoint, hash crdt.Hash) (Authorities, erro
 	return all, nil
 }
 
-// Current is what the checkpoints say that have been obeyed.
+// Current returns the state of the checkpoints that are in effect.
 func (d *Book) Current() Authorities {
 	if a := d.current.Load(); a != nil {
 		return *a
@@ -47,6 +47,5 @@ func (d *Book) Current() Authorities {
 	return nil
 }
 
-// Authority is what the checkpoints held of a scope say; nil where none is. It is
-// not to be changed.
+// Authority returns the state of a scope's checkpoints, or nil if it has none. The caller must not modify it.
 func (d *Book) Authority(scope crdt.Scope) *crdt.Authority { return d.Current()[scope] }

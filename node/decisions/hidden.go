@@ -4,15 +4,14 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// HiddenWrite is a write that a cut or a ruling hides, and where it stands.
+// HiddenWrite is a write that a revocation or a ruling hides, with its field and set element.
 type HiddenWrite struct {
 	crdt.Hidden
 	Field uint32
 	Elem  string
 }
 
-// Hidden are the writes that stand in a record, since nothing has replaced them, and
-// aren't shown.
+// Hidden returns a record's current writes that the checkpoints hide.
 func Hidden(r *crdt.Record, under Authorities) (all []HiddenWrite) {
 	a := under[r.Scope]
 	if a == nil {

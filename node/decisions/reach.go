@@ -10,12 +10,12 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Portion is how many records one transaction reads anew.
+// Portion is how many records one transaction rereads under a new checkpoint.
 const Portion = crdt.MaxRecords
 
-// Reached gives the next places past one of the records that a checkpoint may
-// change. The first checkpoint of a scope may change any, as from then on a claim far
-// in the future isn't believed, and so may one by which others go void.
+// Reached returns a function that pages through the keys of the records that a checkpoint may affect. A scope's first
+// checkpoint may affect any record, because timestamps far in the future are distrusted from then on. So may one that
+// voids other checkpoints.
 func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reach) (next func(after []byte) ([][]byte, error), err error) {
 	var all []string
 	listed := true
@@ -67,8 +67,8 @@ func (d *Book) written(tx *store.Tx, scope crdt.Scope) (all []string, listed boo
 	return slices.Sorted(maps.Keys(places)), true, err
 }
 
-// MayChange says whether a record may read differently: something of it is cut or
-// ruled on, or the time of one of several values has become known.
+// MayChange reports whether a checkpoint may change how a record reads: it revokes or rules on one of its writes, or
+// fixes the time of one of several values.
 func MayChange(r *crdt.Record, c *crdt.Checkpoint, reach crdt.Reach) bool {
 	hides := len(c.Cuts)+len(c.Verdicts) > 0
 	may := false
@@ -105,7 +105,7 @@ func reached(tx *store.Tx, scope crdt.Scope, reach crdt.Reach) ([]string, error)
 			return nil, err
 		}
 	}
-	for _, r := range reach.Writes { // of a log that was cut, nothing may be held
+	for _, r := range reach.Writes { // a revoked log may have no entries here
 		if err := waiting(tx, r.Log, places); err != nil {
 			return nil, err
 		}
@@ -121,8 +121,8 @@ func reached(tx *store.Tx, scope crdt.Scope, reach crdt.Reach) ([]string, error)
 	return slices.Sorted(maps.Keys(places)), nil
 }
 
-// ranges is what of a log a checkpoint reaches: all of it, where the subject of a
-// cut may have written anywhere.
+// ranges returns the parts of a log that a checkpoint affects: all of it, if a revoked subject may have written
+// anywhere.
 func ranges(l store.Log, reach crdt.Reach) []crdt.Range {
 	for _, s := range reach.Subjects {
 		if s.Kind != crdt.SubjectDevice || s.Device == l.ID.Device {

@@ -12,10 +12,9 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Kinds of local items that were given to this node by others: the certificates of hub
-// groups, by their hash; who has signed a checkpoint, by its name (Name), so that
-// it can be passed on; and, by its name and hash, a signed chain that ends in a checkpoint
-// which contradicts those held: the evidence that a hub has said two things.
+// Kinds of local items received from other nodes. KindGroup holds a hub group's certificate, by its hash. KindSigned
+// holds a checkpoint's signatures, by [Name], so that it can be passed on. KindTwoFaced holds, by name and hash, a
+// signed chain that contradicts the stored checkpoints, as evidence that the hub has equivocated.
 const (
 	KindGroup    = "group"
 	KindSigned   = "checkpointsigned"
@@ -28,12 +27,12 @@ type storedSignatures struct {
 	Signatures []identity.MemberSignature
 }
 
-// Signatures encodes who has signed the last checkpoint of a chain.
+// Signatures encodes the signatures of a chain's last checkpoint, for storing.
 func Signatures(c *identity.Chain) ([]byte, error) {
 	return wire.Marshal(storedSignatures{Epoch: c.Epoch, Signatures: c.Signatures})
 }
 
-// PutSigned keeps who has signed a checkpoint that is held; nil: nothing.
+// PutSigned stores a checkpoint's encoded signatures. It does nothing if signed is nil.
 func PutSigned(tx *store.Tx, c *crdt.Checkpoint, signed []byte) error {
 	if signed == nil {
 		return nil
@@ -41,7 +40,7 @@ func PutSigned(tx *store.Tx, c *crdt.Checkpoint, signed []byte) error {
 	return tx.PutLocal(KindSigned, Name(c), signed)
 }
 
-// Newest names the newest checkpoint that is held of a scope; zero: none.
+// Newest returns the position and hash of a scope's newest checkpoint, or zero if there is none.
 func (d *Book) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	a := d.Authority(scope)
 	if a == nil {
@@ -59,8 +58,8 @@ func (d *Book) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	return c, err
 }
 
-// Chain gives the checkpoints of a scope after one that somebody holds, signed by most of
-// a group, in at most so many bytes; nil: there are none. It looks at no more than it may give.
+// Chain returns a scope's checkpoints after the one that a peer has, signed by a majority of the group and at most most
+// bytes long, or nil if there are none. It reads no more than it may return.
 func (d *Book) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
 	a := d.Authority(scope)
 	if a == nil {
@@ -107,11 +106,11 @@ func signedBy(tx *store.Tx, c *crdt.Checkpoint) (by storedSignatures, err error)
 	return by, err
 }
 
-// MaxTwoFaced is how many such chains are kept of a scope: the first ones prove it.
+// MaxTwoFaced is how many contradicting chains are kept for a scope. The first ones are proof enough.
 const MaxTwoFaced = 16
 
-// KeepTwoFaced keeps what contradicts the checkpoints that are held, from the one that
-// does up to the one that is signed.
+// KeepTwoFaced stores a chain that contradicts the stored checkpoints as evidence, from the contradicting checkpoint at
+// index from to the signed one.
 func (d *Book) KeepTwoFaced(b reconcile.Believe, from int) error {
 	last := len(b.Checkpoints) - 1
 	c := b.Checkpoints[last]

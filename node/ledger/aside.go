@@ -10,19 +10,19 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// KindGivenUp is the kind of the items that keep entries aside.
+// KindGivenUp is the kind of the local items that store an [Aside].
 const KindGivenUp = "givenup"
 
-// Aside is an entry of a history that doesn't stand.
+// Aside is an entry from the losing side of a forked log, kept so that its author can save it again.
 type Aside struct {
 	_     struct{}  `cbor:",toarray"`
 	Log   storedLog // under which it was written
 	Scope string
 	Seq   uint64
-	After uint64    // the last entry before that history left the one that stands
-	First crdt.Hash // of the one after it, which names the history
-	Entry []byte    // in its carried form; empty: it was saved again
-	Into  []byte    // where that was, as wire.EncodePositions gives it
+	After uint64    // the last entry that both histories share
+	First crdt.Hash // the hash of the next entry, which identifies the losing history
+	Entry []byte    // in wire encoding; empty once it has been saved again
+	Into  []byte    // where it was saved again, encoded by wire.EncodePositions
 	Cite  [2]uint64 // epoch and index of the checkpoint that it cites, or inherits
 	AtMS  int64     // when it was put aside
 }
@@ -30,7 +30,7 @@ type Aside struct {
 // LogID is the log that the entry was written in.
 func (a *Aside) LogID() crdt.LogID { return a.Log.in(a.Scope) }
 
-// SavedAt is where an entry was saved again; zero: nowhere yet.
+// SavedAt returns the position at which the entry was saved again, or zero if it hasn't been.
 func (a *Aside) SavedAt() (p crdt.Pos) {
 	if at, err := wire.DecodePositions(a.Into); err == nil && len(at) == 1 {
 		p = at[0]
@@ -38,10 +38,10 @@ func (a *Aside) SavedAt() (p crdt.Pos) {
 	return p
 }
 
-// Name is what the item is called. EachAside goes in the order of names.
+// Name returns the name of the local item that stores a. EachAside iterates in the order of names.
 func (a *Aside) Name() string { return fmt.Sprintf("%v/%x/%016x", a.LogID(), a.First[:4], a.Seq) }
 
-// Put stores the entry aside.
+// Put stores the set-aside entry as a local item.
 func (a *Aside) Put(tx *store.Tx) error {
 	b, err := wire.Marshal(a)
 	if err != nil {
@@ -50,7 +50,7 @@ func (a *Aside) Put(tx *store.Tx) error {
 	return tx.PutLocal(KindGivenUp, a.Name(), b)
 }
 
-// EachAside calls f with what is kept aside.
+// EachAside calls f with every entry that a fork has set aside.
 func EachAside(tx *store.Tx, f func(*Aside) error) error {
 	return tx.Locals(KindGivenUp, func(name string, b []byte) error {
 		a := &Aside{}
@@ -70,8 +70,8 @@ func (led *Ledger) putAside(tx *store.Tx, l store.Log, seq uint64, p Parting) er
 	return a.Put(tx)
 }
 
-// SetAside keeps aside what a segment has that isn't held, where it is of another history of its
-// log: what was read of an old disk or a backup isn't lost.
+// SetAside stores the entries of a segment that belong to another history of its log, so that nothing read from an old
+// disk or a backup is lost.
 func (led *Ledger) SetAside(s *wire.Segment) error {
 	return led.Store.Update(func(tx *store.Tx) error {
 		l, err := tx.Log(s.Log)
@@ -109,7 +109,7 @@ func (led *Ledger) SetAside(s *wire.Segment) error {
 	})
 }
 
-// HasAside says whether a save of an officer's is kept aside.
+// HasAside reports whether a fork has set aside a save by an officer that hasn't been saved again.
 func (led *Ledger) HasAside(officer string) (has bool, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		return EachAside(tx, func(a *Aside) error {

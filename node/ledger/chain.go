@@ -10,14 +10,14 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Errors of Ingest about segments that don't fit what is held.
+// Errors for a segment that doesn't continue the stored log.
 var (
 	ErrGap  = errors.New("entries are missing before the segment")
 	ErrFork = errors.New("the segment differs from what is held of its log")
 )
 
-// Fit is what is held of a segment's log, if the segment goes on from that or is held.
-// ErrGap: entries before it are missing. ErrFork: it is of another history.
+// Fit returns the stored state of a segment's log, and checks that the segment continues it or is already stored. The
+// error is ErrGap if entries before the segment are missing, and ErrFork if it belongs to another history.
 func (led *Ledger) Fit(s *wire.Segment) (held store.Log, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		if held, err = tx.Log(s.Log); err != nil {
@@ -35,14 +35,13 @@ func (led *Ledger) Fit(s *wire.Segment) (held store.Log, err error) {
 	return held, err
 }
 
-// Fits says whether a segment continues what is held, or is held: ErrGap and
-// ErrFork say why not.
+// Fits is like [Ledger.Fit], but returns only the error.
 func (led *Ledger) Fits(s *wire.Segment) error {
 	_, err := led.Fit(s)
 	return err
 }
 
-// Holds says whether a segment is held.
+// Holds reports whether all of a segment's entries are already stored.
 func (led *Ledger) Holds(s *wire.Segment) (held bool, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		l, err := tx.Log(s.Log)
@@ -56,10 +55,8 @@ func (led *Ledger) Holds(s *wire.Segment) (held bool, err error) {
 	return held, led.noticed(err)
 }
 
-// continues says whether a segment goes on from what is held, or is held. It compares
-// the last entry before the new ones, or the segment's last where nothing is new: the
-// chain vouches for those before it. Where no hash has stayed of what was compacted, it is
-// taken for what was held.
+// continues reports whether a segment continues the stored log or is part of it. It compares the hash of the last entry
+// that both have; the chain vouches for the earlier ones. A compacted entry whose hash is gone is assumed to match.
 func continues(tx *store.Tx, l store.Log, s *wire.Segment) (bool, error) {
 	at := min(l.Head.Seq, s.Last())
 	if at == 0 {
@@ -95,8 +92,8 @@ func hashIn(s *wire.Segment, seq uint64) (crdt.Hash, error) {
 	return first.Prev, nil
 }
 
-// HashAt is the chain hash of a log at a seq; false where it isn't held, reconcile.Gone
-// where compaction has left no hash.
+// HashAt returns a log's chain hash at seq. held is false if the log doesn't reach seq. The hash is reconcile.Gone if
+// compaction has removed it.
 func (led *Ledger) HashAt(id crdt.LogID, seq uint64) (hash crdt.Hash, held bool, err error) {
 	hash, held, err = led.hashAt(id, seq)
 	return hash, held, led.noticed(err)
@@ -120,7 +117,7 @@ func (led *Ledger) hashAt(id crdt.LogID, seq uint64) (hash crdt.Hash, held bool,
 	return hash, held, err
 }
 
-// HeldIn is crdt.Held of a transaction; what goes wrong is left in fail.
+// HeldIn returns a crdt.Held that looks up chain hashes in a transaction. It stores any error in *fail.
 func HeldIn(tx *store.Tx, fail *error) crdt.Held {
 	return func(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
 		l, err := tx.Log(log)
@@ -136,8 +133,8 @@ func HeldIn(tx *store.Tx, fail *error) crdt.Held {
 	}
 }
 
-// HashHeld is the chain hash that is held of a log at a seq; of what compaction took
-// away, the zero Hash.
+// HashHeld returns a log's chain hash at seq, and whether the entry is stored. A compacted entry counts as stored, with
+// the zero Hash.
 func HashHeld(tx *store.Tx, l store.Log, seq uint64) (crdt.Hash, bool, error) {
 	switch {
 	case seq == 0 || seq > l.Head.Seq:
@@ -152,8 +149,7 @@ func HashHeld(tx *store.Tx, l store.Log, seq uint64) (crdt.Hash, bool, error) {
 	return hash, err == nil, err
 }
 
-// KnownHash is the chain hash of a log at a seq, as far as the head, the entry
-// itself, the one after it or a seal tells.
+// KnownHash returns a log's chain hash at seq, even for a damaged entry if the head, the next entry or a seal has it.
 func KnownHash(tx *store.Tx, l store.Log, seq uint64) (hash crdt.Hash, known bool, err error) {
 	if seq == l.Head.Seq {
 		return l.Head.Hash, true, nil

@@ -15,16 +15,16 @@ type RecordName struct {
 	ID         crdt.RecordID
 }
 
-// RecordOf names the record that an operation writes.
+// RecordOf returns the name of the record that an operation writes.
 func RecordOf(op *crdt.Op) RecordName { return RecordName{op.Collection, op.Record.ID()} }
 
-// NameOf names a record.
+// NameOf returns a record's collection and id.
 func NameOf(r *crdt.Record) RecordName { return RecordName{r.Collection, r.Ref.ID()} }
 
-// Place is where the store keeps the record.
+// Place returns the record's key in the store.
 func (n RecordName) Place() []byte { return store.Place(n.Collection, n.ID) }
 
-// RecordsOf is the ids of the records that an entry touches, each once.
+// RecordsOf returns the records that an entry writes, each once.
 func RecordsOf(entry *crdt.Entry) []RecordName {
 	var names []RecordName
 	for _, op := range entry.Ops {
@@ -35,7 +35,7 @@ func RecordsOf(entry *crdt.Entry) []RecordName {
 	return names
 }
 
-// Read is an entry that is held, with what it cites filled in.
+// Read decodes a stored entry, and fills in the checkpoint that it cites or inherits.
 func Read(tx *store.Tx, l store.Log, seq uint64) (*crdt.Entry, error) {
 	s, err := tx.Stored(l, seq)
 	if err != nil {
@@ -49,7 +49,7 @@ func Read(tx *store.Tx, l store.Log, seq uint64) (*crdt.Entry, error) {
 	return entry, nil
 }
 
-// Entry is an entry in its carried form; nil where it isn't held.
+// Entry returns an entry's wire encoding, or nil if it isn't stored.
 func (led *Ledger) Entry(id crdt.LogID, seq uint64) (raw []byte, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		l, err := tx.Log(id)
@@ -62,8 +62,8 @@ func (led *Ledger) Entry(id crdt.LogID, seq uint64) (raw []byte, err error) {
 	return raw, led.noticed(err)
 }
 
-// Cited is the newest checkpoint of a scope that each device is known to have held, by what
-// it has written there.
+// Cited returns, for each device, the newest checkpoint of a scope that its entries cite, and that it is thus known to
+// have had.
 func (led *Ledger) Cited(scope crdt.Scope) (map[crdt.Device]crdt.Cite, error) {
 	all := map[crdt.Device]crdt.Cite{}
 	err := led.Store.View(func(tx *store.Tx) error {
@@ -77,8 +77,8 @@ func (led *Ledger) Cited(scope crdt.Scope) (map[crdt.Device]crdt.Cite, error) {
 	return all, err
 }
 
-// SweepSome takes away entries that lie before what a snapshot let their log go on
-// from, with what names them.
+// SweepSome removes a batch of entries that a snapshot has made obsolete, with their history rows. It reports whether
+// it should be called again.
 func SweepSome(tx *store.Tx) (more bool, err error) {
 	err = tx.Logs(func(l store.Log) error {
 		if more {
@@ -120,7 +120,7 @@ func sweep(tx *store.Tx, l store.Log) error {
 	return err
 }
 
-// Dropped is how far each log that a record names was dropped, sorted by log.
+// Dropped returns how far each log that a record refers to has been compacted, sorted by log.
 func Dropped(tx *store.Tx, r *crdt.Record) ([]crdt.Pos, error) {
 	var out []crdt.Pos
 	var failed error

@@ -23,8 +23,8 @@ func (led *Ledger) Head(log crdt.LogID) (head crdt.Head, gap uint64, err error) 
 	return head, gap, err
 }
 
-// Vouched is what is held of a segment's log, and how many of the segment's entries are that
-// log's: up to the last one whose hash is known here. ErrFork says that it has another hash.
+// Vouched returns the stored state of a segment's log, and how many of the segment's leading entries are proven to
+// belong to it: those up to the last whose hash is known here. The error is ErrFork if that hash differs.
 func (led *Ledger) Vouched(s *wire.Segment) (l store.Log, n int, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		if l, err = tx.Log(s.Log); err != nil {
@@ -48,8 +48,7 @@ func (led *Ledger) Vouched(s *wire.Segment) (l store.Log, n int, err error) {
 	return l, n, err
 }
 
-// FillEntry writes an entry again if what is stored of it can't be read, and the one
-// before it can.
+// FillEntry rewrites a damaged entry, provided that the one before it is readable, and reports whether it did.
 func (led *Ledger) FillEntry(l store.Log, entry *crdt.Entry, raw []byte) (filled bool, err error) {
 	damaged := func(err error) bool { return node.CodeOf(err) == node.Damaged }
 	missing := false
@@ -108,8 +107,7 @@ func (led *Ledger) FillSeal(s *wire.Segment) (filled bool, err error) {
 	return true, led.Store.Update(func(tx *store.Tx) error { return tx.Seal(&l, s.Seal) })
 }
 
-// Regained looks at the list of damage again where a log that had lost its newest
-// entries has them once more.
+// Regained rechecks the damage list if a log that had lost entries has them back.
 func (led *Ledger) Regained() error {
 	again := false
 	for _, w := range led.Store.Wants() {

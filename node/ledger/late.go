@@ -10,11 +10,11 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// KindLate is the kind of the items that name operations which came too late.
+// KindLate is the kind of the local items that store a [Late].
 const KindLate = "late"
 
-// Late is an operation on a record that was deleted and forgotten below the
-// floor.
+// Late identifies an operation that arrived after its record was deleted and compacted away. It is left out of the
+// record and shown in the inbox.
 type Late struct {
 	_          struct{} `cbor:",toarray"`
 	Collection string
@@ -23,8 +23,8 @@ type Late struct {
 	Index      uint16
 }
 
-// dismissed stands before an item that a person has taken off the list. The item stays
-// as long as its entry: what came too late doesn't count when it is merged again.
+// dismissed is the prefix of an item that a person has reviewed. The item is kept as long as its entry, so that the
+// operation is still skipped when the entry is merged again.
 var dismissed = []byte{0} // no item begins so
 
 // lateName is what the item of an operation is called: by its entry's place.
@@ -39,7 +39,7 @@ func lateItemAt(tx *store.Tx, entry *crdt.Entry, i int) ([]byte, error) {
 	return tx.Local(KindLate, lateName(entry, i))
 }
 
-// NoteLate shows an operation to a person, unless someone has looked at it before.
+// NoteLate marks an entry's operation i as late, which puts it in the inbox, unless it is already marked.
 func NoteLate(tx *store.Tx, entry *crdt.Entry, i int) error {
 	if noted, err := IsLate(tx, entry, i); noted || err != nil {
 		return err
@@ -56,7 +56,7 @@ func NoteLate(tx *store.Tx, entry *crdt.Entry, i int) error {
 	return tx.PutLocal(KindLate, lateName(entry, i), raw)
 }
 
-// DropLates takes the items of an entry away that goes itself.
+// DropLates removes the late marks of an entry that is being removed.
 func DropLates(tx *store.Tx, entry *crdt.Entry) error {
 	for i := range entry.Ops {
 		item, err := lateItemAt(tx, entry, i)
@@ -73,7 +73,7 @@ func DropLates(tx *store.Tx, entry *crdt.Entry) error {
 	return nil
 }
 
-// DismissLate takes a late operation off this device's list.
+// DismissLate marks a late operation as reviewed, which removes it from this device's inbox.
 func DismissLate(tx *store.Tx, name string) error {
 	item, err := tx.Local(KindLate, name)
 	if err != nil {
@@ -88,7 +88,7 @@ func IsLate(tx *store.Tx, entry *crdt.Entry, i int) (bool, error) {
 	return item != nil, err
 }
 
-// LateUnseen says whether an operation is late and nobody has looked at it yet.
+// LateUnseen reports whether an operation is marked as late and hasn't been dismissed.
 func LateUnseen(tx *store.Tx, entry *crdt.Entry, i int) (bool, error) {
 	item, err := lateItemAt(tx, entry, i)
 	return len(item) > 0 && !bytes.HasPrefix(item, dismissed), err

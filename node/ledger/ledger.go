@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Ledger is the logs of one store, as seen by the device that owns it.
+// Ledger manages the logs in one store, on behalf of the device that owns it.
 type Ledger struct {
 	Store  *store.Store
 	Device crdt.Device

@@ -12,15 +12,14 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Stores of older programs may keep several histories of one log: the first that came under the
-// log's name, and each other, from where it parts on, under a name of its own (crdt.BranchName).
-// Such a store is converted once, when it is opened: every node lets the same history stand, and
-// what the others say goes aside (aside.go).
+// Stores of older programs may hold several histories of one log: the first to arrive under the log's name, and each
+// other, from its fork point on, under a branch name (crdt.BranchName). Such a store is converted once, when it is
+// opened. Every node keeps the same history, and sets the others aside (aside.go).
 
-// KindFork is the kind of the items that kept such histories, by the names that they lie under.
+// KindFork is the kind of the local items in which older programs recorded the branches of a forked log.
 const KindFork = "fork"
 
-// oldForks are the kinds of all items that spoke of them.
+// oldForks are the kinds of all local items that described such branches.
 var oldForks = []string{KindFork, "rename", "passed"}
 
 type oldFork struct {
@@ -39,7 +38,7 @@ func (f oldFork) log() crdt.LogID { return f.Log.in(f.Scope) }
 
 func (f oldFork) lies() crdt.LogID { return crdt.BranchName(f.log(), f.Hash) }
 
-// parent is where what it left lies.
+// parent returns the stored log from which the branch diverges.
 func (f oldFork) parent() crdt.LogID {
 	if f.Parent == (crdt.Hash{}) {
 		return f.log()
@@ -47,8 +46,8 @@ func (f oldFork) parent() crdt.LogID {
 	return crdt.BranchName(f.log(), f.Parent)
 }
 
-// JoinForks leaves one history of each log, and says whether the store kept forks. They stay
-// noted until ForgetForks, so the next start goes on after a crash.
+// JoinForks converts an older program's store so that each log has one history, and reports whether it had forks. They
+// stay recorded until ForgetForks, so that the next start resumes after a crash.
 func (led *Ledger) JoinForks() (joined bool, err error) {
 	var forks []oldFork
 	err = led.Store.View(func(tx *store.Tx) error {
@@ -74,8 +73,7 @@ func (led *Ledger) JoinForks() (joined bool, err error) {
 	return true, nil
 }
 
-// joinFork lets one of two histories stand that part somewhere: of those that were held, the one
-// whose first own entry has the smaller hash, as their names were given.
+// joinFork resolves one fork. Of the stored histories, the one whose first diverging entry has the smaller hash wins.
 func (led *Ledger) joinFork(f oldFork) error {
 	lies, parent := f.lies(), f.parent()
 	var there, stands bool
@@ -105,7 +103,7 @@ func (led *Ledger) joinFork(f oldFork) error {
 	return led.offOld(lies, own, !stands)
 }
 
-// passOver puts the entries of a branch in the place of what it left.
+// passOver replaces the parent's diverging entries with the branch's.
 func (led *Ledger) passOver(lies, parent crdt.LogID, f oldFork) error {
 	var first crdt.Hash
 	var done uint64
@@ -154,8 +152,7 @@ func (led *Ledger) passOver(lies, parent crdt.LogID, f oldFork) error {
 	return err
 }
 
-// offOld takes the entries past a seq off a log as it lies, and keeps them aside if they don't
-// stand.
+// offOld removes the entries past the fork point from a stored log, and sets them aside if keep is set.
 func (led *Ledger) offOld(lies crdt.LogID, p Parting, keep bool) error {
 	for done := false; !done; {
 		err := led.Store.Update(func(tx *store.Tx) error {

@@ -11,23 +11,23 @@ import (
 )
 
 const (
-	// KindParting is the kind of the items that mark a log as giving way, by its name.
+	// KindParting is the kind of the local items that store a [Parting], by log.
 	KindParting = "parting"
-	// KindAnew is the kind of the items that name, by place, the records to be rebuilt because
-	// entries that wrote them were taken off.
+	// KindAnew is the kind of the local items that mark records for rebuilding, because entries that wrote them were
+	// removed. They are named by the record's store key.
 	KindAnew = "anew"
 )
 
-// Parting is a log whose entries past a seq don't stand.
+// Parting is the fork point of a log whose later entries belong to a losing history and must be removed.
 type Parting struct {
 	_     struct{} `cbor:",toarray"`
 	Scope string
 	Log   storedLog
-	At    uint64    // the last entry that stands
-	First crdt.Hash // of the next one, which names what is given up
+	At    uint64    // the last entry that stays
+	First crdt.Hash // the hash of the next entry, which identifies the losing history
 }
 
-// LogID is the log that gives way.
+// LogID returns the forked log.
 func (p Parting) LogID() crdt.LogID { return p.Log.in(p.Scope) }
 
 func partingOf(log crdt.LogID, at uint64, first crdt.Hash) Parting {
@@ -36,7 +36,7 @@ func partingOf(log crdt.LogID, at uint64, first crdt.Hash) Parting {
 	}
 }
 
-// PutParting marks a log as giving way.
+// PutParting records that a log must be rolled back to its fork point.
 func PutParting(tx *store.Tx, log crdt.LogID, p Parting) error {
 	b, err := wire.Marshal(p)
 	if err != nil {
@@ -45,9 +45,8 @@ func PutParting(tx *store.Tx, log crdt.LogID, p Parting) error {
 	return tx.PutLocal(KindParting, log.String(), b)
 }
 
-// Leaves is where a segment leaves what is held of its log; nil where that has nothing past it.
-// Where something can't be read or was compacted, records couldn't be made anew: then the log
-// stays as it is.
+// Leaves returns the point at which a segment diverges from the stored log, or nil if the log has no entries past that
+// point. It refuses if anything is damaged or compacted, because the records couldn't then be rebuilt.
 func (led *Ledger) Leaves(s *wire.Segment) (p *Parting, err error) {
 	if len(led.Store.Damage()) > 0 {
 		return nil, reconcile.Refuse(reconcile.Fork, "log %v: this node has damage to mend first", s.Log)
@@ -85,8 +84,8 @@ func (led *Ledger) Leaves(s *wire.Segment) (p *Parting, err error) {
 // OffEntries is how many entries one transaction takes off a log.
 const OffEntries = 16
 
-// TakeOff takes the entries past a seq off a log, the last first, and keeps them aside. The
-// records that they wrote are noted (KindAnew).
+// TakeOff removes a log's entries past the fork point, newest first, and sets them aside. It marks the records that
+// they wrote for rebuilding (KindAnew).
 func (led *Ledger) TakeOff(p Parting) error {
 	for n, done := OffEntries, false; !done; {
 		err := led.Store.Update(func(tx *store.Tx) error {
@@ -135,7 +134,7 @@ func (led *Ledger) takeOffLast(tx *store.Tx, l *store.Log, p Parting) error {
 	return tx.TakeOff(l)
 }
 
-// Partings lists the logs that have begun to give way and not finished.
+// Partings returns the forked logs whose rollback hasn't finished.
 func (led *Ledger) Partings() (all []Parting, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		return tx.Locals(KindParting, func(name string, b []byte) error {

@@ -10,19 +10,16 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// KindSalt is the kind of the items that hold the salts of spans, from which the
-// keys of their entries' commitments are derived: those of this device's logs, and
-// of others' as they come, so that a segment that goes on needs no key for each
-// entry. An erasure puts nothing in the place of its span's, so that it doesn't come
-// again.
+// KindSalt is the kind of the local items that hold the salt of a span of a log, from which the keys of its entries'
+// commitments are derived. Salts of other devices' logs are stored too, so that a forwarded segment needs no key for
+// each entry. An erasure replaces its span's salt with an empty value, so that it isn't stored again.
 const KindSalt = "salt"
 
 // SaltName names the item with the salt of a span.
 func SaltName(log crdt.LogID, span uint64) string { return fmt.Sprintf("%v/%d", log, span) }
 
-// DrawSalt makes sure that the span of the next entry of an own log has a salt, which
-// is durable before the span's first entry. Where an erasure took it in the middle of
-// the span, the rest gets another. The caller holds Write.
+// DrawSalt makes sure that the span of the next entry of this device's log has a durable salt. If an erasure removed
+// the salt in the middle of the span, the rest gets a new one. The caller holds Write.
 func (led *Ledger) DrawSalt(log crdt.LogID) error {
 	var name string
 	var have []byte
@@ -68,7 +65,7 @@ func SaltAt(tx *store.Tx, log crdt.LogID, seq uint64) (salt wire.Salt, err error
 	return salt, err
 }
 
-// Salt is the salt of a span of a log; nil where it isn't held.
+// Salt returns the salt from which the entry keys of a log's span are derived, or nil if it isn't stored.
 func (led *Ledger) Salt(id crdt.LogID, span uint64) (salt *wire.Salt, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		b, err := tx.Local(KindSalt, SaltName(id, span))
@@ -81,7 +78,7 @@ func (led *Ledger) Salt(id crdt.LogID, span uint64) (salt *wire.Salt, err error)
 	return salt, err
 }
 
-// Salts are those of a segment's spans that are stored.
+// Salts returns the stored salts to send with a segment, by span.
 func Salts(tx *store.Tx, s *wire.Segment) (map[uint64]wire.Salt, error) {
 	have := map[uint64]wire.Salt{}
 	for span := wire.Span(s.First); span <= wire.Span(s.Last()); span++ {
@@ -100,8 +97,8 @@ func Salts(tx *store.Tx, s *wire.Segment) (map[uint64]wire.Salt, error) {
 	return have, nil
 }
 
-// NewSalts gives what stores the salts that a segment brings, if its entries' keys are
-// theirs and the span's isn't known; nil where there is none. Most often it is.
+// NewSalts returns a function that stores the salts in a segment that are new here and match its entries' keys. It
+// returns nil if there are none, which is the usual case.
 func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*store.Tx) error, err error) {
 	news := map[string]wire.Salt{}
 	err = led.Store.View(func(tx *store.Tx) error {

@@ -14,9 +14,9 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// ReadableLate is an item of what came too late as it is to be there before the entries
-// come: itself, or, where it can't be decoded, one that says what its name does, which
-// CheckLate completes. It is nil where the name says nothing either.
+// ReadableLate prepares a salvaged item of KindLate, which a repair must store before the entries. It returns the value
+// itself if that decodes, or else a partial one built from the name, which CheckLate completes. It returns nil if the
+// name is unreadable too.
 func ReadableLate(name string, value []byte) []byte {
 	var item Late
 	if wire.Unmarshal(bytes.TrimPrefix(value, dismissed), store.MaxValue, &item) == nil {
@@ -60,9 +60,8 @@ func parseLateName(name string) (at crdt.Pos, index uint16, ok bool) {
 	return crdt.Pos{Log: log, Seq: seq}, uint16(index64), true
 }
 
-// CheckLate looks at an item of what came too late, which has to be there before the
-// entries come, and takes it away where its entry isn't held, nor was compacted. One that
-// was made of its name alone is completed from the entry.
+// CheckLate validates a salvaged item of KindLate once the entries are restored. It removes the item if its entry is
+// neither stored nor compacted, and completes a partial one from the entry.
 func (led *Ledger) CheckLate(name string, value []byte) error {
 	led.Write.Lock()
 	defer led.Write.Unlock()

@@ -16,8 +16,8 @@ const (
 	sendBytes   = 192 << 10
 )
 
-// Heads are the sealed heads of a scope's logs. It first seals what this device wrote and had
-// not sealed, under an earlier incarnation too.
+// Heads returns the sealed heads of a scope's logs. It first seals this device's unsealed entries, including those of
+// earlier incarnations.
 func (led *Ledger) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	heads := map[crdt.LogID]crdt.Head{}
 	var unsealed []crdt.LogID
@@ -81,8 +81,8 @@ func (led *Ledger) SealIfLong(tx *store.Tx, l *store.Log) error {
 	return led.sealAt(tx, l)
 }
 
-// MendSeals seals anew where seals of this device can't be read, and takes those of
-// others away that a newer one covers: nobody misses them.
+// MendSeals signs this device's damaged seals again, and removes other devices' damaged seals that a newer one makes
+// redundant.
 func (led *Ledger) MendSeals() error {
 	var seals []crdt.Pos
 	err := led.Store.View(func(tx *store.Tx) (err error) {

@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Segment is the next piece of a log past a seq, ending at a seal at or below upTo
-// (0: any); nil where there is no such seal past it.
+// Segment returns the next entries of a log after a seq, for sending. They end at a seal at or below upTo (0 means no
+// limit). It returns nil if there is no such seal.
 func (led *Ledger) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	var segment *wire.Segment
 	err := led.Store.View(func(tx *store.Tx) error {
@@ -50,8 +50,8 @@ func (led *Ledger) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, er
 	return segment, led.noticed(err)
 }
 
-// Segments calls yield with everything that is sealed, log by log: what a snapshot of a hub
-// holds. What can't be read is an error (node.Damaged): nothing is left out.
+// Segments calls yield with all sealed entries, log by log, which is the content of a hub's snapshot. An unreadable
+// entry is an error (node.Damaged), and is never skipped.
 func (led *Ledger) Segments(yield func(*wire.Segment) error) error {
 	var logs []store.Log
 	err := led.Store.View(func(tx *store.Tx) error {
@@ -85,15 +85,15 @@ func entries(tx *store.Tx, l store.Log, from, to uint64) (raw [][]byte, size int
 	return raw, size, nil
 }
 
-// compactedAway says that a peer asks for entries that were dropped here.
+// compactedAway returns the error for a peer that asks for entries that were compacted here.
 func compactedAway(l store.Log) error {
 	return node.Errorf(node.NotFound,
 		"Các mục đến %d của nhật ký %v đã được nén ở máy này; hãy lấy từ tỉnh: %w",
 		"the entries up to %d of log %v were compacted away on this device; get them from the province: %w", l.Dropped.Seq, l.ID, fmt.Errorf("%w, %w", store.ErrDropped, reconcile.ErrCompacted))
 }
 
-// noticed wakes the lines to the peers if an error is damage: what is held without a
-// gap is less than it was, and is to be stated anew.
+// noticed returns err, and wakes the connections if it reports damage: the heads that can be offered to peers have then
+// moved back.
 func (led *Ledger) noticed(err error) error {
 	if node.CodeOf(err) == node.Damaged {
 		led.Tell()

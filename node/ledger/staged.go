@@ -10,11 +10,9 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Staged is entries that are too much for one transaction of the store. They are
-// written down whole with the first of them, and taken away with the last: what a
-// crash leaves is completed when the engine opens, so that an entry is never half
-// there, and none is dropped for its size. Merging an operation
-// again changes nothing, so all of them are merged again.
+// Staged is a run of entries that is too large for one transaction. It is stored whole in the first transaction and
+// removed in the last. After a crash the engine completes it when it opens, so no entry stays half applied or is
+// dropped for its size. Merging is idempotent, so all operations are simply merged again.
 type Staged struct {
 	_       struct{} `cbor:",toarray"`
 	Scope   string
@@ -30,7 +28,7 @@ const KindStaged = "staged"
 // maxStaged bounds what is read back: a segment, with all that stands around it.
 const maxStaged = store.MaxValue
 
-// Stage gathers consecutive entries of a log, from seq first on.
+// Stage returns a Staged for consecutive entries of a log that begin at seq first.
 func Stage(log crdt.LogID, first uint64, raw [][]byte, seals ...wire.Seal) *Staged {
 	return &Staged{
 		Scope: string(log.Scope), Log: stored(log),
@@ -44,8 +42,8 @@ func (s *Staged) LogID() crdt.LogID { return s.Log.in(s.Scope) }
 // Last is the seq of the last entry.
 func (s *Staged) Last() uint64 { return s.First + uint64(len(s.Entries)) - 1 }
 
-// StagedSegment is what an item of KindStaged says, as a segment. Of a seal it had one only if others
-// made it: an own Save's is made by sign.
+// StagedSegment converts a stored item of KindStaged into a segment. Other devices' entries already have a seal; this
+// device's own save is sealed with sign.
 func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error) {
 	var s Staged
 	if err := wire.Unmarshal(value, maxStaged, &s); err != nil || len(s.Entries) == 0 {
@@ -65,7 +63,7 @@ func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error
 	return out, err
 }
 
-// Put writes the entries down, to be completed after a crash.
+// Put stores the staged entries, so that applying them can be completed after a crash.
 func (s *Staged) Put(tx *store.Tx) error {
 	b, err := wire.Marshal(s)
 	if err != nil {
@@ -74,7 +72,7 @@ func (s *Staged) Put(tx *store.Tx) error {
 	return tx.PutLocal(KindStaged, s.LogID().String(), b)
 }
 
-// Staged lists what was written down and not wholly applied.
+// Staged returns the staged entries that haven't been applied completely.
 func (led *Ledger) Staged() (all []*Staged, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		return tx.Locals(KindStaged, func(name string, b []byte) error {

@@ -10,17 +10,16 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Order is an order by law that what was written is taken away: the payloads of
-// the operations that it names, wherever they are. What remains of them is that they
-// were, who made them and when; the chains hold as before.
+// Order is a legal order to erase the payloads of the listed operations, wherever they are stored. The operations'
+// existence, authors and times remain, and the hash chains stay valid.
 type Order struct {
 	Number string // of the order, for people; no personal data
 	AtMS   int64
 	Ops    []Op
 }
 
-// Op names an operation: by its entry's log, seq and chain hash, as another history may
-// come to stand under that name.
+// Op identifies an operation to erase. It includes its entry's chain hash, because a fork may put another entry at the
+// same position.
 type Op struct {
 	Device      crdt.Device
 	Incarnation crdt.Incarnation
@@ -28,7 +27,7 @@ type Op struct {
 	Class       crdt.Class
 	Seq         uint64
 	Index       uint16
-	Entry       crdt.Hash // zero: it wasn't held where it was ordered
+	Entry       crdt.Hash // zero if the node that gave the order didn't have the entry
 	Collection  string
 	Record      crdt.RecordID
 }
@@ -48,8 +47,7 @@ func (o Op) record() ledger.RecordName {
 	return ledger.RecordName{Collection: o.Collection, ID: o.Record}
 }
 
-// may says whether an operation that names no hash is that of an entry: it writes the record
-// that was ordered.
+// may reports whether an Op without a hash matches an entry, whose operation must write the same record.
 func (o Op) may(entry *crdt.Entry) bool {
 	if int(o.Index) >= len(entry.Ops) {
 		return false

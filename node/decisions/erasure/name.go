@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// NameAll adds to an order what wrote fields of a record: by its entries, and where
-// they were compacted, by what stands in it.
+// NameAll adds to an order every operation that wrote the selected fields of a record. It finds them in the entries or,
+// after compaction, in the record's current writes. The error is node.Unavailable if an entry is damaged.
 func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field uint32) bool) error {
 	damaged, err := nameReadable(tx, er, name, asked)
 	if err == nil && damaged {
@@ -113,9 +113,8 @@ func operations(tx *store.Tx, name ledger.RecordName) (ops []operation, damaged 
 	return ops, damaged, err
 }
 
-// Widen adds to an order what its operations on sets have replaced: without their
-// payloads they take nothing out any more, and it would be back. What hasn't come yet
-// can't be named: then the error is node.Unavailable.
+// Widen adds to an order the operations that its set operations replaced: an erased removal no longer removes anything,
+// so the item would reappear. The error is node.Unavailable if such an operation hasn't arrived yet.
 func Widen(s *store.Store, under decisions.Authorities, er Order) (Order, error) {
 	var missing []crdt.Pos
 	err := s.View(func(tx *store.Tx) error {

@@ -11,11 +11,11 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Ops is which operations of which entries are not to be stored, by the place
-// under which the entry was written. It is not safe for concurrent use.
+// Ops indexes the erased operations by their entry's position, so that their payloads are never stored. It is not safe
+// for concurrent use.
 type Ops map[crdt.Pos][]Op
 
-// Add takes in what an order names.
+// Add adds an order's operations.
 func (ops Ops) Add(er Order) {
 	for _, o := range er.Ops {
 		if p := o.Pos(); !slices.Contains(ops[p], o) {
@@ -32,7 +32,7 @@ func (ops Ops) Size() (n int) {
 	return n
 }
 
-// Of is which operations of an entry, in its carried form too, are not to be stored.
+// Of returns the indexes of an entry's operations that must be erased. raw is the entry's wire encoding.
 func (ops Ops) Of(entry *crdt.Entry, raw []byte) (indexes []int) {
 	if len(ops[entry.Pos()]) == 0 {
 		return nil
@@ -46,8 +46,8 @@ func (ops Ops) Of(entry *crdt.Entry, raw []byte) (indexes []int) {
 	return indexes
 }
 
-// Names says whether an order names a write. Of an entry that isn't held that is taken to be
-// of the history that its log has.
+// Names reports whether an order covers a write. An entry that isn't stored is assumed to belong to its log's current
+// history.
 func (ops Ops) Names(tx *store.Tx, dot crdt.Dot) (bool, error) {
 	for _, o := range ops[crdt.Pos{Log: dot.Log, Seq: dot.Seq}] {
 		if o.Index != dot.Index {
@@ -64,7 +64,7 @@ func (ops Ops) Names(tx *store.Tx, dot crdt.Dot) (bool, error) {
 	return false, nil
 }
 
-// Obey takes out of an entry what was erased, before anything of it is stored.
+// Obey returns an entry and its encoding without the erased payloads. Call it before storing an arriving entry.
 func (ops Ops) Obey(entry *crdt.Entry, raw []byte) (*crdt.Entry, []byte, error) {
 	indexes := ops.Of(entry, raw)
 	if len(indexes) == 0 {
@@ -82,7 +82,7 @@ func (ops Ops) Obey(entry *crdt.Entry, raw []byte) (*crdt.Entry, []byte, error) 
 	return without, erased, nil
 }
 
-// ObeyAside takes payloads out of what is kept aside of an entry's place.
+// ObeyAside erases payloads from the set-aside entries at an operation's position.
 func (ops Ops) ObeyAside(tx *store.Tx, o Op) error {
 	var all []*ledger.Aside
 	err := ledger.EachAside(tx, func(a *ledger.Aside) error {
@@ -106,7 +106,7 @@ func (ops Ops) ObeyAside(tx *store.Tx, o Op) error {
 	return err
 }
 
-// FromEntry takes payloads out of an entry in its carried form. Its chain hash stays.
+// FromEntry erases the payloads of the operations at indexes from an encoded entry. Its chain hash doesn't change.
 func FromEntry(raw []byte, indexes []int) ([]byte, error) {
 	hash := wire.ChainHash(raw)
 	for _, i := range indexes {
@@ -122,8 +122,8 @@ func FromEntry(raw []byte, indexes []int) ([]byte, error) {
 	return raw, nil
 }
 
-// FromRecord takes the payload of one write out of a record, and gives it; was says
-// whether the write was there.
+// FromRecord erases the payload of one write from a record and returns it. was reports whether the record had the
+// write.
 func FromRecord(r *crdt.Record, dot crdt.Dot) (payload []byte, was bool) {
 	is := func(w crdt.Write) bool { return w.Dot == dot }
 	for field, c := range r.Cells {

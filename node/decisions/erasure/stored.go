@@ -13,15 +13,14 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Kind is the kind of the items that keep the orders: their bytes behind a
-// byte that says whether they were carried out.
+// Kind is the kind of the local items that store orders, each as a state byte followed by the encoded order.
 const Kind = "erasure"
 
-// How far an order has got.
+// The states of an erasure order.
 const (
 	Ordered byte = 0
 	Done    byte = 1
-	Obeyed  byte = 2 // in records and logs, but not yet by what lies beside them
+	Obeyed  byte = 2 // applied to records and logs, but other copies aren't purged yet
 )
 
 // Note stores an order and how far it has got.
@@ -117,8 +116,7 @@ func (o plainErasedOp) of(entry crdt.Hash) Op {
 	}
 }
 
-// encodeErasure gives an order the oldest form that says all of it: so one that is kept
-// already keeps its name.
+// encodeErasure uses the oldest format that can hold the order, so that an order already stored keeps its name.
 func encodeErasure(er Order) ([]byte, error) {
 	hashed := storedErasure{Form: erasureForm, Number: er.Number, AtMS: er.AtMS}
 	plain := plainErasure{Number: er.Number, AtMS: er.AtMS}
