@@ -36,7 +36,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// MaxBytes is the largest attachment if Options names none.
+// MaxBytes is the default limit for an attachment's size.
 const MaxBytes = 50 << 20
 
 const (
@@ -61,8 +61,7 @@ type Options struct {
 	TrackPuts bool
 }
 
-// Store is the attachments of one node. Its methods may be called from several
-// goroutines.
+// Store holds one node's encrypted attachments. It is safe for concurrent use.
 type Store struct {
 	dir     string
 	keys    keyring.Keys
@@ -81,13 +80,12 @@ type Store struct {
 	touches  uint64
 }
 
-// name is what a file is called: it tells nothing to whoever lacks the key.
+// name is an attachment's file name: a keyed hash, which reveals nothing without the key.
 type name [nameBytes]byte
 
-// OpenStore opens the attachments in a directory, and takes away what a crash left
-// half written. It makes nothing: a directory that isn't there has no attachments
-// until the first Put. One program at a time may have it open, and once: the data
-// directory's lock sees to that.
+// OpenStore opens the attachments in a directory, and removes what a crash left half written. It creates nothing: a
+// missing directory is empty until the first Put. A directory may be open only once at a time, which the data
+// directory's lock ensures.
 func OpenStore(dir string, opts Options) (*Store, error) {
 	if err := opts.Keys.Check(); err != nil {
 		return nil, err
@@ -105,7 +103,7 @@ func OpenStore(dir string, opts Options) (*Store, error) {
 	return s, nil
 }
 
-// make makes what Put needs, durably.
+// make durably creates the directories that Put needs.
 func (s *Store) make() error {
 	if err := os.MkdirAll(filepath.Join(s.dir, dirIncoming), 0o700); err != nil {
 		return err
@@ -120,7 +118,7 @@ func (s *Store) name(h Hash) (n name) {
 	return n
 }
 
-// FileOf is what an attachment's file is called here, as a Finding names it.
+// FileOf returns an attachment's file name on disk, as it appears in a Finding.
 func (s *Store) FileOf(h Hash) string { return filepath.Base(s.path(s.name(h))) }
 
 func (s *Store) path(n name) string {
@@ -128,8 +126,8 @@ func (s *Store) path(n name) string {
 	return filepath.Join(s.dir, x[:2], x)
 }
 
-// Put keeps what r gives, durably, and says what it is called. What is kept already
-// is kept once. One that is longer than the store takes is node.TooLarge.
+// Put durably stores the content of r and returns its hash and size. Identical content is stored once. The error is
+// node.TooLarge if it exceeds the store's limit.
 func (s *Store) Put(ctx context.Context, r io.Reader) (h Hash, size int64, err error) {
 	return s.receive(ctx, r, func(h Hash) error {
 		s.pin(h)
@@ -220,9 +218,8 @@ func (s *Store) install(from string, n name) error {
 	return nil
 }
 
-// Pin says that something is about to point to an attachment that may be here
-// already: until the program ends it isn't collected. It is node.NotFound or
-// node.Damaged where there is none to point to.
+// Pin protects a stored attachment from collection until the program ends; call it before saving a reference to it. The
+// error is node.NotFound or node.Damaged if there is no usable attachment.
 func (s *Store) Pin(h Hash) error {
 	s.pin(h)
 	return s.check(h)
@@ -238,9 +235,8 @@ type File struct {
 // Close ends the reading.
 func (f *File) Close() error { return f.file.Close() }
 
-// Open gives an attachment after all of it was read and found to be what its name
-// says, so that none of a damaged one is believed. It is node.NotFound where it
-// isn't here, and node.Damaged where it is something else.
+// Open returns a reader for an attachment, after verifying all of it against its hash, so that no damaged bytes are
+// returned. The error is node.NotFound if it isn't here, and node.Damaged if it is corrupt.
 func (s *Store) Open(h Hash) (*File, error) {
 	f, err := os.Open(s.path(s.name(h)))
 	if errors.Is(err, fs.ErrNotExist) && s.remote != nil {
@@ -272,7 +268,7 @@ func (s *Store) Open(h Hash) (*File, error) {
 	return &File{Reader: plain, Size: size, file: f}, nil
 }
 
-// readNamed reads all of a file and says what is in it, if that is what its name says.
+// readNamed reads a whole file, checks that its content matches its name, and returns the content's hash.
 func (s *Store) readNamed(path string, n name) (h Hash, err error) {
 	f, err := os.Open(path)
 	if err != nil {
@@ -284,10 +280,10 @@ func (s *Store) readNamed(path string, n name) (h Hash, err error) {
 	return h, errors.Join(err, f.Close())
 }
 
-// errOther says that a file holds something sound that isn't what its name says.
+// errOther reports a file that decrypts correctly but has another attachment's content.
 var errOther = damaged(errors.New("it is another file's content"))
 
-// read reads all of a file and says what is in it.
+// read reads a whole file and returns its content's hash and size.
 func (s *Store) read(f *os.File) (h Hash, size int64, err error) {
 	plain, err := sealed.NewReader(f, s.keys, purposeFile)
 	if err != nil {
@@ -312,8 +308,8 @@ func damaged(err error) error {
 		"the attachment is damaged: %w; get it back from another device or a backup", err)
 }
 
-// Erase removes an attachment, durably, whoever points to it; one that isn't here
-// is erased already. Pieces of it go, too. What the disk's blocks still hold is sealed.
+// Erase durably removes an attachment and any partial copy, even if records refer to it. A missing one is no error.
+// Whatever remains in the disk's blocks is encrypted.
 func (s *Store) Erase(h Hash) error {
 	n := s.name(h)
 	s.staging.Lock()
@@ -341,12 +337,12 @@ func (s *Store) remove(n name) error {
 // with "vxa1".
 var referenceHead = []byte{0x58, referenceSize, 'v', 'x', 'a', '1'}
 
-// Reference is the value by which a field points to an attachment, in canonical
-// CBOR. It may also be an item of an array.
+// Reference returns the canonical CBOR value by which a field refers to an attachment. It may also be an item of an
+// array.
 func Reference(h Hash) []byte { return append(bytes.Clone(referenceHead), h[:]...) }
 
-// References are the attachments that a value points to, whatever pack or program
-// wrote it. It may find one too many, never one too few.
+// References returns the attachments that an encoded value refers to, whatever pack or program wrote it. It may return
+// false positives, but never misses one.
 func References(value []byte) []Hash {
 	var found []Hash
 	for {

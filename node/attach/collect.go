@@ -10,18 +10,18 @@ import (
 	"path/filepath"
 )
 
-// Kind is what is wrong with a file.
+// Kind classifies a problem with an attachment's file.
 type Kind string
 
 // The kinds.
 const (
 	Damaged Kind = "damaged" // it can't be read, or isn't what its name says
 	Missing Kind = "missing" // something points to it, and it isn't here
-	Foreign Kind = "foreign" // no attachment: somebody else put it here
+	Foreign Kind = "foreign" // not an attachment: something else put it here
 )
 
-// Finding is something wrong. File is its name on the disk, which tells nothing
-// of what is in it; Hash is set where it is known.
+// Finding is a problem with an attachment. File is its name on disk, which reveals nothing of its content. Hash is set
+// if it is known.
 type Finding struct {
 	Kind Kind
 	File string
@@ -29,16 +29,15 @@ type Finding struct {
 	Err  error
 }
 
-// Collected is what Collect did.
+// Collected counts the attachments that a garbage collection kept and removed.
 type Collected struct {
 	Kept, Removed int
 	Bytes         int64 // removed, on the disk
 }
 
-// Collect removes the attachments that referenced doesn't name and that nobody has
-// put or pinned since the store was opened. referenced names everything that any
-// record or held entry points to: so nothing goes that someone still has to fetch.
-// When referenced fails, nothing is removed; where nothing is here, it isn't asked.
+// Collect removes the attachments that referenced doesn't list, except those put or pinned since the store was opened.
+// referenced must list everything that any record or stored entry refers to, so that nothing is removed that a peer has
+// yet to fetch. If referenced fails nothing is removed, and for an empty store it isn't called.
 func (s *Store) Collect(ctx context.Context, referenced func(func(Hash) error) error) (Collected, error) {
 	if empty, err := s.empty(ctx); err != nil || empty {
 		return Collected{}, err
@@ -82,8 +81,8 @@ func (s *Store) empty(ctx context.Context) (bool, error) {
 	return err == nil, err
 }
 
-// Verify reads every attachment and reports what is wrong, and what of referenced
-// is not here. It says how many it read.
+// Verify reads every attachment, and reports damaged and foreign files and those that referenced lists but that are
+// missing. It returns how many it read.
 func (s *Store) Verify(ctx context.Context, referenced func(func(Hash) error) error, report func(Finding)) (read int, err error) {
 	err = s.walk(ctx, func(path string, n name, _ int64) error {
 		read++

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// CopyAll puts everything that another store holds into this one, under its own
-// keys and names: a change of the data key. What is damaged ends it, as node.Damaged.
+// CopyAll copies every attachment of another store into this one, under this one's keys and names, for a rotation of
+// the data key. A damaged attachment stops it with node.Damaged.
 func (s *Store) CopyAll(ctx context.Context, from *Store) error {
 	return from.walk(ctx, func(path string, n name, _ int64) error {
 		f, err := os.Open(path)

@@ -7,8 +7,8 @@ import (
 	"path/filepath"
 )
 
-// Each calls f with the hash of every attachment that is here. It reads all of each
-// to know it, and tells of what is damaged.
+// Each calls f with the hash of every attachment in the directory, and report with each damaged one. It reads every
+// file in full to compute its hash.
 func (s *Store) Each(ctx context.Context, f func(Hash) error, report func(Finding)) error {
 	return s.walk(ctx, func(path string, n name, _ int64) error {
 		h, err := s.readNamed(path, n)

@@ -26,22 +26,22 @@ const (
 
 	// MaxPiece is the longest piece, in bytes.
 	MaxPiece = 64 << 10
-	// MaxPartial is how many contents may lie here in part.
+	// MaxPartial is how many partially received attachments are kept at once.
 	MaxPartial = 16
 )
 
 // Errors of Append.
 var (
-	// ErrPlace says that a piece doesn't follow what is there.
+	// ErrPlace reports a piece that doesn't follow the stored ones.
 	ErrPlace = errors.New("a piece of an attachment that doesn't follow the one before")
-	// ErrContent says that the whole isn't what its name says, or of two lengths; nothing of it
-	// was kept.
+	// ErrContent reports that the complete attachment doesn't match its hash, or that its pieces gave different totals.
+	// Nothing of it is kept.
 	ErrContent = errors.New("what came is not the attachment that was asked for")
-	// ErrLarge says that it is longer than the store takes.
+	// ErrLarge reports an attachment that exceeds the store's limit.
 	ErrLarge = errors.New("the attachment is larger than this device takes")
 )
 
-// partial is what lies here of one content.
+// partial is the progress of a partially received attachment.
 type partial struct {
 	have, total uint64
 	touched     uint64 // the higher, the later
@@ -51,7 +51,7 @@ func (s *Store) partialPath(n name) string {
 	return filepath.Join(s.dir, dirPartial, fmt.Sprintf("%x", n[:]))
 }
 
-// Have is how much lies here of an attachment that isn't whole yet.
+// Have returns how many bytes of a partially received attachment are stored.
 func (s *Store) Have(h Hash) (uint64, error) {
 	s.staging.Lock()
 	defer s.staging.Unlock()
@@ -59,9 +59,9 @@ func (s *Store) Have(h Hash) (uint64, error) {
 	return p.have, err
 }
 
-// Append keeps a piece of an attachment durably behind those that are here; total is
-// how long the whole is. With the last one the whole is compared with its name, and
-// kept as Put does; whole says so. A piece that is here already changes nothing.
+// Append durably stores the next piece of an attachment that is total bytes long. With the last piece it verifies the
+// attachment against its hash, stores it as Put does, and reports whole. A piece that is already stored changes
+// nothing.
 func (s *Store) Append(h Hash, offset, total uint64, b []byte) (whole bool, err error) {
 	s.staging.Lock()
 	defer s.staging.Unlock()
@@ -133,7 +133,7 @@ func piecePurpose(n name, offset uint64) string {
 	return fmt.Sprintf("%s %x %d", purposePiece, n[:], offset)
 }
 
-// complete makes an attachment of its pieces, if they are what its name says.
+// complete assembles an attachment from its pieces, if they match its hash.
 func (s *Store) complete(h Hash, n name) (err error) {
 	if err := s.make(); err != nil {
 		return fmt.Errorf("keep an attachment: %w", err)

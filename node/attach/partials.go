@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// part is what lies here of a content. What a crash has torn is cut off first, and the last
-// piece of all where no whole was made of them: that is done when it comes.
+// part returns the progress of a partial attachment. It first truncates a piece torn by a crash, and also the final
+// piece if the attachment wasn't assembled, which then happens when that piece is sent again.
 func (s *Store) part(n name) (partial, error) {
 	if p, known := s.partials[n]; known {
 		return p, nil
@@ -47,8 +47,7 @@ func (s *Store) part(n name) (partial, error) {
 	return p.partial, nil
 }
 
-// room makes room for another content in part: the one that was touched longest ago
-// goes when there are too many.
+// room makes room for another partial attachment by evicting the least recently used.
 func (s *Store) room() error {
 	files, err := os.ReadDir(filepath.Join(s.dir, dirPartial))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -72,7 +71,7 @@ func (s *Store) room() error {
 	return nil
 }
 
-// nameOf is the name in a file's; the zero name for what is none.
+// nameOf parses a file name, and returns the zero name if it is invalid.
 func nameOf(file string) (n name) {
 	if b, err := hex.DecodeString(file); err == nil && len(b) == len(n) {
 		copy(n[:], b)
@@ -80,7 +79,7 @@ func nameOf(file string) (n name) {
 	return n
 }
 
-// dropPartial removes what lies here of a content that isn't whole.
+// dropPartial removes the pieces of a partial attachment.
 func (s *Store) dropPartial(n name) error {
 	delete(s.partials, n)
 	err := os.Remove(s.partialPath(n))
@@ -105,12 +104,11 @@ func (s *Store) HasLocal(h Hash) (bool, error) {
 	return true, nil
 }
 
-// maxSound bounds what is kept in mind of attachments that were read.
+// maxSound bounds the cache of attachments that were verified.
 const maxSound = 4096
 
-// Piece gives at most so many bytes of an attachment from an offset on, and how long
-// the whole is. All of it was read once in this run of the program, and was what its
-// name says. Errors are those of Open.
+// Piece returns up to most bytes of an attachment from an offset, and its total size. The whole attachment is verified
+// the first time that this process reads it. Errors are those of Open.
 func (s *Store) Piece(h Hash, offset uint64, most int) ([]byte, uint64, error) {
 	n := s.name(h)
 	s.mu.Lock()

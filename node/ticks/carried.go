@@ -13,14 +13,15 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// What travels isn't what has arrived. A laptop that has signed for the office's entries,
-// and a stick or a courier that was given them, carry them; no tick moves before a box
-// or the province has signed.
+// Being carried isn't the same as having arrived. A laptop that has signed for the office's entries, or a USB drive or
+// courier that was given them, only carries them. Their delivery status doesn't change until a box or the province has
+// signed.
 
-// Load is what a carrier has of what the province isn't known to have received.
+// Load describes the saves that one carrier (a laptop, USB drive or courier) has and that the province isn't known to
+// have received.
 type Load struct {
-	Device  crdt.Device // a laptop, by its receipt; zero: a stick or a courier
-	Courier string      // how people call that
+	Device  crdt.Device // a laptop, known by its receipt; zero for a USB drive or a courier
+	Courier string      // the name of the USB drive or courier
 	Count   int         // saves
 	SinceMS int64       // when the courier was given something last
 }
@@ -34,14 +35,13 @@ type storedLoad struct {
 	Positions []byte // as wire.EncodePositions gives them
 }
 
-// courier is what was given to a stick or a courier.
+// courier records what was given to a USB drive or a courier.
 type courier struct {
 	sinceMS int64
 	upTo    map[crdt.LogID]uint64
 }
 
-// Carry notes what was given to a stick or a courier of that name, up to a seq of each
-// log, beside what it was given before.
+// Carry records that the named USB drive or courier was given each log up to a seq, in addition to what it had.
 func (t *Tracker) Carry(name string, upTo map[crdt.LogID]uint64) error {
 	t.Write.Lock()
 	defer t.Write.Unlock()
@@ -100,7 +100,7 @@ func (t *Tracker) loadCouriers(tx *store.Tx) error {
 	})
 }
 
-// carrier is one who carries: how far of each log.
+// carrier is a laptop or courier, with how far it has each log.
 type carrier struct {
 	Load
 	upTo map[crdt.LogID]uint64
@@ -131,8 +131,7 @@ func (t *Tracker) carriersLocked() (all []carrier) {
 	return all
 }
 
-// Loads are the carriers that have something of what the province isn't known to have
-// received, and how much.
+// Loads returns the carriers of saves that the province isn't known to have received, with their counts.
 func (t *Tracker) Loads() (loads []Load, err error) {
 	if t.Role == identity.RoleHub {
 		return nil, nil
@@ -162,8 +161,8 @@ func (t *Tracker) Loads() (loads []Load, err error) {
 	return loads, err
 }
 
-// LoadsOf are the carriers of writes that stand in a record and that the province isn't
-// known to have received. Their counts are of writes.
+// LoadsOf returns the carriers of a record's current writes that the province isn't known to have received. The counts
+// are of writes.
 func (t *Tracker) LoadsOf(r *crdt.Record) (loads []Load) {
 	t.state.Lock()
 	defer t.state.Unlock()

@@ -13,9 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Heard notes that a device was heard from: it spoke, or its entries came. It
-// is written with the next transaction, so that after a crash a device seems to
-// have been silent for longer than it was, and never for less.
+// Heard records when a device was last in contact, directly or through its entries. The time is stored with the next
+// transaction, so after a crash a device may seem to have been silent for longer than it was, but never for less.
 func (t *Tracker) Heard(d crdt.Device, atMS int64) {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -42,15 +41,15 @@ func (t *Tracker) WriteHeard(tx *store.Tx) error {
 	return t.writeDeferred(tx)
 }
 
-// Device is what is known here of one device's logs.
+// Device summarizes one device's activity as this node knows it.
 type Device struct {
 	Device        crdt.Device
-	Entries       uint64 // held of it
+	Entries       uint64 // the number of its entries here
 	LastHeardMS   *int64
 	NewestEntryMS *int64 // as its clock claimed
 }
 
-// Devices are the devices that entries are held of, or that were heard from.
+// Devices returns the devices that have entries here or have been in contact.
 func (t *Tracker) Devices() ([]Device, error) {
 	devices := map[crdt.Device]*Device{}
 	get := func(d crdt.Device) *Device {

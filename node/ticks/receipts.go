@@ -20,11 +20,11 @@ func receiptItem(signer crdt.Device, scope crdt.Scope) string {
 	return signer.String() + " " + string(scope)
 }
 
-// StoreReceipt keeps a verified receipt, durably, before any tick shows it. One
-// that covers less than what is held of its signer is passed over.
+// StoreReceipt durably stores a verified receipt before any delivery status reflects it. It ignores one that covers
+// less than the signer's stored receipt.
 //
-// On a hub, the receipts of hubs are written with the next transaction instead. No tick depends on them there, and
-// what they promise is durable already. If a crash loses one, it is signed or sent again.
+// On a hub, the receipts of hubs are written with the next transaction instead. No status depends on them there, and
+// what they promise is already durable. If a crash loses one, it is signed or sent again.
 func (t *Tracker) StoreReceipt(r *identity.Receipt) error {
 	b, err := r.Encode()
 	if err != nil {
@@ -112,7 +112,7 @@ func (t *Tracker) keepReceipt(r *identity.Receipt) {
 	}
 }
 
-// Receipts are the newest receipts of a scope, of each signer.
+// Receipts returns each signer's newest receipt for a scope.
 func (t *Tracker) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -126,8 +126,8 @@ func (t *Tracker) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	return out, nil
 }
 
-// ForgetReceipts forgets what was signed for entries that a log doesn't have any more. Their
-// signers sign anew.
+// ForgetReceipts drops the receipts that cover a log beyond past, after those entries were removed. Their signers sign
+// again.
 func (t *Tracker) ForgetReceipts(log crdt.LogID, past uint64) error {
 	return t.Store.Update(func(tx *store.Tx) error {
 		t.state.Lock()
@@ -149,8 +149,8 @@ func (t *Tracker) ForgetReceipts(log crdt.LogID, past uint64) error {
 	})
 }
 
-// KeepDropped notes that the province has what was dropped here: it lies below the
-// floor, and only a hub moves that.
+// KeepDropped records that the province has a log's compacted entries: they lie below the floor, which only a hub
+// moves.
 func (t *Tracker) KeepDropped(l store.Log) error {
 	if l.Dropped.Seq == 0 {
 		return nil

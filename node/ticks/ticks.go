@@ -29,7 +29,7 @@ type Config struct {
 	TellIn  func(...crdt.Scope) // is Tell for a change in only some scopes; may be nil
 }
 
-// Tracker follows the writes of one store. It is safe for concurrent use.
+// Tracker computes the delivery status of the writes in one store. It is safe for concurrent use.
 type Tracker struct {
 	Config
 
@@ -43,7 +43,7 @@ type Tracker struct {
 	unwritten map[crdt.Device]bool                    // heard from since it was last written
 }
 
-// New returns a Tracker that knows nothing until Load.
+// New returns an empty Tracker. Call Load before using it.
 func New(cfg Config) *Tracker {
 	if cfg.TellIn == nil {
 		cfg.TellIn = func(...crdt.Scope) { cfg.Tell() }
@@ -86,8 +86,8 @@ func (t *Tracker) Load(tx *store.Tx) error {
 	})
 }
 
-// At says where one write has got to. What a box holds is at the office, what
-// a hub holds was committed.
+// At returns the delivery status of the entry at a position. On a box every entry is at least at the office, and on a
+// hub at the province.
 func (t *Tracker) At(p crdt.Pos) node.Tick {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -106,7 +106,7 @@ func (t *Tracker) tickLocked(p crdt.Pos) node.Tick {
 	return node.Here
 }
 
-// Of is the least tick of the writes that stand in a record.
+// Of returns the lowest delivery status among a record's current writes.
 func (t *Tracker) Of(r *crdt.Record) node.Tick {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -131,7 +131,7 @@ func (t *Tracker) received(role identity.Role, log crdt.LogID) uint64 {
 	return t.covered[role][log]
 }
 
-// AtProvince is how far the province is known to have a log.
+// AtProvince returns the seq up to which the province is known to have a log.
 func (t *Tracker) AtProvince(log crdt.LogID) uint64 {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -200,7 +200,7 @@ func (t *Tracker) atOffice(p crdt.Pos) bool {
 	return false
 }
 
-// Anywhere says whether any receipt held names an entry.
+// Anywhere reports whether any stored receipt covers an entry, so that some machine is known to have it.
 func (t *Tracker) Anywhere(p crdt.Pos) bool {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -212,8 +212,8 @@ func (t *Tracker) Anywhere(p crdt.Pos) bool {
 	return false
 }
 
-// coveredTo is how far checkpoints cover a log. What a hub that was
-// restored has named in an epoch that is void by now, it has to name again.
+// coveredTo returns how far checkpoints cover a log. A head from an epoch that a hub's restore has voided doesn't count
+// until the hub names it again.
 func (t *Tracker) coveredTo(log crdt.LogID) uint64 {
 	head, current := t.Decided.Current()[log.Scope].Head(log)
 	if !current {
@@ -222,9 +222,8 @@ func (t *Tracker) coveredTo(log crdt.LogID) uint64 {
 	return head.Seq
 }
 
-// Unsent counts the saves held here, this device's own and those that it may
-// have to carry, of which no receipt of the province is known; and gives the
-// time of the oldest, nil where there are none.
+// Unsent counts the stored saves, this device's and others', that no receipt of the province covers. It also returns
+// the time of the oldest, or nil if there are none.
 func (t *Tracker) Unsent() (n int, oldestMS *int64, err error) {
 	if t.Role == identity.RoleHub {
 		return 0, nil, nil

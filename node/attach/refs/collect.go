@@ -10,10 +10,9 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Collect removes the attachments that nothing here points to. While
-// some record or entry is damaged, none is removed. Nobody writes during the last
-// of it, so that nothing goes which an entry that has just come points to.
-// What is noted of attachments (Lacked, PointsTo) is made right by the same look.
+// Collect removes the attachments that no record or entry refers to, and corrects the index (Lacked, PointsTo) in the
+// same pass. It removes nothing while a record or entry is damaged. It blocks writers during its last phase, so that
+// nothing is removed that a new entry refers to.
 func (x *Index) Collect(ctx context.Context, s *attach.Store) (attach.Collected, error) {
 	fresh, err := x.unindexed()
 	if err == nil && fresh {
@@ -50,8 +49,8 @@ func uncollected(err error) error {
 	return err
 }
 
-// indexFiles makes right what is noted: pointed is all that anything here points to.
-// The caller holds Write, and no entry has come that wasn't looked at.
+// indexFiles makes the index match pointed, the set of all references. The caller holds Write, and has scanned every
+// entry.
 func (x *Index) indexFiles(ctx context.Context, pointed map[file]bool, s *attach.Store) error {
 	var gone []string
 	noted := map[file]bool{}
@@ -112,7 +111,7 @@ func dropFile(tx *store.Tx, name string) error {
 	return errors.Join(tx.DeleteLocal(KindFile, name), tx.DeleteLocal(KindLacked, name), tx.DeleteLocal(KindUnsure, name))
 }
 
-// unindexed says whether entries were stored here by a program that noted nothing.
+// unindexed reports whether the store may have entries from a program that kept no index.
 func (x *Index) unindexed() (fresh bool, err error) {
 	err = x.Store.View(func(tx *store.Tx) error {
 		b, err := tx.Local(KindIndexed, "all")
@@ -122,7 +121,7 @@ func (x *Index) unindexed() (fresh bool, err error) {
 	return fresh, err
 }
 
-// indexAll looks at everything once, on a store of which nothing was noted.
+// indexAll builds the index by scanning all records and entries.
 func (x *Index) indexAll(ctx context.Context, s *attach.Store) error {
 	pointed := map[file]bool{}
 	look := x.pointing(ctx, func(f file) error { pointed[f] = true; return nil })

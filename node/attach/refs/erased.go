@@ -11,12 +11,12 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// localErasedFile is the kind of the items that name, by their hash, attachments to
-// which an erased operation pointed and that are still to be looked at.
+// localErasedFile is the kind of the local items that list, by hash, attachments that an erased operation referred to
+// and that may have to be removed.
 const localErasedFile = "erasedfile"
 
-// NoteErased notes, with the erasing itself, what a payload points to that is taken
-// away: behind it nothing here would tell.
+// NoteErased marks the attachments that an erased payload refers to for removal. Call it in the transaction that erases
+// the payload, since the references are gone afterwards.
 func NoteErased(tx *store.Tx, payload []byte) error {
 	for _, h := range attach.References(payload) {
 		if err := tx.PutLocal(localErasedFile, h.String(), []byte{}); err != nil {
@@ -26,7 +26,7 @@ func NoteErased(tx *store.Tx, payload []byte) error {
 	return nil
 }
 
-// NoteErasedIn is NoteErased of operations of an entry in its carried form.
+// NoteErasedIn is NoteErased for some operations of an encoded entry.
 func NoteErasedIn(tx *store.Tx, raw []byte, ops []erasure.Op) error {
 	entry, err := wire.DecodeEntry(raw)
 	if err != nil {
@@ -44,9 +44,9 @@ func NoteErasedIn(tx *store.Tx, raw []byte, ops []erasure.Op) error {
 	return nil
 }
 
-// Orphaned returns the attachments that are noted so, and those of them to which nothing else here refers. Another
-// record with the same file keeps it, since no order names that record. From now on the orphans are neither requested
-// nor sent. The caller holds Write.
+// Orphaned returns the attachments that NoteErased has marked, and those among them that nothing else refers to.
+// Another record with the same file keeps it, since no order names that record. From now on the orphans are neither
+// requested nor sent. The caller holds Write.
 func (x *Index) Orphaned() (noted, orphans []attach.Hash, err error) {
 	if noted, err = x.erasedFiles(); err != nil || len(noted) == 0 {
 		return nil, nil, err
@@ -59,7 +59,7 @@ func (x *Index) Orphaned() (noted, orphans []attach.Hash, err error) {
 	return noted, orphans, err
 }
 
-// Forget forgets what was looked at.
+// Forget removes the marks of NoteErased from attachments that have been dealt with.
 func (x *Index) Forget(noted []attach.Hash) error {
 	return store.UpdateEach(x.Store, noted, func(tx *store.Tx, h attach.Hash) error {
 		return tx.DeleteLocal(localErasedFile, h.String())

@@ -12,7 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Index is those references. The logs and records can rebuild it.
+// Index records which attachments each scope refers to, and which are missing. It can be rebuilt from the logs and
+// records.
 type Index struct {
 	Store *store.Store
 	Write sync.Locker // shared by all writers of the store
@@ -21,15 +22,14 @@ type Index struct {
 	TellIn func(...crdt.Scope)
 }
 
-// Which attachments the entries of a scope point to, and which of them were not here
-// when somebody last looked. Both are noted in the transaction that stores the entry,
-// and made right by each collection of attachments: an index, which may name one too
-// many for a while and, where a file was lost, one too few.
+// Kinds of the index's local items: the attachments that a scope's entries refer to, and those that were missing at the
+// last check. Both are written in the transaction that stores the entry, and corrected by each collection. So the index
+// may list too much for a while, and may not know yet that a file was lost.
 const (
 	KindFile    = "file"
 	KindLacked  = "filelacked"
 	KindUnsure  = "fileunsure"  // the province isn't known to hold it
-	KindIndexed = "fileindexed" // that all entries were looked at once
+	KindIndexed = "fileindexed" // marks that all entries have been indexed once
 )
 
 // The values of KindLacked.
@@ -46,7 +46,7 @@ type file struct {
 
 func (f file) name() string { return string(f.scope) + "/" + f.hash.String() }
 
-// fileNamed is the other way.
+// fileNamed is the inverse of file.name.
 func fileNamed(name string) (file, bool) {
 	i := strings.LastIndexByte(name, '/')
 	if i < 0 {
@@ -56,13 +56,14 @@ func fileNamed(name string) (file, bool) {
 	return file{crdt.Scope(name[:i]), h}, ok
 }
 
-// NoteEntry notes what an entry points to. Whether it is here is found out by who asks.
+// NoteEntry adds an entry's attachment references to the index. A new one counts as missing until someone checks for
+// the file.
 func NoteEntry(tx *store.Tx, entry *crdt.Entry) error {
 	note := noting(tx)
 	return inEntry(entry, func(value []byte) error { return note(entry.Log.Scope, value) })
 }
 
-// NoteRecord notes what a record points to that comes without its entries.
+// NoteRecord adds to the index the attachment references of a record that arrives without its entries, in a snapshot.
 func NoteRecord(tx *store.Tx, r *crdt.Record) error { return (&pointing{each: noting(tx)}).record(r) }
 
 func noting(tx *store.Tx) func(crdt.Scope, []byte) error {
@@ -94,8 +95,7 @@ func putFile(tx *store.Tx, f file) error {
 	return tx.PutLocal(KindFile, f.name(), []byte{1})
 }
 
-// Unsure are attachments to which entries of these scopes point and that the province isn't
-// known to hold, at most so many.
+// Unsure returns up to most attachments that the scopes refer to and that the province isn't known to have.
 func (x *Index) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
 	err = x.Store.View(func(tx *store.Tx) error {
 		return tx.Locals(KindUnsure, func(name string, _ []byte) error {
@@ -108,8 +108,7 @@ func (x *Index) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err er
 	return all, err
 }
 
-// AtProvince says whether the province is known to hold an attachment to which entries of one
-// of these scopes point.
+// AtProvince reports whether the province is known to have an attachment that one of the scopes refers to.
 func (x *Index) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err error) {
 	err = x.Store.View(func(tx *store.Tx) error {
 		for _, s := range scopes {
@@ -155,8 +154,8 @@ func (x *Index) settle(kind string, all []attach.Hash) error {
 	return err
 }
 
-// Lacked calls f with the attachments to which entries of these scopes point and that
-// were not here, or damaged, when somebody last looked; until it returns false.
+// Lacked calls f with each attachment that the scopes refer to and that was missing or damaged at the last check, until
+// f returns false.
 func (x *Index) Lacked(scopes []crdt.Scope, f func(h attach.Hash, damaged bool) (more bool, err error)) error {
 	var all []attach.Hash
 	bad := map[attach.Hash]bool{}
@@ -183,7 +182,7 @@ func (x *Index) Lacked(scopes []crdt.Scope, f func(h attach.Hash, damaged bool) 
 	return err
 }
 
-// PointsTo says whether entries of one of these scopes point to an attachment.
+// PointsTo reports whether an entry in one of the scopes refers to an attachment.
 func (x *Index) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err error) {
 	err = x.Store.View(func(tx *store.Tx) error {
 		for _, s := range scopes {
@@ -198,7 +197,7 @@ func (x *Index) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err e
 	return points, err
 }
 
-// Arrived notes that attachments are here.
+// Arrived records that attachments are now stored here, so that they are no longer requested.
 func (x *Index) Arrived(all ...attach.Hash) error { return x.settle(KindLacked, all) }
 
 func (x *Index) dropLocals(kind string, gone func(file) bool) error {

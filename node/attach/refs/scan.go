@@ -10,17 +10,15 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Attachments calls f with every attachment that a record shows or an entry held
-// here has ever pointed to, some of them several times. Fields that this pack
-// doesn't know count too. What is damaged and so can't be asked is an error: nothing
-// is collected by half an answer. The office works meanwhile; what it points to
-// behind the look is not told.
+// Attachments calls f with every attachment that a record or a stored entry refers to, possibly more than once,
+// including references in fields that this pack doesn't know. Damaged data is an error, so that nothing is collected on
+// an incomplete answer. Saves continue meanwhile, and references added behind the scan are missed.
 func (x *Index) Attachments(ctx context.Context, f func(attach.Hash) error) error {
 	return x.pointing(ctx, func(at file) error { return f(at.hash) }).all()
 }
 
-// pointing looks for what points to attachments, in pieces, so that no reader keeps
-// the store from being opened anew on a disk that fills.
+// pointing scans for references to attachments in short transactions, so that it doesn't keep the store from reopening
+// when the disk fills.
 type pointing struct {
 	store *store.Store
 	each  func(scope crdt.Scope, value []byte) error
@@ -48,8 +46,7 @@ func (p *pointing) all() error {
 // lookPiece is how many records or entries one transaction looks at.
 const lookPiece = 512
 
-// records looks at all records; where others have taken their place meanwhile (a
-// snapshot of the hub), from the first again.
+// records scans all records, and starts over if a snapshot replaces them meanwhile.
 func (p *pointing) records() error {
 	var at []byte
 	var of uint32
@@ -144,7 +141,7 @@ func inEntry(entry *crdt.Entry, each func(value []byte) error) error {
 	return nil
 }
 
-// Named gives the attachments to which an entry points.
+// Named returns the attachments that an entry refers to.
 func Named(entry *crdt.Entry) (all []attach.Hash) {
 	_ = inEntry(entry, func(value []byte) error { // it fails where its function does
 		all = append(all, attach.References(value)...)
