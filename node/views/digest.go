@@ -8,15 +8,13 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// form is the number of how this program reads records and computes views of them. Another
-// number has every view computed anew.
+// form is the version of how this program reads records and computes views. Changing it rebuilds every view.
 const form = 3
 
-// Digest names what a part of a view is made of: where two are equal, so is what the same
-// records give.
+// Digest identifies the definition of a part of a view. With equal digests, the same records give the same result.
 type Digest [8]byte
 
-// DigestOf is the digest of what a pack says of a part.
+// DigestOf returns the digest of a definition, together with the pack's time zone and this program's version of views.
 func DigestOf(p *schema.Pack, of any) (Digest, error) {
 	b, err := json.Marshal(struct {
 		Form, Offset int
@@ -29,8 +27,8 @@ func DigestOf(p *schema.Pack, of any) (Digest, error) {
 // datesForm is like form, for only those parts that depend on how dates are read and on what counts as open.
 const datesForm = 3
 
-// Dates is what of the pack says when a collection's records were received, are due and were
-// resolved.
+// Dates returns, for DigestOf, the parts of a collection's definition that decide when its records were received, due
+// and resolved.
 func Dates(c *schema.Collection) any {
 	if c.KPI == nil {
 		return nil
@@ -42,7 +40,7 @@ func Dates(c *schema.Collection) any {
 	return []any{datesForm, c.KPI, Fields(c, names...)}
 }
 
-// Fields are those of the names that a collection has, as FieldForm gives them.
+// Fields returns the FieldForm of each named field that the collection has.
 func Fields(c *schema.Collection, names ...string) (out []schema.Field) {
 	for _, name := range names {
 		if f, ok := c.Field(name); ok {
@@ -52,7 +50,8 @@ func Fields(c *schema.Collection, names ...string) (out []schema.Field) {
 	return out
 }
 
-// FieldForm is a field without what only people read of it, and what only saves heed.
+// FieldForm returns a field's definition for a digest, without labels and other settings that don't affect derived
+// data.
 func FieldForm(f *schema.Field) schema.Field {
 	form := *f
 	form.Label, form.Hint, form.Source, form.Confidence = node.Text{}, node.Text{}, "", ""

@@ -18,28 +18,28 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// View is computed from the records. The engine calls all of it but State while nobody else
-// writes the store.
+// View is data derived from the records, which the engine keeps up to date. The engine calls every method but State
+// while no one else writes the store.
 type View interface {
-	// Write keeps up what the store holds of the view, in the transaction that changes the
-	// records; an error undoes that.
+	// Write updates the view's stored data, in the transaction that changes the records. An error aborts the
+	// transaction.
 	Write(tx *store.Tx, changes []Change) error
-	// Publish tells of changes that are stored. With them the store has come to a position.
+	// Publish announces committed changes, and the store's position after them.
 	Publish(changes []Change, position uint64)
-	// Renew begins to compute the view anew from the records as they are now.
+	// Renew starts recomputing the view from the current records.
 	Renew()
-	// State is how far the view is, as the transaction sees the store. It says no Store.
+	// State returns the view's progress as the transaction sees it. It leaves State.Store unset.
 	State(tx *store.Tx) (State, error)
-	// Close ends what is under way, and keeps what the next start can take up.
+	// Close stops background work, and stores what the next start can resume from.
 	Close() error
 }
 
-// Change is what a transaction makes of a record. Of one that it makes anew, or forgets, the
-// Record before or after it may be the zero one.
+// Change is a record before and after a transaction. For a record that is created or removed, one of the two may be the
+// zero Record.
 type Change struct{ Before, After *Record }
 
-// Record is what a record says, by the pack and the checkpoints held. Of a collection that the
-// pack doesn't know it is the zero Record.
+// Record is a record's values as interpreted by the pack and the checkpoints. It is the zero Record for a collection
+// that the pack doesn't know.
 type Record struct {
 	Collection  *schema.Collection
 	Scope       crdt.Scope
@@ -51,13 +51,13 @@ type Record struct {
 	Conflicts   []string       // fields in which a person has to settle something
 	Provisional []string       // fields that show a step which isn't confirmed
 	Flags       []schema.Flag
-	Hides       bool // something stands in it that the province's word hides
+	Hides       bool // it has a write that a checkpoint hides
 }
 
-// Shown says whether the record is there: neither deleted nor only heard of.
+// Shown reports whether the record exists: its creation has arrived, and it isn't deleted.
 func (r *Record) Shown() bool { return r.Existence == crdt.Present }
 
-// Source is what a view is computed from, and whom it tells.
+// Source gives a view access to the records, and a way to announce its own changes.
 type Source struct {
 	Store  *store.Store
 	Pack   *schema.Pack
@@ -65,29 +65,29 @@ type Source struct {
 	NowMS  func() int64
 	// Read reads a record by the checkpoints held.
 	Read func(*store.Tx, *crdt.Record) (Record, error)
-	// Tell wakes whoever waits for a change: the view says more than before.
+	// Tell wakes those who wait for a change, when the view has new results.
 	Tell func()
 }
 
-// State says how far a view is.
+// State is a view's readiness and progress.
 type State struct {
 	Name  string
 	Ready bool   // false: it is being computed, and answers nothing, or only what is still true
 	Done  uint64 // records read for it so far, while it isn't ready
 	// Unread is how many records are damaged and so not in it.
 	Unread uint64
-	// Position is how many transactions that changed records are in it; Store, of
-	// how many there are. A view that is ready is behind while they differ.
+	// Position is how many record-changing transactions the view includes, and Store how many there are. A ready view
+	// is behind while they differ.
 	Position, Store uint64
 	Err             error // why it can't be computed
 }
 
-// Behind says whether the view does not show all that the store holds.
+// Behind reports whether the view lacks some of the store's changes.
 func (s State) Behind() bool { return !s.Ready || s.Position < s.Store }
 
 const metaPosition = "position"
 
-// Position is how many transactions have changed records of a store.
+// Position returns how many transactions have changed the store's records.
 func Position(tx *store.Tx) (uint64, error) {
 	b, err := tx.Meta(metaPosition)
 	if err != nil || b == nil {

@@ -22,8 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Kept is how many transactions the journal reaches back. Each takes the slot of the one that
-// many before it.
+// Kept is how many transactions the journal holds. It is a ring buffer: each overwrites the one that many before it.
 const Kept = 1 << 16
 
 const kind = "changed"
@@ -39,13 +38,13 @@ type slot struct {
 	IDs    map[string][]crdt.RecordID // by collection
 }
 
-// Journal is that of one store.
+// Journal records which records each transaction of one store has changed.
 type Journal struct {
 	// Store names the store: its device, and that one's incarnation.
 	Store crdt.LogID
 }
 
-// Note writes down what the transaction with this number makes of records.
+// Note records the ids of the records that the transaction with this number changes.
 func (j Journal) Note(tx *store.Tx, number uint64, nowMS int64, changes []views.Change) error {
 	s := slot{Number: number, IDs: map[string][]crdt.RecordID{}}
 	var all []byte

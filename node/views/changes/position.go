@@ -9,11 +9,11 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// position is how far a reader is. Readers hold it as text and don't look into it.
+// position is a reader's place in the feed. Readers treat it as opaque text.
 type position struct {
 	_     struct{}     `cbor:",toarray"`
 	Shape views.Digest // of the collections asked for
-	Done  uint64       // the transactions up to this one are told
+	Done  uint64       // the transactions up to this one have been reported
 	// Records were read when the store was at Seen, which may be past Done. So this is the
 	// transaction that must still be in its history.
 	Seen  uint64

@@ -13,25 +13,25 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Query asks what has changed.
+// Query is a request for a page of the change feed.
 type Query struct {
 	Since       string // the position of the last page; "": from the beginning
 	Collections []*schema.Collection
-	Limit       int // of changes in a page; it may be passed, to end a transaction
+	Limit       int // of changes in a page; may be exceeded to finish a transaction
 
 	Wait time.Duration   // how long to wait while nothing has happened since
 	Stop <-chan struct{} // ends the waiting
 }
 
-// Page is an answer.
+// Page is one response of the change feed.
 type Page struct {
-	Anew     bool // forget all that was told before: this page and those up to the first without More list all records
+	Anew     bool // start over: discard earlier data; this page and the next, until More is false, list all records
 	Changes  []Change
 	Position string
 	More     bool // ask again at once
 }
 
-// Change is a record as it is now.
+// Change is the current state of a changed record.
 type Change struct {
 	Collection *schema.Collection
 	ID         crdt.RecordID
@@ -80,7 +80,7 @@ func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
 	return r.page, err
 }
 
-// now is the position of who knows everything.
+// now returns the position of a reader who is up to date.
 func (j Journal) now(tx *store.Tx, pack *schema.Pack, q Query) (p position, err error) {
 	if p.Shape, err = shapeOf(pack, q.Collections); err != nil {
 		return p, err
@@ -107,7 +107,7 @@ func (j Journal) resume(r *reading, now position) (known bool, err error) {
 
 func (r *reading) full() bool { return len(r.page.Changes) >= max(r.Limit, 1) || r.text >= maxText }
 
-// follow tells the records of the next transactions, if the journal has them.
+// follow adds the records of the next transactions to the page, if the journal has them.
 func (r *reading) follow(last uint64) (known bool, err error) {
 	done := map[string]bool{}
 	for ; r.at.Done < last && !r.full(); r.at.Done++ {
@@ -130,7 +130,7 @@ func (r *reading) follow(last uint64) (known bool, err error) {
 	return true, nil
 }
 
-// list tells the next of all records, in the store's order.
+// list adds the next part of the full listing to the page, in the store's order.
 func (r *reading) list() error {
 	for _, c := range r.Collections {
 		first := store.Row(c.ID)
@@ -154,7 +154,7 @@ func (r *reading) list() error {
 	return nil
 }
 
-// tell adds a record to the page; one that is gone only if that is news.
+// tell adds a record to the page. It adds a removed one only if news is set.
 func (r *reading) tell(c *schema.Collection, id crdt.RecordID, news bool) error {
 	stored, err := r.tx.Record(c.ID, id)
 	var read views.Record

@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Figures is a views.View.
+// Figures is the [views.View] that computes a pack's figures (KPIs) and keeps them up to date.
 type Figures struct {
 	of       views.Source
 	index    Index
@@ -46,17 +46,16 @@ type Figures struct {
 	quit chan struct{}
 }
 
-// leap is how far the clock must have been set back for the figures, whose own
-// clock never goes back, to be computed anew.
+// leap is how far the clock must be set back for the figures to be recomputed, since their own clock never goes back.
 const leap = 60_000 // ms
 
-// lag is how far the table's clock may fall behind while nobody asks it: what happened since
-// waits in it, and takes more memory than a sum.
+// lag is how far the table's clock may fall behind while nobody queries it. Events since then are queued, and take more
+// memory than a sum.
 const lag = 3_600_000 // ms
 
 var errStopped = errors.New("the figures are closing")
 
-// Open takes up the figures that were kept, or begins to compute them.
+// Open resumes the stored figures, or starts computing them in the background.
 func Open(of views.Source) (*Figures, error) {
 	f := &Figures{of: of, monthly: monthlyRegisters(of.Pack), quit: make(chan struct{})}
 	var err error
@@ -84,8 +83,8 @@ func Open(of views.Source) (*Figures, error) {
 	return f, nil
 }
 
-// Renew begins to read the records. No transaction comes between the state that is read and
-// the changes that follow, as the caller lets nobody write.
+// Renew starts recounting the records in the background. The caller blocks writers, so no transaction falls between the
+// state that is read and the changes that follow.
 func (f *Figures) Renew() { f.countInto(f.newTable(), nil) }
 
 // countInto is Renew for a table that lacks only some collections, or all if only is nil.
@@ -127,7 +126,7 @@ func (f *Figures) notePosition(tx *store.Tx) error {
 	return err
 }
 
-// Wait waits until the records have been read.
+// Wait blocks until the current count of the records has finished.
 func (f *Figures) Wait() {
 	f.mu.Lock()
 	done := f.done
@@ -135,7 +134,7 @@ func (f *Figures) Wait() {
 	<-done
 }
 
-// Close ends the reading, and keeps the figures.
+// Close stops any counting, and stores the figures for the next start.
 func (f *Figures) Close() error {
 	close(f.quit)
 	f.Wait()
@@ -206,7 +205,7 @@ func (f *Figures) finish(of *tally.Table, partly bool, err error) {
 	}
 }
 
-// Publish adds the changes up.
+// Publish applies committed changes to the figures.
 func (f *Figures) Publish(changes []views.Change, position uint64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -225,7 +224,7 @@ func (f *Figures) Publish(changes []views.Change, position uint64) {
 	}
 }
 
-// State is how far the figures are: they may be ahead of what the transaction sees.
+// State returns the view's progress, which may be ahead of what the transaction sees.
 func (f *Figures) State(*store.Tx) (views.State, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -17,8 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// What is kept of the KPI view: a head, and the view's state in pieces that a
-// transaction takes. A state that is larger than keptMax isn't kept.
+// The view is stored as a head and its state, in pieces that each fit in a transaction. A state larger than keptMax
+// isn't stored.
 const (
 	keptKind  = "view"
 	keptHead  = "kpi"
@@ -44,7 +44,7 @@ type keptView struct {
 	Digest   [32]byte
 }
 
-// digest is what of the pack the figures are made of.
+// digest identifies the parts of the pack that the figures depend on.
 func (f *Figures) digest() ([]byte, error) {
 	described, err := json.Marshal(f.layout)
 	sum := sha256.Sum256(described)

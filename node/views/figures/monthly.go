@@ -100,10 +100,10 @@ func instant(ms *int64) kpi.Instant {
 	return kpi.At(*ms)
 }
 
-// Answer is the figures of one month.
+// Answer holds the fixed monthly figures of all collections for one month.
 type Answer struct {
 	Ready  bool   // false: the records are still being read, and nothing is known yet
-	Read   uint64 // how many have been, then
+	Read   uint64 // records read so far, while not ready
 	Unread uint64 // records that are damaged, and in none of the figures
 	// Position is that of the store up to which changes are in the figures.
 	Position uint64

@@ -16,7 +16,7 @@ import (
 // them into the same table. So it answers for any period, and the country's share is one of sums,
 // not a mean of shares.
 
-// Sums is the collection of those records.
+// Sums is the collection in which the centre holds the provinces' daily sums.
 const Sums = "province_sums"
 
 const (

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Query says which records the pack's figures are asked of.
+// Query selects the period, scopes and grouping for which figures are computed.
 type Query struct {
 	Range  tally.Range
 	Scopes []string // as "c/03646"; nil means all that are here
@@ -47,7 +47,7 @@ func (q Query) sumBy(t *tally.Table, count *tally.Measure, scopes []string) map[
 	return sums
 }
 
-// Part is a figure for one value of a dimension.
+// Part is a figure's value for one group, such as one hamlet, when it is split by a dimension.
 type Part struct {
 	Key   string
 	Value formula.Value
@@ -83,7 +83,7 @@ func (f *Figures) rowOf(r *views.Record) *tally.Row {
 	return f.of.Pack.Counted[r.Collection.ID].Row(string(r.Scope), schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0})
 }
 
-// ErrCounting is the answer until all records have been read.
+// ErrCounting is returned by queries until all records have been counted.
 var ErrCounting = node.Errorf(node.Unavailable, "Máy đang đếm lại các hồ sơ; số liệu sẽ có sau ít phút.", "the records are being counted; the figures will be there shortly")
 
 // withTable calls use with the table as of now, and with the query's scopes.

@@ -16,7 +16,7 @@ import (
 type band struct {
 	prefix, from, to []byte
 	exact            bool   // only a record's id follows prefix, so that one row can be looked up
-	every            []byte // how the rows begin of which each record has one, in this band or beside it; nil: there are none
+	every            []byte // the prefix of a wider range with exactly one row for each record; nil if there is none
 }
 
 func (s *search) band(kind byte, parts ...[]byte) band {
@@ -47,7 +47,7 @@ func (s *search) equalRows(f *schema.Field, value any) band {
 	return r
 }
 
-// after is the first key behind all that begin with key.
+// after returns the first key past all that begin with key.
 func after(key []byte) []byte {
 	key = bytes.Clone(key)
 	for i := len(key) - 1; i >= 0; i-- {
@@ -89,8 +89,8 @@ func (s *search) count(r band) (int, error) {
 	return all - len(f.others.ids), err
 }
 
-// found is the ids of some rows, as far as they were read. What most records have is known
-// sooner by the others.
+// found holds the ids read so far from some rows. A condition that most records meet is resolved sooner from its
+// complement.
 type found struct {
 	exact  []byte // what only an id follows, as in band; nil: more does
 	rows   []store.Rows
@@ -146,10 +146,9 @@ const (
 	lookUp    = 8    // to look one row up takes as long as to read so many
 )
 
-// all is the ids that lie in all of some bands and sorted sets, of which there is at least
-// one; or all but the ids, where most records fit each. All are read turn by turn until the
-// smallest is known: it says how much has to be read of the others, and where it is empty,
-// that is nothing.
+// all intersects some bands and sorted sets, at least one. If most records meet every condition it returns the
+// complement instead, and sets but. It reads the bands in turn until the smallest is known, which bounds how much of
+// the others must be read.
 func (s *search) all(bands []band, sets ...[]crdt.RecordID) (ids []crdt.RecordID, but bool, err error) {
 	var of []*found
 	for _, ids := range sets {

@@ -21,10 +21,9 @@ const (
 	itemCount = "count/"
 )
 
-// Plan sees to it that the index is of today's pack: where it isn't, another
-// generation is begun, for Step to fill behind what officers do. One that a crash
-// or the last end left unfinished is gone on with if it is of today's pack. On a
-// disk that is full nothing is begun: the first save that finds room begins it.
+// Plan makes sure that the index matches the current pack. If it doesn't, Plan starts a new generation for Step to fill
+// in the background. An unfinished build continues if it is for the current pack. On a full disk nothing is started;
+// the first save that finds room does that.
 func (x *Index) Plan() error {
 	planned := false
 	err := x.cfg.Store.View(func(tx *store.Tx) (err error) {
@@ -101,8 +100,8 @@ func (x *Index) begin(tx *store.Tx, records bool) error {
 	return tx.In(g.Records, g.Last).PutIndexItem(itemMade, x.today.bytes)
 }
 
-// trim notes of the index that is read what stays true of it while another is
-// built: today's pack keeps up only the parts that it makes alike.
+// trim limits the current index's definition to the parts that stay valid during a build: only those that the current
+// pack defines identically are maintained.
 func (x *Index) trim(tx *store.Tx, number uint32) error {
 	made, err := x.madeOf(tx, number)
 	if err != nil || made == nil || made == x.today {
@@ -115,8 +114,7 @@ func (x *Index) trim(tx *store.Tx, number uint32) error {
 	return tx.In(0, number).PutIndexItem(itemMade, left.bytes)
 }
 
-// Begin begins a generation into which all records are to be loaded with their rows, and gives
-// its number.
+// Begin starts a new generation into which all records and their index rows will be loaded, and returns its number.
 func (x *Index) Begin(tx *store.Tx) (number uint32, err error) {
 	if err := x.begin(tx, true); err != nil {
 		return 0, err
@@ -125,8 +123,8 @@ func (x *Index) Begin(tx *store.Tx) (number uint32, err error) {
 	return g.Build.Number, err
 }
 
-// Step does the next piece of what a build takes, when nobody waits for it; more says whether
-// there was anything to do, and ready whether the index answers more since.
+// Step does the next piece of a background build. more reports whether there was any work, and ready whether the index
+// can now answer more queries.
 func (x *Index) Step(tx *store.Tx) (more, ready bool, err error) {
 	g, err := tx.Generations()
 	if err != nil {
@@ -190,8 +188,8 @@ func (x *Index) build(tx *store.Tx, g store.Generations) (switched bool, err err
 	return false, tx.PutGenerations(g)
 }
 
-// readAt reads the record at a place. One that is damaged shows nothing: the
-// store has noted it, and it has rows again when it is mended.
+// readAt reads the record with a store key. A damaged one reads as empty: it is on the damage list, and gets its rows
+// back when it is repaired.
 func (x *Index) readAt(tx *store.Tx, place []byte) (*views.Record, error) {
 	r, err := tx.RecordAt(place)
 	if node.CodeOf(err) == node.Damaged || (err == nil && r == nil) {

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Fault is what is wrong with the index.
+// Fault is a kind of inconsistency between the index and the records.
 type Fault string
 
 // The faults.
@@ -36,7 +36,7 @@ type Check struct {
 	pages  map[string][]byte // of ids, as far as they were read
 }
 
-// Check begins a comparison, which reports where something is wrong.
+// Check starts a consistency check of the index, which calls report with each fault.
 func (x *Index) Check(tx *store.Tx, report func(fault Fault, place string)) (*Check, error) {
 	g, err := tx.Generations()
 	if err != nil {
@@ -70,8 +70,8 @@ func (k *Check) Record(r *views.Record) error {
 	return nil
 }
 
-// Rest compares the number of rows with those that should be there, and looks at
-// each only where there are more.
+// Rest finishes the check by looking for extra rows and wrong counts. It examines a collection's rows only if their
+// number is wrong.
 func (k *Check) Rest(ctx context.Context) error {
 	if k.made == nil {
 		return nil

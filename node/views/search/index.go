@@ -24,22 +24,21 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Config is what an index is made of, and what it asks of who keeps the records.
+// Config holds an index's source, and the callbacks that it needs from the engine.
 type Config struct {
 	views.Source
 	// Field reads one field of a record, which takes less than the whole.
 	Field func(*store.Tx, *crdt.Record, *schema.Field) (any, error)
-	// Ticked gives the ids of a collection's records that have got just as far as tick
-	// (Query.Tick), sorted; or, of what most have, all but the ids.
+	// Ticked returns the sorted ids of a collection's records with a delivery status (Query.Tick). If most records have
+	// that status, it returns the others instead and sets but.
 	Ticked func(tx *store.Tx, collection string, tick node.Tick) (ids []crdt.RecordID, but bool, err error)
-	// Stopped says why the work behind the office, of which Step is a part, has stopped;
-	// nil: it hasn't.
+	// Stopped returns the error that stopped the background work that calls Step, or nil.
 	Stopped func() error
 	// ByScope also keeps each scope's records in their usual order, for a node that has many scopes.
 	ByScope bool
 }
 
-// Index is a views.View.
+// Index is the [views.View] that finds and sorts records for lists and searches.
 type Index struct {
 	cfg   Config
 	today *parts                      // what today's pack makes an index of
@@ -49,7 +48,7 @@ type Index struct {
 	old *parts     // of the last index that was made of something else
 }
 
-// New is the index of a store by today's pack. Plan has to come before anything else.
+// New returns a store's index for the current pack. Call Plan before anything else.
 func New(cfg Config) (*Index, error) {
 	today, err := partsOf(cfg.Pack, cfg.ByScope)
 	if err != nil {
@@ -61,13 +60,13 @@ func New(cfg Config) (*Index, error) {
 // Publish has nothing to do: the rows are there with their records.
 func (x *Index) Publish([]views.Change, uint64) {}
 
-// Renew has nothing to do: records that are loaded anew bring their rows (Load).
+// Renew does nothing: reloaded records get their rows through Load.
 func (x *Index) Renew() {}
 
 // Close has nothing to do.
 func (x *Index) Close() error { return nil }
 
-// State says whether the index is there that today's pack asks for.
+// State reports whether the index is complete for the current pack, and the progress of a build.
 func (x *Index) State(tx *store.Tx) (views.State, error) {
 	g, err := tx.Generations()
 	if err != nil {

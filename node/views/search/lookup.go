@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Deleted is the records of a collection that are deleted, from cursor on, newest deletion
-// first. It costs their number, not that of all records.
+// Deleted returns a page of a collection's deleted records, newest deletion first. Its cost depends on their number,
+// not on that of all records.
 func (x *Index) Deleted(tx *store.Tx, c *schema.Collection, cursor string, limit int) (found Found, err error) {
 	prefix := store.Row(c.ID, []byte{indexDeleted})
 	after, err := base64.RawURLEncoding.DecodeString(cursor)

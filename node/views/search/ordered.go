@@ -14,8 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// ordered is the records of a list in its order: by value, and behind all that have one,
-// those without.
+// ordered iterates over a list's records in sort order, with those that lack a value last.
 type ordered struct {
 	*search
 	within  band // of the sort index

@@ -14,11 +14,9 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// parts tells, for every part of an index, what its rows are made of: a digest of
-// what the pack says of it. A part is a collection and a kind of index, and of the
-// kinds that are by field, the field; its name is how its rows begin. Where an old
-// index and today's pack agree in a part, its rows are the same, and it answers
-// until the new index is there.
+// parts maps each part of an index to a digest of its definition in the pack. A part is a collection, a kind of index
+// and, for some kinds, a field; its name is the prefix of its rows. Where an old index and the current pack agree on a
+// part, its rows are the same, and it keeps answering until the new index is ready.
 type parts struct {
 	digests map[string]views.Digest
 	bytes   []byte // what the store keeps of it
@@ -182,8 +180,8 @@ func (p *parts) knows(c *schema.Collection) bool {
 	return ok
 }
 
-// madeOf is what a generation of the index was made of; x.today itself where that
-// is today's pack, nil where there is no such generation.
+// madeOf returns the parts of a generation of the index: x.today itself if they match the current pack, and nil if
+// there is no such generation.
 func (x *Index) madeOf(tx *store.Tx, number uint32) (*parts, error) {
 	if number == 0 {
 		return nil, nil

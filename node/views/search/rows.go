@@ -26,17 +26,17 @@ const (
 	// work.go has those of what waits, and Mark is those that have nothing but the id.
 )
 
-// Mark is a kind of index of the records that a person may have to look at.
+// Mark is a kind of index row that lists records which may need a person's attention.
 type Mark byte
 
 // The marks.
 const (
 	Conflict Mark = 'c' // a person has to settle something
 	Edited   Mark = 'e' // edited after the deletion
-	Hidden   Mark = 'q' // something stands in it that the province's word hides
+	Hidden   Mark = 'q' // it has a write that a checkpoint hides
 )
 
-// Rows is how the rows of a collection's records with the mark begin.
+// Rows returns the prefix of the index rows of a collection's records with this mark.
 func (m Mark) Rows(collection string) []byte { return store.Row(collection, []byte{byte(m)}) }
 
 // rowsOf is the index rows of a record, sorted.

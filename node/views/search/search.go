@@ -15,16 +15,16 @@ import (
 // MaxPage is the most records that one page holds.
 const MaxPage = 200
 
-// Query asks for a page of a collection. Everything in it narrows the answer.
+// Query is a search for a page of a collection's records. A record must meet all of its conditions.
 type Query struct {
 	Collection string
-	Text       string // every word of it, the last as far as it goes, without diacritics; names joined or apart
+	Text       string // all words must match, the last as a prefix; ignores diacritics and how names are split
 	Filters    []Filter
 	Scope      crdt.Scope     // unless empty, only this commune's records
 	MoreScopes []crdt.Scope   // and those of these, which were merged into it
 	Flagged    bool           // only records that a check marks
 	Conflicted bool           // only records in which a person has to settle something
-	Tick       *node.Tick     // only records that have got just so far; Province: at least
+	Tick       *node.Tick     // only records with this delivery status; Province includes higher ones
 	Open       bool           // only records received and not resolved
 	Overdue    bool           // of these, only those past their due moment
 	Tags       []schema.Tag   // unless nil, only records that have one of them
@@ -35,7 +35,7 @@ type Query struct {
 	Limit      int
 }
 
-// Op is what a Filter asks of a field.
+// Op is a Filter's comparison operator.
 type Op string
 
 // The operations.
@@ -47,22 +47,22 @@ const (
 	AnyOf   Op = "any" // equal to one of the values, which are a []string
 )
 
-// Filter asks something of one field: Equal, AnyOf and Missing of fields marked filter,
-// From and To of fields marked sortable.
+// Filter is a condition on one field. Equal, AnyOf and Missing need a field marked filter, and From and To one marked
+// sortable.
 type Filter struct {
 	Field string
 	Op    Op
 	Value any // as schema.Field.Parse gives it
 }
 
-// Found is a part of an answer.
+// Found is one page of search results.
 type Found struct {
 	Hits  []Hit
-	Total int    // of the whole answer
+	Total int    // across all pages
 	Next  string // cursor of the part after; empty at the end
 }
 
-// Hit is a record that fits.
+// Hit identifies a record that matches a query.
 type Hit struct {
 	Collection string
 	ID         crdt.RecordID
@@ -74,8 +74,8 @@ func (f *Found) add(collection string, ids []crdt.RecordID) {
 	}
 }
 
-// Find answers a query from the index rows: the conditions give the ids that fit, and the
-// sort index gives the order. What is overdue is judged by a moment.
+// Find answers a query from the index: the conditions select the ids, and the sort index orders them. Deadlines are
+// compared with nowMS.
 func (x *Index) Find(tx *store.Tx, q Query, nowMS int64) (found Found, err error) {
 	c, ok := x.cfg.Pack.Collection(q.Collection)
 	if !ok {
@@ -127,7 +127,7 @@ type search struct {
 	anySpelling []crdt.RecordID // unless nil, the records that have the text; it replaces the packed words' bands
 }
 
-// search finds out which index is read.
+// search starts a search in the current generation of the index.
 func (x *Index) search(tx *store.Tx, c *schema.Collection) (*search, error) {
 	g, err := tx.Generations()
 	if err != nil {
@@ -137,8 +137,7 @@ func (x *Index) search(tx *store.Tx, c *schema.Collection) (*search, error) {
 	return &search{index: x, tx: tx, c: c, made: made, done: g.Build.Done}, err
 }
 
-// current says whether the index that is read has the rows that begin so as
-// today's pack makes them.
+// current returns an error unless the index has the rows with a prefix as the current pack defines them.
 func (s *search) current(prefix []byte) error {
 	if s.made != nil && s.made.has(s.index.today, prefix) {
 		return nil
@@ -147,7 +146,7 @@ func (s *search) current(prefix []byte) error {
 	if stopped != nil && node.CodeOf(stopped) != node.ReadOnly {
 		return fmt.Errorf("the index can't be made anew: %w", stopped)
 	}
-	if stopped != nil { // nothing is refused that someone may not do: it can't be done yet
+	if stopped != nil { // a full disk: report it as unavailable, not as a refused write
 		return node.Errorf(node.Unavailable,
 			"Mục lục tìm kiếm chưa dựng xong (đã xong %d hồ sơ), nên danh sách này chưa xem được: %w Có chỗ trống thì nó tự dựng tiếp; từng hồ sơ vẫn mở được.",
 			"the search index isn't ready yet (%d records done), so this list can't be shown: %w. It continues by itself when there is room; records can be opened meanwhile",
@@ -220,8 +219,7 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	return o.page(rows, found)
 }
 
-// sets are the ids that conditions ask for which aren't rows of one index, and those that
-// one of them leaves out.
+// sets returns the ids that match the conditions which aren't a single band, and the ids that one of them excludes.
 func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
 	if s.anySpelling != nil {
 		sets = append(sets, s.anySpelling)
@@ -264,8 +262,8 @@ func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err er
 	return append(sets, ids), nil, err
 }
 
-// bands are the index rows that must be there of each record that is asked for. Those of
-// the field that the list is sorted by are apart.
+// bands returns the index ranges in which a matching record must have a row. That of the sort field is returned
+// separately.
 func (s *search) bands() (within band, all []band, err error) {
 	ranges := map[*schema.Field]*band{s.by: new(s.sortRows(s.by))}
 	for _, f := range s.q.Filters {

@@ -12,11 +12,11 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Heap is a kind of work that waits. It lies in the index by a moment of its own, so that
-// reading it takes no more than there is of it.
+// Heap is a work queue: an index of the records that wait for some kind of action. Each is sorted by its own time, so
+// reading it costs only its size.
 type Heap byte
 
-// The heaps, each with its moment.
+// The work queues, each with the time by which it is sorted.
 const (
 	HeapDue      Heap = indexOpen // open, with a due date: when that is
 	HeapWaits    Heap = 'w'       // open, and waiting for the citizen's papers: since when
@@ -29,20 +29,19 @@ const (
 // MaxCounted is how many records of a heap are counted in one collection.
 const MaxCounted = 10_000
 
-// Work asks for a part of a heap.
+// Work is a query for the first records of a work queue.
 type Work struct {
 	Collections []string
 	Heap        Heap
-	Whose       []string       // of HeapAssigned: names that mean one officer, however they are written
-	From, To    int64          // only what has its moment from one on and before another, in Unix milliseconds
+	Whose       []string       // for HeapAssigned: one officer's names, in any spelling
+	From, To    int64          // only records whose time is in [From, To), in Unix milliseconds
 	Tags        []schema.Tag   // as in Query
 	Viewer      *schema.Viewer // likewise
 	Limit       int
 	UrgentFirst bool // open records that are marked as urgent come before all others
 }
 
-// Work is the records of some collections that are asked for, the earliest moment first, and
-// how many there are.
+// Work returns the first records of a work queue across collections, earliest first, and the total count.
 func (x *Index) Work(tx *store.Tx, w Work) (out Found, err error) {
 	var found []heapRow
 	for _, id := range w.Collections {

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// Write writes the rows that change: in the index that is read, as far as today's pack makes
-// the same, and in the one that is being built, as far as it has got.
+// Write updates the index rows of changed records: in the current index, for the parts that match the pack, and in the
+// one being built, for the records that the build has passed.
 func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
 	g, err := tx.Generations()
 	if err != nil {
@@ -51,11 +51,11 @@ func (x *Index) Load(tx *store.Tx, changes []views.Change) error {
 	return x.put(tx, x.today, x.rowChanges(changes))
 }
 
-// rowChange is what a change makes of a record's rows.
+// rowChange is a record's index rows before and after a change.
 type rowChange struct {
 	Hit
 	before, after [][]byte
-	shown         int  // how many records more are
+	shown         int  // the change in the number of visible records
 	visible       bool // the record is shown afterwards
 }
 
