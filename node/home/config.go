@@ -18,8 +18,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// configFormat is the number of node.json's form, and of the files beside it. In
-// format 0 keys lay there unsealed.
+// configFormat is the format version of node.json and the files beside it. In format 0 the keys were unencrypted.
 const configFormat = 1
 
 // Config is node.json: what a node is, and which others it talks to. Keys and
@@ -28,8 +27,7 @@ type Config struct {
 	Format  int          `json:"format"`
 	Scopes  []crdt.Scope `json:"scopes"`            // the first is the one that it writes
 	Commune *Commune     `json:"commune,omitempty"` // a commune's node: which
-	// Province is which province a hub is that of, and Join the host:port at which it lets
-	// offices in.
+	// Province is the province that a hub serves, and Join the host:port at which offices ask to join it.
 	Province *Commune `json:"province,omitempty"`
 	Join     string   `json:"join,omitempty"`
 	Group    *Group   `json:"group,omitempty"` // a hub that is one of several members
@@ -41,8 +39,7 @@ type Config struct {
 	// addresses of reverse proxies in front of it that run on other machines.
 	Public        string   `json:"public,omitempty"`
 	PublicProxies []string `json:"public_proxies,omitempty"`
-	// Thin is the host:port (UDP) of the thin link, for lines that are slow and far; ""
-	// doesn't listen on it.
+	// Thin is the host:port (UDP) of the thin link, for slow, long-distance connections; "" turns it off.
 	Thin string `json:"thin,omitempty"`
 	// MDNSOff keeps the node from announcing itself on the local network, and from
 	// looking for the office's other devices there. One whose Sync is loopback never does.
@@ -50,12 +47,11 @@ type Config struct {
 	Authority string    `json:"authority"` // the pinned authority's Ed25519 public key, hexadecimal
 	Peers     []Peer    `json:"peers"`
 	Officers  []Officer `json:"officers"` // become records of the commune; the first gets the printed link
-	Demo      bool      `json:"demo"`     // lines can be cut from the page
+	Demo      bool      `json:"demo"`     // connections can be switched off from the page
 	// RetentionDays is how long entries below a checkpoint's floor stay; without it, engine.Retention.
 	// It has no effect today, because hubs sign checkpoints with an empty floor.
 	RetentionDays uint16 `json:"retention_days,omitempty"`
-	// CheckpointMinutes is how often a province's server signs what it holds at most; without
-	// it, once an hour.
+	// CheckpointMinutes is the least time between two checkpoints of a province's server. The default is an hour.
 	CheckpointMinutes uint16 `json:"checkpoint_minutes,omitempty"`
 	// Protected is set once the machine has been made fit for real data: its key isn't stored beside the data, and
 	// the stricter rules for signing in apply.
@@ -76,7 +72,7 @@ type Commune struct {
 	Name string `json:"name"`
 }
 
-// Peer is another node. One without an address calls this one.
+// Peer is another node to sync with. One without an address connects to this node instead.
 type Peer struct {
 	Device  string `json:"device"`
 	Address string `json:"address,omitempty"`
@@ -90,7 +86,7 @@ type Officer struct {
 	Name string `json:"name"`
 }
 
-// ReadDevice reads the name of the device to which a directory belongs.
+// ReadDevice returns the id of the device that a data directory belongs to.
 func ReadDevice(dir string) (crdt.Device, error) {
 	s, err := ReadPublic(dir)
 	if err != nil {
@@ -152,7 +148,7 @@ func ReadConfig(dir string) (*Config, error) {
 	return c, nil
 }
 
-// IsNode says whether a directory is a node's.
+// IsNode reports whether a directory is a node's data directory, that is, has a node.json.
 func IsNode(dir string) bool { return IsThere(dir, FileConfig) }
 
 func IsThere(dir, name string) bool {
@@ -174,7 +170,7 @@ func nodesIn(dir string) (nodes []string) {
 	return nodes
 }
 
-// Write writes the configuration, whole or not at all.
+// Write atomically writes the configuration to the directory's node.json.
 func (c *Config) Write(dir string) error {
 	c.Format = configFormat
 	b, err := json.MarshalIndent(c, "", "  ")
@@ -220,13 +216,12 @@ func WriteKeys(dir string, k Keys, store keyring.Keys) error {
 	return nil
 }
 
-// CertificateFile is where the certificate of another machine lies.
+// CertificateFile returns the path of another machine's certificate number i, relative to the data directory.
 func CertificateFile(i int) string {
 	return filepath.Join(DirCertificates, fmt.Sprintf("%02d.cose", i))
 }
 
-// Introduce makes further machines known, by their certificates, to a node that isn't
-// running.
+// Introduce adds other machines' certificates to the data directory of a node that isn't running.
 func Introduce(dir string, certs ...[]byte) error {
 	known, err := listing.Match(filepath.Join(dir, DirCertificates), AllCertificates)
 	for i, cert := range certs {

@@ -16,8 +16,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// SealKey seals a device's key for its file: what is put into another file's place
-// doesn't open.
+// SealKey encrypts a device's private key for storing in a file. The result is bound to that file's name.
 func SealKey(store keyring.Keys, file string, key any) ([]byte, error) {
 	der, err := x509.MarshalPKCS8PrivateKey(key)
 	if err != nil {
@@ -26,7 +25,7 @@ func SealKey(store keyring.Keys, file string, key any) ([]byte, error) {
 	return sealed.Seal(store, "device key: "+file, der)
 }
 
-// KeyFiles are the keys that there are, by the file that each lies in.
+// KeyFiles returns a device's keys that are set, by the name of the file that stores each.
 func KeyFiles(k Keys) map[string]any {
 	files := map[string]any{FileSealKey: k.Seal, FilePeerKey: k.Peer}
 	if k.Noise != nil {
@@ -63,8 +62,8 @@ func readKeys(dir string, claims *identity.Claims, store keyring.Keys) (k Keys, 
 	return k, err
 }
 
-// ReadOffice reads the office's key, where the office was founded. The day's work doesn't
-// need it, so one that is gone or damaged is only noted.
+// ReadOffice reads the office's key, which only the machine that founded the office has. Daily work doesn't need it, so
+// a missing or damaged one is only added to s.Lacking.
 func (s *Self) ReadOffice(dir string, store keyring.Keys) (ed25519.PrivateKey, error) {
 	key, err := readKey[ed25519.PrivateKey](dir, FileOfficeKey, store)
 	switch {
@@ -77,8 +76,8 @@ func (s *Self) ReadOffice(dir string, store keyring.Keys) (ed25519.PrivateKey, e
 	return key, err
 }
 
-// readNoise reads the thin link's key and the one before it. The certificate says which
-// is which: a renewal that stopped half way has written the keys and not yet that.
+// readNoise reads the thin link's current and previous keys. The certificate decides which is current, because an
+// interrupted renewal has written the keys but not the certificate.
 func readNoise(k *Keys, dir string, claims *identity.Claims, store keyring.Keys) (err error) {
 	if k.Noise, err = readKey[*ecdh.PrivateKey](dir, FileNoiseKey, store); err != nil {
 		return err
@@ -123,7 +122,7 @@ func ParseKey[K any](der []byte) (key K, err error) {
 	return key, nil
 }
 
-// RaftSealer seals what raft writes, by the member's own data key.
+// RaftSealer encrypts what raft stores, with the member's own data key.
 type RaftSealer struct{ Keys keyring.Keys }
 
 // Seal implements hub.Sealer.
@@ -136,7 +135,7 @@ func (s RaftSealer) Open(about string, item []byte) ([]byte, error) {
 	return sealed.Open(s.Keys, "raft: "+about, item)
 }
 
-// KeysThere reads a device's keys by their files, where no certificate says which it has.
+// KeysThere reads the device's keys that have files in a directory, for when no certificate lists them.
 func KeysThere(dir string, store keyring.Keys) (k Keys, err error) {
 	if k.Seal, err = readKey[ed25519.PrivateKey](dir, FileSealKey, store); err != nil {
 		return k, err

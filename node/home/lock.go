@@ -30,12 +30,12 @@ func Lock(dir string) (unlock func() error, err error) {
 			"Một bản khác của chương trình đang chạy trên thư mục %[1]s%[2]s. Hãy dừng nó trước, hoặc chọn --dir khác.",
 			"another copy of the program is running on the directory %[1]s%[3]s; stop it first, or choose another --dir", dir, who.VI, who.EN)
 	}
-	// For the sentence above alone: on a disk that is full it names nobody.
+	// The PID is only for the message above, so a failure on a full disk is harmless.
 	_ = os.WriteFile(l.Path(), []byte(strconv.Itoa(os.Getpid())), 0o600)
 	return l.Unlock, nil
 }
 
-// holder names the process that wrote itself into a lock file, as words to follow.
+// holder returns the process named in a lock file, as a phrase to append to a message.
 func holder(name string) (t node.Text) {
 	b, err := os.ReadFile(name)
 	if err != nil {

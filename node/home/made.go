@@ -12,10 +12,9 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// fileMade lies beside a store that was opened once. Without it a disk that isn't
-// mounted, or a directory that someone deleted, would look like an office that has
-// stored nothing yet, and a new store would be begun in its place. Directories from
-// before there was such a file get it when their store is opened next.
+// fileMade marks that a store was once opened here. Without it, an unmounted disk or a deleted directory would look
+// like a new office, and an empty store would be created. Older directories get the file when their store is next
+// opened.
 const fileMade = "store.made"
 
 // MarkMade durably notes that the directory has a store.

@@ -13,15 +13,15 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// One of these marks lies in a directory while a node is made there. node.json is written
-// last; without it, what lies beside the mark is half made and goes with the next try.
+// One of these marker files is in a directory while a node is being created there. node.json is written last. Without
+// it the other files are incomplete, and the next attempt removes them.
 const (
 	FileRestoring = "restore.begun"
 	FileFounding  = "founding.begun"
 )
 
-// Finish takes the marks away, where node.json says that the node was finished: the next
-// one to be made would take it away.
+// Finish removes the marker files once node.json has been written. If they stayed, a later attempt to create a node
+// could clear the directory.
 func Finish(dir string) error {
 	gone := false
 	for _, mark := range []string{FileRestoring, FileFounding} {
@@ -37,8 +37,8 @@ func Finish(dir string) error {
 	return durable.SyncDir(dir)
 }
 
-// MayBegin says why no node can be made in a directory; nil: it isn't there, is empty, or
-// the same was begun in it and not finished.
+// MayBegin returns an error if no node can be created in a directory. One can if the directory is missing or empty, or
+// has the given marker from an unfinished attempt.
 func MayBegin(dir, mark string) error {
 	if IsNode(dir) {
 		return node.Errorf(node.Conflict,
@@ -57,10 +57,11 @@ func MayBegin(dir, mark string) error {
 		"the directory %s is not empty; choose a new one: nothing is overwritten", dir)
 }
 
-// MayFound says why no office can be founded in a directory; nil if one can.
+// MayFound returns an error if no new office can be created in a directory; see [MayBegin].
 func MayFound(dir string) error { return MayBegin(dir, FileFounding) }
 
-// Begin takes a directory in which a node may be made, and marks it.
+// Begin prepares a directory for creating a node: it checks [MayBegin], clears an unfinished attempt, and writes the
+// marker file.
 func Begin(dir, mark string) error {
 	if err := MayBegin(dir, mark); err != nil {
 		if IsNode(dir) {
@@ -83,7 +84,7 @@ func isEmpty(dir string) (bool, error) {
 	}), err
 }
 
-// ClearAway takes away what was half made, all but the mark that says so.
+// ClearAway removes the files of an unfinished node, except its marker and the lock.
 func ClearAway(dir, mark string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {

@@ -7,20 +7,19 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// place is where a store lies: by the file that says that it was made, and by the machine.
-// A copy of the directory has another place, and begins logs of its own before it writes,
-// so that no log has two writers. Each new name costs every peer a row for ever, so only what
-// lasts is compared: not the number of the disk's device, which may be another after each
-// start, and not the path. What can't be read, then or now, is empty and counts as unchanged.
+// place fingerprints a store's location, by its marker file and the machine. A copy of the directory has another place
+// and starts a new incarnation, so that no log has two writers. Each incarnation costs every peer a row for ever, so
+// only stable properties are compared: not the disk's device number, which may change at each boot, nor the path. A
+// property that can't be read, then or now, is empty and counts as unchanged.
 type place struct {
 	_        struct{} `cbor:",toarray"`
-	File     string   // which file of its disk the mark is, where that tells a copy and lasts
-	Born     string   // when the mark was made; copying makes it anew
-	Hardware string   // the machine's own number, as its maker gave it
+	File     string   // the marker's file number, where that is stable and reveals a copy
+	Born     string   // the marker's creation time, which copying resets
+	Hardware string   // the machine's serial number or UUID
 }
 
-// Elsewhere says whether a store lies in another place than it did,
-// and what to keep for the next time.
+// Elsewhere reports whether a store was copied or moved since the fingerprint kept was taken, and returns the
+// fingerprint to store for next time.
 func Elsewhere(dir string, kept []byte) (now []byte, moved bool, err error) {
 	return placeOf(filepath.Join(dir, fileMade)).since(kept)
 }

@@ -9,11 +9,11 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// unnumbered are file systems that number their files anew at each mount.
+// unnumbered are the file systems whose inode numbers change with each mount.
 var unnumbered = []int64{unix.MSDOS_SUPER_MAGIC, unix.EXFAT_SUPER_MAGIC, unix.FUSE_SUPER_MAGIC}
 
-// placeOf tells the file by its birth alone where the disk keeps that, and else by its
-// number. Who isn't root can't read the number of a PC.
+// placeOf identifies the file by its creation time if the file system has one, and otherwise by its inode. Only root
+// can read a PC's UUID.
 func placeOf(mark string) (p place) {
 	var x unix.Statx_t
 	if unix.Statx(unix.AT_FDCWD, mark, 0, unix.STATX_BTIME|unix.STATX_INO, &x) == nil {

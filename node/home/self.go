@@ -18,7 +18,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Self is what a node knows of itself and of other devices.
+// Self is a node's identity as read from its data directory: its configuration, keys and certificate, and the
+// certificates of other devices.
 type Self struct {
 	Config      *Config
 	Authority   ed25519.PublicKey
@@ -26,12 +27,12 @@ type Self struct {
 	Claims      identity.Claims
 	Certificate []byte
 	Directory   *identity.Directory
-	Bad         []BadFile // certificates of others
+	Bad         []BadFile // other devices' certificates that are unreadable or invalid
 	Founded     bool      // the office was founded here, so its key is here
-	Lacking     []BadFile // what the day's work can do without
+	Lacking     []BadFile // missing or damaged files that daily work doesn't need
 }
 
-// ReadSelf reads all of a node's directory but its store.
+// ReadSelf reads a node's configuration, certificates and private keys from its data directory.
 func ReadSelf(dir string, store keyring.Keys) (*Self, error) {
 	s, err := ReadPublic(dir)
 	if err != nil {
@@ -49,7 +50,7 @@ func ReadSelf(dir string, store keyring.Keys) (*Self, error) {
 	return s, nil
 }
 
-// ReadPublic reads what needs no key.
+// ReadPublic is like [ReadSelf], but reads only the configuration and certificates, which need no key.
 func ReadPublic(dir string) (*Self, error) {
 	c, err := ReadConfig(dir)
 	if err != nil {
@@ -66,9 +67,8 @@ func ReadPublic(dir string) (*Self, error) {
 	return s, s.readCertificates(dir)
 }
 
-// readCertificates takes all in, those of others first, in the order of their names: that
-// of an authority lies before what it has signed. One of them that can't be read or
-// believed is noted; without its own the node is nobody.
+// readCertificates reads other devices' certificates in name order, which puts an authority before those it signed, and
+// then the node's own. A bad one of another device is added to s.Bad; a bad own one is an error.
 func (s *Self) readCertificates(dir string) (err error) {
 	names, err := listing.Match(filepath.Join(dir, DirCertificates), AllCertificates)
 	if err != nil {
@@ -112,7 +112,7 @@ func badCertificate(dir, name string, err error) BadFile {
 		"the certificate %s is missing or damaged: %w; run `vungxa repair --from BACKUP`, copy the file again from whoever issued it, or rebuild the node in another directory (`vungxa restore`)", name, err)}
 }
 
-// BadFile is a file of a node's directory that can't be read or believed.
+// BadFile is an error about an unreadable or invalid file in a node's data directory.
 type BadFile struct {
 	Name string // relative to the directory
 	err  error  // with what to do
@@ -122,8 +122,8 @@ func (b BadFile) Error() string { return b.err.Error() }
 
 func (b BadFile) Unwrap() error { return b.err }
 
-// AddStored lets a directory know the certificates that came over the lines. Those of an
-// authority that this node was under once, and isn't any more, are only not believed.
+// AddStored adds to an identity directory the certificates that the node has received from peers and stored. It skips
+// those of an authority that the node no longer trusts.
 func AddStored(s *store.Store, directory *identity.Directory) error {
 	var devices [][]byte
 	err := s.View(func(tx *store.Tx) error {

@@ -10,20 +10,19 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Terms are what the operator allows on a line, such as a metered one. What is left out
-// isn't limited.
+// Terms are the operator's limits on a connection, such as a metered one. An omitted field means no limit.
 type Terms struct {
 	// Hours of the day in which it may be used, as "22:00-05:30", by the office's time.
 	Hours []string `json:"hours,omitempty"`
-	// KiB of a contact, both ways; past that only what is urgent goes on, as far again.
+	// KiB limits a sync session's traffic, in both directions. Beyond it only urgent data is sent, up to as much again.
 	KiB uint64 `json:"kib,omitempty"`
-	// Minutes that a contact may last; then what is urgent goes on for as long again.
+	// Minutes limits a sync session's duration. After that only urgent data is sent, for up to as long again.
 	Minutes uint16 `json:"minutes,omitempty"`
-	// RestMinutes are how long to wait after a contact that has used what it may.
+	// RestMinutes is how long to wait after a sync session that has reached a limit.
 	RestMinutes uint16 `json:"rest_minutes,omitempty"`
 }
 
-// Parse reads what the configuration says of a line.
+// Parse converts the configured limits to replica.Terms. A nil receiver means no limits.
 func (t *Terms) Parse() (out replica.Terms, err error) {
 	if t == nil {
 		return out, nil

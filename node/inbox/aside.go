@@ -12,11 +12,11 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// asideFor is how long what another device wrote lies aside before a person is told: mostly that
-// device saves it again by itself.
+// asideFor is how long another device's set-aside save waits before it appears in the inbox. Usually that device saves
+// it again by itself.
 const asideFor = 7 * 24 * time.Hour
 
-// eachAside walks the saves of other devices that have lain aside for long.
+// eachAside visits other devices' saves that have been set aside for longer than asideFor.
 func (in *Inbox) eachAside(tx *store.Tx, after string, f visit) error {
 	return ledger.EachAside(tx, func(a *ledger.Aside) error {
 		if len(a.Entry) == 0 || a.Log.Device == in.Device || in.NowMS()-a.AtMS < asideFor.Milliseconds() {
@@ -43,8 +43,8 @@ func (in *Inbox) eachAside(tx *store.Tx, after string, f visit) error {
 	})
 }
 
-// asideRecord is what an entry that is aside says of a record; nil where its device has saved
-// that again, or a person has seen it.
+// asideRecord returns the item for what a set-aside entry wrote in a record, or nil if its device has saved that again
+// or a person has dismissed it.
 func (in *Inbox) asideRecord(tx *store.Tx, a *ledger.Aside, entry *crdt.Entry, ref ledger.RecordName) (*Item, error) {
 	c, known := in.Pack.Collection(ref.Collection)
 	if !known {

@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// Inbox reads what waits in one store.
+// Inbox lists the items in one store that need a person's attention.
 type Inbox struct {
 	Store       *store.Store
 	Pack        *schema.Pack
@@ -53,11 +53,11 @@ const (
 	Late    Kind = "late"    // written after it was deleted everywhere: it is not created again
 	Number  Kind = "number"  // another record has its number: all but one are to get another
 	Refused Kind = "refused" // a peer doesn't take the log in which it was written
-	Hidden  Kind = "hidden"  // by a cut or a ruling of the province
-	Aside   Kind = "aside"   // another history of its log stands, and its device hasn't saved it again
+	Hidden  Kind = "hidden"  // hidden by a revocation or a ruling of the province
+	Aside   Kind = "aside"   // on the losing side of a forked log, and its device hasn't saved it again
 )
 
-// Item is something that waits for a person.
+// Item is one entry of the inbox: a record or save that needs a person's attention.
 type Item struct {
 	Kind       Kind
 	ID         string // what Dismiss takes, if it can be dismissed
@@ -106,8 +106,8 @@ func unlessEnough(err error) error {
 	return err
 }
 
-// Page gives up to limit items of a kind after a cursor, and the next cursor; that is empty at
-// the end. stuck matters to Refused alone.
+// Page returns up to limit items of a kind after a cursor, and the next cursor, which is empty at the end. Only the
+// kind Refused uses stuck.
 func (in *Inbox) Page(kind Kind, stuck []Stuck, cursor string, limit int) (items []Item, next string, err error) {
 	err = in.walk(kind, stuck, cursor, func(item Item, at string) error {
 		if len(items) == limit {
@@ -155,12 +155,11 @@ func (in *Inbox) Dismiss(id string) error {
 	return err
 }
 
-// Waiting is how much waits for a person, each kind counted no further than it was
-// asked for.
+// Waiting holds the number of inbox items of each kind, each capped at the requested limit.
 type Waiting struct{ Conflicts, Edited, Late, Numbers int }
 
-// Waiting counts what waits, from index rows: it costs at most limit of each kind,
-// whatever is stored.
+// Waiting counts the items of each kind up to limit. It uses index rows, so its cost doesn't depend on the store's
+// size.
 func (in *Inbox) Waiting(limit int) (w Waiting, err error) {
 	err = in.Store.View(func(tx *store.Tx) error {
 		for _, c := range in.Pack.Collections {
@@ -188,7 +187,7 @@ func (in *Inbox) Waiting(limit int) (w Waiting, err error) {
 	return w, err
 }
 
-// itemID names what waits of a record that is here.
+// itemID returns the ID of an item about a stored record.
 func itemID(kind Kind, collection, id string) string {
 	return strings.Join([]string{string(kind), collection, id}, ".")
 }

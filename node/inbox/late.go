@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// lateSave is the items of one Save about one record.
+// lateSave groups one entry's late operations on one record.
 type lateSave struct {
 	entry string // what their names begin with
 	item  ledger.Late
@@ -25,8 +25,7 @@ func (s lateSave) id() string {
 	return base64.RawURLEncoding.EncodeToString([]byte(s.entry)) + "." + s.item.Record.String()
 }
 
-// lates calls f with the late Saves behind the one of that id.
-// Their items lie by name: log, seq, index.
+// lates calls f with the late saves after the one with that id, ordered by log, seq and index.
 func lates(tx *store.Tx, after string, f func(lateSave) error) error {
 	var of []lateSave // of one entry, by record
 	from, _, _ := strings.Cut(after, ".")
@@ -74,8 +73,8 @@ func joinLate(of []lateSave, entry, name string, item ledger.Late) []lateSave {
 	return append(of, lateSave{entry, item, []string{name}, []uint16{item.Index}})
 }
 
-// eachLate calls f with what Saves would have written of records that had been deleted
-// everywhere: the Save is kept, and the record isn't created again.
+// eachLate visits the saves to records that had already been deleted everywhere. Such a save is kept, but doesn't
+// recreate the record.
 func (in *Inbox) eachLate(tx *store.Tx, after string, f visit) error {
 	return lates(tx, after, func(s lateSave) error {
 		item, err := in.lateSave(tx, s)

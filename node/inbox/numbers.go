@@ -16,9 +16,8 @@ import (
 // gave them, or a person typed them.
 const localEqual = "equal-number"
 
-// NoteNumbers notes which of the touched records' new numbers another record has too, and
-// strikes off those that no two records have any more. It reads the index as it was before
-// the transaction: among rows that are only about to be written, each look sorts them all.
+// NoteNumbers updates the list of duplicated record numbers for a transaction's changes. It reads the index as it was
+// before the transaction, because each lookup among uncommitted rows would sort them all.
 func (in *Inbox) NoteNumbers(tx *store.Tx, changes []views.Change) error {
 	changed := map[numberOf]*hands{}
 	for _, t := range changes {
@@ -48,7 +47,7 @@ func (in *Inbox) NoteNumbers(tx *store.Tx, changes []views.Change) error {
 // numberOf is a number of a collection's records.
 type numberOf struct{ collection, number string }
 
-// hands is how many records a transaction takes a number from, and gives it to.
+// hands counts the records that lose and gain a number in a transaction.
 type hands struct {
 	c          *schema.Collection
 	left, came int

@@ -17,16 +17,14 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// A Save that doesn't get on its way stays what it is: an entry can't be taken out of
-// its log. What a person can do is to write the same, mended or not, once more; it then
-// stands in another entry, of a log that is taken. So what is listed here is a function
-// of what stands in the records, and leaves the list by itself: when the province has
-// it, or when a later Save has replaced it.
+// A save that a peer refuses can't be removed from its log. A person can only save the same values again, corrected or
+// not, which puts them in a log that is accepted. So this list is derived from the records' current writes, and an item
+// disappears by itself when the province has it or a later save replaces it.
 
-// Stuck is a log that a peer doesn't take.
+// Stuck is a log whose later entries a peer refuses to accept.
 type Stuck struct {
 	Log  crdt.LogID
-	UpTo uint64 // what it takes of it
+	UpTo uint64 // the last entry that the peer accepts
 }
 
 // localRefused is the kind of the items that name what a person has taken off the list.
@@ -53,7 +51,7 @@ func (in *Inbox) eachRefused(tx *store.Tx, stuck []Stuck, after string, f visit)
 
 func refusedPlace(log crdt.LogID, seq uint64) string { return fmt.Sprintf("%v#%016x", log, seq) }
 
-// behind is where to begin reading a log: what lies before the place was told.
+// behind returns the seq at which to resume reading a log after a cursor.
 func behind(log crdt.LogID, from uint64, after string) uint64 {
 	name, rest, ok := strings.Cut(after, "#")
 	switch {
@@ -77,7 +75,7 @@ type stuckLog struct {
 
 func (s stuckLog) wrote(w crdt.Write) bool { return w.Dot.Log == s.ID && w.Dot.Seq >= s.from }
 
-// refusedAt tells of the records of which an entry wrote the newest that is stuck.
+// refusedAt visits the records whose newest stuck write is in the entry at seq.
 func (in *Inbox) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f visit) error {
 	entry, err := ledger.Read(tx, s.Log, seq)
 	if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
@@ -108,8 +106,8 @@ func (in *Inbox) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f
 	return nil
 }
 
-// refusedRecord is what stands in a record of a log that is stuck; nil if nothing does,
-// its newest isn't of that entry, or a person has seen it.
+// refusedRecord returns the item for a record's current writes from a stuck log. It returns nil if there are none, the
+// newest is from another entry, or the item was dismissed.
 func (in *Inbox) refusedRecord(tx *store.Tx, ref ledger.RecordName, s stuckLog, newest uint64) (*Item, error) {
 	r, err := tx.Record(ref.Collection, ref.ID)
 	c, known := in.Pack.Collection(ref.Collection)
@@ -135,8 +133,7 @@ func (in *Inbox) refusedRecord(tx *store.Tx, ref ledger.RecordName, s stuckLog, 
 	return in.unlessSeen(tx, out, dots)
 }
 
-// unlessSeen names an item by what it is about, and leaves it out if a person has taken
-// that off the list.
+// unlessSeen completes an item, with an ID derived from its writes, and returns nil if it was dismissed.
 func (in *Inbox) unlessSeen(tx *store.Tx, out *Item, dots []crdt.Dot) (*Item, error) {
 	out.ID = refusedID(out.Collection, out.Record, dots)
 	seen, err := tx.Local(localRefused, out.ID)

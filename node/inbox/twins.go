@@ -13,31 +13,28 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Twin is a device that runs in two places: it was restored on another machine, or its
-// disk was copied, and both are used. Each writes logs of its own names, so none forks
-// and nothing is lost; but they have one key, and take the lines to their peers from each
-// other.
+// Twin is a device that runs on two machines at once, after a restore or a copy of its disk. Each writes under its own
+// incarnation, so no log forks and nothing is lost. But they share a key, and displace each other's connections to
+// peers.
 type Twin struct {
 	Device crdt.Device
 	AtMS   int64 // when both were last in use, as their clocks claimed
 }
 
 const (
-	// TwinMargin is by how much the clocks of two machines may differ before one that was
-	// restored is taken for running twice: a stamp may be crdt.MaxAhead past its machine's
-	// clock, and clocks that nobody sets are minutes off. Besides, hours lie as a rule between
-	// the last Save on a machine and the first on the one that takes its place.
+	// TwinMargin is how far two machines' clocks may differ before a restored one is mistaken for a twin. A stamp may
+	// be crdt.MaxAhead past its machine's clock, and unmanaged clocks are minutes off. Besides, hours usually pass
+	// between the last save on a machine and the first on its replacement.
 	TwinMargin = 3 * crdt.MaxAhead
-	// TwinFor is how long a device counts as running twice after one of the two was written on
-	// last: nobody writes on a holiday, and on what was switched off nobody ever does.
+	// TwinFor is how long a device still counts as a twin after the last write on one of its machines. Nobody writes on
+	// a holiday, and a machine that was switched off never writes again.
 	TwinFor = 7 * 24 * time.Hour
 )
 
-// Twins are the devices that run in two places. A machine that begins logs of new names
-// never goes back to its older ones, and its stamps only grow: so where an older log has
-// something later than the beginning of a newer one, another machine wrote it. What only
-// comes late was stamped before. This machine knows of itself that it runs, also where
-// nobody writes on it. Of each log no more is read than its two ends.
+// Twins returns the devices that run on two machines at once. A machine never returns to an older incarnation, and its
+// stamps only grow. So if an older log has an entry stamped after the start of a newer one, another machine wrote it;
+// an entry that merely arrives late was stamped earlier. This machine counts as running even if nobody writes on it.
+// Only the first and last entry of each log are read.
 func (in *Inbox) Twins() (all []Twin, err error) {
 	err = in.Store.View(func(tx *store.Tx) error {
 		devices, err := incarnations(tx)
@@ -131,7 +128,7 @@ func stampAt(tx *store.Tx, l store.Log, seq uint64) (int64, error) {
 	return entry.Stamp.Millis(), nil
 }
 
-// together is when two machines were last in use; 0 where it was one after the other.
+// together returns when two of the spans last overlapped, or 0 if none did.
 func together(spans []span) (ms int64) {
 	order.Sort(spans, func(a, b span) int { return cmp.Compare(a.first, b.first) })
 	before := int64(0) // until when those were in use that began before

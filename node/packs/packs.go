@@ -24,8 +24,8 @@ var files embed.FS
 // CodeItems is the collection whose records extend open code lists.
 const CodeItems = "code_items"
 
-// Commune is the pack of a commune office, with the collections and code lists
-// of the overlays added to it. Callers share the pack, and must not change it.
+// Commune returns the pack of a commune office, with the overlays' collections and code lists added. Callers share the
+// pack, and must not change it.
 func Commune(overlays ...fs.FS) (*schema.Pack, error) {
 	if len(overlays) == 0 {
 		return shipped()
@@ -43,10 +43,9 @@ func load(overlays []fs.FS) (*schema.Pack, error) {
 	return schema.Load(base, overlays...)
 }
 
-// ListItem reads a record of the collection CodeItems. It is false when the
-// record lacks its list, its code or its Vietnamese name, as one may that is
-// being written on two devices at once. A missing English name becomes the
-// Vietnamese one.
+// ListItem converts a record of the collection CodeItems to a code list item. It returns false if the record lacks its
+// list, code or Vietnamese name, as can happen while two devices write it at once. A missing English name defaults to
+// the Vietnamese one.
 func ListItem(values map[string]any) (schema.ListItem, bool) {
 	text := func(name string) string {
 		s, _ := values[name].(string)

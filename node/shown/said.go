@@ -5,18 +5,18 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Said is what an operation says.
+// Said is an operation decoded for display: the field that it writes, and the value.
 type Said struct {
 	Field   string // the pack's name; empty of a field that it doesn't know
 	FieldID uint32 // crdt.FieldExistence: created or deleted
 	Value   any    // as schema.Field.Decode gives it; of existence and sets, a bool
-	Elem    any    // of a set: what Value says is in it or not
+	Elem    any    // for a set: the element that Value adds or removes
 	Again   bool   // of existence: what was there before is created or deleted again
 	Erased  bool   // by law
-	Unread  bool   // in a form of another pack
+	Unread  bool   // it can't be decoded with this pack
 }
 
-// SaidBy reads an operation by the pack.
+// SaidBy decodes an operation for display, using the collection's fields.
 func SaidBy(c *schema.Collection, op *crdt.Op) Said {
 	v := Said{FieldID: op.Field, Erased: op.Erased != (crdt.Hash{})}
 	f, known := c.FieldByID(op.Field)
@@ -42,7 +42,7 @@ func SaidBy(c *schema.Collection, op *crdt.Op) Said {
 	return v
 }
 
-// SaidIn reads a write that stands in a field by the pack.
+// SaidIn decodes one of a record's current writes for display, using the collection's fields.
 func SaidIn(c *schema.Collection, field uint32, elem string, w crdt.Write) Said {
 	op := crdt.Op{Field: field, Value: w.Value}
 	erased := Said{FieldID: field, Erased: true}

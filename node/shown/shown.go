@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/ticks"
 )
 
-// View is a record as it is shown.
+// View is a record prepared for display, with its values, conflicts and delivery status.
 type View struct {
 	ID          crdt.RecordID
 	Collection  string
@@ -31,27 +31,27 @@ type View struct {
 	Damaged   bool
 	Imported  bool // it has the key of another system, from which it came
 	Tick      node.Tick
-	Carried   []ticks.Load // who has writes of it that the province isn't known to have received
+	Carried   []ticks.Load // the carriers of its writes that the province isn't known to have received
 	CreatedMS int64
 	UpdatedMS int64
 	UpdatedBy string
 }
 
-// CellView is all that stands in a field.
+// CellView shows all concurrent values of one field.
 type CellView struct {
 	Conflict bool
 	Review   bool      // a person has to settle it
 	Siblings []Sibling // the first is shown
-	Hidden   []Sibling // what a cut or a ruling hides
+	Hidden   []Sibling // values that a revocation or a ruling hides
 }
 
-// Sibling is one of the values that stand in a field.
+// Sibling is one of a field's concurrent values, with its author and time.
 type Sibling struct {
 	Value       any
 	Officer     string
 	Device      crdt.Device
 	AtMS        int64 // as its device's clock claimed
-	EffectiveMS int64 // held between the checkpoint that it cites and the witness; 0: not believed
+	EffectiveMS int64 // clamped between the cited checkpoint and the witness; 0: not trusted
 	Witnessed   bool  // the hub has committed it
 	Suspect     bool  // its clock was wrong
 	Erased      bool  // its value was erased by law
@@ -70,7 +70,7 @@ type Replaced struct {
 	AtMS    int64
 }
 
-// Deletion is who deleted a record, of several the newest.
+// Deletion says who deleted a record and when. Of several deletions it describes the newest.
 type Deletion struct {
 	Officer string
 	Device  crdt.Device

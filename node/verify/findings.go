@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// FindingKind says what is wrong.
+// FindingKind classifies an inconsistency in the store.
 type FindingKind string
 
 // The kinds of findings.
@@ -32,8 +32,8 @@ const (
 	Unreadable                 = FindingKind(search.Unreadable) // an item that isn't as it was written
 )
 
-// Finding is something wrong with what is stored. It names kinds, ids and numbers,
-// and never what a record says.
+// Finding is an inconsistency in the store, with advice on repairing it. It names kinds, ids and numbers, never a
+// record's content.
 type Finding struct {
 	Kind  FindingKind
 	Place string // "log 3 entry 17", "cases 1f…", "index of cases"

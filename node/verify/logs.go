@@ -119,8 +119,7 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 	return true, c.writes(named)
 }
 
-// follows says whether an entry continues the chain, and whether what is stored
-// beside it is what it says; from then on the chain is there.
+// follows reports whether an entry continues the chain and matches its stored metadata, and advances to it.
 func (c *chain) follows(seq uint64, entry *crdt.Entry, stored store.Stored) bool {
 	hash := wire.ChainHash(stored.Raw)
 	sound := entry.Log == c.l.ID && entry.Seq == seq && hash == stored.Hash &&
@@ -166,8 +165,8 @@ func (c *chain) seal(seq uint64) error {
 	return nil
 }
 
-// signed says whether a seal is its device's own; of a device that nobody here
-// certifies any more, it can't be told.
+// signed reports whether a seal was signed by its log's device. That of a device that is no longer certified can't be
+// checked, and passes.
 func (c *chain) signed(s wire.Seal) bool {
 	if c.CheckSeal == nil {
 		return true
@@ -176,7 +175,7 @@ func (c *chain) signed(s wire.Seal) bool {
 	return err == nil || errors.Is(err, identity.ErrUnknown) || errors.Is(err, identity.ErrScope)
 }
 
-// writes looks for what an entry has written: its records, and their history.
+// writes checks that an entry's records and history rows exist.
 func (c *chain) writes(entry *crdt.Entry) error {
 	for _, name := range ledger.RecordsOf(entry) {
 		noted, err := c.tx.HasHistory(name.ID, c.l, entry.Seq)

@@ -87,9 +87,8 @@ func (v *verifier) histories() error {
 	})
 }
 
-// merged is what the entries that wrote a record make of it; nil where there are
-// none. Where compaction took entries away, what they said stands in the record
-// alone: then it is what the other entries make of the record as it is.
+// merged returns the record that its entries produce, or nil if it has none. After compaction the dropped entries'
+// effect is only in the record, so the remaining entries are merged into a copy of it.
 func (v *verifier) merged(name ledger.RecordName, r *crdt.Record) (*crdt.Record, error) {
 	fresh, written := crdt.NewRecord(r.Scope, r.Collection, r.Ref), v.dropped
 	if v.dropped {
@@ -110,8 +109,7 @@ func (v *verifier) merged(name ledger.RecordName, r *crdt.Record) (*crdt.Record,
 	return fresh, nil
 }
 
-// alike says whether two records are the same, but for what compaction may forget of
-// the one and an entry that is left names again in the other.
+// alike reports whether two records are equal, ignoring state that compaction may have pruned from one of them.
 func (v *verifier) alike(a, b *crdt.Record) (bool, error) {
 	if !v.dropped {
 		return sameRecord(a, b)

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// Source is what is verified, and the rules by which it was written.
+// Source is the store and index to verify, with the engine's functions for reading and merging records.
 type Source struct {
 	Store     *store.Store
 	Index     *search.Index
@@ -24,17 +24,14 @@ type Source struct {
 	Merger func(*store.Tx, *crdt.Record) func(*crdt.Entry) error
 }
 
-// Run reads everything that the engine has stored and reports what contradicts
-// itself: entries, chains and seals; records against the merge of the entries that
-// wrote them; history and index rows and counts against the records. Of a store in
-// good order it reports nothing.
+// Run reads everything that the engine has stored and reports inconsistencies. It checks entries, chains and seals;
+// records against the merge of their entries; and history rows, index rows and counts against the records. For a
+// healthy store it reports nothing. It returns an error only if it can't continue.
 //
-// It reads one state, while the office works on: what is superseded meanwhile stays
-// on the disk until it ends. It holds one record's entries in memory, and the
-// number of collections. Its cost is one reading of the logs in order, and for each
-// entry one look-up by each record that it writes, and for each record one by each
-// of its index rows; where counts don't agree, one reading of the rows concerned
-// with a look-up for each. It returns an error only when it can't go on.
+// It reads one snapshot while saves continue, so superseded data stays on disk until it ends. It keeps one record's
+// entries and a count for each collection in memory. It reads the logs once in order, with one lookup for each record
+// that an entry writes and one for each index row of a record. If counts disagree, it also reads the rows concerned,
+// with a lookup for each.
 func Run(ctx context.Context, of Source, report func(Finding)) error {
 	err := of.Store.View(func(tx *store.Tx) error {
 		v := &verifier{Source: of, ctx: ctx, tx: tx, report: report}
