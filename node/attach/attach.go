@@ -48,7 +48,7 @@ const (
 	referenceSize = 32 + 4
 )
 
-// Hash names an attachment: the SHA-256 of what is in it.
+// Hash identifies an attachment: the SHA-256 of its content.
 type Hash [sha256.Size]byte
 
 func (h Hash) String() string { return hex.EncodeToString(h[:]) }

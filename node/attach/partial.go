@@ -222,7 +222,7 @@ func (p *pieces) next() (ok bool, err error) {
 	return true, nil
 }
 
-// torn is nil for the end of what was written.
+// torn returns err, or nil if it only means that the file ends early.
 func torn(err error) error {
 	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
 		return nil

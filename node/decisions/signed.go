@@ -137,8 +137,8 @@ func (d *Book) KeepTwoFaced(b reconcile.Believe, from int) error {
 	return nil
 }
 
-// evidence is the end of a signed chain. Where it is too large for one value its last
-// checkpoint, which the signatures are of, stands for all.
+// evidence encodes the end of a signed chain. If that is too large for one value, it keeps only the last checkpoint,
+// which is the signed one.
 func evidence(c *identity.Chain, from int) ([]byte, error) {
 	end := *c
 	end.Checkpoints = c.Checkpoints[from:]

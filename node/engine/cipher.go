@@ -97,7 +97,7 @@ func sameValue(a, b []byte) bool {
 	return len(x.Origin) > 0 && bytes.Equal(x.Origin, y.Origin) || normal.Same(a, b)
 }
 
-// encryptedFields returns the fields of a record in which an encrypted value stands.
+// encryptedFields returns the fields of a record that have a current encrypted value.
 func encryptedFields(c *schema.Collection, r *crdt.Record) (fields []*schema.Field) {
 	if c.Secret == nil {
 		return nil

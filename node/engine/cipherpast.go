@@ -17,8 +17,8 @@ import (
 // This file makes encrypted copies of what a restricted record holds readable: because it was restricted later, was
 // stored before a machine was marked, or was edited by a machine that hadn't heard of either.
 
-// FieldPast is a field that no pack can name. Each of its values is an encrypted list of the record's operations that
-// were once readable. The values stand side by side, and nothing edits them.
+// FieldPast is a reserved field that holds a restricted record's history in encrypted form. Each of its values is an
+// encrypted list of operations that were once readable. The values are kept side by side, and never edited.
 const FieldPast = crdt.FieldReserved + 2
 
 // CopyAuthor is the officer's name in the saves that make encrypted copies.
@@ -64,7 +64,7 @@ func isExposed(c *schema.Collection, field uint32, elem, value []byte) bool {
 	return known && (c.Encrypts(f) || f.Type == schema.Files) && schema.IsReadable(elem, value)
 }
 
-// exposed returns the record's operations that are exposed, whether they stand or not.
+// exposed returns the record's operations that are exposed, whether current or superseded.
 func (x *reader) exposed(c *schema.Collection) (all []written) {
 	for _, entry := range x.entries() {
 		for i, op := range entry.Ops {

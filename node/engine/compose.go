@@ -151,7 +151,7 @@ func (e *Engine) EachPlaced(collection string, f func(Placed) error) error {
 	})
 }
 
-// HeldBy returns the machines of offices whose receipts cover a record as it stands.
+// HeldBy returns the office machines whose receipts cover a record's current state.
 func (e *Engine) HeldBy(collection string, id crdt.RecordID) (holders []crdt.Device, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
 		r, err := tx.Record(collection, id)

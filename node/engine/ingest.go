@@ -83,9 +83,8 @@ func (e *Engine) ApplySegments(index uint64, segments []*wire.Segment) error {
 // misfit reports whether err means that a segment doesn't continue the stored log. All members agree on that.
 func misfit(err error) bool { return errors.Is(err, ErrGap) || errors.Is(err, ErrFork) }
 
-// ingest applies what a segment has beyond what is held, and its seal, in one
-// transaction if the store takes that, together with what last writes, if set. A
-// longer one is staged, so that a crash leaves no entry without its seal.
+// ingest applies a segment's new entries and its seal, in one transaction if they fit, together with what last writes,
+// if set. A longer segment is staged, so that a crash leaves no entry without its seal.
 func (e *Engine) ingest(s *wire.Segment, last func(*store.Tx) error) error {
 	t, err := e.prepare(s)
 	if err != nil || t == nil {
@@ -95,7 +94,7 @@ func (e *Engine) ingest(s *wire.Segment, last func(*store.Tx) error) error {
 	return e.applyStaged(t)
 }
 
-// prepare checks a segment, and returns what it has beyond what is held. That is nil if it has nothing.
+// prepare checks a segment, and returns its entries that aren't stored yet, or nil if there are none.
 func (e *Engine) prepare(s *wire.Segment) (*taking, error) {
 	if err := e.payOwed(); err != nil {
 		return nil, err

@@ -194,7 +194,7 @@ func (e *Engine) keepNumbers(all []givenNumber) error {
 	})
 }
 
-// numbered is the field of a collection in which numbers stand; nil if it has none.
+// numbered returns the field that holds a collection's generated numbers, or nil.
 func numbered(c *schema.Collection) *schema.Field {
 	if f, ok := c.Field(c.CodeField); ok && f.Numbered() && f.Sortable {
 		return f

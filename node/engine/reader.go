@@ -81,7 +81,7 @@ func (x *reader) leaveOut(entry *crdt.Entry) (err error) {
 	return nil
 }
 
-// existence reads whether the record is, and what was written after its deletion.
+// existence reads whether the record exists, and the writes made after its deletion.
 func (x *reader) existence() (crdt.Existence, []crdt.Write) {
 	return x.Existence(x.record, x.prior)
 }

@@ -18,7 +18,7 @@ import (
 
 // The engine is the only entry point to a node's data. This file forwards calls to the packages below it.
 
-// Errors of Ingest about segments that don't fit what is held.
+// Errors of Ingest for a segment that doesn't continue the stored log.
 var (
 	ErrGap  = ledger.ErrGap
 	ErrFork = ledger.ErrFork
@@ -137,7 +137,7 @@ func (e *Engine) Carry(name string, upTo map[crdt.LogID]uint64) error {
 	return e.arrival.Carry(name, upTo)
 }
 
-// Loads lists what was written to USB drives; see [ticks.Tracker.Loads].
+// Loads lists the carriers of unsent saves; see [ticks.Tracker.Loads].
 func (e *Engine) Loads() (loads []Load, err error) { return e.arrival.Loads() }
 
 // Heard records when a device was last in contact; see [ticks.Tracker.Heard].
@@ -146,12 +146,13 @@ func (e *Engine) Heard(d crdt.Device, atMS int64) { e.arrival.Heard(d, atMS) }
 // Devices returns the sync status of the known devices; see [ticks.Tracker.Devices].
 func (e *Engine) Devices() ([]Device, error) { return e.arrival.Devices() }
 
-// UnsentAreSingle calls [ticks.Tracker.UnsentAreSingle] for this device and what figures count.
+// UnsentAreSingle reports whether each unsent save of this device changes at most one record that the figures count;
+// see [ticks.Tracker.UnsentAreSingle].
 func (e *Engine) UnsentAreSingle() (bool, error) {
 	return e.arrival.UnsentAreSingle(e.cfg.Device, func(collection string) bool { return e.cfg.Pack.Counted[collection] != nil })
 }
 
-// Load describes the entries on a USB drive, and Device a device's sync status.
+// Load describes the unsent saves that a carrier has, and Device a device's sync status.
 type (
 	Load   = ticks.Load
 	Device = ticks.Device

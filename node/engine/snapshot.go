@@ -235,7 +235,7 @@ func (s *snapshot) write(b *batch) error {
 	return s.engine.search.Load(b.tx, b.changes)
 }
 
-// replay merges what is held above the floor, until little is left.
+// replay merges the stored entries above the floor, until few are left.
 func (s *snapshot) replay(ctx context.Context) error {
 	for {
 		pieces, entries, err := s.left()
@@ -333,7 +333,7 @@ type piece struct {
 	from, to uint64
 }
 
-// left is what is still to be merged.
+// left returns the entries that are still to be merged.
 func (s *snapshot) left() (pieces []piece, entries uint64, err error) {
 	err = s.engine.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Logs(func(l store.Log) error {

@@ -59,7 +59,7 @@ func (e *Engine) hashRecord(h hash.Hash, tx *store.Tx, c *schema.Collection, r *
 	return x.err
 }
 
-// hashPart adds parts, each behind its length.
+// hashPart hashes parts, each prefixed with its length.
 func hashPart(h hash.Hash, parts ...[]byte) {
 	for _, p := range parts {
 		h.Write(slices.Concat(binary.BigEndian.AppendUint32(nil, uint32(len(p))), p))

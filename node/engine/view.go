@@ -130,7 +130,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	return v, x.err
 }
 
-// readDeleted reads the fields of a record that was deleted, for whoever decides.
+// readDeleted reads the last values of a deleted record.
 func (x *reader) readDeleted(v *View, c *schema.Collection) {
 	read := reading{Values: v.Values}
 	for _, f := range c.Fields {

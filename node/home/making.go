@@ -75,7 +75,7 @@ func Begin(dir, mark string) error {
 	return durable.WriteFile(filepath.Join(dir, mark), []byte("vungxa\n"))
 }
 
-// isEmpty says whether a directory holds nothing but its lock, and a mark that was never
+// isEmpty reports whether a directory holds nothing but its lock, and a mark that was never
 // whole.
 func isEmpty(dir string) (bool, error) {
 	entries, err := os.ReadDir(dir)

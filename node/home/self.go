@@ -102,7 +102,7 @@ func (s *Self) readCertificates(dir string) (err error) {
 	return nil
 }
 
-// badCertificate says what to do about a certificate that can't be read or believed.
+// badCertificate returns the error, with advice, for an unreadable or invalid certificate.
 func badCertificate(dir, name string, err error) BadFile {
 	if relative, relErr := filepath.Rel(dir, name); relErr == nil {
 		name = filepath.ToSlash(relative)

@@ -82,7 +82,7 @@ func DismissLate(tx *store.Tx, name string) error {
 	return tx.PutLocal(KindLate, name, append(bytes.Clone(dismissed), item...))
 }
 
-// IsLate says whether an operation was noted as late, dismissed or not.
+// IsLate reports whether an operation was noted as late, dismissed or not.
 func IsLate(tx *store.Tx, entry *crdt.Entry, i int) (bool, error) {
 	item, err := lateItemAt(tx, entry, i)
 	return item != nil, err

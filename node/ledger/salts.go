@@ -55,7 +55,7 @@ const kindRedrawn = "salt-redrawn"
 
 var errNoSalt = errors.New("the span's salt is not stored")
 
-// SaltAt is the salt of the span in which an own entry lies.
+// SaltAt returns the salt of the span that contains an entry of this device's log.
 func SaltAt(tx *store.Tx, log crdt.LogID, seq uint64) (salt wire.Salt, err error) {
 	b, err := tx.Local(KindSalt, SaltName(log, wire.Span(seq)))
 	if err == nil && len(b) != len(salt) {
@@ -127,7 +127,7 @@ func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*s
 	}, nil
 }
 
-// opens says whether a salt gives the keys of all entries of its span.
+// opens reports whether a salt gives the keys of all entries of its span.
 func opens(salt wire.Salt, span uint64, entries []*crdt.Entry) bool {
 	any := false
 	for _, entry := range entries {

@@ -175,7 +175,7 @@ func (q *Condition) met(values map[string]any) bool {
 	return v != nil && !q.names(q.NotIn, v)
 }
 
-// names says whether the value, or an item of a list, is one of the codes.
+// names reports whether the value, or an item of a list, is one of the codes.
 func (q *Condition) names(codes []string, v any) bool {
 	switch v := v.(type) {
 	case string:

@@ -10,8 +10,8 @@ import (
 // cborNull is what a missing value is written as.
 var cborNull = []byte{0xf6}
 
-// Encode gives the value's canonical CBOR: null, text, bool, integer, or an array of texts. A decimal is its integer of
-// ten-thousandths. v is of the Go form; anything else is a fault of the program and panics.
+// Encode returns the value's canonical CBOR: null, text, bool, integer, or an array of texts. A decimal is an integer
+// of ten-thousandths. v must have the field's Go form; anything else is a bug and panics.
 func (f *Field) Encode(v any) []byte {
 	if v == nil {
 		return cborNull

@@ -484,7 +484,7 @@ func (f *Field) Numbered() bool {
 	return f.Generated == GeneratedNumber || f.Generated == GeneratedYearly
 }
 
-// IsSet says whether the field's items are added and removed one by one.
+// IsSet reports whether the field's items are added and removed one by one.
 func (f *Field) IsSet() bool { return f.Kind == KindSet }
 
 // CodeList is a list of codes and what they mean.
@@ -529,7 +529,7 @@ type Item struct {
 	Listed    string `yaml:"-" json:"-"` // a hamlet's name in its register, if a decision may have changed the label
 }
 
-// Has says whether the list has an item with that code.
+// Has reports whether the list has an item with that code.
 func (l *CodeList) Has(code string) bool {
 	_, ok := l.Item(code)
 	return ok

@@ -18,10 +18,9 @@ const (
 	SortMissing = 0xff
 )
 
-// SortKey gives bytes whose order is the order of the values: texts by the CLDR
-// order of Vietnamese, codes likewise but with runs of digits as numbers
-// (so that 10 follows 9), names of persons by the last word first, numbers,
-// dates and times by size, false before true. Missing values come last.
+// SortKey returns bytes that sort as the values do. Texts follow the CLDR collation for Vietnamese. So do codes, but
+// with runs of digits as numbers (10 follows 9). People's names sort by the last word first, numbers, dates and times
+// by value, and false before true. Missing values come last.
 func (f *Field) SortKey(v any) []byte {
 	key := []byte{SortPresent}
 	switch v := v.(type) {

@@ -113,7 +113,7 @@ func (v *verifier) item(key string, item Item) {
 	v.want(item.From == "" || item.To == "" || item.From <= item.To, key+".to", "lies before from; exchange them")
 }
 
-// cleanCode says whether Parse would take the code as it stands.
+// cleanCode reports whether Parse would take the code as it stands.
 func cleanCode(s string) bool {
 	f := &Field{Type: Code, Max: 64}
 	t, ferr := f.parseText(s)

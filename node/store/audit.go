@@ -39,7 +39,7 @@ func seqOf(k []byte) uint64 {
 	return binary.BigEndian.Uint64(k[len(k)-8:])
 }
 
-// HasSeal says whether a seal at a seq of a log is stored.
+// HasSeal reports whether a seal at a seq of a log is stored.
 func (t *Tx) HasSeal(l Log, seq uint64) (bool, error) {
 	found := false
 	err := t.Seals(l, seq-1, func(s wire.Seal) (bool, error) {
@@ -49,7 +49,7 @@ func (t *Tx) HasSeal(l Log, seq uint64) (bool, error) {
 	return found, err
 }
 
-// HasRecord says whether a record is stored, without reading it.
+// HasRecord reports whether a record is stored, without reading it.
 func (t *Tx) HasRecord(collection string, id crdt.RecordID) (bool, error) {
 	k, err := t.recordsKey(Place(collection, id))
 	if err != nil {
@@ -58,7 +58,7 @@ func (t *Tx) HasRecord(collection string, id crdt.RecordID) (bool, error) {
 	return t.has(k)
 }
 
-// HasHistory says whether a history row is stored.
+// HasHistory reports whether a history row is stored.
 func (t *Tx) HasHistory(id crdt.RecordID, l Log, seq uint64) (bool, error) {
 	return t.has(historyKey(id, l.number, seq))
 }

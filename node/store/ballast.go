@@ -59,9 +59,8 @@ func (b ballast) release() error {
 	return nil
 }
 
-// replaceFile is durable.WriteFile that takes the blocks, where the disk has none left,
-// from the ballast beside the file: a little more of it each time, because somebody
-// else may be faster.
+// replaceFile is durable.WriteFile that, on a full disk, takes space from the ballast beside the file. It releases more
+// on each attempt, because another program may take the space first.
 func replaceFile(name string, b []byte) error {
 	reserve := ballast{name: filepath.Join(filepath.Dir(name), fileBallast)}
 	held := reserve.held()
@@ -85,7 +84,7 @@ func replaceFile(name string, b []byte) error {
 // and of the directory's.
 const replaceSlack = 64 << 10
 
-// DiskFull says whether an error means that the disk has no block left.
+// DiskFull reports whether an error means that the disk has no block left.
 func DiskFull(err error) bool { return oserr.Is(err, syscall.ENOSPC) }
 
 // noBlock is DiskFull that also recognizes the errors that Badger passes on only as text.

@@ -90,13 +90,13 @@ func parseCurrent(dir string, b []byte) (c Current, err error) {
 	return c, nil
 }
 
-// generation says whether a name is g and a number: never a path.
+// generation reports whether a name is g and a number: never a path.
 func generation(name string) bool {
 	n, err := strconv.ParseUint(strings.TrimPrefix(name, "g"), 10, 32)
 	return err == nil && name == fmt.Sprintf("g%d", n)
 }
 
-// authentic says whether the holder of the keys wrote it.
+// authentic reports whether the holder of the keys wrote it.
 func (c Current) authentic(keys keyring.Keys) bool {
 	return newDigester(keys, purposeRoot).is(c.mac, c.body)
 }

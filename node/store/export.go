@@ -82,7 +82,7 @@ var errMakesWay = node.Errorf(node.Unavailable,
 	"Ổ đĩa của kho dữ liệu vừa gần đầy, nên việc đọc toàn bộ kho dừng lại để kho được an toàn. Hãy xóa bớt tệp khác rồi chạy lại: sao lưu sẽ đi tiếp từ chỗ dừng.",
 	"the store's disk has almost filled up, so this was stopped to keep the store safe: remove other files and run it again; a backup continues where it stopped")
 
-// short says whether the disk has less room than the store wants.
+// short reports whether the disk has less room than the store wants.
 func (s *Store) short() (bool, error) {
 	room, err := s.space.ask(s.dir)
 	if err != nil {
@@ -131,7 +131,7 @@ func (s *Store) Forget() error {
 	})
 }
 
-// own says whether each store makes an item for itself.
+// own reports whether each store makes an item for itself.
 func own(key []byte) bool {
 	return key[0] == keyIndex || bytes.Equal(key, metaKey(metaCommit)) || bytes.Equal(key, metaKey(metaGenerations))
 }

@@ -58,7 +58,7 @@ func entryOf(d Damage) (number uint32, seq uint64, ok bool) {
 	return binary.BigEndian.Uint32(d.first[1:]), binary.BigEndian.Uint64(d.first[5:]), true
 }
 
-// soundAt says whether an entry can be read, and its seal if that is the newest.
+// soundAt reports whether an entry can be read, and its seal if that is the newest.
 func (t *Tx) soundAt(l Log, seq uint64) (bool, error) {
 	_, err := t.Stored(l, seq)
 	if err == nil && seq == l.Sealed.Seq {
@@ -189,7 +189,7 @@ func (t *Tx) mended(d Damage) (bool, error) {
 	return true, nil
 }
 
-// reads says whether a value can be read, and a record understood.
+// reads reports whether a value can be read, and a record understood.
 func (t *Tx) reads(key []byte) (bool, error) {
 	b, err := t.Get(key)
 	if err == nil && b != nil && key[0] == keyRecord {

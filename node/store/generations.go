@@ -153,7 +153,7 @@ func (t *Tx) PutRow(row []byte) error {
 	return t.Put(k, []byte{})
 }
 
-// HasRow says whether an index row is there.
+// HasRow reports whether an index row is there.
 func (t *Tx) HasRow(row []byte) (bool, error) {
 	k, err := t.rowKey(row)
 	if err != nil {
@@ -224,7 +224,7 @@ func (t *Tx) IndexItems(prefix string, f func(name, value []byte) error) error {
 // itemRow lies before all rows: no collection's name is empty.
 func itemRow(name string) []byte { return append([]byte{0}, name...) }
 
-// IsItem says whether a row that ScanRows gives is a single item (IndexItem).
+// IsItem reports whether a row that ScanRows gives is a single item (IndexItem).
 func IsItem(row []byte) bool { return len(row) > 0 && row[0] == 0 }
 
 // DropSome removes up to n keys of an unused generation, starting after the key that the previous call returned. It

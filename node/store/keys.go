@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// The first byte of a key says what lies there.
+// The first byte of a key identifies the kind of item.
 const (
 	keyMeta    = 'm' // m name                            -> bytes
 	keyLogName = 'l' // l scope 0 class device incarnation -> number

@@ -140,7 +140,7 @@ type Stored struct {
 	Cite crdt.Cite // the checkpoint that it cites, or inherits
 }
 
-// entryHead is how many bytes of a stored entry come before its carried form.
+// entryHead is the size of the metadata before a stored entry's wire encoding.
 const entryHead = 32 + 8 + 8
 
 func (e Stored) encode() []byte {
@@ -175,8 +175,7 @@ func (t *Tx) AppendHashed(l *Log, raw []byte, hash crdt.Hash) error {
 	return t.Put(seqKey(keyEntry, l.number, l.Head.Seq), e.encode())
 }
 
-// PutEntry writes an entry again that lies below the log's head: one whose payloads were
-// erased, or one that fills a hole. The caller has verified it.
+// PutEntry rewrites an entry below the log's head, to erase payloads or to fill a hole. The caller has verified it.
 func (t *Tx) PutEntry(l Log, seq uint64, e Stored) error {
 	return t.Put(seqKey(keyEntry, l.number, seq), e.encode())
 }
@@ -229,7 +228,7 @@ func (t *Tx) DropLog(l Log) error {
 	return errors.Join(t.Delete(numberKey(keyLog, l.number)), t.Delete(logNameKey(l.ID)))
 }
 
-// Seal writes a seal of the log and, if it is the newest, moves what is sealed.
+// Seal stores a seal (the device's signature over the log so far), and advances l.Sealed if it is the newest.
 func (t *Tx) Seal(l *Log, seal wire.Seal) error {
 	b, err := wire.Marshal(seal)
 	if err != nil {

@@ -65,9 +65,8 @@ func (d *digester) is(sum []byte, parts ...[]byte) bool {
 	return subtle.ConstantTimeCompare(sum, d.sum(parts...)) == 1
 }
 
-// valueMACs makes and checks the MAC at the end of every value, over store id, format,
-// key and value. So a value that was changed, moved to another key, or taken from another
-// store isn't believed.
+// valueMACs computes and checks the MAC at the end of every value, over store id, format, key and value. It detects a
+// value that was changed, moved to another key, or taken from another store.
 type valueMACs struct {
 	*digester
 	id     [16]byte
@@ -84,7 +83,7 @@ func (m valueMACs) sum(h *hasher, key, value []byte) []byte {
 	return h.Sum(h.out[:0])
 }
 
-// seal gives the value as it is stored.
+// seal returns the value as it is stored.
 func (m valueMACs) seal(key, value []byte) []byte {
 	h := m.hasher()
 	defer m.pool.Put(h)

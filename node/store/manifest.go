@@ -58,7 +58,7 @@ func parseManifest(b []byte, past int64) (manifest, error) {
 	return m, err
 }
 
-// readChanges takes in the bytes that follow m.whole.
+// readChanges parses the bytes that follow m.whole.
 func (m *manifest) readChanges(head []byte, past int64) error {
 	for len(head) >= 8 {
 		n := int(binary.BigEndian.Uint32(head))
@@ -85,7 +85,7 @@ func (m *manifest) readChanges(head []byte, past int64) error {
 	return nil
 }
 
-// flush says whether a change is a memory table becoming a table. A compaction
+// flush reports whether a change is a memory table becoming a table. A compaction
 // within level 0 makes tables there too, and deletes some.
 func flush(changes []*pb.ManifestChange) bool {
 	return len(changes) == 1 && changes[0].Op == pb.ManifestChange_CREATE && changes[0].Level == 0

@@ -82,8 +82,7 @@ func (s *Store) frame(clean bool) frame {
 	return f
 }
 
-// followManifest takes in what was added to the MANIFEST, and digests the tables
-// that came.
+// followManifest reads the MANIFEST's new changes, and digests the new tables.
 func (s *Store) followManifest() error {
 	for range 100 {
 		info, err := os.Stat(manifestName(s.gen))
@@ -182,7 +181,7 @@ func (s *Store) writeTables(change *tablesChange) error {
 	return nil
 }
 
-// newDamage says whether the damage list has to be written.
+// newDamage reports whether the damage list has to be written.
 func (s *Store) newDamage() bool {
 	s.state.Lock()
 	defer s.state.Unlock()
@@ -214,7 +213,7 @@ func (s *Store) noteDamage() error {
 	return s.heads.put(s.frame(false), nil)
 }
 
-// findWALs takes in the write-ahead logs that Badger has begun.
+// findWALs starts tracking the write-ahead logs that Badger has created.
 func (s *Store) findWALs() {
 	for exists(walName(s.gen, s.lastWAL+1)) {
 		s.lastWAL++
@@ -222,8 +221,8 @@ func (s *Store) findWALs() {
 	}
 }
 
-// followWALs takes in what was added to the write-ahead logs. One that is gone
-// stays until the MANIFEST has been seen to name its table.
+// followWALs reads the new commits in the write-ahead logs. A removed log stays tracked until the MANIFEST lists its
+// table.
 func (s *Store) followWALs() error {
 	for _, w := range s.wals {
 		if err := w.advance(s.gen, s.buffer()); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -244,10 +243,9 @@ func (s *Store) goneWALs() (n int) {
 	return n
 }
 
-// forgetWALs forgets the n oldest write-ahead logs: they are tables that the
-// MANIFEST names. Badger removes their files later, when nobody reads them any more
-// and perhaps after the last commit; a heads file that still spoke of them would
-// then tell of damage where none is. The newest is written to and never a table.
+// forgetWALs stops tracking the n oldest write-ahead logs, whose tables the MANIFEST lists. Badger removes their files
+// later, perhaps after the last commit, and a heads file that still listed them would falsely indicate damage. The
+// newest log is still being written, and always stays.
 func (s *Store) forgetWALs(n int) {
 	s.wals = s.wals[min(n, max(0, len(s.wals)-1)):]
 }

@@ -182,9 +182,8 @@ func taken(dir string, err error) error {
 	}}
 }
 
-// findGeneration reads CURRENT. One that was changed is written anew where the
-// heads file proves the keys right; where there is none, the store is new, or its
-// making was interrupted.
+// findGeneration reads CURRENT. It rewrites a damaged one if the heads file proves the keys right. Without one, the
+// store is new or its creation was interrupted.
 func (s *Store) findGeneration() error {
 	c, err := ReadCurrent(s.dir)
 	s.gen = s.path(firstGen)
@@ -213,7 +212,7 @@ func (s *Store) findGeneration() error {
 	return s.restoreCurrent()
 }
 
-// ours says whether the heads file was written under these keys.
+// ours reports whether the heads file was written under these keys.
 func (s *Store) ours() bool {
 	k, err := readHeads(s.path(fileHeads), s.opts.Keys)
 	return (err == nil || errors.Is(err, errHeads)) && k.Commit > 0

@@ -90,7 +90,7 @@ func (s *Store) purgeClosed() error {
 	return s.space.restock(s.dir)
 }
 
-// ErrPurgeLater is for whoever puts a purge off, as a large province does until the night. It is no failure.
+// ErrPurgeLater reports that a purge was postponed, as a large province does until the night. It is not a failure.
 var ErrPurgeLater = errors.New("older copies of erased values stay until the nightly purge")
 
 // aloneTries is how often Purge checks, 20 ms apart, that there are no readers. It doesn't block on the gate, because a
@@ -151,12 +151,11 @@ func (s *Store) flatten() error {
 // range of keys, or rewriteMost keys.
 const mergeRounds = 1000
 
-// mergeOnce opens Badger, merges, and says whether nothing is left to do. Each time but
-// the last, what lies in level 0 becomes less.
+// mergeOnce opens Badger, merges its tables, and reports whether the merge is complete. Every round but the last
+// shrinks level 0.
 //
-// Badger is managed and without compactors of its own, so that what is newest is said
-// here, before anything is merged. By itself it drops older versions only up to a mark
-// that it moves in a goroutine: merged before that, they would all stay.
+// Badger runs in managed mode without compactors, so that the discard version is set here before any merge. By itself
+// Badger advances that mark in a goroutine, and an earlier merge would keep all old versions.
 func (s *Store) mergeOnce() (merged bool, err error) {
 	merging := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts).WithCompactL0OnClose(true).WithNumCompactors(0)
 	err = guard(func() error {
@@ -187,9 +186,8 @@ func (s *Store) mergeOnce() (merged bool, err error) {
 // rewriteMost is how many keys rewriteOlder takes in one turn.
 const rewriteMost = 50_000
 
-// rewriteOlder writes again, as they are, the keys of which an older version or the mark
-// of a deletion lies beside the newest version: a merge kept it for a reader of then, and
-// none looks at it again unless there is something newer. It says whether there were any.
+// rewriteOlder rewrites, unchanged, the keys that still have an older version or a tombstone, and reports whether there
+// were any. A merge kept those for a reader at the time, and no merge revisits them without a newer write.
 func rewriteOlder(db *badger.DB) (again bool, err error) {
 	version := db.MaxVersion()
 	tx := db.NewTransactionAt(version, false)
@@ -239,8 +237,7 @@ func (s *Store) closeBadger() error {
 	return err
 }
 
-// Aside lists the copies of a store that lie beside it: stores that were put aside, and
-// what interrupted work has left.
+// Aside lists the copies beside a store's directory: replaced stores, and leftovers of interrupted work.
 func Aside(dir string) (names []string, err error) {
 	dir = filepath.Clean(dir)
 	for _, suffix := range []string{wasSuffix, olderSuffix, scratchSuffix, nextSuffix} {

@@ -34,9 +34,8 @@ const (
 // step is called between the steps of a replacement; tests are killed in it.
 var step = func(string) {}
 
-// Replace builds another store in place of the one in dir, which must not be open. It
-// returns where the old one lies afterwards, or "" if there was none. build makes and
-// closes the new store.
+// Replace replaces the store in dir, which must not be open, with one that build creates and closes. It returns the
+// path to which the old store was moved, or "" if there was none.
 func Replace(dir string, build func(next string) error) (was string, err error) {
 	return replace(dir, wasSuffix, build)
 }
@@ -61,8 +60,7 @@ func replace(dir, aside string, build func(next string) error) (was string, err 
 	return switchStores(filepath.Clean(dir))
 }
 
-// finishReplace goes on with a replacement that was cut short after its new store
-// was ready.
+// finishReplace completes a replacement that was interrupted after its new store was ready.
 func finishReplace(dir string) error {
 	dir = filepath.Clean(dir)
 	if exists(filepath.Join(dir+nextSuffix, fileReady)) {

@@ -128,7 +128,7 @@ func (r *idReader) miss(rows [][]byte) {
 	}
 }
 
-// current says whether the reader sees the rows in [from, to) as they are now.
+// current reports whether the reader sees the rows in [from, to) as they are now.
 func (r *idReader) current(from, to []byte) bool {
 	return r.rows <= maxMissed && !slices.ContainsFunc(r.missed, func(rows [][]byte) bool {
 		i, _ := slices.BinarySearchFunc(rows, from, bytes.Compare)

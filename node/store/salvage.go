@@ -68,8 +68,8 @@ func Salvage(ctx context.Context, dir string, opts Options) (_ *Salvaged, err er
 	return s, s.pass(ctx, logKinds)
 }
 
-// Kinds of items that a pass takes: first logs, and what is in no log; of what is
-// computed from the entries only records, and those only where entries are gone.
+// The kinds of items that a pass reads. Logs and local items come first. Of the derived data only records are salvaged,
+// and only if entries were compacted.
 var (
 	logKinds    = []byte{keyEntry, keySeal, keyMeta, keyLocal, keyLog}
 	recordKinds = []byte{keyRecord}

@@ -159,7 +159,7 @@ func (r fileReader) block(b []byte) error {
 	return nil
 }
 
-// whole says whether Badger's checksum of a block is good.
+// whole reports whether Badger's checksum of a block is good.
 func whole(b, sum []byte) bool {
 	var expected pb.Checksum
 	return proto.Unmarshal(sum, &expected) == nil && guard(func() error { return y.VerifyChecksum(b, &expected) }) == nil

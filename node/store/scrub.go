@@ -158,8 +158,7 @@ func (w *walk) hole(number uint32, from, to uint64) {
 	}
 }
 
-// endLogs looks at the end of each log, and once more at each hole: the office may
-// have worked meanwhile.
+// endLogs checks the end of each log, and rechecks each hole, since the store may have been written meanwhile.
 func (w *walk) endLogs(tx *Tx) error {
 	for number, l := range w.logs {
 		c := w.chains[number]
@@ -191,7 +190,7 @@ func (w *walk) endLogs(tx *Tx) error {
 	return nil
 }
 
-// whole says whether there is a key with a good value.
+// whole reports whether there is a key with a good value.
 func (t *Tx) whole(key []byte) bool {
 	b, err := t.Get(key)
 	return err == nil && b != nil

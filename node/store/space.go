@@ -265,7 +265,7 @@ func (s *Store) tend() error {
 	return nil
 }
 
-// rests says whether Badger is to be open without compactors: where the disk is full,
+// rests reports whether Badger is to be open without compactors: where the disk is full,
 // while tables have to be checked that compactors would read, and when there is no work for
 // them. A large store keeps its compactors, because opening it again reads every table's index and empties the caches.
 func (s *Store) rests() bool {

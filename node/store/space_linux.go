@@ -6,7 +6,7 @@ import (
 	"syscall"
 )
 
-// preallocate gives a file its length with real blocks behind it.
+// preallocate extends a file to size and allocates its blocks.
 func preallocate(f *os.File, size int64) error {
 	err := uninterrupted(func() error { return syscall.Fallocate(int(f.Fd()), 0, 0, size) })
 	if errors.Is(err, syscall.EOPNOTSUPP) {

@@ -4,7 +4,7 @@ package store
 
 import "os"
 
-// preallocate gives a file its length with real blocks behind it.
+// preallocate extends a file to size and allocates its blocks.
 func preallocate(f *os.File, size int64) error { return writeZeros(f, size) }
 
 const sparseFiles = false

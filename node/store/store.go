@@ -279,7 +279,7 @@ func (t *Tx) opened(item *badger.Item, stored []byte) ([]byte, error) {
 	return nil, t.store.badValue(item.Key())
 }
 
-// sound says whether an item's MAC is good, and leaves the value where it is.
+// sound reports whether an item's MAC is good, and leaves the value where it is.
 func (t *Tx) sound(item *badger.Item) error {
 	return item.Value(func(stored []byte) error {
 		_, err := t.opened(item, stored)
@@ -383,8 +383,8 @@ func (s Scan) bounds() (from, to []byte) {
 	return from, to
 }
 
-// scanSome gives f a piece of the scan, and the key after which it goes on; nil
-// where it is over. w, if set, checks what each key rests on before f has it.
+// scanSome passes one piece of a scan to f, and returns the key after which it continues, or nil at the end. w, if set,
+// verifies the tables for each key before f gets it.
 func (t *Tx) scanSome(s Scan, w *way, f func(key, value []byte) (bool, error)) (last []byte, err error) {
 	// Values lie beside the keys, so there is nothing to fetch beforehand.
 	if err := w.to(s.start()); err != nil {

@@ -218,7 +218,7 @@ func (i *inspection) calm(m manifest, marks map[uint64]tableMark) (left []tableM
 	return left
 }
 
-// checkTable says whether a table's file is the one that was digested.
+// checkTable reports whether a table's file is the one that was digested.
 func (d *digester) checkTable(dir string, t tableMark, buffer []byte) (bool, error) {
 	name := table.NewFilename(t.ID, dir)
 	info, err := os.Stat(name)

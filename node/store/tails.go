@@ -36,9 +36,8 @@ var errTail = errors.New("the end of a table has changed since it was written")
 
 const pieceOfFile = 256 << 10 // holds the index and the last block of a usual table
 
-// tails says whether the ends of all tables are as Badger wrote them, and name the
-// first and the last key that is known of each. Where not, or where that can't be
-// read, a whole check finds out what is wrong.
+// tails reports whether the ends of all tables are intact and have the expected first and last keys. If not, a full
+// check finds out what is wrong.
 func (s *Store) tails(marks []tableMark) bool {
 	registry, err := badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: s.gen, ReadOnly: true, EncryptionKey: s.badgerKey()})
 	if err != nil {

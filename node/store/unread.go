@@ -58,11 +58,9 @@ func (u *unread) read(t *unreadTable) {
 	})
 }
 
-// onTheWay checks the tables that Badger's iterators can have consulted on the way
-// from a key to another: at each level those with keys between the two, and the one
-// after, in which the iterator stands next and which, spoilt, could hide what is
-// before it. Up to the key until, and where more is false wherever the way goes,
-// the same tables are consulted. A level without a table there counts for nothing.
+// onTheWay verifies the tables that Badger's iterators may consult between two keys. At each level those are the tables
+// in that range and the next one, which if corrupt could hide earlier keys. The same tables suffice up to the key
+// until, or to the end if more is false. A level without a table there is ignored.
 func (u *unread) onTheWay(from, to []byte) (until []byte, more bool) {
 	for _, level := range u.levels {
 		i := sort.Search(len(level), func(i int) bool { return bytes.Compare(level[i].Last, from) >= 0 })
@@ -161,7 +159,7 @@ func (s *Store) holdTable(mark tableMark) {
 	}
 }
 
-// readRest checks what is left, for whoever reads or rewrites everything.
+// readRest verifies the remaining tables, before everything is read or rewritten.
 func (s *Store) readRest(ctx context.Context) error {
 	u := s.unreadNow()
 	if u == nil {

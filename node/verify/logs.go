@@ -207,7 +207,7 @@ func (c *chain) writes(entry *crdt.Entry) error {
 	return nil
 }
 
-// first says whether the entry is the first that a record's history names, so that
+// first reports whether the entry is the first that a record's history names, so that
 // what is missing is reported once.
 func (c *chain) first(name ledger.RecordName, seq uint64) (first bool, err error) {
 	first = true
@@ -218,7 +218,7 @@ func (c *chain) first(name ledger.RecordName, seq uint64) (first bool, err error
 	return first, err
 }
 
-// wanted says whether a record that isn't there should be: not if all that writes it
+// wanted reports whether a record that isn't there should be: not if all that writes it
 // came too late.
 func (c *chain) wanted(name ledger.RecordName, first bool) (wanted bool, err error) {
 	if !first {

@@ -56,7 +56,7 @@ func (o Op) may(entry *crdt.Entry) bool {
 	return op.Collection == o.Collection && op.Record.ID() == o.Record
 }
 
-// Holds says whether the entry of an operation is held, or was compacted here.
+// Holds reports whether the entry of an operation is held, or was compacted here.
 func Holds(tx *store.Tx, o Op) (held bool, err error) {
 	l, err := tx.Log(o.Log())
 	if err != nil || o.Seq > l.Head.Seq {

@@ -145,7 +145,7 @@ func Widen(s *store.Store, under decisions.Authorities, er Order) (Order, error)
 	return er, err
 }
 
-// widenIn widens an order by what is held of one record; order is what it names there.
+// widenIn is Widen for one record; order lists the operations that the order names in it.
 func widenIn(tx *store.Tx, under decisions.Authorities, er *Order, name ledger.RecordName, order []crdt.Dot) (missing []crdt.Pos, err error) {
 	ops, _, err := operations(tx, name)
 	if err != nil {

@@ -112,7 +112,7 @@ func refused(n ast.Node) string {
 	return ""
 }
 
-// plainInteger says whether a whole number is written in the only way that
+// plainInteger reports whether a whole number is written in the only way that
 // reads and writes as the same text.
 func plainInteger(s string) bool {
 	i, err := strconv.ParseInt(s, 10, 64)

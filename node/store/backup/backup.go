@@ -124,7 +124,7 @@ func Open(dir string, who ...age.Identity) (*Set, error) {
 	return s, err
 }
 
-// Exists says whether a directory is a set of backups.
+// Exists reports whether a directory is a set of backups.
 func Exists(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, dirParts))
 	_, keyErr := os.Stat(filepath.Join(dir, fileKey))

@@ -7,8 +7,8 @@ import (
 	"sort"
 )
 
-// FilesFrom gives f the pieces of the files in a node's backup whose names don't sort before from. It finds them by
-// bisection, so it reads few parts however many attachments and records the backup holds.
+// FilesFrom calls f with the pieces of the files in a node's backup whose names don't sort before from. It finds them
+// by bisection, so it reads few parts however many attachments and records the backup holds.
 func (s *Set) FilesFrom(
 	ctx context.Context, m *Manifest, from string, f func(name string, offset uint64, piece []byte) error,
 ) error {

@@ -54,9 +54,8 @@ func (s *Set) Add(ctx context.Context, about About, items Items) (Report, error)
 	return w.report, nil
 }
 
-// Where parts are cut: past leastPart, where the hash of a key is small enough
-// against the item's size, so that a part has about meanPart more; at mostPart in
-// any case. Readers needn't know.
+// A part ends, once it has leastPart bytes, where a key's hash is small relative to its item's size, which adds about
+// meanPart on average. It always ends at mostPart. Readers don't depend on these values.
 const (
 	leastPart = 32 << 10
 	meanPart  = 128 << 10
@@ -96,7 +95,7 @@ func (w *writer) item(key, value []byte) error {
 	return nil
 }
 
-// cut says whether a part ends after a key.
+// cut reports whether a part ends after a key.
 func (w *writer) cut(key []byte, size int) bool {
 	if len(w.plain) < leastPart {
 		return false

@@ -75,8 +75,7 @@ func decodeAll(b []byte) (blocks []*block) {
 	return blocks
 }
 
-// merge takes each slot of the newest revision once. Blocks of an older one are no
-// help: they may hold a password that was taken away.
+// merge collects each slot of the newest revision once. It ignores older blocks, which may hold a removed password.
 func merge(blocks []*block) *file {
 	if len(blocks) == 0 {
 		return nil

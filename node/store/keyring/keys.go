@@ -40,7 +40,7 @@ func (k Keys) Check() error {
 	return nil
 }
 
-// Derive gives the key of a purpose: HKDF-SHA256 (RFC 5869) of the data key, with
+// Derive returns the key of a purpose: HKDF-SHA256 (RFC 5869) of the data key, with
 // the store id as salt and the purpose as info. Different purposes give independent
 // keys. It panics on the zero value: a program that goes on with it would encrypt
 // everything under a key that everyone knows.

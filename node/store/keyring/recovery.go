@@ -137,7 +137,7 @@ func (s Secret) SameRecipient(other Secret) bool {
 	return s.Kind.hasRecipient() && s.Kind == other.Kind && s.recipient == other.recipient && s.subject == other.subject
 }
 
-// NewSheet draws the code of a recovery sheet: eight groups of six digits, which hold 128 bits.
+// NewSheet generates the code of a recovery sheet: eight groups of six digits, which hold 128 bits.
 func NewSheet(rand io.Reader) (string, error) {
 	code := make([]byte, answerSize)
 	if _, err := io.ReadFull(rand, code); err != nil {

@@ -24,7 +24,7 @@ type Ring struct {
 	keys map[uint64]Keys // by number: one, or two while the data key is changed
 }
 
-// Exists says whether a directory has a key file.
+// Exists reports whether a directory has a key file.
 func Exists(dir string) (bool, error) {
 	for _, name := range []string{FileName, CopyName} {
 		_, err := os.Stat(filepath.Join(dir, name))

@@ -93,7 +93,7 @@ func (j Journal) now(tx *store.Tx, pack *schema.Pack, q Query) (p position, err 
 	return p, err
 }
 
-// resume says whether the query's position is one in this store's history.
+// resume reports whether the query's position is one in this store's history.
 func (j Journal) resume(r *reading, now position) (known bool, err error) {
 	if r.Since == "" {
 		return false, nil

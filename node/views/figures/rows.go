@@ -33,8 +33,8 @@ func (f *Figures) Rows(ctx context.Context, q Query, id string, yield func(*view
 	return f.Hits(ctx, q, id, func(hit Hit) bool { return yield(hit.Record) })
 }
 
-// Hits yields the records behind a figure, count by count and the oldest first, whoever may see
-// them. It reads only the days on which the table knows of any.
+// Hits yields the records that a figure counts, count by count and oldest first, without access checks. It reads only
+// the days on which the table has any.
 func (f *Figures) Hits(ctx context.Context, q Query, id string, yield func(Hit) (more bool)) error {
 	figure, err := f.Find(id)
 	if err != nil {

@@ -61,7 +61,7 @@ func counts(p *schema.Pack) []*schema.Figure {
 	})
 }
 
-// Definitions is a short digest of what a pack counts. Sums under another one may not be comparable.
+// Definitions returns a short digest of what a pack counts. Sums with different digests may not be comparable.
 func Definitions(p *schema.Pack) string {
 	h := sha256.New()
 	for _, count := range counts(p) {

@@ -58,7 +58,7 @@ func after(key []byte) []byte {
 	return []byte{0xff}
 }
 
-// narrow leaves of a band what also lies between two keys behind its prefix.
+// narrow restricts a band to the keys in [from, to), which are relative to its prefix.
 func (r *band) narrow(from, to []byte) {
 	if from = slices.Concat(r.prefix, from); bytes.Compare(from, r.from) > 0 {
 		r.from = from
@@ -196,7 +196,7 @@ func (s *search) all(bands []band, sets ...[]crdt.RecordID) (ids []crdt.RecordID
 	return ids, false, nil
 }
 
-// both is those of the ids that lie in f too.
+// both returns those of ids that are also in f.
 func (s *search) both(ids []crdt.RecordID, f *found) (out []crdt.RecordID, err error) {
 	for !f.known() && (f.exact == nil || len(f.ids) < lookUp*len(ids)) {
 		if err := s.readOn(f, max(manyRows, 2*len(f.ids))); err != nil {

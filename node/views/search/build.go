@@ -36,7 +36,7 @@ func (x *Index) Plan() error {
 	return x.cfg.Store.Update(x.plan)
 }
 
-// planned says whether the index, or the one that is being built, is today's.
+// planned reports whether the index, or the one being built, matches the current pack.
 func (x *Index) planned(tx *store.Tx) (bool, error) {
 	g, err := tx.Generations()
 	if err != nil {

@@ -137,7 +137,7 @@ func (k *Check) eachPacked(ctx context.Context, f func(row []byte) error) error 
 	})
 }
 
-// has says whether a row of a record is there, packed or not.
+// has reports whether a row of a record is there, packed or not.
 func (k *Check) has(h Hit, row []byte) (bool, error) {
 	if !isPacked(row) {
 		return k.tx.HasRow(row)

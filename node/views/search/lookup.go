@@ -74,7 +74,7 @@ func (x *Index) Sorts(tx *store.Tx, c *schema.Collection) (bool, error) {
 	return !slices.ContainsFunc(c.Fields, missing), nil
 }
 
-// has reports whether the index that is read has a band as today's pack makes it.
+// has reports whether the current index has a band as the current pack defines it.
 func (s *search) has(r band) bool { return s.made != nil && s.made.has(s.index.today, r.prefix) }
 
 // WithText is like WithValue for a text. While the field's order is being rebuilt, it looks for the text's words

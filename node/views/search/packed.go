@@ -31,7 +31,7 @@ const (
 // packing is part of what packed parts are made of, so that an index without it is rebuilt.
 const packing = "packed 1"
 
-// isPacked says whether the rows that begin like this are packed. Words that begin with a
+// isPacked reports whether the rows that begin like this are packed. Words that begin with a
 // digit are not: most belong to one record.
 func isPacked(row []byte) bool {
 	_, rest, _ := bytes.Cut(row, []byte{0})

@@ -150,7 +150,7 @@ func partOf(row []byte) string {
 	return string(row[:n])
 }
 
-// has says whether the part that a row belongs to is the same in both.
+// has reports whether the part that a row belongs to is the same in both.
 func (p *parts) has(today *parts, row []byte) bool {
 	if p == today {
 		return true
@@ -174,7 +174,7 @@ func (p *parts) shared(today *parts, rows [][]byte) [][]byte {
 	return out
 }
 
-// knows says whether the collection was in the pack.
+// knows reports whether the collection was in the pack.
 func (p *parts) knows(c *schema.Collection) bool {
 	_, ok := p.digests[string(store.Row(c.ID, []byte{indexToken}))]
 	return ok
@@ -208,7 +208,7 @@ func (x *Index) madeOf(tx *store.Tx, number uint32) (*parts, error) {
 	return made, nil
 }
 
-// sortTells says whether the sort index tells a field's values apart, so that filters need no
+// sortTells reports whether the sort index tells a field's values apart, so that filters need no
 // rows of their own. Texts and codes that are written differently may be sorted alike.
 func sortTells(f *schema.Field) bool {
 	return f.Sortable &&

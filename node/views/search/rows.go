@@ -113,8 +113,7 @@ func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 // maxKeyPart bounds what one value gives to an index key.
 const maxKeyPart = 64
 
-// equalKey is a value as its canonical bytes behind their length, so that no
-// value's key begins another's; of a long one, their hash.
+// equalKey encodes a value with a length prefix, so that no key is a prefix of another. A long value is hashed.
 func equalKey(f *schema.Field, value any) []byte {
 	b := f.Encode(value)
 	if len(b) > maxKeyPart {
@@ -124,7 +123,7 @@ func equalKey(f *schema.Field, value any) []byte {
 	return append(binary.BigEndian.AppendUint16(nil, uint16(len(b))), b...)
 }
 
-// wordKey is a word as far as it is looked at.
+// wordKey truncates a word to the length that is indexed.
 func wordKey(word string) []byte { return []byte(word[:min(len(word), maxKeyPart)]) }
 
 func fieldBytes(f *schema.Field) []byte { return binary.BigEndian.AppendUint32(nil, f.ID) }
@@ -141,7 +140,7 @@ func openUntil(c *schema.Collection, values map[string]any) (due []byte, open bo
 	return momentBytes(*at), true
 }
 
-// known says whether a moment is there and one that the figures count too.
+// known reports whether a moment is there and one that the figures count too.
 func known(ms *int64) bool {
 	if ms == nil {
 		return false

@@ -84,7 +84,7 @@ func shown(r *views.Record) int {
 	return 0
 }
 
-// put writes changes into an index, as far as what it was made of is today's.
+// put writes changes into an index, for the parts that match the current pack.
 func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
 	counts, p := map[string]int{}, newPacker(tx)
 	for _, c := range changes {
