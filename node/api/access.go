@@ -36,13 +36,13 @@ var impersonalOperations = []string{
 	"resident-sources",
 }
 
-// trail is what is known about one request. Its methods may be called from several goroutines.
+// trail collects the facts about one request for the access log. Its methods may be called from several goroutines.
 type trail struct {
 	mu         sync.Mutex
 	operation  string
 	right      schema.Right
-	collection *schema.Collection // the one that the path names
-	record     string             // the one that the path names
+	collection *schema.Collection // the collection that the path names
+	record     string             // the record ID that the path names
 	officer    auth.Officer
 	signingIn  bool
 	err        error
@@ -98,7 +98,7 @@ func (t *trail) hid(id crdt.RecordID, reason string) {
 	})
 }
 
-// saw notes records that the caller is given.
+// saw notes the records that are returned to the caller.
 func (t *trail) saw(pack *schema.Pack, inList bool, views ...*engine.View) {
 	t.update(func() {
 		for _, v := range views {

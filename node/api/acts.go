@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// maxActs is how many acts one answer holds.
+// maxActs is the maximum number of audit events in one response.
 const maxActs = 1000
 
 type actsAnswer struct {
@@ -50,10 +50,10 @@ func (s *server) acts(context.Context, *struct{}) (*actsOutput, error) {
 	return out, err
 }
 
-// deed is an operation that goes into the log of administration.
+// deed describes the audit event that an operation produces.
 type deed struct {
 	kind string
-	// about says what was done to whom; "": nothing was.
+	// about returns the event's subject, or "" if nothing was done and so nothing is logged.
 	about func(in, out any) string
 }
 
@@ -61,7 +61,7 @@ func deedOf[I, O any](kind string, about func(*I, *O) string) deed {
 	return deed{kind, func(in, out any) string { return about(in.(*I), out.(*O)) }}
 }
 
-// deeds are those that nothing else notes, by their operations.
+// deeds are the audit events that no other code records, by operation ID.
 var deeds = map[string]deed{
 	"add-officer":    deedOf(acts.Officer, func(_ *addOfficerInput, out *addOfficerOutput) string { return rolesOf(&out.Body.Officer) }),
 	"change-officer": deedOf(acts.Officer, func(_ *changeOfficerInput, out *officerOutput) string { return rolesOf(&out.Body) }),
@@ -85,7 +85,7 @@ var deeds = map[string]deed{
 	}),
 }
 
-// note writes down what an officer has done by an operation.
+// note records an operation in the audit log, if it is listed in deeds.
 func (s *server) note(ctx context.Context, operation string, in, out any) error {
 	d, noted := deeds[operation]
 	if !noted || s.Acts == nil {
@@ -106,7 +106,7 @@ func rolesOf(o *officeOfficer) string {
 	return text
 }
 
-// communes names a few, and counts more.
+// communes returns the names of a few communes, or only their number if there are many.
 func communes(codes []string) string {
 	const few = 5
 	if len(codes) > few {

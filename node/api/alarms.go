@@ -62,5 +62,5 @@ func (s *server) metrics(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")
-	_, _ = w.Write(text) // whoever hung up asks again
+	_, _ = w.Write(text) // a client that has disconnected will ask again
 }

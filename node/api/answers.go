@@ -9,8 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// A dossier's answers and its fee: how the schema describes them, and what follows from them before they are saved.
-
+// feeFields names the fields of a collection that hold a dossier's fee.
 type feeFields struct {
 	Amount    string `json:"amount"`
 	Paid      string `json:"paid" doc:"When it was paid."`

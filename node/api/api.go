@@ -68,7 +68,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Engine is what this package needs of the records; *engine.Engine implements it.
+// Engine is the access to records that this package needs. *engine.Engine implements it.
 type Engine interface {
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
@@ -105,29 +105,28 @@ type Engine interface {
 
 // Node is what this package needs of the node besides its records.
 type Node interface {
-	// Info is the node and the peers it knows, as of now.
+	// Info returns the current state of the node and its peers.
 	Info() Info
-	// DeviceName is how people call a device; "" if it is unknown.
+	// DeviceName returns a device's display name, or "" if the device is unknown.
 	DeviceName(crdt.Device) string
-	// Certified are the devices that have a certificate here, this one too, in
-	// any order that stays.
+	// Certified returns the devices with a certificate here, including this one, in any stable order.
 	Certified() []Certified
-	// AtProvince says whether the province is known to hold the content of a file.
+	// AtProvince reports whether the province is known to hold an attachment.
 	AtProvince(attach.Hash) (bool, error)
-	// Changed is closed when Info may next differ.
+	// Changed returns a channel that is closed when Info may have changed.
 	Changed() <-chan struct{}
 }
 
-// Lines are the demo's lines, which the page can cut.
+// Lines lets the page disconnect and reconnect the demo's simulated connections.
 type Lines interface {
-	// Cut cuts or mends the line to a device; node.NotFound if there is none.
+	// Cut disconnects or reconnects a device. It returns node.NotFound if there is no connection to it.
 	Cut(device string, cut bool) error
 }
 
-// Control is the access for the command line.
+// Control configures the endpoint through which the command line reaches a running node.
 type Control struct {
-	Secret  string // the bearer token; the door is shut if it is empty
-	Officer string // who imports, as entries name them: "import:" and a user
+	Secret  string // the bearer token; if it is empty, the endpoint is closed
+	Officer string // the author of imported entries: "import:" and a user name
 	Jobs    map[string]Job
 	// Authorize checks the grant that a command has sent for a job or for "import". It returns the job's context, and
 	// who runs the command if that is known. If it is nil, the Secret is enough.
@@ -136,11 +135,11 @@ type Control struct {
 
 // Config configures the handler. Only Lines, Control, Done and KeepAlive may be left out.
 type Config struct {
-	Hosts   []string     // host:port as in a Host header, of everything listened on
-	Proxy   string       // the name under which a proxy on this machine serves the page by HTTPS; "": none does
-	Scopes  []crdt.Scope // in which a search looks for a slip's look-up code
-	Cookies string       // keeps the cookies' names apart from those of other pages at one host; "": the port does
-	UI      fs.FS        // the built page; says that it isn't built if empty
+	Hosts   []string     // all listening addresses, as host:port in a Host header
+	Proxy   string       // the public name of a local HTTPS reverse proxy; "" if there is none
+	Scopes  []crdt.Scope // the scopes in which a slip's look-up code is searched for
+	Cookies string       // distinguishes cookie names from those of other pages on the host; "" uses the port
+	UI      fs.FS        // the built page; if it is empty, a notice says so
 	Engine  Engine
 	Files   Files
 	Pack    func() *schema.Pack // with the items that the office has imported
@@ -150,52 +149,52 @@ type Config struct {
 	Merges  *duplicates.Index // nil on a server
 	Tokens  *tokens.Book
 	Node    Node
-	Lines   Lines  // nil: this is no demonstration
-	Sticks  Sticks // nil: nothing is carried
+	Lines   Lines  // nil except in the demo
+	Sticks  Sticks // nil if USB drives aren't supported
 	Care    Care
 	// BeforeBackup is told which officer asks for a backup, and an error refuses it. It may be nil.
 	BeforeBackup func(ctx context.Context, officer string) error
 	Joining      Joining
-	Upwards      Upwards // nil but on a province's hub
-	// Province is nil but on a province's hub.
+	Upwards      Upwards // nil except on a province's hub
+	// Province is nil except on a province's hub.
 	Province Province
 	Members  Members           // likewise
 	Cutting  Cutting           // likewise
 	Offices  Offices           // likewise
 	Communes Communes          // likewise
-	Acts     *acts.Log         // nil: nothing is noted
-	Releases *updates.Province // nil but at a province
-	Updating *updates.Machine  // nil where no province sends programs
+	Acts     *acts.Log         // the audit log; nil disables it
+	Releases *updates.Province // nil except at a province
+	Updating *updates.Machine  // nil if no province sends updates
 
-	// A province is Asking and an office is Asked; the other one is nil. Both have Rules.
+	// A province has Asking and an office has Asked; the other one is nil. Both have Rules.
 	Asking *asks.Province
 	Asked  *asks.Office
 	Rules  *rules.Book
-	// A province runs the Roadmap, and an office that is Asked is OnRoad.
+	// A province has Roadmap. An office that has Asked also has OnRoad.
 	Roadmap *roadmap.Province
 	OnRoad  *roadmap.Office
-	// Writers lists the machines whose saves belong in the figures; nil: none is known.
+	// Writers lists the machines whose saves belong in the figures. It is nil if none is known.
 	Writers func() ([]overview.Machine, error)
-	// Watch and Alarms are nil but on a province's hub.
+	// Watch and Alarms are nil except on a province's hub.
 	Watch  Watch
 	Alarms *alarms.Sender
-	// Adapters speak to authorities. Sender is nil but on a province's hub.
+	// Adapters connect to the authorities' systems. Sender is nil except on a province's hub.
 	Adapters submit.Adapters
 	Sender   *submit.Sender
 	// Inviting lets further machines into the office.
 	Inviting Inviting
-	// Firewall is nil where nobody is offered to open ports.
+	// Firewall is nil if the page doesn't offer to open ports.
 	Firewall Firewall
 	// Revoked ends when this machine has verified its own revocation, with the reason as its cause. It may be nil.
 	Revoked context.Context
-	// Arriving says how much of the office's records a new machine has; nil: it has all.
+	// Arriving returns the progress of a new machine's first sync, or nil if it has all the office's records.
 	Arriving func() *Arriving
 	Control  Control
-	Setup    *Setup  // nil: there is an office
-	Locked   *Locked // nil: the store is open
+	Setup    *Setup  // nil once an office exists
+	Locked   *Locked // nil while the store is open
 	Now      func() time.Time
 	Log      *slog.Logger
-	Visit    func(ctx context.Context, to string) (Visited, error) // nil: this page is seen from another machine
+	Visit    func(ctx context.Context, to string) (Visited, error) // nil if viewed from another machine
 	// Access receives the events of the access log. It must not block. If it is nil, nothing is logged.
 	Access func(access.Event)
 	// Routes are served beside those that this package declares.
@@ -205,7 +204,7 @@ type Config struct {
 	// Done ends the event streams when it is closed, so that a shutdown need not
 	// wait for them.
 	Done <-chan struct{}
-	// KeepAlive is how often an event stream says something; 15 s if zero.
+	// KeepAlive is the interval of keep-alive messages on event streams. Zero means 15 s.
 	KeepAlive time.Duration
 }
 
@@ -216,7 +215,7 @@ const (
 	maxImport = 4 << 20
 )
 
-// bodyTimeout is how long a body may take; the handler's context ends then too.
+// bodyTimeout limits the time for reading a request body. The handler's context ends then too.
 const bodyTimeout = 30 * time.Second
 
 const prefix = "/api/v0"
@@ -226,11 +225,11 @@ const description = "The HTTP interface of a node. " +
 
 type server struct {
 	Config
-	hosts   map[string]string // to the origin of pages there
+	hosts   map[string]string // maps each allowed Host header to its page's origin
 	mux     *http.ServeMux
 	streams streams
-	sight   guarded      // Config.Engine is this too
-	uploads atomic.Int32 // files that are being read
+	sight   guarded      // the same value as Config.Engine
+	uploads atomic.Int32 // the number of uploads in progress
 	delays  suggest.Delays
 	answers idempotency.Cache
 	holders sessionHolders
@@ -238,7 +237,7 @@ type server struct {
 	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
 
-// New makes the handler of everything that the node serves over HTTP.
+// New returns the handler for everything that the node serves over HTTP.
 func New(cfg Config) http.Handler {
 	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
 	s.sight = guarded{cfg.Engine, s}
@@ -272,7 +271,7 @@ func New(cfg Config) http.Handler {
 	return s
 }
 
-// Spec is the OpenAPI 3.1 document, indented, the same at every call.
+// Spec returns the OpenAPI 3.1 document as indented JSON. The output is deterministic.
 func Spec() ([]byte, error) { return SpecWith(nil) }
 
 // SpecWith is like [Spec], and also describes the routes that features declare themselves.
@@ -378,14 +377,13 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	return api.OpenAPI()
 }
 
-// schemaName names a type in the document: nodeAnswer is Node there, since here
-// node is a package.
+// schemaName names a type in the OpenAPI document. It drops the suffix Answer, which avoids clashes in Go: nodeAnswer
+// becomes Node.
 func schemaName(t reflect.Type, hint string) string {
 	return packagePrefix(t) + strings.TrimSuffix(huma.DefaultSchemaNamer(t, hint), "Answer")
 }
 
-// add registers an operation: with the problem as its other answer, limits, and
-// errors of package node turned into problems.
+// add registers an operation with the default limits, and converts its errors into problem responses.
 func add[I, O any](s *server, api huma.API, op huma.Operation, f func(context.Context, *I) (*O, error)) {
 	huma.Register(api, withDefaults(api, op), func(ctx context.Context, in *I) (*O, error) {
 		return serve(ctx, s, op.OperationID, in, func(ctx context.Context) (*O, error) { return f(ctx, in) })
@@ -428,8 +426,8 @@ func serve[O any](
 	return out, nil
 }
 
-// signedIn is an operation that needs a session of an officer with a right; anyone is
-// the right of whoever is signed in.
+// signedIn describes an operation that needs a session with the given right. The right anyone admits every signed-in
+// officer.
 func (s *server) signedIn(right schema.Right, method, path, id, summary string) huma.Operation {
 	op := open(method, path, id, summary)
 	op.Security = []map[string][]string{{"session": {}}}
@@ -443,7 +441,7 @@ func (s *server) signedIn(right schema.Right, method, path, id, summary string) 
 	return op
 }
 
-// open is an operation that anyone who passes the guard may ask for.
+// open describes an operation that needs no session, only the checks in guard.go.
 func open(method, path, id, summary string) huma.Operation {
 	return huma.Operation{Method: method, Path: prefix + path, OperationID: id, Summary: summary}
 }

@@ -40,7 +40,7 @@ func officeOnly[I, O any](s *server, f func(context.Context, *I) (*O, error)) fu
 	}
 }
 
-// maxAsks is how many asks, and how many requests for help, one answer holds.
+// maxAsks is the maximum number of the province's requests, or of requests for help, in one response.
 const maxAsks = 500
 
 type asksAnswer struct {

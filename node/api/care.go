@@ -9,17 +9,17 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Care protects a node's records from loss and from strangers: keys and backups.
+// Care gives the page access to a node's key slots and backups.
 type Care interface {
-	// KeySlots are what opens the store. They may change while the node runs.
+	// KeySlots lists the ways to open the store. They may change while the node runs.
 	KeySlots() ([]KeySlot, error)
-	// Backups says when and where the node was last backed up, and where it can be.
+	// Backups returns the latest backup and the possible destinations for the next.
 	Backups() (Backups, error)
 	// BackUp makes a backup.
 	BackUp(ctx context.Context, order BackupOrder) (BackupMade, error)
 }
 
-// KeySlot is something that opens the store.
+// KeySlot is one way to open the encrypted store, such as a password or a key file.
 type KeySlot struct {
 	Number int    `json:"number"`
 	Kind   string `json:"kind" enum:"password,key-file,environment,none,unknown,damaged,recovery-sheet,province" doc:"none: a key beside the disk, which opens the store without asking."`
@@ -33,7 +33,7 @@ type keysAnswer struct {
 
 type keysOutput struct{ Body keysAnswer }
 
-// Backups says what is known of a node's backups.
+// Backups describes a node's latest backup and the possible destinations for the next.
 type Backups struct {
 	Last   optional[BackupNote] `json:"last" doc:"The newest; null: none is known."`
 	Places list[StickPlace]     `json:"places" doc:"Where a backup can go: a folder on each stick that is plugged in."`
@@ -46,12 +46,12 @@ type BackupNote struct {
 	Recovery bool   `json:"recovery" doc:"A recovery key opens it, when this machine is gone."`
 }
 
-// Noted is a note for Backups, empty if it is nil.
+// Noted wraps a note for [Backups.Last]. The result is empty if n is nil.
 func Noted(n *BackupNote) optional[BackupNote] { return optional[BackupNote]{Value: n} }
 
 type backupsOutput struct{ Body Backups }
 
-// BackupOrder says where to make a backup.
+// BackupOrder is a request to make a backup in a directory.
 type BackupOrder struct {
 	To     string `json:"to" minLength:"1" maxLength:"4096" doc:"A directory, best on a stick or another disk. It is made, but not what it lies in."`
 	NewKey bool   `json:"new_key,omitempty" doc:"Hand out another recovery key, where the first is lost."`

@@ -11,27 +11,27 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Upwards is what a province sends to the centre.
+// Upwards controls which data a province sends to the centre, the national server.
 type Upwards interface {
-	// ForCentre lists what goes by itself, and the records that wait for somebody to agree.
+	// ForCentre lists the data that is sent automatically, and the records that await approval.
 	ForCentre() (centre.List, error)
-	// SendToCentre sends the records of some marks, in an officer's name.
+	// SendToCentre sends the records that the request names, on behalf of the officer by.
 	SendToCentre(ctx context.Context, by string, o SendOrder) (SentUp, error)
 }
 
-// SendOrder names records that somebody has seen.
+// SendOrder is a request to send reviewed records to the centre. Each mark identifies one version of a record.
 type SendOrder struct {
 	Marks []string `json:"marks" minItems:"1" maxItems:"500" nullable:"false" doc:"From the list. A record that has changed since stays."`
 }
 
-// SentUp says how many went.
+// SentUp counts the records that were sent to the centre.
 type SentUp struct {
 	Sent int `json:"sent"`
 }
 
 type sendUpInput struct{ Body SendOrder }
 
-// ErrNoProvince refuses what only a province sends.
+// ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.
 var ErrNoProvince = node.Errorf(node.NotFound, "Chỉ máy chủ của tỉnh mới gửi lên trung ương.", "only a province's server sends to the centre")
 
 func (s *server) registerCentre(api huma.API) {

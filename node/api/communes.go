@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// Communes is how a province writes to its offices and reads what they answer.
+// Communes lets a province write records for its offices and read their records.
 type Communes interface {
 	// Joined lists the communes whose offices have joined, in the order of the national list.
 	Joined() ([]places.Commune, error)
@@ -67,7 +67,7 @@ func (s *server) officesOf(communes []string) (offices []string) {
 	return offices
 }
 
-// chosen finds joined communes by their codes, each once. No codes mean all of them.
+// chosen returns the joined communes with the given codes, without duplicates. No codes means all of them.
 func (s *server) chosen(codes []string) ([]places.Commune, error) {
 	if s.Communes == nil {
 		return nil, errNoProvince

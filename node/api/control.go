@@ -17,10 +17,10 @@ import (
 	"github.com/vungxa/vungxa/node/reception"
 )
 
-// MaxRows is how many rows one import request may hold: it is one save.
+// MaxRows is the maximum number of rows in one import request, which is stored as one save.
 const MaxRows = crdt.MaxRecords
 
-// ImportBody is a part of a file to import.
+// ImportBody is the body of an import request: one batch of a file's rows.
 type ImportBody struct {
 	Rows   []ImportRow `json:"rows" maxItems:"32" nullable:"false"`
 	DryRun bool        `json:"dry_run,omitempty" doc:"Only say what would happen."`
@@ -39,12 +39,12 @@ type ImportRow struct {
 	Mark       string         `json:"mark,omitempty" maxLength:"32767" doc:"The hidden cell of an exported row."`
 }
 
-// ImportOutcomes says what became of each row, in the order of the request.
+// ImportOutcomes lists the result of importing each row, in the order of the request.
 type ImportOutcomes struct {
 	Outcomes list[ImportOutcome] `json:"outcomes"`
 }
 
-// ImportOutcome says what became of a row, or would become of it.
+// ImportOutcome is the result of importing one row, or the expected result in a dry run.
 type ImportOutcome struct {
 	Number  int          `json:"number"`
 	Record  string       `json:"record" doc:"The record's id; empty if the row could not be read."`
@@ -72,7 +72,7 @@ func (s *server) registerControl(api huma.API) {
 	add(s, api, op, s.importRows)
 }
 
-// requireControl lets the command line in.
+// requireControl is a middleware that admits only the command line.
 func (s *server) requireControl(ctx huma.Context, next func(huma.Context)) {
 	r, w := humago.Unwrap(ctx)
 	_, name, err := s.authorizeCommand(r, "import")
@@ -98,8 +98,8 @@ func (s *server) authorizeCommand(r *http.Request, job string) (context.Context,
 	return ctx, cmp.Or(name, s.Control.Officer), err
 }
 
-// fromCommandLine says what is against a request at the control door. Whatever says
-// that it comes from a browser stays out, whatever else it holds.
+// fromCommandLine returns an error unless a request may use the control endpoint. A request that appears to come from a
+// browser is refused, whatever its credentials.
 func (s *server) fromCommandLine(r *http.Request) error {
 	if isProxied(r.Context()) {
 		return errOnlyAtMachine
@@ -122,8 +122,7 @@ func (s *server) fromCommandLine(r *http.Request) error {
 	return nil
 }
 
-// importRows stores the rows that can be read as one bulk save; the others are
-// told of, and keep no row out.
+// importRows stores the valid rows as one bulk save. Invalid rows are reported, and don't affect the others.
 func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput, error) {
 	c, err := s.collection(in.Collection)
 	if err != nil {
@@ -131,7 +130,7 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 	}
 	out := &importOutput{ImportOutcomes{make([]ImportOutcome, len(in.Body.Rows))}}
 	var rows []engine.Row
-	var places []int // of rows among the outcomes
+	var places []int // each row's index in the outcomes
 	for i, row := range in.Body.Rows {
 		values, err := parseValues(c, row.Values)
 		defaults, also := parseValues(c, row.Defaults)

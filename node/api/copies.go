@@ -10,8 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What the page of certified copies has to know before the next one is saved.
-
+// registerCopies registers the routes that the page needs before it saves the next certified copy.
 func (s *server) registerCopies(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/next", "next", "What the next certified copies get that are saved at this machine: their number and the fee of today; who usually signs, and what the office is called on paper."), s.next)
 	add(s, api, s.signedIn(schema.Write, http.MethodPut, "/collections/{c}/next", "count-on", "Go on with the count of this year's register on paper. Numbers that are taken are passed over."), s.countOn)

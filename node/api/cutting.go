@@ -10,11 +10,11 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Cutting is where a province cuts machines off that were lost. Its hub alone has it.
+// Cutting lets a province revoke its offices' lost machines. Only the province's hub implements it.
 type Cutting interface {
-	// Machines are those of the province's offices, and which of them were cut off.
+	// Machines lists the machines of the province's offices, including the revoked ones.
 	Machines() ([]ProvinceMachine, error)
-	// Revoke cuts a machine off for good, by whom.
+	// Revoke revokes a machine permanently, on behalf of the officer by.
 	Revoke(ctx context.Context, by string, order RevokeOrder) (Revoked, error)
 }
 
@@ -29,7 +29,7 @@ type ProvinceMachine struct {
 	Main        bool          `json:"main,omitempty" doc:"Its office was founded on it, so it holds the office's key."`
 }
 
-// cut says how a machine was cut off.
+// cut describes a machine's revocation.
 type cut struct {
 	AtMS   int64        `json:"at_ms"`
 	By     string       `json:"by"`
@@ -45,18 +45,18 @@ type Lost struct {
 	Blocked bool   `json:"blocked,omitempty" doc:"Its office has blocked it, and no province has revoked it yet."`
 }
 
-// CutOff says that the machine was cut off.
+// CutOff marks the machine as revoked. heard lists the machines that know of it, and waits those that may not yet.
 func (m *ProvinceMachine) CutOff(atMS int64, by, reason string, heard, waits []string) {
 	m.Cut = optional[cut]{Value: &cut{atMS, by, reason, heard, waits}}
 }
 
-// RevokeOrder says which machine is lost.
+// RevokeOrder is a request to revoke a lost machine.
 type RevokeOrder struct {
 	Machine string `json:"machine" minLength:"1" maxLength:"200" doc:"Its number or name, or its name, a comma and its office's."`
 	Reason  string `json:"reason" minLength:"1" maxLength:"300"`
 }
 
-// Revoked says what was cut off.
+// Revoked describes the machine that was revoked.
 type Revoked struct {
 	Machine   string `json:"machine"`
 	Office    string `json:"office"`

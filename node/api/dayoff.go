@@ -13,8 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What was promised for a day that the office has off.
-
+// registerDayOff registers the routes that list and move the due dates that a day off affects.
 func (s *server) registerDayOff(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/office/days/{id}/promised", "promised", "Open dossiers whose due date a day off of the office's own moves."), s.promised)
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/office/days/{id}/promised", "redate", "Move the due dates of these dossiers, each with its reason; the answer is what is left."), s.redate)
@@ -74,7 +73,7 @@ func (s *server) redate(ctx context.Context, in *dayOffInput) (*promisedOutput, 
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range all { // one by one: what fails is still there the next time
+	for _, r := range all { // one by one, so a record that fails is listed again next time
 		_, err := s.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
 			{Collection: r.View.Collection, Record: &r.View.ID, Seen: r.View.Version, Values: r.Values},
 		}})

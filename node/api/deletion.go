@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// deletion says who deleted a record; if several did, the newest.
+// deletion describes who deleted a record. Of several deletions it shows the newest.
 type deletion struct {
 	Officer    string `json:"officer"`
 	DeviceName string `json:"device_name"`

@@ -9,7 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// maxDraft is the largest form that is kept unfinished, in bytes.
+// maxDraft is the maximum size of an unsaved form's draft, in bytes.
 const maxDraft = 64 << 10
 
 func (s *server) registerDrafts(api huma.API) {

@@ -23,7 +23,7 @@ const (
 	maxStreams           = 64
 	maxStreamsPerSession = 6
 	eventGap             = 200 * time.Millisecond
-	eventTimeout         = 10 * time.Second // for a reader that doesn't read
+	eventTimeout         = 10 * time.Second // for a client that has stopped reading
 )
 
 // streams counts the open event streams.
@@ -85,7 +85,7 @@ type stream struct {
 	waiting  unsent
 }
 
-// run tells of changes until the reader goes, the session ends or the node closes.
+// run sends change events until the client disconnects, the session ends or the node closes.
 func (t *stream) run() {
 	t.w.Header().Set("Content-Type", "text/event-stream")
 	t.w.Header().Set("X-Accel-Buffering", "no") // so that nginx passes each event on at once
@@ -95,8 +95,8 @@ func (t *stream) run() {
 	}
 	alive := time.NewTicker(t.KeepAlive)
 	defer alive.Stop()
-	// The stream's last bytes are written by the server after this, and the deadline
-	// of the last event may be past: without its end the browser calls it broken.
+	// The server writes the stream's last bytes after this, when the last event's deadline may have passed. Without
+	// them, the browser reports a broken stream.
 	defer func() { _ = t.control.SetWriteDeadline(time.Now().Add(eventTimeout)) }()
 	t.position = t.Engine.Position()
 	ok := t.noteUnsent() == nil && t.send(": open\n\n")
@@ -123,7 +123,7 @@ func (t *stream) run() {
 	}
 }
 
-// tell sends what has changed since it last did.
+// tell sends the changes since its last call.
 func (t *stream) tell() bool {
 	p := t.Engine.Position()
 	if p == t.position {
@@ -152,7 +152,7 @@ func same(a, b unsent) bool {
 	return a.Count == b.Count && (a.OldestMS == nil) == (b.OldestMS == nil) && (a.OldestMS == nil || *a.OldestMS == *b.OldestMS) && slices.Equal(a.Carried, b.Carried)
 }
 
-// pause lets changes gather.
+// pause waits for eventGap, so that changes are batched.
 func (t *stream) pause() bool {
 	gap := time.NewTimer(eventGap)
 	defer gap.Stop()
@@ -166,8 +166,8 @@ func (t *stream) pause() bool {
 	return false
 }
 
-// send writes at once, or gives the reader up. Deadlines are the machine's own
-// time: they decide nothing but when a dead connection is let go.
+// send writes and flushes text, and reports false if the client is gone. Deadlines use the system clock, because they
+// only decide when a dead connection is dropped.
 func (t *stream) send(text string) bool {
 	if err := t.control.SetWriteDeadline(time.Now().Add(eventTimeout)); err != nil {
 		return false

@@ -78,7 +78,8 @@ func (s *server) listQuery(ctx context.Context, collection string, search search
 	return q, err
 }
 
-// noteExport comes before the first byte. It leaves out the filter, which may name a citizen.
+// noteExport records an export in the audit log before its first byte is sent. It omits the filter, which may name a
+// citizen.
 func (s *server) noteExport(ctx context.Context, what string, rows int, format sheet.Format) error {
 	if s.Acts == nil || rows == 0 {
 		return nil

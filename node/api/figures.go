@@ -152,7 +152,7 @@ func (s *server) figureRows(ctx context.Context, in *figureRowsInput) (*answered
 	return answerWith(out, nil)
 }
 
-// rowBehind says why a record is counted, and offers the fields in which it is mended.
+// rowBehind describes why a figure counts a record, and offers the fields in which to correct it.
 func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, error) {
 	c := hit.Collection
 	v, err := s.Engine.Get(ctx, c.ID, hit.ID)

@@ -25,17 +25,17 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Scans and other files of a record. Their content may be anything, also something that was
-// made to harm: a browser is told to show pictures alone, and of these it gets no page.
+// A record's attachments may contain anything, including malicious content. So browsers are told to display only
+// pictures, and never to treat one as a page.
 
-// Files keeps contents by their hash; *attach.Store implements it.
+// Files stores the contents of attachments by their hash. *attach.Store implements it.
 type Files interface {
 	Put(context.Context, io.Reader) (attach.Hash, int64, error)
 	Open(attach.Hash) (*attach.File, error)
 	Has(attach.Hash) (bool, error)
 }
 
-// uploadTimeout is how long a file may take to come: 50 MB over a poor wireless network.
+// uploadTimeout limits the time for an upload. It allows 50 MB over a poor wireless network.
 const uploadTimeout = 15 * time.Minute
 
 func (s *server) registerFiles(api huma.API) {
@@ -55,7 +55,7 @@ func (s *server) registerFiles(api huma.API) {
 	add(s, api, s.signedIn(schema.Write, http.MethodDelete, "/collections/{c}/records/{id}/files/{hash}", "detach", "Take a file off a record. Its history still names it."), s.detach)
 }
 
-// RecordFile is a file of a record.
+// RecordFile describes a file that is attached to a record.
 type RecordFile struct {
 	Hash    string `json:"hash" doc:"SHA-256 of its content."`
 	Name    string `json:"name"`
@@ -66,7 +66,7 @@ type RecordFile struct {
 	Locked  bool   `json:"locked,omitempty" doc:"It is encrypted, and this machine can't read it or its name."`
 }
 
-// kept are the files of a record, and their field; nil where its collection has none.
+// kept returns a record's attachments and their field, or nil if its collection has no such field.
 func kept(c *schema.Collection, values map[string]any) (f *schema.Field, files []schema.File) {
 	f, ok := c.Kept(schema.KeeperFiles)
 	if !ok {
@@ -200,7 +200,7 @@ func (s *server) keep(ctx context.Context, c *schema.Collection, id crdt.RecordI
 	return err
 }
 
-// found is a record that is there, in its collection.
+// found loads an existing record and its collection.
 func (s *server) found(ctx context.Context, collection, record string) (*schema.Collection, crdt.RecordID, *engine.View, error) {
 	c, err := s.collection(collection)
 	if err != nil {
@@ -220,7 +220,7 @@ type fileInput struct {
 	Hash string `path:"hash" maxLength:"64"`
 }
 
-// which finds a file among those of a record: nobody gets a content by its hash alone.
+// which returns the index of a file among a record's attachments. A hash alone never gives access to a file.
 func which(files []schema.File, hash string) (int, error) {
 	i := slices.IndexFunc(files, func(f schema.File) bool { return attach.Hash(f.Hash).String() == hash })
 	if i < 0 {
@@ -258,8 +258,8 @@ func (s *server) content(ctx context.Context, in *fileInput) (*huma.StreamRespon
 	}}, nil
 }
 
-// alone says how a browser has to take a content: as a picture and nothing else, or as
-// something to save. Whatever it is, it runs no script and belongs to no page.
+// alone sets the headers that make a browser either show a file as a picture or download it. In both cases the file
+// runs no scripts and belongs to no origin.
 func alone(h http.Header, name, kind string) {
 	how := "inline"
 	if !upload.IsPicture(kind) {

@@ -12,8 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// One question that finds people, records and procedures, and a person's page.
-
+// registerFind registers the combined search for people, records and procedures, and the page about a person.
 func (s *server) registerFind(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/find", "find", "People, records and procedures by any words or digits, the likeliest group first."), s.find)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/person", "person-of", "Whom a record is about, and all that they have here."), s.personOf)
@@ -91,7 +90,7 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 	return &findOutput{findAnswer{groups, readings}}, err
 }
 
-// replacedCode says which old code a procedure was found by, if any.
+// replacedCode returns a note about the old code by which a procedure was found, if any.
 func replacedCode(old string) string {
 	if old == "" {
 		return ""
@@ -99,7 +98,7 @@ func replacedCode(old string) string {
 	return "thay cho mã " + old
 }
 
-// receives is the collection in which procedures are asked for.
+// receives returns the collection that holds applications for procedures.
 func (s *server) receives() string {
 	for _, c := range s.Pack().Collections {
 		if c.Clock != nil && c.Clock.Procedure != "" {

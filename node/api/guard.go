@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// ServeHTTP lets a request in, or says why not.
+// ServeHTTP checks a request, and serves or refuses it.
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	rec := &recorder{ResponseWriter: w}
 	begun := s.Now()
@@ -38,9 +38,8 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	s.mux.ServeHTTP(rec, r)
 }
 
-// forwardedFor is whom the proxy names as its caller: the last one, since a caller can write
-// what stands before. The page listens on this machine alone, so nobody but a proxy here
-// could have said it.
+// forwardedFor returns the client address that the proxy reports: the last one, since a client can forge those before
+// it. The page listens only on loopback, so only a local proxy can have added it.
 func forwardedFor(r *http.Request) string {
 	all := strings.Split(strings.Join(r.Header.Values("X-Forwarded-For"), ","), ",")
 	last := strings.TrimSpace(all[len(all)-1])
@@ -53,7 +52,7 @@ func forwardedFor(r *http.Request) string {
 	return r.RemoteAddr
 }
 
-// knownMethod keeps what a client made up out of the log.
+// knownMethod keeps methods that a client invented out of the log.
 func knownMethod(m string) string {
 	switch m {
 	case http.MethodGet, http.MethodHead, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete, http.MethodOptions:
@@ -62,7 +61,7 @@ func knownMethod(m string) string {
 	return "other"
 }
 
-// admit is what every request has to pass, whatever it asks for.
+// admit applies the checks that every request must pass.
 func (s *server) admit(r *http.Request) error {
 	at, ours := s.hosts[r.Host]
 	if !ours {
@@ -77,13 +76,11 @@ func (s *server) admit(r *http.Request) error {
 	return nil
 }
 
-// fromElsewhere says whether a page of another origin than this one caused the request. Reading
-// the interface counts too: it needs the header secret anyway, but what no other
-// page may ask, it may not even try. A page of ours may be linked to from anywhere.
+// fromElsewhere reports whether a page from another origin caused the request. That includes reads of the API: they
+// need the session header anyway, but other pages may not even try. Links to our pages are allowed from anywhere.
 //
-// http.CrossOriginProtection would pass every GET, so it isn't enough here. Who
-// sends neither header is no browser, or an old one; the header secret, which a
-// foreign page can't add without CORS, then stands alone.
+// http.CrossOriginProtection isn't enough, because it passes every GET. A client that sends neither header is no
+// browser, or an old one. The only defence then is the session header, which a foreign page can't add without CORS.
 func fromElsewhere(r *http.Request, at string) bool {
 	reads := r.Method == http.MethodGet || r.Method == http.MethodHead
 	if reads && !strings.HasPrefix(r.URL.Path, "/api/") {
@@ -110,8 +107,8 @@ func harden(h http.Header) {
 	h.Set("Cache-Control", "no-store")
 }
 
-// fault answers for a panic and logs where it happened. Of the panic's value only
-// what the runtime made is logged: another may hold what someone typed.
+// fault answers a request whose handler panicked, and logs where. The panic's value is logged only if the runtime
+// created it, because other values may contain user input.
 func (s *server) fault(w *recorder, r *http.Request, fault any) {
 	if fault == http.ErrAbortHandler {
 		panic(fault)
@@ -128,7 +125,7 @@ func (s *server) fault(w *recorder, r *http.Request, fault any) {
 	writeProblem(w, r, node.Errorf(node.Internal, "", ""))
 }
 
-// recorder remembers the status of an answer.
+// recorder remembers the status of a response.
 type recorder struct {
 	http.ResponseWriter
 	status int
@@ -148,7 +145,7 @@ func (w *recorder) Write(b []byte) (int, error) {
 	return w.ResponseWriter.Write(b)
 }
 
-// Unwrap lets http.ResponseController reach what is below.
+// Unwrap lets http.ResponseController reach the underlying writer.
 func (w *recorder) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
 // Times and sizes of a connection. Event streams set their own deadlines.
@@ -160,8 +157,8 @@ const (
 	maxHeader     = 32 << 10
 )
 
-// Server makes the HTTP server for a handler. It bounds how long headers, bodies
-// and answers may take, and answers nothing past the handler.
+// Server returns the HTTP server for a handler. It limits the time for headers, bodies and responses, and answers no
+// request without the handler.
 func Server(h http.Handler, log *slog.Logger) *http.Server {
 	return &http.Server{
 		Handler: h, ReadHeaderTimeout: headerTimeout, ReadTimeout: readTimeout, WriteTimeout: writeTimeout,

@@ -27,7 +27,7 @@ type historyAnswer struct {
 	Damaged int         `json:"damaged" doc:"Saves that belong to this page and can't be read here."`
 }
 
-// saved is one Save, as far as it wrote the record.
+// saved is the part of one save that concerns a record, as its history shows it.
 type saved struct {
 	ID          string      `json:"id"`
 	Officer     string      `json:"officer"`
@@ -52,7 +52,7 @@ type wrote struct {
 	Lost     int        `json:"lost" doc:"How many replaced values are no longer held here."`
 }
 
-// Said says what one operation did.
+// Said describes what one operation did to a record or field, for the record's history.
 type Said struct {
 	Field string `json:"field,omitempty" doc:"Absent: the record itself, or a field that this pack doesn't know."`
 	What  string `json:"what" enum:"created,restored,deleted,written,added,removed,unread,erased,printed,attached,detached,submitted" doc:"submitted: a submission's state, which value is; unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is."`
@@ -126,7 +126,7 @@ func saidOf(c *schema.Collection, v engine.Said) Said {
 	return out
 }
 
-// whatOf is what an operation did, and the value that it did it with.
+// whatOf returns the kind of an operation and its value.
 func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 	present, _ := v.Value.(bool)
 	f, known := c.Field(v.Field)
@@ -147,7 +147,7 @@ func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 		return "submitted", submit.Step(v.Field, v.Value)
 	case f.Type == schema.Files:
 		item, _ := v.Elem.(string)
-		file, _ := schema.ParseFile(item) // of one that can't be read there is no name
+		file, _ := schema.ParseFile(item) // an unreadable item has no name
 		return map[bool]string{true: "attached", false: "detached"}[present], file.Name
 	case v.Elem != nil && present:
 		return "added", v.Elem

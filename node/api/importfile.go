@@ -22,8 +22,8 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// A file comes with each step of an import, so the node keeps nothing between them.
-
+// registerImportFile registers the steps of an import. Each step uploads the file again, so the node keeps nothing
+// between them.
 func (s *server) registerImportFile(api huma.API) {
 	upload := func(path, id, summary string) huma.Operation {
 		op := s.signedIn(schema.Write, http.MethodPost, path, id, summary)

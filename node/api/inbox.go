@@ -14,14 +14,14 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// The inbox is what a person has to look at: conflicts, which Search finds, and
-// records that the engine keeps out of every list until someone decides.
+// The inbox lists what needs a person's attention: conflicts, which Search finds, and records that the engine keeps out
+// of all lists until someone decides.
 
-// countTo is how far each kind is counted: past it a page says "and more".
+// countTo is the limit for counting each kind. Beyond it, the page says "and more".
 const countTo = 1000
 
-// inboxKinds are the kinds in the order in which the inbox tells them: first devices
-// that have to be looked at, then what is in no list.
+// inboxKinds are the kinds of items in display order: first devices that need attention, then records that are in no
+// list.
 var inboxKinds = []string{"fork", "refused", "edited", "late", "number", "conflict"}
 
 type inboxCounts struct {
@@ -129,14 +129,14 @@ func (s *server) dismiss(_ context.Context, in *dismissInput) (*struct{}, error)
 	return nil, s.Engine.Dismiss(in.ID)
 }
 
-// place is where a page of the inbox continues: in one source, from that source's cursor.
+// place is the position at which the next page of the inbox starts: a source and its cursor.
 type place struct {
 	source int
 	cursor string
 }
 
-// sources are where the inbox's items come from, in order: each kind but conflicts
-// is one, and conflicts are one for each collection.
+// sources returns the functions that list the inbox's items, in order: one for each kind, and for conflicts one for
+// each collection.
 func (s *server) sources(kind string) (all []func(context.Context, string, int) ([]inboxItem, string, error)) {
 	for _, k := range inboxKinds {
 		switch {
@@ -214,7 +214,7 @@ func (s *server) conflicts(ctx context.Context, collection, cursor string, limit
 	return items, page.Next, nil
 }
 
-// forks are devices that run in two places.
+// forks lists the devices that run in two places.
 func (s *server) forks(_ context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 	all, err := s.allForks()
 	if err != nil {
@@ -223,7 +223,7 @@ func (s *server) forks(_ context.Context, cursor string, limit int) (items []inb
 	return pageOf(all, cursor, limit)
 }
 
-// pageOf is a part of a list that is made at once: its cursor is the last that was told.
+// pageOf returns one page of a list that is held in memory. The cursor is the ID of the previous page's last item.
 func pageOf(all []inboxItem, cursor string, limit int) (items []inboxItem, next string, err error) {
 	from := slices.IndexFunc(all, func(i inboxItem) bool { return i.ID == cursor }) + 1
 	if from == 0 && cursor != "" {
@@ -244,7 +244,7 @@ func (s *server) allForks() (all []inboxItem, err error) {
 	return all, err
 }
 
-// waiting is what the engine keeps for a person of a kind.
+// waiting returns the source for one kind of item in the engine's inbox.
 func (s *server) waiting(kind engine.InboxKind) func(context.Context, string, int) ([]inboxItem, string, error) {
 	return func(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 		found, next, err := s.Engine.Inbox(ctx, kind, cursor, limit)

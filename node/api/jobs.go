@@ -13,13 +13,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Job is something long that the command line has the running node do, such as a backup
-// or a verification, since only one program may have the store open. It gets its order as
-// JSON. It may send lines with tell, and its result is sent at the end. When the command
-// is stopped, ctx ends.
+// Job is a long task, such as a backup or a verification, that the command line asks the running node to do, because
+// only one process may have the store open. It receives its request as JSON and may send lines of output with tell. Its
+// result is sent at the end. ctx ends when the command is stopped.
 //
-// Jobs are between two copies of one version of this program, so they aren't in the
-// OpenAPI document.
+// Both sides are the same version of this program, so jobs aren't in the OpenAPI document.
 type Job func(ctx context.Context, order json.RawMessage, tell func(line any) error) (result any, err error)
 
 // JobLine is a line of a job's answer, with one of the first three fields set. The last
@@ -32,8 +30,7 @@ type JobLine struct {
 	Alive   bool            `json:"alive,omitempty"`
 }
 
-// jobPatience is how long a command may take to read a line, and the longest time
-// between two lines.
+// jobPatience limits both the time that a command may take to read a line and the time between two lines.
 const jobPatience = 30 * time.Second
 
 func (s *server) job(w http.ResponseWriter, r *http.Request) {
@@ -56,21 +53,21 @@ func (s *server) job(w http.ResponseWriter, r *http.Request) {
 	s.answerInLines(w, r, func(ctx context.Context, tell func(any) error) (any, error) { return job(ctx, order, tell) })
 }
 
-// answerInLines sends what some work tells as it goes, and then its result.
+// answerInLines runs work, and streams its output and then its result as JobLines.
 func (s *server) answerInLines(w http.ResponseWriter, r *http.Request, work func(context.Context, func(any) error) (any, error)) {
 	lines := &jobLines{w: w, control: http.NewResponseController(w)}
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
 	w.Header().Set("Content-Type", "application/x-ndjson")
 	if err := lines.write(JobLine{Alive: true}); err != nil {
-		return // nobody is there any more
+		return // the client is gone
 	}
 	stopped := lines.keepAlive(ctx, cancel)
 	result, err := work(ctx, func(line any) error { return lines.put("line", line) })
 	cancel()
 	<-stopped
 	if err != nil {
-		_ = s.refuse("job", err) // logs what is a fault of the node
+		_ = s.refuse("job", err) // logs the error if it is the node's fault
 		p := problemOf(err, tongueOf(r.Header.Get("Accept-Language")))
 		err = lines.write(JobLine{Problem: &p})
 	} else {

@@ -9,22 +9,22 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Joining is how an office joins its province.
+// Joining lets an office join its province.
 type Joining interface {
-	// Joining says how far it has come.
+	// Joining returns the office's progress in joining.
 	Joining() (JoiningState, error)
-	// Join calls the province by what stands on its letter. Where the province can't be
-	// reached, or has to certify the office first, the node goes on by itself.
+	// Join contacts the province with the code from its invitation letter. If the province is unreachable or has yet to
+	// certify the office, the node keeps trying in the background.
 	Join(ctx context.Context, code string) (JoiningState, error)
-	// JoinByStick takes the province's answer from a stick, or writes the request on it.
+	// JoinByStick reads the province's answer from a USB drive, or writes the request to it.
 	JoinByStick(ctx context.Context, path string) (JoiningState, error)
-	// EnterProvince joins the province that has answered, by the name that somebody agreed to.
+	// EnterProvince joins the province that has answered. name is the province's name as a person confirmed it.
 	EnterProvince(name string) (JoiningState, error)
 	// StopJoining forgets the code.
 	StopJoining() error
 }
 
-// JoiningState is how far an office has come.
+// JoiningState is an office's progress in joining its province.
 type JoiningState struct {
 	Province string          `json:"province" doc:"The province that the office has joined; empty: none."`
 	Can      bool            `json:"can" doc:"This machine has the office's key, so it can ask."`

@@ -168,7 +168,7 @@ func figureOf(d kpi.Definition, f kpi.Figures) figure {
 // a list of thousands.
 const maxMonths = 20 * 12
 
-// months go from the current one back to that of the oldest record, newest first.
+// months lists the months from the current one back to that of the oldest record.
 func (s *server) months(ctx context.Context, current kpi.Month) ([]string, error) {
 	oldest := current
 	for _, c := range s.Pack().Collections {
@@ -190,8 +190,8 @@ func (s *server) months(ctx context.Context, current kpi.Month) ([]string, error
 	return out, nil
 }
 
-// firstMonth is the month of a collection's first receipt; 0 where there is none
-// or the pack gives no order by it.
+// firstMonth returns the month in which a collection's first record was received, or 0 if it has none or can't be
+// sorted by that date.
 func (s *server) firstMonth(ctx context.Context, c *schema.Collection) (kpi.Month, error) {
 	f, ok := c.Field(c.KPI.Received)
 	if !ok || !f.Sortable {
@@ -209,10 +209,9 @@ func (s *server) firstMonth(ctx context.Context, c *schema.Collection) (kpi.Mont
 	return m, nil
 }
 
-// coverage lists the devices whose saves the figures may hold: every one that is
-// certified here, but for provinces. It is complete while all others are
-// connected to this node or another member of its province: of one that isn't, nobody
-// here knows what it has saved since it was last heard from.
+// coverage lists the devices whose saves the figures may include: all that are certified here, except provinces. It is
+// complete only while all others are connected to this node or to another member of its province, since a disconnected
+// device may have saves that are unknown here.
 func (s *server) coverage() (coverage, error) {
 	all, err := s.devices()
 	out := coverage{Complete: true}
@@ -225,7 +224,7 @@ func (s *server) coverage() (coverage, error) {
 	return out, err
 }
 
-// devices are all that are certified here.
+// devices lists all devices that are certified here.
 func (s *server) devices() (all list[coveredDevice], err error) {
 	held, err := s.Engine.Devices()
 	if err != nil {
@@ -250,7 +249,7 @@ func (s *server) devices() (all list[coveredDevice], err error) {
 	return all, nil
 }
 
-// hold notes what is held of a device.
+// hold adds what the engine has stored of the device's entries.
 func (d *coveredDevice) hold(held engine.Device) {
 	d.Entries, d.NewestEntryMS = held.Entries, held.NewestEntryMS
 	if held.LastHeardMS != nil && (d.LastHeardMS == nil || *d.LastHeardMS < *held.LastHeardMS) {

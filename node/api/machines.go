@@ -9,22 +9,21 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Inviting lets another machine into the office.
+// Inviting adds another machine to the office.
 type Inviting interface {
-	// Invite gives a code out, or says how the one that holds is doing.
+	// Invite creates an invitation code, or returns the state of the current invitation.
 	Invite(ctx context.Context, officer string) (Invitation, error)
-	// Invited says how the invitation is doing.
+	// Invited returns the state of the current invitation.
 	Invited() Invitation
-	// AgreeWords says whether the person here sees the same words on the new machine.
+	// AgreeWords records whether the user sees the same confirmation words on the new machine.
 	AgreeWords(same bool) error
-	// InviteByStick takes a machine in whose request is on a stick, and writes the answer and the
-	// records there.
+	// InviteByStick admits a machine whose request is on a USB drive, and writes the answer and the records there.
 	InviteByStick(ctx context.Context, officer string, o StickInvite) (Invitation, error)
 	// Uninvite ends the invitation.
 	Uninvite()
 }
 
-// Invitation is a machine on its way into the office.
+// Invitation is the state of an invitation for a new machine to join the office.
 type Invitation struct {
 	State     string          `json:"state" enum:"none,opening,waiting,words,joined,failed" doc:"opening: this machine is opening its port for others; ask again. words: compare them with those on the new machine."`
 	Code      string          `json:"code" doc:"To be typed on the new machine."`
@@ -37,7 +36,7 @@ type Invitation struct {
 	Problem   optional[label] `json:"problem" doc:"Why it failed, or why the last try did; and what to do."`
 }
 
-// StickInvite says which machine is taken in by stick.
+// StickInvite is a request to admit a new machine by USB drive.
 type StickInvite struct {
 	Code string `json:"code" maxLength:"64" doc:"As the new machine shows it."`
 	Path string `json:"path,omitempty" maxLength:"4096" doc:"Of the stick; left out: all that are plugged in are looked at."`

@@ -9,12 +9,12 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Members says how a province's own machines stand. Its hub alone has it.
+// Members reports the state of a province's own servers. Only the province's hub implements it.
 type Members interface {
 	Members(context.Context) (ProvinceMembers, error)
 }
 
-// ProvinceMembers are a province's machines, as the one that is asked sees them now.
+// ProvinceMembers is the state of a province's servers, as the answering one sees it now.
 type ProvinceMembers struct {
 	State   string               `json:"state" enum:"alone,whole,changing,short,lost,removed" doc:"short: a member doesn't serve, the others do. lost: no majority is reached from here. removed: this machine is no member any more."`
 	Spare   int                  `json:"spare" doc:"How many more may fail before offices aren't served."`
@@ -23,7 +23,7 @@ type ProvinceMembers struct {
 	Centre  optional[label]      `json:"centre" doc:"That nothing goes to the centre, since the member that has sent is away or gone."`
 }
 
-// ProvinceMember is one of them. Of one that is away only the first four are known.
+// ProvinceMember is one of a province's servers. For an unreachable one, only the first four fields are known.
 type ProvinceMember struct {
 	Device  string `json:"device"`
 	Name    string `json:"name"`

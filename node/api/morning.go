@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// leaderRow is a record of any register, with who holds it.
+// leaderRow is a record of any register with its assignee, for a leader's lists.
 type leaderRow struct {
 	Task    task               `json:"task"`
 	Commune string             `json:"commune" doc:"Its name, at a province."`
@@ -93,7 +93,7 @@ func (s *server) urgent(ctx context.Context, in *leaderInput) (*answered[leaderR
 	return s.leaderWork(ctx, work)
 }
 
-// leaderWork lists a part of a heap over all registers, and offers to assign what nobody holds.
+// leaderWork lists one kind of pending work across all registers, and offers to assign what is unassigned.
 func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[leaderRows], error) {
 	for _, c := range s.Pack().Collections {
 		if c.KPI != nil && c.KPI.Due != "" {

@@ -12,8 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Steps that take a record on.
-
+// registerMoves registers the routes for moves, which are the steps of a record's workflow.
 func (s *server) registerMoves(api huma.API) {
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/moves/{move}", "move",
 		"Take a step with a record: its status, the moments that go with it and the due date are saved at once."), s.move)
@@ -27,7 +26,7 @@ type dueState struct {
 	Late bool   `json:"late"`
 }
 
-// possibleMove is a step that a record can take as it stands.
+// possibleMove is a workflow step that is available for a record in its current state.
 type possibleMove struct {
 	ID     string         `json:"id"`
 	Label  label          `json:"label"`
@@ -38,7 +37,7 @@ type possibleMove struct {
 	Next   bool           `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
 }
 
-// movesOf are the steps of a record that somebody may change here.
+// movesOf returns the workflow steps that are available for a record, or none if it can't be changed here.
 func (s *server) movesOf(ctx context.Context, c *schema.Collection, v *engine.View) (*list[possibleMove], error) {
 	out := &list[possibleMove]{}
 	if v.Edited || s.Node.Info().ReadOnly {
@@ -98,7 +97,7 @@ func (s *server) move(ctx context.Context, in *moveInput) (*recordOutput, error)
 	return s.store(ctx, c, engine.Change{Collection: c.ID, Record: &id, Seen: in.Body.Version, Values: values})
 }
 
-// follow adds to a save what follows from a status that it sets.
+// follow adds to a change the values that follow from the status that it sets.
 func (s *server) follow(ctx context.Context, c *schema.Collection, change *engine.Change) (err error) {
 	if change.Values[c.StatusField] == nil || change.Anew {
 		return nil
@@ -107,7 +106,7 @@ func (s *server) follow(ctx context.Context, c *schema.Collection, change *engin
 	if change.Record != nil {
 		v, err := s.Engine.Get(ctx, c.ID, *change.Record)
 		if node.CodeOf(err) == node.NotFound {
-			return nil // as the save will say
+			return nil // the save will report the error
 		}
 		if err != nil {
 			return err

@@ -7,21 +7,21 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 )
 
-// Newcomer has this machine join an office that is there.
+// Newcomer joins this machine to an existing office.
 type Newcomer interface {
-	// Enter begins to.
+	// Enter starts joining.
 	Enter(EnterOrder) error
-	// Entering says how that is doing.
+	// Entering returns the progress of joining.
 	Entering() Entering
-	// SameWords says whether the person here sees the same words on the office's machine.
+	// SameWords records whether the user sees the same confirmation words on the office's machine.
 	SameWords(same bool) error
-	// Sticks are those that are plugged in.
+	// Sticks lists the USB drives that are plugged in.
 	Sticks() []StickPlace
-	// EnterByStick writes a request on a stick, or takes the office's answer from it.
+	// EnterByStick writes a request to a USB drive, or reads the office's answer from it.
 	EnterByStick(context.Context, EnterByStick) (Entering, error)
 }
 
-// EnterByStick says which stick carries a request to the office, or has its answer.
+// EnterByStick names the USB drive that carries a request to join an office, or the office's answer.
 type EnterByStick struct {
 	Path    string `json:"path" minLength:"1" maxLength:"4096"`
 	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
@@ -33,7 +33,7 @@ type enterByStickInput struct{ Body EnterByStick }
 
 type enterSticksOutput struct{ Body list[StickPlace] }
 
-// EnterOrder says which office a machine joins.
+// EnterOrder is a request to join this machine to an existing office.
 type EnterOrder struct {
 	Code    string `json:"code" maxLength:"64" doc:"As the office's machine shows it."`
 	Address string `json:"address,omitempty" maxLength:"255" doc:"Of that machine; left out: it is looked for on the local network."`
@@ -42,7 +42,7 @@ type EnterOrder struct {
 	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
 }
 
-// Entering is a machine on its way into an office.
+// Entering is this machine's progress in joining an office.
 type Entering struct {
 	State   string          `json:"state" enum:"none,looking,words,waiting,stick,joined,failed" doc:"words: compare them with those on the office's machine. waiting: for the person there. stick: the request is on a stick; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup."`
 	Office  string          `json:"office" doc:"The commune's name, once the office's machine has answered."`

@@ -20,11 +20,11 @@ type Info struct {
 	Device   string // as crdt.Device.String writes it
 	Scope    string
 	Commune  *Commune // nil at a province
-	Province string   // whose server it is, or that the office has joined; "": none
+	Province string   // the province that this server belongs to or this office has joined; "" if none
 	ReadOnly bool
-	Lost     bool // the province has cut this machine off
+	Lost     bool // the province has revoked this machine
 	Peers    []Peer
-	Stuck    []Stuck // logs that a peer doesn't take
+	Stuck    []Stuck // logs that a peer refuses
 
 	Protection Protection
 	Damage     Damage
@@ -38,29 +38,28 @@ type Stuck struct {
 	Why  node.Text
 }
 
-// Damage says how much of the store has changed since it was written, as far as is known.
+// Damage summarizes the known corruption in the store.
 type Damage struct {
-	Count    int  // places
-	ReadOnly bool // nobody knows how far it goes, so nothing is saved
+	Count    int  // the number of damaged places
+	ReadOnly bool // the extent is unknown, so the store accepts no saves
 	SinceMS  *int64
 }
 
-// Checking says how much of the store has yet to be compared with its digests, which
-// happens in the background.
-type Checking struct{ Left, Total int64 } // bytes; 0 left: all is
+// Checking is the progress of the background check of the store against its digests.
+type Checking struct{ Left, Total int64 } // in bytes; Left is 0 when it is done
 
 // Protection says what protects the data if the node's disk is stolen.
 type Protection struct {
 	Class    string    // "none", "environment", "key-file", "password" or "unknown"
-	Says     node.Text // what that protects from, and what not
-	Damaged  bool      // of the key file
+	Says     node.Text // explains what that protects against, and what not
+	Damaged  bool      // the key file is damaged
 	Rotating bool      // a change of the data key is unfinished
 }
 
 // Certified is a device with a certificate; Role as in Info.
 type Certified struct {
 	Device, Name, Role string
-	Lost               *Lost // nil: it wasn't cut off
+	Lost               *Lost // nil unless it is revoked or blocked
 	AtOtherMember      bool  // it has a session with another member of this province
 }
 
@@ -121,7 +120,7 @@ type view struct {
 func viewOf(v engine.ViewState) view {
 	out := view{Name: v.Name, State: "ready", Done: v.Done, Unread: v.Unread, Position: v.Position, Store: v.Store}
 	switch {
-	case v.Err != nil && node.CodeOf(v.Err) != node.ReadOnly: // on a full disk it waits, and goes on by itself
+	case v.Err != nil && node.CodeOf(v.Err) != node.ReadOnly: // on a full disk it waits, and resumes by itself
 		out.State = "failed"
 	case !v.Ready:
 		out.State = "computing"
@@ -161,18 +160,18 @@ type packRef struct {
 type unsent struct {
 	Count    int    `json:"count" doc:"Saves held here that the province is not known to have received."`
 	OldestMS *int64 `json:"oldest_ms"`
-	// Carried says who has some of them on the way.
+	// Carried lists who is carrying some of these saves.
 	Carried list[load] `json:"carried" doc:"Who has some of them on the way: a laptop that isn't connected now and has signed for them, a stick, a courier. None of it has arrived."`
 }
 
-// load is what one carrier has on the way.
+// load counts the unsent saves that one laptop, USB drive or courier is carrying.
 type load struct {
 	Name    string `json:"name"`
 	Count   int    `json:"count" doc:"Saves; of a record its values."`
 	SinceMS int64  `json:"since_ms" doc:"When a stick or a courier was given it; 0: unknown."`
 }
 
-// loadsOf leaves out who is connected: what such a laptop has is here as well.
+// loadsOf describes the loads. It omits connected laptops, since this node has their saves too.
 func (s *server) loadsOf(all []engine.Load) (out []load) {
 	if len(all) == 0 {
 		return nil
@@ -194,7 +193,7 @@ func (s *server) loadsOf(all []engine.Load) (out []load) {
 	return out
 }
 
-// unsent reads what the province isn't known to have received.
+// unsent summarizes the saves that the province isn't known to have received.
 func (s *server) unsent() (u unsent, err error) {
 	if u.Count, u.OldestMS, err = s.Engine.Unsent(); err != nil || u.Count == 0 {
 		return u, err
@@ -373,7 +372,7 @@ type statuses struct {
 	Next nextOf `json:"next"`
 }
 
-// nextOf says which statuses may follow each; null where no source says.
+// nextOf maps each status to those that may follow it. It is null if no source defines that.
 type nextOf map[string][]string
 
 // Schema implements huma.SchemaProvider.

@@ -20,8 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What only who manages an office sees: its officers, machines, calendar, keys, backups.
-
+// officeOfficer is an officer as the office's administrators see her.
 type officeOfficer struct {
 	ID          string       `json:"id" doc:"The handle by which they sign in."`
 	Name        string       `json:"name"`

@@ -10,13 +10,13 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Offices is where a province sees how its offices are. Its hub alone has it.
+// Offices lets a province monitor its offices. Only the province's hub implements it.
 type Offices interface {
-	// Offices are all that have joined.
+	// Offices returns the status of all offices that have joined.
 	Offices() (ProvinceOffices, error)
-	// Office is one of them with its history.
+	// Office returns the status and history of one office.
 	Office(commune string) (OfficeHistory, error)
-	// Expect says, by whom, when an office is expected.
+	// Expect sets when an office is expected to be in contact, on behalf of the officer by.
 	Expect(by, commune string, e Expected) error
 }
 

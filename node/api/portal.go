@@ -13,8 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What is typed a second time, into the official system, and what comes back from there.
-
+// registerPortal registers the routes that reconcile records with the official portal, where they are entered again.
 func (s *server) registerPortal(api huma.API) {
 	op := s.signedIn(schema.Write, http.MethodPost, "/portal/list", "compare-list", "What a list that the official system exported says beside the dossiers here. Nothing is changed.")
 	op.Middlewares = append(op.Middlewares, unhurried)
@@ -26,7 +25,7 @@ func (s *server) registerPortal(api huma.API) {
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/portal/take", "take-from-list", "Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."), s.takeFromList)
 }
 
-// mostLines is how many dossiers an answer names; when these are done, the list is compared again.
+// mostLines is the maximum number of dossiers in a response. Once those are handled, the list is compared again.
 const mostLines = 300
 
 type compareListInput struct {
@@ -171,7 +170,7 @@ func (s *server) takeFromList(ctx context.Context, in *takeInput) (*takenOutput,
 // fromPortal marks the context of a save that repeats what the portal's list says, and so needs no leader's approval.
 type fromPortal struct{}
 
-// takeRow saves what an officer has taken over from a row.
+// takeRow saves the values that an officer has accepted from a row of the portal's list.
 func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	c, err := s.collection(r.Collection)
 	if err != nil {
@@ -192,7 +191,7 @@ func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	return err
 }
 
-// firstField is an error's first remark about a field, which says more than the whole.
+// firstField returns an error's first field error, which is more specific than its overall message.
 func firstField(err error) error {
 	var e *node.Error
 	if errors.As(err, &e) && len(e.Fields) > 0 {

@@ -26,7 +26,7 @@ type Problem struct {
 	Errors []ProblemItem `json:"errors,omitempty" nullable:"false" doc:"What is wrong with the request, place by place."`
 }
 
-// ProblemItem says what is wrong in one place of the request.
+// ProblemItem describes an error in one field or parameter of a request.
 type ProblemItem struct {
 	Location string `json:"location" doc:"As values.NAME, filters[0].value or limit."`
 	Message  string `json:"message"`
@@ -59,8 +59,8 @@ var internalText = node.Text{
 	EN: "Something went wrong in the program. What was saved is safe; try again, and tell the administrator if it happens again.",
 }
 
-// problemOf tells an error. What is no node.Error, or an internal one, keeps its
-// detail for the log.
+// problemOf converts an error into a Problem. The details of an internal error, or of one that is no node.Error, are
+// left to the log.
 func problemOf(err error, lang tongue) Problem {
 	e := &node.Error{Code: node.Internal}
 	errors.As(err, &e)
@@ -79,7 +79,7 @@ func problemOf(err error, lang tongue) Problem {
 	return p
 }
 
-// sentence begins with a capital and ends with a full stop: errors of Go do neither.
+// sentence capitalizes an error message and ends it with a full stop.
 func sentence(s string) string {
 	r := []rune(s)
 	if len(r) == 0 {
@@ -92,8 +92,7 @@ func sentence(s string) string {
 	return s
 }
 
-// at moves the fields of an error below a place of the request: what the engine
-// calls MaHoSo is values.MaHoSo here.
+// at prefixes the field names in an error with their place in the request, so that MaHoSo becomes values.MaHoSo.
 func at(place string, err error) error {
 	var e *node.Error
 	if !errors.As(err, &e) || len(e.Fields) == 0 {
@@ -129,8 +128,8 @@ func retryAfter(h http.Header, err error) {
 	}
 }
 
-// refuse makes the answer of a failed operation, and logs what is a fault of the
-// node. Errors hold no personal data; that is a rule of the house.
+// refuse wraps a failed operation's error for huma, and logs it if it is the node's fault. By convention, errors
+// contain no personal data.
 func (s *server) refuse(operation string, err error) error {
 	if code := node.CodeOf(err); code == node.Internal || code == node.Damaged {
 		s.Log.Error("an operation failed", "operation", operation, "code", code, "error", err)
@@ -138,7 +137,7 @@ func (s *server) refuse(operation string, err error) error {
 	return &refusal{err}
 }
 
-// tellProblem is the huma.Transformer that makes problems of its errors and ours.
+// tellProblem is the huma.Transformer that converts huma's errors and ours into Problems.
 func tellProblem(ctx huma.Context, _ string, v any) (any, error) {
 	lang := tongueOf(ctx.Header("Accept-Language"))
 	switch v := v.(type) {
@@ -152,7 +151,7 @@ func tellProblem(ctx huma.Context, _ string, v any) (any, error) {
 	return v, nil
 }
 
-// writeProblem answers outside of huma.
+// writeProblem writes an error response for a handler outside huma.
 func writeProblem(w http.ResponseWriter, r *http.Request, err error) {
 	trailOf(r.Context()).failed(err)
 	p := problemOf(err, tongueOf(r.Header.Get("Accept-Language")))
@@ -163,10 +162,10 @@ func writeProblem(w http.ResponseWriter, r *http.Request, err error) {
 	retryAfter(w.Header(), err)
 	w.Header().Set("Content-Type", "application/problem+json")
 	w.WriteHeader(p.Status)
-	_, _ = w.Write(append(b, '\n')) // the asker may be gone; nothing more can be told
+	_, _ = w.Write(append(b, '\n')) // the client may be gone
 }
 
-// tongue is the language of an answer.
+// tongue is the language of a response.
 type tongue bool
 
 const (

@@ -10,21 +10,21 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Province is where a province invites its offices. Its hub alone has it.
+// Province lets a province invite and certify its offices. Only the province's hub implements it.
 type Province interface {
-	// Communes says of each commune how far it has come.
+	// Communes returns each commune's progress in joining.
 	Communes() (ProvinceCommunes, error)
-	// Invite makes invitations, by whom, and remembers the address that they name.
+	// Invite creates invitations on behalf of the officer by, and remembers the address that they name.
 	Invite(by string, order InviteOrder) (Invited, error)
-	// Code is what stands on the letter of a commune whose invitation still holds.
+	// Code returns the code on the letter of a commune whose invitation is still valid.
 	Code(commune string) (string, error)
-	// Letters is a document of one sheet for each commune with an invitation that still holds.
+	// Letters returns a printable document with one page for each commune whose invitation is still valid.
 	Letters(communes []string) (html string, err error)
-	// Certify takes in what sticks bring, certifies all who wait, and writes the answers.
+	// Certify reads requests from USB drives, certifies all waiting offices, and writes the answers.
 	Certify(order CertifyOrder) (Certifying, error)
 }
 
-// ProvinceCommunes are a province's communes, and what lets them in.
+// ProvinceCommunes lists a province's communes with their progress in joining, and the settings for admitting them.
 type ProvinceCommunes struct {
 	Name     string                `json:"name"`
 	Address  string                `json:"address" doc:"Where offices call the province: a name or an IP address."`
@@ -35,7 +35,7 @@ type ProvinceCommunes struct {
 	Requests int                   `json:"requests" doc:"Files on the sticks that are plugged in, by which offices ask to join."`
 }
 
-// ProvinceCommune is how it stands with a commune.
+// ProvinceCommune is one commune's progress in joining the province.
 type ProvinceCommune struct {
 	Code     string `json:"code"`
 	Name     string `json:"name"`
@@ -49,25 +49,25 @@ type ProvinceCommune struct {
 	NoMain   bool   `json:"no_main,omitempty" doc:"Its main machine is revoked, and no other has taken its place."`
 }
 
-// InviteOrder says whom to invite.
+// InviteOrder is a request to invite communes to join the province.
 type InviteOrder struct {
 	Communes []string `json:"communes" maxItems:"256" nullable:"false" doc:"Codes; none: all that have neither joined nor an invitation that still holds."`
 	Days     int      `json:"days" minimum:"1" maximum:"365"`
 	Address  string   `json:"address,omitempty" maxLength:"255" doc:"Where offices call the province; absent: as before."`
 }
 
-// Invited are the communes that have got an invitation.
+// Invited lists the communes for which invitations were created.
 type Invited struct {
 	Communes list[string] `json:"communes"`
 }
 
-// CertifyOrder is what lets offices in that wait.
+// CertifyOrder is a request to certify the offices that are waiting to join.
 type CertifyOrder struct {
 	Passphrase string `json:"passphrase,omitempty" maxLength:"256" doc:"Opens the province's key for an hour; absent: only sticks are read."`
 	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"A directory that brings requests, besides the sticks that are plugged in."`
 }
 
-// Certifying is what came of it.
+// Certifying is the result of certifying the waiting offices.
 type Certifying struct {
 	Certified int         `json:"certified" doc:"Offices that had waited."`
 	Answers   int         `json:"answers" doc:"Answers that were written on sticks, for the way back."`
@@ -83,7 +83,7 @@ type Admitted struct {
 	Again   bool   `json:"again,omitempty" doc:"The commune had joined before."`
 }
 
-// Told adds a problem.
+// Told adds a message to the result's problems.
 func (c *Certifying) Told(t node.Text) { c.Problems = append(c.Problems, labelOf(t)) }
 
 type provinceOutput struct{ Body ProvinceCommunes }
@@ -139,7 +139,7 @@ func (s *server) registerProvince(api huma.API) {
 		})
 }
 
-// atProvince asks the province, where this node is one's.
+// atProvince calls f with the Province, or returns node.NotFound if this node is no province's server.
 func atProvince[O any](s *server, f func(Province) (*O, error)) (*O, error) {
 	if s.Province == nil {
 		return nil, node.Errorf(node.NotFound, "Chỉ máy chủ của tỉnh mời được các xã.", "only a province's server invites communes")

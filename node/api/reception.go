@@ -16,8 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What an officer at the counter asks: procedures, due dates, who was here before.
-
+// registerReception registers the counter's routes: procedures, due dates and earlier applicants.
 func (s *server) registerReception(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures", "procedures", "Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words."), s.procedures)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures/{code}", "procedure", "One procedure, with its terms, fees, papers and what has to be asked."), s.procedure)
@@ -271,7 +270,7 @@ func (s *server) people(ctx context.Context, in *wordsInput) (*peopleOutput, err
 	return out, err
 }
 
-// about says what a record was about: the procedure, or what stands in its list first.
+// about returns a record's subject: its procedure, or else its first value in a list.
 func (s *server) about(v *engine.View) string {
 	c, _ := s.Pack().Collection(v.Collection)
 	if c.Clock != nil {
@@ -321,7 +320,7 @@ func (s *server) similar(ctx context.Context, in *createInput) (*similarOutput, 
 	values := map[string]any{}
 	for name, given := range in.Body.Values {
 		if f, ok := c.Field(name); ok {
-			if value, fault := f.Parse(given); fault == nil { // what is half typed is no value yet
+			if value, fault := f.Parse(given); fault == nil { // incomplete input is ignored
 				values[name] = value
 			}
 		}

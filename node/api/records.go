@@ -248,14 +248,14 @@ func filterValue(c *schema.Collection, f filter) (any, error) {
 	return value, nil
 }
 
-// wrong is the error of a request whose fields need mending.
+// wrong returns the error for a request with invalid fields.
 func wrong(fields ...node.FieldError) error {
 	return &node.Error{Code: node.Invalid, Fields: fields, Message: node.Text{
 		VI: "Có chỗ cần sửa rồi gửi lại.", EN: "Something has to be corrected before it is sent again.",
 	}}
 }
 
-// parseValues reads the values of a save, and names all that are wrong at once.
+// parseValues parses the values of a save, and reports all invalid ones together.
 func parseValues(c *schema.Collection, given map[string]any) (map[string]any, error) {
 	values := make(map[string]any, len(given))
 	var faults []node.FieldError
@@ -397,7 +397,7 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 	return s.whole(ctx, c, v)
 }
 
-// whole is a record with all that lists leave out.
+// whole returns a record with all the details that lists omit.
 func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out *recordOutput, err error) {
 	out = &recordOutput{s.recordOf(c, v)}
 	if out.Body.Moves, err = s.movesOf(ctx, c, v); err != nil {
@@ -458,7 +458,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	return r
 }
 
-// titleOf is what a record is called: its title, or its code where it has none.
+// titleOf returns a record's title, or its code if it has none.
 func titleOf(c *schema.Collection, values map[string]any) string {
 	if s, _ := values[c.TitleField].(string); s != "" {
 		return s

@@ -8,11 +8,10 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// What a peer doesn't take, and what the province's word hides, is told with a reason in
-// people's words, and can be mended and saved again.
+// This file lists the saves that a peer refuses or the province hides, each with a readable reason, so that they can be
+// corrected and saved again.
 
-// stuck are the logs that peers don't take, and what is said of each: of two peers that
-// refuse one log, the first.
+// stuck returns the logs that peers refuse, and the reason for each. If several peers refuse a log, the first counts.
 func (s *server) stuck() (logs []engine.Stuck, said map[crdt.LogID]Stuck) {
 	said = map[crdt.LogID]Stuck{}
 	for _, l := range s.Node.Info().Stuck {
@@ -23,7 +22,7 @@ func (s *server) stuck() (logs []engine.Stuck, said map[crdt.LogID]Stuck) {
 	return logs, said
 }
 
-// refused are the records with something that a peer doesn't take.
+// refused lists the records with a save that a peer refuses.
 func (s *server) refused(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 	stuck, said := s.stuck()
 	found, next, err := s.Engine.Refused(ctx, stuck, cursor, limit)
@@ -36,7 +35,7 @@ func (s *server) refused(ctx context.Context, cursor string, limit int) (items [
 	return items, next, err
 }
 
-// hidden are the records with something that the province's word hides.
+// hidden lists the records with a save that a revocation or rejection by the province hides.
 func (s *server) hidden(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 	found, next, err := s.Engine.Hidden(ctx, cursor, limit)
 	for _, r := range found {
@@ -48,7 +47,7 @@ func (s *server) hidden(ctx context.Context, cursor string, limit int) (items []
 	return items, next, err
 }
 
-// aside are saves that another history of their device's log has taken the place of.
+// aside lists the saves from the losing side of a forked log.
 func (s *server) aside(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 	found, next, err := s.Engine.Asides(ctx, cursor, limit)
 	for _, r := range found {

@@ -12,8 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Links between records, and reminders.
-
+// registerRegisters registers the routes for links between records, and for reminders.
 func (s *server) registerRegisters(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/links", "links", "Where a record came from, and what came from it."), s.links)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reminders", "reminders", "What is soon due, overdue or with nobody, as far as it has reached the officer."), s.reminders)
@@ -76,7 +75,7 @@ type linkProgress struct {
 	Total int `json:"total"`
 }
 
-// progressOf is nil for a record from which nothing came.
+// progressOf returns the progress of the records that were created from v, or nil if there are none.
 func progressOf(ctx context.Context, office *registers.Office, v *engine.View) (*linkProgress, error) {
 	p, err := office.Progress(ctx, v)
 	if err != nil || p.Total == 0 {

@@ -20,13 +20,13 @@ import (
 
 const sessionHeader = "X-Vungxa-Session"
 
-// cookieName is the name of a session's cookie. Cookies ignore ports, so the port or what
-// stands for it is in it; a browser's tabs share cookies, so the session's tag is in it.
+// cookieName returns the name of a session's cookie. It contains the port, or Config.Cookies, because cookies ignore
+// ports, and the session's tag, because a browser's tabs share cookies.
 func (s *server) cookieName(tag string) string { return s.cookiePrefix() + tag }
 
 func (s *server) cookiePrefix() string { return CookiePrefix(s.Cookies) }
 
-// CookiePrefix begins the names of the cookies of a page with Config.Cookies.
+// CookiePrefix returns the prefix of the session cookies' names for a value of Config.Cookies.
 func CookiePrefix(cookies string) string { return "vungxa_" + cookies + "_" }
 
 func (s *server) cookie(ctx context.Context, tag, value string) http.Cookie {
@@ -45,7 +45,7 @@ func sessionOf(ctx context.Context) *auth.Session {
 	return s
 }
 
-// requireSession lets an operation run for who holds both halves of a session.
+// requireSession is a middleware that admits only requests with both the cookie and the header of a session.
 func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 	r, w := humago.Unwrap(ctx)
 	tag, secret, _ := strings.Cut(r.Header.Get(sessionHeader), ".")
@@ -65,7 +65,7 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 	next(huma.WithValue(ctx, sessionKey{}, session))
 }
 
-// anyone is what each officer who is signed in may do.
+// anyone is the right that every signed-in officer has.
 const anyone schema.Right = ""
 
 func (s *server) rightsOf(ctx context.Context) []schema.Right {
@@ -88,7 +88,7 @@ func (s *server) officerRights(o auth.Officer) []schema.Right {
 	return rights
 }
 
-// require lets an operation run for officers with a right.
+// require returns a middleware that admits only officers with the given right.
 func (s *server) require(right schema.Right) func(huma.Context, func(huma.Context)) {
 	return func(ctx huma.Context, next func(huma.Context)) {
 		c, _ := s.Pack().Collection(ctx.Param("c"))
@@ -119,8 +119,8 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 var errNoRight = node.Errorf(node.Forbidden, "Vai trò của bạn không có quyền làm việc này. Hãy hỏi người quản trị của văn phòng.",
 	"your role has no right to do this; ask the office's administrator")
 
-// may says whether rights are enough for what needs one, of a collection if c isn't nil.
-// In the settings, who manages the office sees everything, and alone writes.
+// may reports whether rights suffice for an operation that needs right, on the collection c unless that is nil. In the
+// settings, administrators see everything, and only they may write.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
 	if c != nil && (c.ID == access.Digests || c.ID == duplicates.Collection) {
 		return false
@@ -140,7 +140,7 @@ type officerBody struct {
 	Name string `json:"name"`
 }
 
-// SessionAnswer is who is signed in, and what they may do.
+// SessionAnswer describes the signed-in officer and her rights.
 type SessionAnswer struct {
 	Officer     officerBody        `json:"officer"`
 	PasswordSet bool               `json:"password_set"`
@@ -154,7 +154,7 @@ type SessionAnswer struct {
 	PrintedCodes *int   `json:"printed_codes,omitempty" doc:"How many are unused. Absent without a second factor."`
 }
 
-// as says who is signed in, as of now.
+// as describes a session's officer as she is now.
 func (s *server) as(session *auth.Session) SessionAnswer {
 	o := s.Auth.Officer(session)
 	policy, _ := s.Auth.Policy()
@@ -192,8 +192,8 @@ func (in *signInInput) Resolve(ctx huma.Context) []error {
 	return nil
 }
 
-// source is what tries are counted by: an address, or an IPv6 network, since one
-// machine has as many addresses there as it likes.
+// source returns the key by which sign-in attempts are counted: an address, or for IPv6 its network, since one machine
+// can use any number of addresses there.
 func source(remote string) string {
 	host, _, err := net.SplitHostPort(remote)
 	if err != nil {
@@ -291,7 +291,7 @@ func (s *server) open(ctx context.Context, in *signInInput) (*auth.Session, auth
 		"Hãy gửi hoặc mã đăng nhập, hoặc tên đăng nhập và mật khẩu.", "send either a code, or an officer and a password")
 }
 
-// stale clears the cookies of sessions that are over.
+// stale returns cookies that delete those of ended sessions.
 func (s *server) stale(ctx context.Context, cookies []*http.Cookie) []http.Cookie {
 	var out []http.Cookie
 	for _, c := range cookies {

@@ -13,23 +13,23 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// setupHeader carries the secret of the link that the program prints while there is no
-// office yet: who reads it sits at the machine.
+// setupHeader carries the secret of the setup link, which the program prints while there is no office. Knowing it
+// proves that the user is at the machine.
 const setupHeader = "X-Vungxa-Setup"
 
 // Setup founds an office where there is none yet. With it a Config needs only UI, Now,
 // Log and Hosts, and only the page and the routes for founding are served.
 type Setup struct {
 	Secret string
-	// Found makes the office, and gives the handle of its first officer.
+	// Found creates the office, and returns its first officer's handle.
 	Found func(context.Context, Founding) (officer string, err error)
-	// Newcomer joins an office that is there instead.
+	// Newcomer joins an existing office instead.
 	Newcomer Newcomer
-	// FoundProvince makes a province's server, and gives the handle of its first administrator.
+	// FoundProvince creates a province's server, and returns its first administrator's handle.
 	FoundProvince func(context.Context, ProvinceFounding) (officer string, err error)
 }
 
-// Founding says what office to found.
+// Founding is a request to create a new office on this machine.
 type Founding struct {
 	Commune string          `json:"commune" maxLength:"5" doc:"Its code in the national list."`
 	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
@@ -62,7 +62,7 @@ type setupAnswer struct {
 	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
 }
 
-// Arriving is how far the records have come of an office that this machine has joined.
+// Arriving is the progress of a machine's first sync with the office that it has joined.
 type Arriving struct {
 	Have uint64 `json:"have" doc:"Entries that are here."`
 	Of   uint64 `json:"of" doc:"Entries that the office had when this machine joined it."`
@@ -103,7 +103,7 @@ type passwordVerdict struct {
 
 type passwordVerdictOutput struct{ Body passwordVerdict }
 
-// communesShown is how many communes are proposed.
+// communesShown is the maximum number of communes that setup suggests.
 const communesShown = 20
 
 func (s *server) registerSetup(api huma.API) {
@@ -150,7 +150,7 @@ func (s *server) registerSetup(api huma.API) {
 	s.registerNewcomer(api)
 }
 
-// atSetup is an operation for who holds the printed link, while there is no office.
+// atSetup describes an operation that needs the setup link, and works only while there is no office.
 func (s *server) atSetup(method, path, id, summary string) huma.Operation {
 	op := open(method, path, id, summary)
 	op.Security = []map[string][]string{{"setup": {}}}

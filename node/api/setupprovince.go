@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// ProvinceFounding is what founds a province's server.
+// ProvinceFounding is a request to create a province's server on this machine.
 type ProvinceFounding struct {
 	Province   string          `json:"province" maxLength:"2" doc:"Its code in the national list."`
 	Officer    FoundingOfficer `json:"officer" doc:"The first administrator."`

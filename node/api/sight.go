@@ -32,9 +32,8 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	return viewer
 }
 
-// guarded is the engine as every route has it: a record that the request's officer may not see
-// doesn't exist, and what it returns is noted for the access log. Whatever reads records by other methods has to ask
-// Viewer.Sees itself.
+// guarded wraps the engine for all routes. It hides the records that the request's officer may not see, and notes those
+// that it returns for the access log. Code that reads records in another way must call Viewer.Sees itself.
 type guarded struct {
 	Engine
 	s *server
@@ -178,7 +177,7 @@ func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, e
 	return g.Engine.Save(ctx, save)
 }
 
-// inbox leaves out the items whose record, or whose own words, are kept from the officer.
+// inbox omits the items whose record, or whose own values, the officer may not see.
 func (g guarded) inbox(ctx context.Context, items []inboxItem) []inboxItem {
 	return slices.DeleteFunc(items, func(item inboxItem) bool {
 		wrote := map[string]any{}
@@ -193,7 +192,7 @@ func (g guarded) inbox(ctx context.Context, items []inboxItem) []inboxItem {
 		if err != nil || !known {
 			return false
 		}
-		// One save's words don't say which field of work a record is in, so they count only while there is no record.
+		// One save's values don't show a record's field of work, so they count only while there is no record.
 		_, missing := g.Engine.Get(ctx, c.ID, id)
 		byWords := c.IsSecret(wrote) || missing != nil
 		return g.check(ctx, c.ID, id) != nil || byWords && !g.sees(ctx, c.ID, wrote)

@@ -14,8 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/slips"
 )
 
-// Slips that citizens are handed.
-
+// registerSlips registers the routes that print slips for citizens.
 func (s *server) registerSlips(api huma.API) {
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/slips/{form}", "print",
 		"A slip to print: as it was printed the last time, or the first one from the record as it stands."), s.print)
@@ -30,7 +29,7 @@ type PrintedSlip struct {
 }
 
 func slipOf(p slips.Slip) PrintedSlip {
-	title, _ := slips.TitleOf(p.Form) // of a newer program's form there is none
+	title, _ := slips.TitleOf(p.Form) // a newer program's form has no title
 	return PrintedSlip{p.Form, labelOf(title), p.Printed.UnixMilli(), p.Values["officer"]}
 }
 
@@ -42,7 +41,7 @@ func printedOf(c *schema.Collection, v *engine.View) *list[PrintedSlip] {
 	return out
 }
 
-// slipTitle is what the last of the slips is called that a record keeps.
+// slipTitle returns the title of the last slip that is stored in a record.
 func slipTitle(kept any) any {
 	lines, _ := kept.([]string)
 	if len(lines) == 0 {

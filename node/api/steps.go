@@ -10,8 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// The steps that were taken with a record, and taking the last one back.
-
+// takenStep is a workflow step that was taken with a record.
 type takenStep struct {
 	Move    string `json:"move" doc:"Empty for a change of status without a move."`
 	Label   label  `json:"label"`

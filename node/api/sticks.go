@@ -12,32 +12,32 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Sticks is what a node does with USB sticks that carry its data where there is no line.
-// A path is a directory of this machine that the node's user can open.
+// Sticks syncs a node by USB drive, for places without a network connection. A path is a directory on this machine that
+// the node's user can open.
 type Sticks interface {
-	// Sticks are the removable disks that are plugged in, and whom they can carry to.
+	// Sticks lists the USB drives that are plugged in, and the devices that they can be written for.
 	Sticks() (StickPlaces, error)
-	// InspectStick says what lies on a stick, and changes nothing.
+	// InspectStick lists the bundles on a USB drive, and changes nothing.
 	InspectStick(ctx context.Context, path string) (StickContents, error)
-	// SwapStick takes in what is for this node, and writes what the readers lack.
+	// SwapStick imports the bundles for this node, and exports what the recipients lack.
 	SwapStick(ctx context.Context, order StickOrder) (StickSwapped, error)
 }
 
-// StickPlaces lists the sticks, and the devices that they can carry to.
+// StickPlaces lists the USB drives that are plugged in, and the devices that they can be written for.
 type StickPlaces struct {
 	Sticks  list[StickPlace]  `json:"sticks"`
 	Readers list[StickReader] `json:"readers" doc:"The devices that can be written for."`
 	Ready   bool              `json:"ready" doc:"This device's certificate names a key for bundles, so it can read them."`
 }
 
-// StickPlace is a removable disk.
+// StickPlace is a mounted USB drive or other removable disk.
 type StickPlace struct {
 	Path  string `json:"path"`
 	Label string `json:"label"`
 	Free  int64  `json:"free" doc:"Bytes."`
 }
 
-// StickReader is a device that a stick can carry to.
+// StickReader is a device to which data can be sent by USB drive.
 type StickReader struct {
 	Device    string `json:"device"`
 	Name      string `json:"name"`
@@ -48,7 +48,7 @@ type StickReader struct {
 	Carried   uint64 `json:"carried" doc:"Saves that are on their way to it and not known to have arrived."`
 }
 
-// StickContents are the bundles on a stick.
+// StickContents lists the bundles on a USB drive.
 type StickContents struct {
 	Path  string          `json:"path"`
 	Free  int64           `json:"free" doc:"Bytes."`
@@ -57,7 +57,7 @@ type StickContents struct {
 	Asks  list[string]    `json:"asks,omitempty" doc:"Communes whose requests to join this province are on it."`
 }
 
-// StickFile is a bundle on a stick.
+// StickFile describes a bundle on a USB drive.
 type StickFile struct {
 	Name       string       `json:"name"`
 	Size       int64        `json:"size" doc:"Bytes."`
@@ -73,14 +73,14 @@ type StickFile struct {
 	Refused    list[label]  `json:"refused" doc:"Why something of it was not taken."`
 }
 
-// StickOrder says what to do with a stick.
+// StickOrder is a request to sync with a USB drive.
 type StickOrder struct {
 	Path string   `json:"path" minLength:"1" maxLength:"4096"`
 	To   []string `json:"to" maxItems:"64" nullable:"false" doc:"Devices to write for, beside those whose bundles are on it."`
 	GoOn bool     `json:"go_on,omitempty" doc:"Write only what had no room on the last stick."`
 }
 
-// StickSwapped says what a stick brought, and what was written on it.
+// StickSwapped is the result of a sync with a USB drive: what was imported and what was written.
 type StickSwapped struct {
 	Path     string             `json:"path"`
 	Files    list[StickFile]    `json:"files" doc:"What the stick brought."`
@@ -89,7 +89,7 @@ type StickSwapped struct {
 	Written  list[StickWritten] `json:"written"`
 }
 
-// StickWritten says what was written for one reader.
+// StickWritten describes what was written to a USB drive for one recipient.
 type StickWritten struct {
 	Device  string       `json:"device"`
 	Name    string       `json:"name"`
@@ -100,14 +100,14 @@ type StickWritten struct {
 	Attachments int             `json:"attachments" doc:"How many are in it to their end."`
 	More        bool            `json:"more" doc:"There was no room for all."`
 	Problem     optional[label] `json:"problem"`
-	// ReadOnly keeps nothing of what the stick brought from being taken in.
+	// ReadOnly doesn't prevent importing from the drive.
 	ReadOnly bool `json:"read_only" doc:"The stick can't be written on."`
 }
 
-// NewLabel makes a text for an answer.
+// NewLabel converts a text into the bilingual form that responses use.
 func NewLabel(t node.Text) label { return labelOf(t) }
 
-// Trouble says why nothing was written; empty if err is nil.
+// Trouble converts an error into a message for [StickWritten.Problem]. The result is empty if err is nil.
 func Trouble(err error) optional[label] {
 	if err == nil {
 		return optional[label]{}
@@ -163,7 +163,7 @@ var errNoSticks = node.Errorf(node.Unavailable, "Nút này không dùng được
 
 type unhurriedKey struct{}
 
-// unhurried lets an answer take as long as a slow stick does.
+// unhurried is a middleware that lifts the response's deadline, since a USB drive may be slow.
 func unhurried(ctx huma.Context, next func(huma.Context)) {
 	_, w := humago.Unwrap(ctx)
 	control := http.NewResponseController(w)

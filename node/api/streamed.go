@@ -23,7 +23,7 @@ func addStream[R, I any](s *server, api huma.API, op huma.Operation, f func(cont
 	}}}
 }
 
-// streamed does long work for the page, until it hangs up or the node stops.
+// streamed runs long work for the page and streams its output, until the client disconnects or the node stops.
 func (s *server) streamed(ctx context.Context, work func(context.Context, func(any) error) (any, error)) *huma.StreamResponse {
 	return &huma.StreamResponse{Body: func(h huma.Context) {
 		ctx, stop := context.WithCancel(ctx)

@@ -35,7 +35,7 @@ func (s *server) submitting() submit.Office {
 	return submit.Office{Records: s.Engine, Save: s.Engine.Save, Adapters: s.Adapters}
 }
 
-// submissionOf is nil where there is nothing to tell.
+// submissionOf returns the state of a dossier's submission, or nil if there is nothing to show.
 func (s *server) submissionOf(ctx context.Context, v *engine.View) (*submission, error) {
 	st, err := s.submitting().Standing(ctx, v)
 	if st == nil {

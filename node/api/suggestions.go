@@ -159,7 +159,7 @@ func (s *server) suggestDelays(ctx context.Context, in *delaysInput) (*answered[
 	return answerWith(out, nil)
 }
 
-// byRisk sorts records by their chance of being late. Those without one come last, as they stood.
+// byRisk sorts records by their probability of being late. Those without an estimate come last, in their order.
 func (s *server) byRisk(ctx context.Context, views []*engine.View) error {
 	model, err := s.delayModel(ctx)
 	if err != nil {

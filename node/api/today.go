@@ -16,8 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/submit"
 )
 
-// What an officer has to do, on one page.
-
+// registerToday registers the routes of the officer's to-do page.
 func (s *server) registerToday(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/today", "today", "What the officer has to do: how much of each kind, and the most urgent with their next steps."), s.today)
 }
@@ -124,13 +123,13 @@ func (s *server) work(ctx context.Context, officer reception.Officer, in *todayI
 	return page, err
 }
 
-// official is the step of writing down the national portal's code.
+// official returns the step of entering the national portal's code.
 func (s *server) official(collection string) *possibleMove {
 	c, _ := s.Pack().Collection(collection)
 	return &possibleMove{Label: label{"Ghi mã trên Cổng", "Enter the official code"}, Asks: list[string]{c.OfficialField}, Values: map[string]any{}}
 }
 
-// taskOf is a record with its next step, where the officer may take one.
+// taskOf returns a record as a task, with its next step if the officer may take one.
 func (s *server) taskOf(ctx context.Context, v *engine.View) (task, error) {
 	c, _ := s.Pack().Collection(v.Collection)
 	t := s.taskWords(c, v)
@@ -145,7 +144,7 @@ func (s *server) taskOf(ctx context.Context, v *engine.View) (task, error) {
 	return t, err
 }
 
-// mayStep says whether the officer may take steps here.
+// mayStep reports whether the officer may take workflow steps on this node.
 func (s *server) mayStep(ctx context.Context) bool {
 	return !s.Node.Info().ReadOnly && slices.Contains(s.rightsOf(ctx), schema.Write)
 }
@@ -180,7 +179,7 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	return t
 }
 
-// beginning is as much of a text as a row has room for, in one line.
+// beginning shortens a text to one line that fits into a row.
 func beginning(text string) string {
 	const most = 160
 	runes := []rune(strings.Join(strings.Fields(text), " "))

@@ -15,8 +15,8 @@ import (
 	"github.com/vungxa/vungxa/node/tokens"
 )
 
-// forPrograms are the operations that take a token. Each reads one collection, which its path
-// names, or heeds the token itself, or names no record.
+// forPrograms are the operations that accept an API token. Each either uses only the collection that its path names,
+// checks the token itself, or names no record.
 var forPrograms = []string{
 	"schema", "changes", "search", "record", "history", "deleted", "file",
 	"create", "change", "move", "delete", "restore", "attach", "detach",
@@ -25,13 +25,13 @@ var forPrograms = []string{
 
 type bearerKey struct{}
 
-// bearer is a program that has shown its token.
+// bearer is a program that has authenticated with an API token.
 type bearer struct {
 	*tokens.Token
 	secret string
 }
 
-// programOf is the program behind a request; nil if it is none's.
+// programOf returns the program that made a request, or nil if it didn't come with an API token.
 func programOf(ctx context.Context) *bearer {
 	b, _ := ctx.Value(bearerKey{}).(*bearer)
 	return b
@@ -40,8 +40,7 @@ func programOf(ctx context.Context) *bearer {
 var errNotForToken = node.Errorf(node.Forbidden, "Mã truy cập này không dùng được cho việc đó. Hãy xem quyền và các sổ của nó trong Cài đặt.",
 	"the token isn't good for this; see its rights and collections in the settings")
 
-// orToken lets a program in where requireSession lets officers in. It acts as an officer
-// without roles who has its name.
+// orToken is like requireSession, but also admits API tokens. A program acts as an officer with its name and no roles.
 func (s *server) orToken(ctx huma.Context, next func(huma.Context)) {
 	r, w := humago.Unwrap(ctx)
 	secret, shown := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
@@ -65,7 +64,7 @@ func (s *server) orToken(ctx huma.Context, next func(huma.Context)) {
 	next(huma.WithValue(huma.WithValue(ctx, sessionKey{}, session), bearerKey{}, &bearer{t, secret}))
 }
 
-// beyondToken says whether a collection is a register that the request's program has no token for.
+// beyondToken reports whether a collection is a register that the request's API token doesn't cover.
 func beyondToken(ctx context.Context, c *schema.Collection) bool {
 	p := programOf(ctx)
 	return p != nil && tokens.Offered(c) && !p.Covers(c)

@@ -19,8 +19,8 @@ import (
 
 const indexFile = "index.html"
 
-// types are the page's files; the machine's own table may be wrong (on Windows it
-// comes from the registry), and nosniff makes a wrong one fatal.
+// types maps the extensions of the page's files to content types. The system's table may be wrong (on Windows it comes
+// from the registry), and nosniff makes a wrong type fatal.
 var types = map[string]string{
 	".html": "text/html; charset=utf-8", ".js": "text/javascript; charset=utf-8", ".css": "text/css; charset=utf-8",
 	".svg": "image/svg+xml", ".png": "image/png", ".ico": "image/x-icon", ".webp": "image/webp",
@@ -28,8 +28,7 @@ var types = map[string]string{
 	".txt": "text/plain; charset=utf-8", ".map": "application/json",
 }
 
-// page serves the files of the UI, and its index for every other address: the
-// page itself knows which screens there are.
+// page serves the UI's files, and its index for any other path, since the page does its own routing.
 func (s *server) page(w http.ResponseWriter, r *http.Request) {
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		s.noSuchRoute(w, r)

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// unread makes an Error of what huma says about a request that it could not
-// read. It leaves out the value that huma repeats: it may be a password.
+// unread converts huma's validation error into a node.Error. It omits the value that huma repeats, which may be a
+// password.
 func unread(m *huma.ErrorModel) error {
 	e := &node.Error{Code: node.Invalid, Message: node.Text{
 		VI: "Yêu cầu không đọc được: có chỗ không đúng dạng.", EN: "The request can't be read: something in it has the wrong form.",
@@ -33,7 +33,7 @@ func unread(m *huma.ErrorModel) error {
 	return e
 }
 
-// sayings are the beginnings of huma's messages, in Vietnamese. %s is the rest.
+// sayings translates huma's messages into Vietnamese by their prefix. %s stands for the rest of the message.
 var sayings = []struct{ begins, vi string }{
 	{"unexpected property", "không có mục này; hãy bỏ đi"},
 	{"unknown query parameter", "không có tham số này; hãy bỏ đi"},

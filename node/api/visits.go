@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Visited is another node's page that is open on this machine.
+// Visited is the local address at which another node's page has been opened.
 type Visited struct {
 	Name string `json:"name" doc:"Of the other node."`
 	URL  string `json:"url" doc:"Its page, at this machine alone; officers of the other node sign in there."`
@@ -40,7 +40,7 @@ func (s *server) registerVisits(api huma.API) {
 		})
 }
 
-// Unreachable answers for another node's page while there is no line to it.
+// Unreachable is the handler that answers for another node's page while the connection to that node is down.
 func Unreachable(w http.ResponseWriter, r *http.Request) {
 	err := node.Errorf(node.Unavailable, "Đường truyền tới máy kia đang đứt. Trang sẽ tiếp tục khi có lại đường truyền.",
 		"the line to the other machine is down; the page goes on when it is back")

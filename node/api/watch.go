@@ -9,20 +9,20 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Watch takes what a province's administrator knows of offices, and serves metrics.
+// Watch stores what a province's administrator enters about the offices, and serves metrics.
 type Watch interface {
 	// Announce enters a notice, or replaces the one with its ID.
 	Announce(Notice) error
 	Withdraw(id string) error
 	SetSite(commune string, s Site) error
-	// ImportSites reads a table of communes. It takes all rows or none.
+	// ImportSites imports a table of communes, either all rows or none.
 	ImportSites(file []byte) (SitesImported, error)
 	ReportLost(device string, lost bool) error
 
-	// Metrics are in Prometheus's text format, for whoever has the token.
+	// Metrics returns the metrics in Prometheus's text format, if the token is right.
 	Metrics(token string) ([]byte, error)
 	MetricsOpen() (bool, error)
-	// OpenMetrics makes a new token, which ends the last one.
+	// OpenMetrics creates a token for Metrics, which replaces the previous one.
 	OpenMetrics() (token string, err error)
 	CloseMetrics() error
 }

@@ -19,31 +19,31 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// maxAnswer bounds an answer, in bytes; one to 50 rows has a few thousand.
+// maxAnswer limits a response's size in bytes. The response to 50 rows takes a few thousand.
 const maxAnswer = 8 << 20
 
-// timeout is how long one batch may take; it is durable at its end.
+// timeout limits the time for one batch, including making it durable.
 const timeout = 2 * time.Minute
 
-// Config of a Sink. Page and Secret are what the daemon's control file holds.
+// Config configures a Sink. Page and Secret come from the daemon's control file.
 type Config struct {
 	Page       string // address of the node's page
 	Secret     string
 	Collection *schema.Collection
-	Dry        bool   // the node only says what it would do
-	English    bool   // the language of what the node refuses with
+	Dry        bool   // dry run: the node only reports what it would do
+	English    bool   // the node's errors are in English, not Vietnamese
 	Overwrite  bool   // the node holds no row back
 	Grant      string // see [Door]
 }
 
-// Sink is an imports.Sink that a running node serves.
+// Sink is an imports.Sink that sends its rows to a running node.
 type Sink struct {
 	Config
 	target string
 	http   *http.Client
 }
 
-// New makes a sink. Nothing is sent yet.
+// New returns a Sink. It doesn't connect yet.
 func New(cfg Config) (*Sink, error) {
 	target, err := url.JoinPath(cfg.Page, "api/v0/import", url.PathEscape(cfg.Collection.ID))
 	if err != nil {
@@ -58,7 +58,7 @@ func New(cfg Config) (*Sink, error) {
 	}}, nil
 }
 
-// Close lets go of the connection.
+// Close closes idle connections.
 func (s *Sink) Close() { s.http.CloseIdleConnections() }
 
 // Upsert implements imports.Sink.
@@ -113,8 +113,7 @@ func (s *Sink) body(rows []imports.Row) api.ImportBody {
 	return b
 }
 
-// refused is the error of a problem, whose sentence is in the language that was
-// asked for.
+// refused converts a problem response into an error, whose message is in the requested language.
 func refused(status int, answer []byte) error {
 	var p api.Problem
 	if err := json.Unmarshal(answer, &p); err != nil || p.Code == "" {
@@ -159,7 +158,7 @@ func (s *Sink) outcomes(answer []byte) ([]imports.Outcome, error) {
 	return out, nil
 }
 
-// flags gives the checks of the collection by their ids.
+// flags returns the collection's checks with the given IDs.
 func (s *Sink) flags(ids []string) []schema.Flag {
 	var out []schema.Flag
 	for _, id := range ids {

@@ -19,18 +19,17 @@ import (
 // JSON may write a byte as six.
 const maxLine = 8 << 20
 
-// Door is where a running node takes orders from the command line: what the daemon's
-// control file holds.
+// Door is the address and secret of a running node's command-line endpoint, as stored in the daemon's control file.
 type Door struct {
 	Page    string // address of the node's page
 	Secret  string
-	English bool // the language of what the node refuses with
+	English bool // the node's errors are in English, not Vietnamese
 	// Grant is what a protected node has given this command for an administrator's password or a token.
 	Grant string
 }
 
-// Do has the running node do a job. told gets each line that the job tells, and
-// result takes what it returns. An answer that breaks off is an error.
+// Do runs a job on the running node. It calls told with each line of output, and decodes the job's result into result.
+// A truncated response is an error.
 func (d Door) Do(ctx context.Context, job string, order any, told func(json.RawMessage) error, result any) error {
 	target, err := url.JoinPath(d.Page, "api/v0/jobs", url.PathEscape(job))
 	if err != nil {
