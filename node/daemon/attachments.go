@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// openAttachments opens the node's attachments; it makes nothing.
+// openAttachments opens the node's attachment store without creating anything.
 func (d *Daemon) openAttachments() (err error) {
 	if d.attachments, err = d.attachmentsAt(d.dir); err != nil {
 		return err
@@ -45,7 +45,7 @@ func (d *Daemon) attachmentsAt(dir string) (*attach.Store, error) {
 	})
 }
 
-// Attachments are the node's attachments. Put one before the save that points to it.
+// Attachments returns the node's attachment store. Store an attachment before the save that refers to it.
 func (d *Daemon) Attachments() *attach.Store { return d.attachments }
 
 // forget carries an erasure beyond the records: to attachments, to older copies in the store's files, and to copies

@@ -35,7 +35,7 @@ func OpenStore(dir string, opts Options) (*Daemon, error) {
 	return d.open(d.lock, d.openKeys, d.readSelf, d.hasStored, d.limitMemory, d.openStoreOnly, d.openAttachments)
 }
 
-// OpenStored is OpenOffice for a node that has a store: it never makes one.
+// OpenStored is like [OpenOffice], but fails instead of creating a missing store.
 func OpenStored(dir string, opts Options) (*Daemon, error) {
 	d := unopened(dir, opts)
 	return d.open(d.lock, d.openKeys, d.readSelfLeniently, d.hasStored, d.limitMemory, d.loadPack, d.openStore,
@@ -48,23 +48,24 @@ func (d *Daemon) storeOptions() store.Options {
 	return store.Options{Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy}
 }
 
-// Verify is [care.Node.Verify].
+// Verify checks all stored data for damage. See [care.Node.Verify].
 func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (Verified, error) {
 	return d.careNode().Verify(ctx, tell)
 }
 
-// Backup is [care.Node.Backup], and remembers the backup for the page.
+// Backup makes a backup as [care.Node.Backup] does, and remembers it for the page.
 func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error) {
 	return d.backups().Make(ctx, o)
 }
 
-// Restore is [care.Restore], within an office's memory: even a hub may be restored on a small machine.
+// Restore restores a backup as [care.Restore] does, within an office's memory limit, since even a hub may be restored
+// on a small machine.
 func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Restored, error) {
 	maintenance.LimitMemory()
 	return care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
 }
 
-// Rotate opens a stopped node for [care.Node.Rotate].
+// Rotate opens a stopped node and changes its data key. See [care.Node.Rotate].
 func Rotate(
 	ctx context.Context, dir string, opts Options, drop bool, started func(),
 ) (p keyring.Protection, err error) {
@@ -76,7 +77,7 @@ func Rotate(
 	return p, errors.Join(err, d.Close())
 }
 
-// Repair opens a stopped node for [care.Node.Repair], mending its certificates on the way.
+// Repair opens a stopped node and rebuilds its store and certificates. See [care.Node.Repair].
 func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (Repaired, error) {
 	d := unopened(dir, opts)
 	var mended []string

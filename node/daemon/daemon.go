@@ -66,11 +66,11 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Options are what a program gives a node.
+// Options configure a node with what the calling program provides.
 type Options struct {
 	UI       fs.FS            // the built page
 	Packs    []fs.FS          // overlays for the built-in pack
-	Importer string           // the command line's user, as entries name them
+	Importer string           // the command line's user, as the author of entries
 	Secrets  []keyring.Secret // open the key file; a key that is stored beside the data needs none
 	Program  string           // the program's version
 	Now      func() time.Time

@@ -11,20 +11,19 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// DumpOrder says what to dump.
+// DumpOrder selects what [Daemon.Dump] writes.
 type DumpOrder struct {
-	Log        bool   `json:"log"`        // entries, not records
-	Collection string `json:"collection"` // of records; empty: all
+	Log        bool   `json:"log"`        // dump log entries instead of records
+	Collection string `json:"collection"` // limits the records to one collection; empty means all
 }
 
-// Dumped counts what was written.
+// Dumped counts the lines of a dump.
 type Dumped struct {
 	Lines   int `json:"lines"`
-	Skipped int `json:"skipped"` // what could not be read or believed
+	Skipped int `json:"skipped"` // items that could not be read or verified
 }
 
-// Dump calls tell with everything that is stored, one value for each line. Dumped.Skipped
-// also counts what is lost or can't be believed.
+// Dump calls tell with each stored record or entry. Dumped.Skipped also counts what is lost or fails verification.
 func (d *Daemon) Dump(ctx context.Context, o DumpOrder, tell func(any) error) (done Dumped, err error) {
 	defer func() { done.Skipped = max(done.Skipped, len(d.store.Damage())) }()
 	skip := func(error) { done.Skipped++ }
@@ -64,7 +63,7 @@ func DumpSalvaged(ctx context.Context, dir string, opts Options, tell func(any) 
 	defer func() { err = errors.Join(err, disk.Close()) }()
 	if disk.Values+disk.ValuesBad == 0 {
 		if err := d.hasStored(); err != nil {
-			return done, err // nothing is there: no dump of nothing
+			return done, err // no store exists, which must not look like an empty dump
 		}
 	}
 	done.Skipped = int(disk.ValuesBad) + len(disk.Damaged())

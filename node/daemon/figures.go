@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// OpenFigures opens a node at rest for reading its figures.
+// OpenFigures opens a node that isn't running, for reading its figures.
 func OpenFigures(dir string, opts Options) (*Daemon, error) {
 	d, err := OpenStored(dir, opts)
 	if err != nil {

@@ -89,7 +89,7 @@ func (d *Daemon) Certified() []api.Certified {
 	return out
 }
 
-// damage returns what the page says of the store's damage.
+// damage summarizes the store's damage for the page.
 func (d *Daemon) damage() (out api.Damage) {
 	for _, item := range d.store.Damage() {
 		out.Count++

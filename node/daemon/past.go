@@ -15,15 +15,14 @@ import (
 	"github.com/vungxa/vungxa/sync/join"
 )
 
-// Past gives a province that isn't running what offices would have said and sent, at the times
-// that its clock tells. Demonstrations and tests are made by it; all that comes in is checked as
-// always.
+// Past simulates history in a province that isn't running: it feeds in the offices' heartbeats and saves at the times
+// that its clock gives. Demos and tests use it. All input is checked as usual.
 type Past struct {
 	d   *Daemon
-	key ed25519.PrivateKey // the province's
+	key ed25519.PrivateKey // the province's private key
 }
 
-// OpenPast opens it, with the passphrase of the province's key.
+// OpenPast opens a stopped province for simulating history, given the passphrase of the province's key.
 func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past, error) {
 	d, err := OpenSticks(dir, opts)
 	if err != nil {
@@ -49,7 +48,7 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 // Close closes the province.
 func (p *Past) Close() error { return p.d.Close() }
 
-// Join invites an office and lets it in with its machines, the one that asks first.
+// Join invites and certifies an office. machines are its certificates, beginning with that of the requesting machine.
 func (p *Past) Join(by string, o Office, machines [][]byte) error {
 	made, err := p.d.desk.Desk.Invite(by, []string{o.Commune.Code}, province.DaysDefault)
 	if err != nil {
@@ -73,31 +72,31 @@ func (p *Past) Join(by string, o Office, machines [][]byte) error {
 	return err
 }
 
-// Expect is api.Offices'.
+// Expect sets when an office is expected to be in contact, as in [api.Offices].
 func (p *Past) Expect(by, commune string, e api.Expected) error { return p.d.Expect(by, commune, e) }
 
-// Together writes all that machines say while f runs at once.
+// Together stores all heartbeats that arrive while f runs in one batch.
 func (p *Past) Together(f func() error) error { return p.d.health.Together(f) }
 
-// Say takes a machine's word about how it is, as over a line.
+// Say delivers a machine's heartbeat message, as if it had arrived in a sync session.
 func (p *Past) Say(by crdt.Device, word []byte) error {
 	talk := p.d.health.Talk(by)
 	defer talk.Close(true)
 	return talk.Heard(word)
 }
 
-// Watch is where the administrator enters what is known of offices.
+// Watch returns the service in which the administrator enters facts about the offices.
 func (p *Past) Watch() api.Watch { return p.d.monitoring.Watch }
 
-// Roadmap is the province's. Its rounds are the caller's to make.
+// Roadmap returns the province's roadmap. The caller has to run its rounds.
 func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }
 
-// Trust has the province believe the releases that a key signs.
+// Trust makes the province trust the releases that a key signs.
 func (p *Past) Trust(key ed25519.PublicKey) error {
 	return p.d.updater.Releases.Trust(p.key, []ed25519.PublicKey{key})
 }
 
-// Engine has the province's records, among them what its Device has written for offices.
+// Engine returns the province's engine, which includes the records that its Device has written for offices.
 func (p *Past) Engine() *engine.Engine { return p.d.engine }
 
 // SaveIn writes for communes, as [Daemon.SaveIn] does.
@@ -105,10 +104,10 @@ func (p *Past) SaveIn(ctx context.Context, saves []engine.Save) ([][]crdt.Record
 	return p.d.SaveIn(ctx, saves)
 }
 
-// Device is the province's server.
+// Device returns the ID of the province's server.
 func (p *Past) Device() crdt.Device { return p.d.self.Claims.Device }
 
-// Touch notes that a machine is in touch; no device: the province's own runs.
+// Touch records a contact with a machine. The zero device records that the province's own server is running.
 func (p *Past) Touch(device crdt.Device) {
 	if device == (crdt.Device{}) {
 		device = p.d.self.Claims.Device
@@ -116,7 +115,7 @@ func (p *Past) Touch(device crdt.Device) {
 	p.d.health.Touch(device)
 }
 
-// Take takes the saves of a machine.
+// Take ingests a machine's log segments.
 func (p *Past) Take(ctx context.Context, segments []*wire.Segment) error {
 	return p.d.ingest(ctx, segments)
 }

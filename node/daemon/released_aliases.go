@@ -5,7 +5,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 )
 
-// Types of packages home and care, under the names that programs know here.
+// Aliases for types of packages home and care, which keep their released names working.
 type (
 	Config  = home.Config
 	Commune = home.Commune
@@ -25,7 +25,7 @@ type (
 	Restored     = care.Restored
 )
 
-// Their functions.
+// Aliases for functions of the same packages.
 var (
 	ReadConfig = home.ReadConfig
 	ReadDevice = home.ReadDevice

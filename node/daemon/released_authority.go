@@ -14,7 +14,7 @@ import (
 // OpenDesk opens a node that isn't running as far as joining needs it, without connections and page.
 func OpenDesk(dir string, opts Options) (*Daemon, error) { return OpenSticks(dir, opts) }
 
-// Province returns where this node invites offices. Its error is node.NotFound unless the node is a province's server.
+// Province returns the service that invites offices. It returns node.NotFound unless the node is a province's server.
 func (d *Daemon) Province() (api.Province, error) {
 	if d.desk == nil {
 		return nil, authority.ErrNoProvince

@@ -10,7 +10,7 @@ import (
 )
 
 type (
-	// SignInOrder says for which officer a link is wanted.
+	// SignInOrder is a request for an officer's sign-in link.
 	SignInOrder = signin.Request
 	// SignInLink signs an officer in once.
 	SignInLink = signin.Link
@@ -18,7 +18,7 @@ type (
 	MachineCode = signin.MachineCode
 	// Noted is an event of the audit log.
 	Noted = auditlog.Event
-	// Audited says whether the audit log is as it was written.
+	// Audited is the result of verifying the audit log.
 	Audited = auditlog.Result
 	// VisitOrder asks for another node's page.
 	VisitOrder = remotepage.Request

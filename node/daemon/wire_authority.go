@@ -32,7 +32,7 @@ func (d *Daemon) signerPart() part.Part {
 	return d.signer.Part()
 }
 
-// revoker follows signerPart.
+// revoker returns the service that revokes machines. It must be called after signerPart.
 func (d *Daemon) revoker() *authority.Revoker {
 	return &authority.Revoker{
 		Self: d.self, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints, Signer: d.signer, Desk: d.desk,

@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// maxConflictsCounted bounds the work of counting them.
+// maxConflictsCounted bounds the work of counting conflicts.
 const maxConflictsCounted = 1000
 
 // OpenToDiagnose opens a node that isn't running as far as [Daemon.Diagnostics] needs. It never makes a store.
@@ -29,7 +29,7 @@ func OpenToDiagnose(dir string, opts Options) (*Daemon, error) {
 	return d.open(d.openHealth)
 }
 
-// Diagnostics returns what says how this node is.
+// Diagnostics returns the service that reports this node's state.
 func (d *Daemon) Diagnostics() *diagnostics.Service {
 	cfg := diagnostics.Config{
 		Dir: d.dir, Self: d.self, Province: d.provinceName, Version: d.opts.Program, Room: d.store.Room,

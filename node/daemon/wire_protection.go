@@ -23,7 +23,7 @@ func (d *Daemon) checklist() []protection.Check {
 	return []protection.Check{d.checkBoxKey, d.signIn.Checklist, d.dailyBackups().Checklist, d.vault.Checklist}
 }
 
-// protectionPart follows signInPart.
+// protectionPart must come after signInPart in a list.
 func (d *Daemon) protectionPart() part.Part {
 	cfg := protection.Config{
 		Dir: d.dir, Self: d.self, Key: d.ring.Secret(), Pack: d.pack, Records: d.engine, Changed: d.engine.Changed,
@@ -74,7 +74,7 @@ func (d *Daemon) checkReopens() error {
 	return err
 }
 
-// convertRunning converts the node between two of its lives. Its successor reports a failure on the page.
+// convertRunning makes a running node a protected one while it reopens. Its successor reports a failure on the page.
 func (d *Daemon) convertRunning(ctx context.Context, c protection.Conversion) error {
 	return d.Reopen(ctx, func(dir string) error {
 		d.opts.convertError = convert(context.Background(), dir, d.opts, c)

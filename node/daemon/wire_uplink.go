@@ -66,7 +66,7 @@ func (n uplinkNode) Run(ctx context.Context) error {
 	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
 }
 
-// level returns whom this node's sentences about joining speak of.
+// level returns the authority that this node's messages about joining refer to: a province or the centre.
 func (d *Daemon) level() level.Level {
 	if d.isUplink || d.isCentre() {
 		return level.Centre
