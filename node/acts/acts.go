@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// Collection is that of the records.
+// Collection is the ID of the collection that holds the audit events.
 const Collection = "acts"
 
 // Fields of a record.
@@ -27,10 +27,10 @@ const (
 	fieldWhere  = "Noi"
 )
 
-// Kinds is the code list of kinds.
+// Kinds is the ID of the code list of event kinds.
 const Kinds = "ViecQuanTri"
 
-// Kinds of acts: its codes.
+// The kinds of audit events, which are the codes of that list.
 const (
 	Found          = "found"
 	InviteMachine  = "invite-machine"
@@ -58,40 +58,39 @@ const (
 	Update         = "update"
 	Token          = "token"
 	TokenRevoked   = "token-revoked"
-	Command        = "command" // one that has no kind of its own
+	Command        = "command" // a command that has no kind of its own
 	CommandRefused = "command-refused"
 	SignInRules    = "sign-in-rules"
 	Connection     = "connection" // a server's addresses, or a machine's proxy
 	Failed         = "failed"     // a command that was logged when it began
 )
 
-// Act is something that an administrator has done.
+// Act is an audit event: something that an administrator has done.
 type Act struct {
 	Record crdt.RecordID
 	Scope  crdt.Scope `json:"-"`
-	AtMS   int64      // as the machine's clock said
-	By     string     // a name; of who worked at the console, "console:" and a user
+	AtMS   int64      // by the machine's clock
+	By     string     // an officer's name, or "console:" and a user name
 	Kind   string
-	About  string // a machine, an officer, communes: never a citizen
+	About  string // the subject, such as a machine, an officer or communes; never a citizen
 	Why    string
-	Device string // the machine that it is about; "": none
+	Device string // the machine that it concerns; "" if none
 	Where  string // the machine at which it was done, and its office
 }
 
-// Log is where a machine keeps them.
+// Log writes and reads a machine's audit log.
 type Log struct {
 	Engine Engine
 	Where  string // the machine and its office, by name
 }
 
-// Engine is what is asked of the records.
+// Engine is the access to records that this package needs.
 type Engine interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }
 
-// Note writes an act down. It comes before what it tells of: nothing is done that can't be
-// noted.
+// Note records an audit event. Call it before the action, so that nothing is done that can't be logged.
 func (l *Log) Note(ctx context.Context, a Act) error {
 	values := map[string]any{fieldKind: a.Kind}
 	for name, text := range map[string]string{fieldAbout: a.About, fieldBy: a.By, fieldWhy: a.Why, fieldDevice: a.Device, fieldWhere: l.Where} {
@@ -108,7 +107,7 @@ func (l *Log) Note(ctx context.Context, a Act) error {
 	return err
 }
 
-// List gives all that are held here, the newest first.
+// List returns all audit events that this machine holds, the newest first.
 func (l *Log) List() (all []Act, err error) {
 	err = l.Engine.EachPlaced(Collection, func(p engine.Placed) error {
 		text := func(name string) string { s, _ := p.Values[name].(string); return s }

@@ -48,7 +48,7 @@ const (
 	MaxName     = crdt.MaxOfficer // bytes of a name, which entries carry
 )
 
-// format is the number of the stored form; 0 makes no promise.
+// format is the version of the stored form. Version 0 promises no compatibility.
 const format = 0
 
 // Officer is someone who may sign in at this device.
@@ -57,17 +57,17 @@ type Officer struct {
 	Name        string // as people write it, NFC
 	Roles       []string
 	PasswordSet bool
-	SeenMS      int64 // when they last signed in at this device; 0: never
+	SeenMS      int64 // the last sign-in at this device; 0 if never
 
 	SecondFactorSet bool
 	PrintedCodes    int // how many of the second factor's printed codes are unused
 }
 
-// Storage keeps the officers of the device, in one piece.
+// Storage persists the device's officer accounts as one blob.
 type Storage interface {
-	// LoadOfficers is what was stored last; nil if nothing ever was.
+	// LoadOfficers returns the blob that was stored last, or nil if there is none.
 	LoadOfficers() ([]byte, error)
-	// StoreOfficers replaces it, and is durable on return.
+	// StoreOfficers replaces the blob, and returns once it is durable.
 	StoreOfficers([]byte) error
 }
 
@@ -77,10 +77,10 @@ type Auth struct {
 	storage Storage
 	now     func() time.Time
 	gate    *gate
-	// Neighbours are the office's other machines, whose codes are taken here; nil: none.
-	// It is set before the first sign-in.
+	// Neighbours returns the office's other machines, whose one-time codes are accepted here. It may be nil, and is set
+	// before the first sign-in.
 	Neighbours func() []Pair
-	// Observer follows the passwords, or is nil. It is set before the first sign-in.
+	// Observer is notified of password changes. It may be nil, and is set before the first sign-in.
 	Observer Observer
 	// BeforeReset is called under a policy, before a one-time code signs an officer in. An error refuses the sign-in.
 	// It may be nil, and is set before the first sign-in.
@@ -89,7 +89,7 @@ type Auth struct {
 	mu       sync.Mutex // guards all below
 	rand     io.Reader
 	accounts []account // sorted by ID
-	unstored bool      // something of them that needn't be durable at once
+	unstored bool      // accounts has changes that needn't be durable at once
 	used     []usedCode
 	codes    map[digest]code
 	sessions map[string]*Session // by tag
@@ -112,8 +112,8 @@ type stored struct {
 	Used     []usedCode `json:"used,omitempty"`
 }
 
-// New reads the officers. now should carry the monotonic clock, as time.Now
-// does: delays then don't depend on what the wall clock is set to.
+// New loads the officers from storage. now should carry the monotonic clock, as time.Now does, so that delays don't
+// depend on changes to the wall clock.
 func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 	a := &Auth{
 		storage: storage, now: now, rand: rand, gate: newGate(),
@@ -133,7 +133,7 @@ func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 	return a, nil
 }
 
-// Officers lists who may sign in, by handle.
+// Officers lists the officers who may sign in, sorted by handle.
 func (a *Auth) Officers() []Officer {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -149,8 +149,8 @@ func (a *Auth) officers() []Officer {
 	return list
 }
 
-// Follow makes list who may sign in here, with their names and roles. Who isn't in it
-// any more loses the password, and what they are signed in with.
+// Follow replaces the list of officers who may sign in here, with their names and roles. An officer who is no longer in
+// it loses her password and sessions.
 func (a *Auth) Follow(list []Officer) error {
 	return a.follow(func() []Officer { return list })
 }
@@ -197,7 +197,7 @@ func (c account) equal(b account) bool {
 	return c.ID == b.ID && c.Name == b.Name && slices.Equal(c.Roles, b.Roles)
 }
 
-// Close stores what needn't have been durable at once: when officers signed in.
+// Close stores the changes that didn't need to be durable at once, such as the times of sign-ins.
 func (a *Auth) Close() error {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -207,7 +207,7 @@ func (a *Auth) Close() error {
 	return a.store(a.accounts)
 }
 
-// CheckOfficer holds an officer's handle and name to their form.
+// CheckOfficer validates an officer's handle and name.
 func CheckOfficer(id, name string) error {
 	odd := func(r rune) bool {
 		return !(r >= 'a' && r <= 'z' || r >= '0' && r <= '9' || r == '.' || r == '-' || r == '_')
@@ -224,7 +224,7 @@ func CheckOfficer(id, name string) error {
 	return nil
 }
 
-// store makes next the officers, on disk first. a.mu is held.
+// store persists next, and then makes it the current list of accounts. a.mu is held.
 func (a *Auth) store(next []account) error {
 	b, err := json.Marshal(stored{Format: format, Officers: next, Used: a.used})
 	if err != nil {
@@ -238,7 +238,7 @@ func (a *Auth) store(next []account) error {
 	return nil
 }
 
-// find is where id is, or would be. a.mu is held.
+// find returns the index at which id is or would be inserted. a.mu is held.
 func (a *Auth) find(id string) (int, bool) {
 	return slices.BinarySearchFunc(a.accounts, id, func(c account, id string) int { return strings.Compare(c.ID, id) })
 }

@@ -13,18 +13,17 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// A code for another machine of the office needs no line to it: both compute it. Its
-// first two symbols are drawn, so that an officer can be given several on one day; the
-// others are the first ten bytes, by five bits each, of
+// A code for another machine of the office needs no connection, because both machines compute it. Its first two
+// symbols are random, so that an officer can get several codes on one day. The others take five bits from each of the
+// first ten bytes of
 //
 //	HMAC-SHA256(shared, "vungxa sign-in code 1" 00 from to day(8, big endian) drawn(2 symbols) officer)
 //
 // with the X25519 agreement of the two machines' Noise keys, their device names, and the
-// day since 1970 (UTC) on which it was made. The machine that it is for takes it on that
-// day and the next, once.
+// day since 1970 (UTC) on which it was made. The target machine accepts it once, on that day or the next.
 
-// Pair is two machines of an office, and what they alone can compute. Codes go from the
-// one to the other.
+// Pair is two machines of an office and the secret that only they can compute. From issues one-time codes that To
+// accepts.
 type Pair struct {
 	From, To crdt.Device
 	Shared   []byte
@@ -35,14 +34,14 @@ const (
 	oneDay       = 24 * time.Hour
 )
 
-// usedCode is remembered for as long as the code would be taken.
+// usedCode is a code that was redeemed. It is remembered until it would have expired.
 type usedCode struct {
 	Digest string `json:"digest"`
 	Day    int64  `json:"day"`
 }
 
-// NewCodeElsewhere makes a one-time code by which an officer signs in at the machine
-// pair.To, and says until when it is taken there.
+// NewCodeElsewhere creates a one-time code with which an officer signs in at the machine pair.To, and returns it with
+// its expiry.
 func (a *Auth) NewCodeElsewhere(pair Pair, officer string) (code string, until time.Time, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -69,8 +68,7 @@ func (p Pair) code(officer string, day int64, drawn string) string {
 	return drawn + spell(h.Sum(nil)[:codeSymbols-drawnSymbols])
 }
 
-// fromElsewhere finds whom another machine of the office has given a code, and uses it up.
-// a.mu is held.
+// fromElsewhere redeems a code that another machine of the office has issued, and returns its officer. a.mu is held.
 func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, fresh bool, err error) {
 	if a.Neighbours == nil || len(symbols) != codeSymbols {
 		return owner, from, false, nil
@@ -89,7 +87,7 @@ func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, f
 	return owner, from, false, nil
 }
 
-// useUp durably remembers a code; false if it was used before.
+// useUp durably marks a code as used. It returns false if the code was used before.
 func (a *Auth) useUp(symbols string, day, today int64) (bool, error) {
 	sum := sha256.Sum256([]byte(symbols))
 	used := usedCode{hex.EncodeToString(sum[:]), day}

@@ -12,10 +12,10 @@ import (
 // maxPaced bounds how many sources and users are remembered.
 const maxPaced = 4096
 
-// forget is how long after the last try a source or user begins anew.
+// forget is how long after its last attempt a source's or user's count is reset.
 const forget = 30 * time.Minute
 
-// A mark is what tries are counted by: a source, a user, or a source of codes.
+// A mark is a key by which attempts are counted: a source, a user, or a source of codes.
 type mark struct{ kind, name string }
 
 const (
@@ -27,8 +27,7 @@ const (
 	byConsole = "command line"
 )
 
-// A step says how many tries are free, and how long the delay may grow. The
-// delays are 1 s, 2 s, 4 s and so on.
+// A step sets how many attempts are free of delay, and the longest delay. The delays are 1 s, 2 s, 4 s and so on.
 type step struct {
 	free int
 	most time.Duration
@@ -48,14 +47,14 @@ var steps = map[string]step{
 type tries struct {
 	count int
 	last  time.Time
-	next  time.Time // none is let through before
+	next  time.Time // the earliest time of the next attempt
 }
 
-// pacer spaces out guesses.
+// pacer rate-limits sign-in attempts.
 type pacer map[mark]tries
 
-// enter counts a try of all marks, as if it would fail, or says how long to
-// wait. Counting before the outcome is known is what stops a hundred at once.
+// enter counts a failed attempt for each mark, or returns how long to wait. Counting before the outcome is known stops
+// many simultaneous guesses.
 func (p pacer) enter(now time.Time, marks ...mark) time.Duration {
 	var wait time.Duration
 	for _, m := range marks {
@@ -85,8 +84,8 @@ func (p pacer) count(now time.Time, m mark) {
 	p[m] = t
 }
 
-// undo takes back one try of each mark: it was right, or it was never judged.
-// It doesn't clear what others from the same source have tried.
+// undo takes back one attempt for each mark, because it succeeded or was never checked. Other attempts from the same
+// source still count.
 func (p pacer) undo(marks ...mark) {
 	for _, m := range marks {
 		if t := p[m]; t.count > 1 {
@@ -97,8 +96,8 @@ func (p pacer) undo(marks ...mark) {
 	}
 }
 
-// shrink drops the quarter that was tried longest ago: a whole quarter, so that a
-// flood of sources doesn't pay for sorting at every try.
+// shrink drops the least recently used quarter of the marks, so that a flood of sources doesn't cause a sort at every
+// attempt.
 func (p pacer) shrink() {
 	oldest := order.Sorted(maps.Keys(p), func(a, b mark) int { return p[a].last.Compare(p[b].last) })
 	for _, m := range oldest[:len(oldest)/4] {
@@ -106,7 +105,7 @@ func (p pacer) shrink() {
 	}
 }
 
-// Delayed is the error of a try that came too soon.
+// Delayed is the error for a sign-in attempt that came too soon after failed ones.
 type Delayed struct {
 	Wait time.Duration
 }
@@ -121,5 +120,5 @@ func (d *Delayed) Unwrap() error {
 	}}
 }
 
-// Seconds is Wait, rounded up.
+// Seconds returns Wait in seconds, rounded up.
 func (d *Delayed) Seconds() int { return int((d.Wait + time.Second - 1) / time.Second) }

@@ -14,13 +14,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Limits of a password: characters at least, bytes at most.
+// A password has at least MinPassword characters and at most MaxPassword bytes.
 const (
 	MinPassword = 8
 	MaxPassword = 256
 )
 
-// MaxQueue is how many sign-ins wait for their turn; one more is refused.
+// MaxQueue is how many sign-ins may wait for password hashing. Further ones are refused.
 const MaxQueue = 8
 
 const (
@@ -28,7 +28,7 @@ const (
 	hashBytes = 32
 )
 
-// cost is what one argon2id costs: KiB, passes, lanes.
+// cost holds the parameters of argon2id.
 type cost struct {
 	memoryKiB, passes uint32
 	lanes             uint8
@@ -51,7 +51,7 @@ func argon2id(password, salt []byte, c cost) []byte {
 	return argon2.IDKey(password, salt, c.passes, c.memoryKiB, c.lanes, hashBytes)
 }
 
-// enter waits for the turn. Whoever enters calls leave.
+// enter waits for the turn to hash. After success, the caller must call leave.
 func (g *gate) enter(ctx context.Context) error {
 	select {
 	case g.queue <- struct{}{}:
@@ -70,7 +70,7 @@ func (g *gate) enter(ctx context.Context) error {
 
 func (g *gate) leave() { <-g.turn; <-g.queue }
 
-// hash gives the PHC string of a password. The turn is held.
+// hash returns the PHC string of a password. The turn is held.
 func (g *gate) hash(password string, salt []byte) string {
 	sum := g.derive([]byte(password), salt, newCost)
 	b64 := base64.RawStdEncoding.EncodeToString
@@ -92,8 +92,8 @@ func (g *gate) matches(phc, password string) (bool, error) {
 	return subtle.ConstantTimeCompare(g.derive([]byte(password), salt, c), want) == 1, nil
 }
 
-// parsePHC reads what hash writes, and what a later program with other costs
-// might, within bounds that this machine can stand.
+// parsePHC parses what hash writes. It also accepts a later program's other costs, within bounds that this machine can
+// afford.
 func parsePHC(phc string) (c cost, salt, sum []byte, err error) {
 	damaged := node.Errorf(node.Damaged, "Mật khẩu đã lưu của cán bộ này không đọc được. Hãy báo người quản trị.",
 		"the stored password of this officer can't be read; tell the administrator")
@@ -113,8 +113,8 @@ func parsePHC(phc string) (c cost, salt, sum []byte, err error) {
 	return c, salt, sum, nil
 }
 
-// checkPassword is what a new password must be. Input methods differ in how they
-// compose Vietnamese letters, so passwords are NFC wherever they enter.
+// checkPassword validates a new password, and returns it in NFC. Input methods compose Vietnamese letters differently,
+// so passwords are normalized wherever they enter.
 func checkPassword(password string) (string, error) {
 	password = norm.NFC.String(password)
 	if n := utf8.RuneCountInString(password); !utf8.ValidString(password) || n < MinPassword || len(password) > MaxPassword {

@@ -25,13 +25,13 @@ const (
 	secretBytes = 32
 )
 
-// Proof is what a browser tab holds of a session. Tag names the session and is
-// no secret; Cookie and Secret are the two halves.
+// Proof holds the credentials with which a browser tab uses a session. Tag identifies the session and isn't secret.
+// Cookie and Secret are the two secrets, and both are required.
 type Proof struct {
 	Tag, Cookie, Secret string
 }
 
-// Session is an officer, signed in.
+// Session is a signed-in officer's session.
 type Session struct {
 	Officer Officer // as of the sign-in
 	Tag     string
@@ -48,8 +48,8 @@ type Session struct {
 	enrolling    []byte // the key of the second factor that she is setting up
 }
 
-// Succeed takes over who is signed in, and the codes that are given out, from the Auth of the
-// same officers that was closed before this one was made.
+// Succeed takes over the sessions and unused codes of an earlier Auth, which had the same officers and was closed
+// before this one was created.
 func (a *Auth) Succeed(before *Auth) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -59,11 +59,10 @@ func (a *Auth) Succeed(before *Auth) {
 	before.sessions, before.codes, before.pace = map[string]*Session{}, map[digest]code{}, pacer{}
 }
 
-// Done is closed when the session ends, but for its lifetimes: those are judged
-// by Check and Live.
+// Done returns a channel that is closed when the session ends. Timeouts are only noticed by Check and Live.
 func (s *Session) Done() <-chan struct{} { return s.done }
 
-// open begins a session with new halves, whatever the browser held before. a.mu is held.
+// open starts a session with new secrets, whatever the browser held before. a.mu is held.
 func (a *Auth) open(c account) (*Session, Proof, error) {
 	b, err := a.draw(tagBytes + 2*secretBytes)
 	if err != nil {
@@ -88,8 +87,7 @@ func (a *Auth) open(c account) (*Session, Proof, error) {
 	return s, p, nil
 }
 
-// bound makes room for one more session of an officer, and drops everyone's
-// that are over. a.mu is held.
+// bound makes room for one more session of an officer, and drops all expired sessions. a.mu is held.
 func (a *Auth) bound(officer string) {
 	var oldest *Session
 	n := 0
@@ -111,7 +109,7 @@ func (a *Auth) bound(officer string) {
 	}
 }
 
-// Check is the session that both halves prove, and counts as its use unless a policy is enforced.
+// Check returns the session that a proof authenticates. That counts as activity unless a policy is enforced.
 func (a *Auth) Check(p Proof) (*Session, error) {
 	cookie, secret := sha256.Sum256([]byte(p.Cookie)), sha256.Sum256([]byte(p.Secret))
 	a.mu.Lock()
@@ -135,14 +133,14 @@ func noSession() error {
 		"not signed in, or the session is over; sign in again")
 }
 
-// Live says whether the session still lasts, without using it.
+// Live reports whether a session is still valid, without counting as activity.
 func (a *Auth) Live(s *Session) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.sessions[s.Tag] == s && a.lives(s)
 }
 
-// Known says whether a tag names a session that lasts. It proves nothing.
+// Known reports whether a tag names a valid session. It authenticates nothing.
 func (a *Auth) Known(tag string) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -159,7 +157,7 @@ func (a *Auth) SignOut(s *Session) {
 	}
 }
 
-// Officer is the session's officer as of now.
+// Officer returns the current details of a session's officer.
 func (a *Auth) Officer(s *Session) Officer {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -169,7 +167,7 @@ func (a *Auth) Officer(s *Session) Officer {
 	return s.Officer
 }
 
-// ByCode says whether the session's officer may set a password without the old one.
+// ByCode reports whether the session's officer may set a password without the old one.
 func (a *Auth) ByCode(s *Session) bool {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -189,8 +187,8 @@ func (a *Auth) lives(s *Session) bool {
 	return elapsed(now, s.used) <= idle && elapsed(now, s.begun) <= Absolute
 }
 
-// elapsed is the longer of what the monotonic and the wall clock say: the first
-// stands still while a laptop sleeps, the second may be set back.
+// elapsed returns the longer of the monotonic and the wall-clock interval. The first stops while a laptop sleeps, and
+// the second may be set back.
 func elapsed(now, then time.Time) time.Duration {
 	return max(now.Sub(then), now.Round(0).Sub(then.Round(0)))
 }

@@ -59,7 +59,7 @@ func (a *Auth) NewCodeBy(issuer Issuer, officer string) (string, error) {
 	return grouped(symbols), nil
 }
 
-// spell writes a symbol for each byte.
+// spell encodes each byte as one symbol of the alphabet.
 func spell(b []byte) string {
 	out := make([]byte, len(b))
 	for i := range b {
@@ -90,11 +90,11 @@ func (a *Auth) dropCodes(officer string, keep int) {
 	}
 }
 
-// asMeant undoes what people do to a code they copy by hand.
+// asMeant corrects the usual mistakes in a code that was copied by hand.
 var asMeant = strings.NewReplacer("-", "", " ", "", "O", "0", "I", "1", "L", "1")
 
-// SignInByCode uses up a code. A right code of this machine is never delayed; source is
-// where the request came from.
+// SignInByCode redeems a one-time code and opens a session. A correct code from this machine is never delayed. source
+// is where the request came from.
 func (a *Auth) SignInByCode(source, typed string) (*Session, Proof, error) {
 	c, issuer, err := a.redeem(source, symbolsOf(typed))
 	if _, enforced := a.Policy(); err == nil && enforced && a.BeforeReset != nil {
@@ -185,7 +185,7 @@ func (a *Auth) SignInByPassword(ctx context.Context, source, officer, password s
 	return s, p, err
 }
 
-// tryPassword counts a try and gives the hash to compare with, "" if there is none.
+// tryPassword counts an attempt, and returns the hash to compare with, or "" if there is none.
 func (a *Auth) tryPassword(marks []mark, officer string) (string, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
@@ -200,7 +200,7 @@ func (a *Auth) tryPassword(marks []mark, officer string) (string, error) {
 
 func (a *Auth) verify(ctx context.Context, hash, password string) (bool, error) {
 	if len(password) > MaxPassword {
-		password = "" // never right; and no one makes this machine hash a megabyte
+		password = "" // never matches, and avoids hashing a huge input
 	}
 	if err := a.gate.enter(ctx); err != nil {
 		return false, err
@@ -213,9 +213,8 @@ func (a *Auth) verify(ctx context.Context, hash, password string) (bool, error) 
 	return ok, err
 }
 
-// SetPassword gives the session's officer a password. Who has one must know it
-// (current), unless a code has just signed them in. The officer's other sessions and
-// unused codes end.
+// SetPassword sets the password of the session's officer. If she has one, current must match it, unless she has just
+// signed in with a code. Her other sessions and unused codes end.
 func (a *Auth) SetPassword(ctx context.Context, s *Session, password, current string) error {
 	password, err := checkPassword(password)
 	if err != nil {

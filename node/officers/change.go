@@ -21,7 +21,7 @@ type Change struct {
 	Before, After Officer
 }
 
-// Add makes a new officer, with a handle of the name; by is who does so.
+// Add creates an officer, with a handle derived from the name. by is the administrator's name.
 func (o *Office) Add(ctx context.Context, by string, f Officer) (Officer, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -42,7 +42,7 @@ func (o *Office) Add(ctx context.Context, by string, f Officer) (Officer, error)
 	return o.save(ctx, all, Change{By: auth.Officer{Name: by}, After: f})
 }
 
-// Change changes the officer of f's handle.
+// Change updates the officer with f's handle. by is the administrator's name.
 func (o *Office) Change(ctx context.Context, by string, f Officer) (Officer, error) {
 	return o.ChangeAs(ctx, auth.Officer{Name: by}, f)
 }
@@ -75,7 +75,7 @@ var (
 		"this is the last administrator; make someone else one first")
 )
 
-// save writes an officer's record, and lets the sign-in list follow. o.mu is held.
+// save writes an officer's record, and updates the sign-in list. o.mu is held.
 func (o *Office) save(ctx context.Context, all []Officer, c Change) (Officer, error) {
 	f := c.After
 	if o.Province && o.OwnRecords == nil {
@@ -107,8 +107,7 @@ func (o *Office) write(ctx context.Context, by string, f Officer, values map[str
 	return ids[0], nil
 }
 
-// values are what a record says of an officer. What is wrong with them is told by the
-// names that the API gives.
+// values returns the values of an officer's record. Validation errors use the API's field names.
 func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 	c, _ := o.Pack().Collection(Collection)
 	values := map[string]any{fieldID: f.ID}
@@ -193,9 +192,8 @@ func (o *Office) NewCodeAs(ctx context.Context, by auth.Officer, id, device stri
 	return c, err
 }
 
-// Console is who signs in by a link of the machine's own console: the officer of that
-// handle, or an administrator, of node.json first. Where none is left, the first officer
-// gets every role.
+// Console returns the officer whom a link from the machine's console signs in: the one with the given handle, or else
+// an administrator, preferably one from node.json. If no administrator is left, the first officer gets every role.
 func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -227,7 +225,7 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	return o.save(ctx, all, Change{By: auth.Officer{Name: program}, Before: first, After: promoted})
 }
 
-// place is where node.json names an officer; after all others where it doesn't.
+// place returns an officer's index in node.json. Officers that it doesn't name sort last.
 func (o *Office) place(f Officer) int {
 	if i := slices.IndexFunc(o.Named, func(n auth.Officer) bool { return n.ID == f.ID }); i >= 0 {
 		return i

@@ -24,7 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Collection is that of the records.
+// Collection is the ID of the collection that holds the officers.
 const Collection = "officers"
 
 // Fields of a record.
@@ -40,40 +40,40 @@ const (
 	fieldProvinceRoles = "VaiTroTinh"
 )
 
-// program is who has written what nobody asked for, as entries name it.
+// program is the author of the entries that the program writes by itself.
 const program = "vungxa"
 
 // Officer is someone who works, or has worked, at the office.
 type Officer struct {
-	ID      string // the handle by which they sign in; never given again
+	ID      string // the handle for signing in; never reused
 	Name    string
 	Roles   []string
-	Fields  []string // of work: codes of the list LinhVuc
-	StandIn string   // the handle of who does their work while they are away
-	Left    string   // the day from which they don't work here, "2006-01-02"; empty: they do
+	Fields  []string // fields of work, as codes of the list LinhVuc
+	StandIn string   // the handle of the officer who covers for them
+	Left    string   // the day from which they no longer work here, as "2006-01-02"; empty if none
 	Limits
 
-	record *crdt.RecordID // nil: only node.json names them
+	record *crdt.RecordID // nil if only node.json names them
 }
 
-// Engine is what is asked of the records.
+// Engine is the access to records that this package needs.
 type Engine interface {
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 	Revision(collection string) uint64
 }
 
-// Office is who works at an office. Its methods may be called from several goroutines.
+// Office manages an office's list of officers. Its methods may be called from several goroutines.
 type Office struct {
 	Engine   Engine
 	Pack     func() *schema.Pack
 	Auth     *auth.Auth
 	Now      func() time.Time
 	Province bool           // this is a server of a province or of the centre
-	Named    []auth.Officer // by node.json: handle and name
+	Named    []auth.Officer // the officers that node.json lists, with handle and name
 	// NamedLimits are those of the officers in Named, until they have a record.
 	NamedLimits Limits
-	// Pair is this machine and another one of the office, for a code to sign in there.
+	// Pair returns the secret shared with another machine of the office, for a code to sign in there.
 	Pair func(device string) (auth.Pair, error)
 	// OwnRecords calls f with the records of a province's own officers, and not with those of its communes. A province
 	// without it has only the officers of node.json.
@@ -81,19 +81,19 @@ type Office struct {
 	// BeforeChange is called before an officer is added or changed, and refuses that with an error. It may be nil.
 	BeforeChange func(context.Context, Change) error
 
-	mu       sync.Mutex // held while officers change, and for what follows
+	mu       sync.Mutex // held while officers change; guards the fields below
 	followed state
 	cache    officerCache
 }
 
-// state is what the sign-in list was made of.
+// state identifies the data from which the sign-in list was built.
 type state struct {
 	revision uint64
 	day      string
 	made     bool
 }
 
-// List gives all officers, also who has left, the first ones first.
+// List returns all officers, including those who have left, the oldest record first.
 func (o *Office) List() ([]Officer, error) {
 	type aged struct {
 		Officer
@@ -164,16 +164,15 @@ func (o *Office) everyRole() (ids []string) {
 
 func (o *Office) today() string { return o.Now().In(o.Pack().Zone()).Format(time.DateOnly) }
 
-// works says whether an officer works here on a day.
+// works reports whether an officer works here on a day.
 func (f Officer) works(day string) bool { return f.Left == "" || day < f.Left }
 
-// manages says whether an officer is an administrator, and stays one.
+// manages reports whether an officer is an administrator with no leaving date.
 func (o *Office) manages(f Officer) bool {
 	return f.Left == "" && slices.Contains(o.Pack().Rights(f.Roles), schema.Manage)
 }
 
-// Follow lets sign in whom the records name today. It costs nothing while they are as
-// they were.
+// Follow updates the sign-in list to the officers who work here today. It is cheap if nothing has changed.
 func (o *Office) Follow() error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -202,8 +201,8 @@ func (o *Office) follow() error {
 	return nil
 }
 
-// Take makes records of whom only node.json names. Two machines that name one handle mean
-// one officer, and make one record.
+// Take creates records for the officers that only node.json names. Two machines that name the same handle create the
+// same record.
 func (o *Office) Take(ctx context.Context) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
@@ -228,8 +227,7 @@ func (o *Office) Take(ctx context.Context) error {
 	return err
 }
 
-// Handle is the handle of a new officer: the name without accents, and a number where
-// that is taken.
+// Handle derives a new officer's handle: the name without accents, with a number added if that is taken.
 func Handle(name string, taken func(string) bool) string {
 	plain := strings.Map(func(r rune) rune {
 		if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' {
@@ -248,7 +246,7 @@ func Handle(name string, taken func(string) bool) string {
 	return id
 }
 
-// cut makes room for an ending.
+// cut appends ending to base, shortening base so that the handle fits.
 func cut(base, ending string) string {
 	return strings.TrimRight(base[:min(len(base), auth.MaxHandle-len(ending))], "-") + ending
 }

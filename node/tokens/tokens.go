@@ -27,7 +27,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Scope is a program's name and what it may do.
+// Scope is the name and the permissions of an API token.
 type Scope struct {
 	Name        string         `json:"name" doc:"1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME."`
 	Rights      []schema.Right `json:"rights" enum:"read,write,figures" nullable:"false"`
@@ -39,10 +39,10 @@ type Scope struct {
 	ExpiresMS int64    `json:"expires_ms,omitempty" doc:"When it ends. Absent: never."`
 }
 
-// Commands are those that a token can be for. None of them signs anyone in or makes another token.
+// Commands lists the commands that a token can allow. None of them signs anyone in or creates another token.
 var Commands = []string{"audit", "backup", "dump", "export", "import", "kpi", "postgres"}
 
-// Token is what is known of one, without its secret.
+// Token describes an API token, without its secret.
 type Token struct {
 	Scope
 	By        string `json:"by" doc:"Who made it."`
@@ -51,10 +51,10 @@ type Token struct {
 	RevokedMS int64  `json:"revoked_ms,omitempty"`
 }
 
-// Author is the program as entries name it. No officer's sign-in name has a colon.
+// Author returns the name under which the program's entries are saved. No officer's handle contains a colon.
 func (t *Token) Author() string { return "program:" + t.Name }
 
-// Covers says whether the token is for a collection.
+// Covers reports whether the token gives access to a collection.
 func (t *Token) Covers(c *schema.Collection) bool {
 	return Offered(c) && slices.Contains(t.Collections, c.ID)
 }
@@ -64,41 +64,41 @@ func Offered(c *schema.Collection) bool {
 	return c.Place != schema.PlaceSettings && c.KeptBy == "" && !c.Confidential
 }
 
-// Book keeps the tokens of a machine, each under the hash of its secret.
+// Book stores a machine's API tokens, each under the hash of its secret.
 type Book struct {
 	Store *store.Store
 	Pack  *schema.Pack
 	Acts  *acts.Log
 	Now   func() time.Time
 	Rand  io.Reader
-	Group Group // nil: the machine is alone
+	Group Group // nil unless the machine is a member of a cluster
 	// MakerDisabled reports whether the officer who made a token no longer works here. It may be nil.
 	MakerDisabled func(Token) (bool, error)
 	// BeforeMake is called before a token is made, and refuses that with an error. It may be nil.
 	BeforeMake func(context.Context, Token) error
 
-	making sync.Mutex // held from the look at a name until its token is kept
+	making sync.Mutex // held from checking a name until its token is stored
 }
 
-// Group is a province's members, which hold their tokens alike.
+// Group replicates tokens among the members of a province.
 type Group interface {
-	// Share writes a local item on all of them.
+	// Share writes a local item on all members.
 	Share(ctx context.Context, kind, name string, value []byte) error
 	// Ready returns when this member holds all that the others have written.
 	Ready(context.Context) error
-	// Serves says why this member may not have heard of a revocation.
+	// Serves returns an error if this member may have missed a revocation.
 	Serves() error
 }
 
-// Kind is that of the local items.
+// Kind is the kind of the local items that store tokens.
 const Kind = "token"
 
-// prefix is that by which a secret is recognised where it shouldn't be.
+// prefix starts every secret, so that a leaked one can be recognised.
 const prefix = "vxt_"
 
 var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{0,39}$`)
 
-// Make makes a token and gives its secret, this once.
+// Make creates a token and returns its secret, which can't be retrieved later.
 func (b *Book) Make(ctx context.Context, by string, s Scope) (secret string, err error) {
 	return b.MakeAs(ctx, "", by, s)
 }
@@ -132,7 +132,7 @@ func (b *Book) MakeAs(ctx context.Context, byID, by string, s Scope) (secret str
 	return secret, b.put(ctx, keyOf(secret), t)
 }
 
-// String says a scope in a line that the log of administration takes.
+// String describes the scope in one line, for the audit log.
 func (s Scope) String() string {
 	var rights []string
 	for _, r := range s.Rights {
@@ -148,7 +148,7 @@ func (s Scope) String() string {
 	return line[:min(len(line), 300)]
 }
 
-// checked is a scope in its usual form: who writes also reads.
+// checked validates and normalizes a scope. The right to write implies the right to read.
 func (b *Book) checked(s Scope) (Scope, error) {
 	if !nameForm.MatchString(s.Name) {
 		return s, node.Errorf(node.Invalid, "Tên chương trình gồm 1 đến 40 chữ thường không dấu, chữ số, dấu chấm hoặc gạch ngang, ví dụ ke-toan.",
@@ -213,7 +213,7 @@ func (b *Book) Revoke(ctx context.Context, by, name string) error {
 	return b.Acts.Note(context.WithoutCancel(ctx), acts.Act{Kind: acts.TokenRevoked, By: by, About: name})
 }
 
-// List gives the valid tokens by name, then the revoked ones.
+// List returns the valid tokens sorted by name, followed by the revoked ones.
 func (b *Book) List() ([]Token, error) {
 	all := []Token{}
 	err := b.Store.View(func(tx *store.Tx) error { return each(tx, func(_ string, t Token) { all = append(all, t) }) })
@@ -223,7 +223,7 @@ func (b *Book) List() ([]Token, error) {
 	return all, err
 }
 
-// Check gives the valid token that has a secret.
+// Check returns the valid token with the given secret.
 func (b *Book) Check(secret string) (t *Token, err error) {
 	if b.Group != nil {
 		if err := b.Group.Serves(); err != nil {
@@ -293,7 +293,7 @@ func keyOf(secret string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// valid gives the tokens of a name that aren't revoked, by key: one, unless two were made at the same moment.
+// valid returns the unrevoked tokens with a name, by key. There is one at most, unless two were created concurrently.
 func (b *Book) valid(ctx context.Context, name string) (map[string]Token, error) {
 	if b.Group != nil {
 		if err := b.Group.Ready(ctx); err != nil {
@@ -310,7 +310,7 @@ func (b *Book) valid(ctx context.Context, name string) (map[string]Token, error)
 	})
 }
 
-// Revoked says whether a kept item is that of a revoked token.
+// Revoked reports whether a stored item is a revoked token.
 func Revoked(kept []byte) bool {
 	var t Token
 	return json.Unmarshal(kept, &t) == nil && t.RevokedMS != 0
