@@ -30,9 +30,8 @@ func ofAttachments(f attach.Finding) Finding {
 	return found
 }
 
-// verifyAttached reads every attachment, and says how many. While the store is damaged
-// nobody knows all that is pointed to: what of it is missing is then not told, and the
-// store's damage is.
+// verifyAttached reads every attachment, and returns their number. While the store is damaged, not all references are
+// known, so the store's damage is reported instead of missing attachments.
 func verifyAttached(ctx context.Context, s *attach.Store, e *engine.Engine, count func(Finding)) (read int, err error) {
 	referenced := func(f func(attach.Hash) error) error {
 		if e == nil {

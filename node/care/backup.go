@@ -18,12 +18,12 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// BackupOrder says what to back up, and where.
+// BackupOrder is a request to add a backup to a set.
 type BackupOrder struct {
 	To         string   `json:"to"`         // directory of the set of backups
 	Recipients []string `json:"recipients"` // recovery keys (age1...) to add to the set's
-	Keep       int      `json:"keep"`       // how many of the newest backups stay; 0: all
-	Program    string   `json:"program"`    // version of the program that asks
+	Keep       int      `json:"keep"`       // how many of the newest backups to keep; 0 keeps all
+	Program    string   `json:"program"`    // version of the requesting program
 }
 
 // BackupReport is the result of a backup.
@@ -32,7 +32,7 @@ type BackupReport struct {
 	To         string    `json:"to"`
 	Recipients []string  `json:"recipients"` // all recovery keys that open the set
 	Expired    int       `json:"expired"`    // parts that were removed with old backups
-	LeftOut    []Finding `json:"left_out"`   // what can't be read: attachments, the office's key
+	LeftOut    []Finding `json:"left_out"`   // unreadable items: attachments or the office's key
 }
 
 // Backup adds a backup of the node to a set. The node may go on working: the backup shows
@@ -61,7 +61,8 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 		StoreID: keys.StoreID, StoreFormat: store.Format, Certificate: n.Self.Certificate, Sign: n.Self.Sign,
 	}
 	mark := func(tx *store.Tx) error { return tx.MarkBackup(set.ID(), about.MadeMS) }
-	if err := n.Store.Update(mark); err != nil && node.CodeOf(err) != node.ReadOnly { // a full disk is backed up without
+	// on a full disk, back up without the mark
+	if err := n.Store.Update(mark); err != nil && node.CodeOf(err) != node.ReadOnly {
 		return r, err
 	}
 	for _, lacks := range n.Self.Lacking {
@@ -135,19 +136,19 @@ func (n *Node) copyKeyFile(to string) error {
 	return nil
 }
 
-// Names of what a backup holds beside the store. Keys are carried as PKCS #8: the
-// backup seals them, and the restored node seals them anew.
+// Names of the files that a backup holds besides the store. Keys are in PKCS #8: the backup encrypts them, and the
+// restored node encrypts them again with its own key.
 const (
 	backupSealKey  = "seal-key"
 	backupPeerKey  = "peer-key"
-	backupNoiseKey = "noise-key" // these two where the certificate has them
+	backupNoiseKey = "noise-key" // this and the next only if the certificate names them
 	backupHPKEKey  = "hpke-key"
 
-	backupNoiseBefore = "noise-key-before" // once there was another
-	backupOfficeKey   = "office-key"       // of the machine that founded the office
+	backupNoiseBefore = "noise-key-before" // the previous key, if there was one
+	backupOfficeKey   = "office-key"       // only on the machine that founded the office
 )
 
-// files are the files that make a directory this node.
+// files returns the files that make a directory this node.
 func (n *Node) files() (files []backup.File, err error) {
 	for file, key := range home.KeyFiles(n.Self.Keys) {
 		der, err := x509.MarshalPKCS8PrivateKey(key)

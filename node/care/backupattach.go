@@ -12,11 +12,11 @@ import (
 	"github.com/vungxa/vungxa/node/store/backup"
 )
 
-// backupAttach begins the names of attachments in a backup; their hash follows.
+// backupAttach is the prefix of an attachment's name in a backup. The hash follows it.
 const backupAttach = "attachments/"
 
-// attachments are those of a node, as files of a backup. What is damaged is left out,
-// and named: it must not keep all the rest from being backed up.
+// attachments returns a node's attachments as files for a backup. Damaged ones are left out and reported, so that they
+// don't prevent the backup.
 func attachments(ctx context.Context, s *attach.Store) (files []backup.File, left []Finding, err error) {
 	err = s.Each(ctx, func(h attach.Hash) error {
 		files = append(files, backup.File{Name: backupAttach + h.String(), Open: func() (io.ReadCloser, error) { return s.Open(h) }})
@@ -25,20 +25,20 @@ func attachments(ctx context.Context, s *attach.Store) (files []backup.File, lef
 	return files, left, err
 }
 
-// attachSink puts a backup's attachments, which come piece by piece, into a store.
+// attachSink writes a backup's attachments, which arrive in pieces, to an attachment store.
 type attachSink struct {
 	ctx   context.Context
 	store *attach.Store
-	wants func(attach.Hash) bool // nil: all of them
+	wants func(attach.Hash) bool // nil means all
 
-	skip bool   // the one that comes isn't wanted
-	name string // of the attachment that comes; "" between two
+	skip bool   // the current attachment isn't wanted
+	name string // of the current attachment; "" between two
 	at   uint64
 	pipe *io.PipeWriter
 	done chan error
 }
 
-// piece takes a piece. An attachment ends where the next begins, or with end.
+// piece writes one piece. An attachment ends when the next begins, or when end is called.
 func (a *attachSink) piece(name string, offset uint64, piece []byte) (err error) {
 	if name != a.name {
 		if err := a.end(); err != nil {

@@ -9,8 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 )
 
-// BackupPlace refuses a place for backups that would be lost together with the node, or
-// whose disk isn't there. It says whether the place is on the node's own disk.
+// BackupPlace validates a directory for backups, and reports whether it is on the node's own disk. It refuses one that
+// would be lost together with the node, or whose disk is missing.
 func BackupPlace(dir, to string) (sameDisk bool, err error) {
 	if !filepath.IsAbs(to) {
 		return false, node.Errorf(node.Invalid, "Hãy ghi đường dẫn đầy đủ của thư mục sao lưu, ví dụ /media/usb/sao-luu.", "give the whole path of the directory for backups, as /media/usb/backups")
@@ -32,7 +32,7 @@ func BackupPlace(dir, to string) (sameDisk bool, err error) {
 	return home.SameDisk(dir, at), nil
 }
 
-// Inside says whether a file lies below a directory, after following all links.
+// Inside reports whether a file lies below a directory, after following all links.
 func Inside(dir, file string) bool {
 	real := func(p string) string {
 		if r, err := filepath.EvalSymlinks(p); err == nil {

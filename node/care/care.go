@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// Options are what the program gives to all work on a node.
+// Options configure all maintenance tasks.
 type Options struct {
 	Secrets    []keyring.Secret // open the key file
 	Now        func() time.Time
@@ -24,10 +24,10 @@ type Options struct {
 	Log        *slog.Logger
 	Busy       func() bool           // whether heavy writers should wait for memory
 	Rest       func(context.Context) // unless nil, is called between pieces of a backup, and may wait
-	OnRotation func(step string)     // told of each step of a change of the data key
+	OnRotation func(step string)     // called at each step of a key rotation
 }
 
-// Node is the open parts of a node whose directory is locked.
+// Node holds the opened parts of a node for a maintenance task. The caller has locked its directory.
 type Node struct {
 	Options
 	Dir      string

@@ -37,11 +37,10 @@ var certificateDo = node.Text{
 	EN: "Stop the node and run `vungxa repair --from BACKUP`, or copy the file again from whoever issued it (another device's belongs in the directory certificates).",
 }
 
-// verifyCertificates tells of certificates that are damaged, and of devices that this
-// node has none of: those that it calls, and those whose entries it holds. Without one
-// nobody here can tell that a seal is that device's own.
+// verifyCertificates reports damaged certificates, and missing ones for the devices that this node calls or whose
+// entries it holds. Without a device's certificate, its seals can't be verified.
 func (n *Node) verifyCertificates(count func(Finding)) error {
-	now, err := home.ReadPublic(n.Dir) // as the files are now, also of a node that runs
+	now, err := home.ReadPublic(n.Dir) // reread, since a running node's files may have changed
 	if finding := Unopened(err); finding != nil {
 		count(*finding)
 		return nil
@@ -69,7 +68,7 @@ func (n *Node) verifyCertificates(count func(Finding)) error {
 		})
 	})
 	if node.CodeOf(err) == node.Damaged {
-		err = nil // on the store's list
+		err = nil // the store's list of damage has it
 	}
 	for _, device := range order.Sorted(maps.Keys(wanted), func(a, b crdt.Device) int {
 		return slices.Compare(a[:], b[:])
@@ -84,7 +83,7 @@ func (n *Node) verifyCertificates(count func(Finding)) error {
 	return err
 }
 
-// named are the devices that node.json names.
+// named returns the devices that node.json names.
 func named(c *home.Config) (map[crdt.Device]bool, error) {
 	all := map[crdt.Device]bool{}
 	for _, p := range c.Peers {
@@ -97,8 +96,8 @@ func named(c *home.Config) (map[crdt.Device]bool, error) {
 	return all, nil
 }
 
-// MendCertificates takes certificates that are damaged or gone from a backup, before
-// anything is opened that needs them. What it can't mend is told by who needs it.
+// MendCertificates restores damaged or missing certificates from a backup. Call it before opening anything that needs
+// them. Those that it can't restore are reported by the code that needs them.
 func (n *Node) MendCertificates(ctx context.Context, o RepairOrder) (mended []string, err error) {
 	isSet, _, err := kindOf(o.From)
 	if err != nil || !isSet || n.certificatesWhole() {
@@ -143,8 +142,7 @@ func (n *Node) MendCertificates(ctx context.Context, o RepairOrder) (mended []st
 	return mended, errors.Join(err, set.Close())
 }
 
-// mendOffice puts the office's key back, where it belongs here and can't be read. It takes
-// it from the files.
+// mendOffice restores the office's key if it belongs on this machine and can't be read. It removes the key from files.
 func (n *Node) mendOffice(config *home.Config, files nodeFiles) (mended []string, err error) {
 	der, has := files[backupOfficeKey]
 	delete(files, backupOfficeKey)
@@ -163,7 +161,7 @@ func (n *Node) mendOffice(config *home.Config, files nodeFiles) (mended []string
 	return []string{home.FileOfficeKey}, err
 }
 
-// certificatesWhole says whether nothing about certificates is to be mended.
+// certificatesWhole reports whether no certificate needs to be restored.
 func (n *Node) certificatesWhole() bool {
 	s, err := home.ReadPublic(n.Dir)
 	if err != nil || len(s.Bad) > 0 {

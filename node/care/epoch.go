@@ -7,12 +7,11 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// metaEpoch is the hub epoch that a restored hub begins; missing where none was.
+// metaEpoch is the key of the epoch that a restored hub starts. It is absent if the hub was never restored.
 const metaEpoch = "hub/epoch"
 
-// BeginEpoch sees to it that raft's new log on a restored hub is not taken for the
-// old one. Seconds are larger than any epoch before, and differ where one backup is
-// restored twice.
+// BeginEpoch starts a new epoch on a restored hub, so that Raft's new log isn't mistaken for the old one. It uses the
+// time in seconds, which exceeds any earlier epoch and differs if one backup is restored twice.
 func BeginEpoch(tx *store.Tx, seconds int64) error {
 	last, err := ReadEpoch(tx)
 	if err != nil {
@@ -25,7 +24,7 @@ func BeginEpoch(tx *store.Tx, seconds int64) error {
 	return tx.PutMeta(metaEpoch, b)
 }
 
-// ReadEpoch is the epoch that the last restore began; 0 where there was none.
+// ReadEpoch returns the epoch that the last restore started, or 0 if there was none.
 func ReadEpoch(tx *store.Tx) (epoch uint64, err error) {
 	b, err := tx.Meta(metaEpoch)
 	if err != nil || b == nil {

@@ -46,7 +46,7 @@ func (n nodeFiles) list() (files []backup.File) {
 	return files
 }
 
-// enrol writes what makes the directory a node again, node.json last.
+// enrol writes the files that make the directory a node again, node.json last.
 func (n nodeFiles) enrol(dir string, config *home.Config, own home.Keys, keys keyring.Keys) error {
 	var peers [][]byte
 	for _, name := range slices.Sorted(maps.Keys(n)) {
@@ -62,9 +62,9 @@ func (n nodeFiles) enrol(dir string, config *home.Config, own home.Keys, keys ke
 	return home.Enrol(dir, config, own, keys, n[home.FileCertificate], peers...)
 }
 
-// vouchedFor reads what the node was, and sees to it that the device, certified by
-// the authority, signed the backup. Without the authority's key from elsewhere, that
-// is the one which the backup itself names: who has a recovery key should compare it.
+// vouchedFor reads the node's identity from the files, and verifies that this device signed the backup and that the
+// authority certified it. If authority is empty, the key that the backup itself names is used, and the holder of the
+// recovery key should compare it.
 func (n nodeFiles) vouchedFor(m *backup.Manifest, authority string) (claims identity.Claims, config *home.Config, own home.Keys, err error) {
 	config = &home.Config{}
 	d := json.NewDecoder(bytes.NewReader(n[home.FileConfig]))
@@ -94,7 +94,7 @@ func (n nodeFiles) vouchedFor(m *backup.Manifest, authority string) (claims iden
 	return claims, config, own, nil
 }
 
-// directory believes, under an authority's key, what the files hold of others' certificates.
+// directory returns a directory of the other machines' certificates in the files, rooted in the authority's key.
 func (n nodeFiles) directory(authority string) (*identity.Directory, error) {
 	root, err := hex.DecodeString(authority)
 	if err != nil {
@@ -106,13 +106,13 @@ func (n nodeFiles) directory(authority string) (*identity.Directory, error) {
 	}
 	for _, name := range slices.Sorted(maps.Keys(n)) {
 		if path.Dir(name) == home.DirCertificates {
-			_ = directory.Learn(n[name]) // one that was damaged when it was backed up is told of by who needs it
+			_ = directory.Learn(n[name]) // a damaged certificate is reported by the code that needs it
 		}
 	}
 	return directory, nil
 }
 
-// keys are the device's own: the carriers' where the backup has them.
+// keys returns the device's private keys, including the transport keys if the backup has them.
 func (n nodeFiles) keys() (k home.Keys, err error) {
 	if k.Seal, err = home.ParseKey[ed25519.PrivateKey](n[backupSealKey]); err != nil {
 		return k, fmt.Errorf("the device's key for seals: %w", err)

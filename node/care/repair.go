@@ -19,38 +19,38 @@ import (
 	"github.com/vungxa/vungxa/node/store/backup"
 )
 
-// RepairOrder says from what to repair a store.
+// RepairOrder is a request to repair a store, and names the sources to use.
 type RepairOrder struct {
-	// From is where more may be: a set of backups of this node, or the directory of
-	// another node that isn't running. Empty: the disk alone.
+	// From is an additional source: a set of this node's backups, or the directory of another node that isn't running.
+	// If it is empty, only the damaged store is used.
 	From string
-	Who  []age.Identity // opens the set; nil: the node's own key
-	// Empty allows a new store that begins with nothing, where the disk has nothing to
-	// take: what others have received comes back by syncing, and nothing else.
+	Who  []age.Identity // decrypts the set; nil means the node's own key
+	// Empty allows starting with an empty store if nothing can be read from the disk. Only what other nodes have
+	// received then comes back, by syncing.
 	Empty bool
 }
 
-// Repaired says what came back, and what didn't.
+// Repaired reports what a repair recovered and what is lost.
 type Repaired struct {
 	Damaged   []string `json:"damaged"`    // files that could not be read whole
 	Values    uint64   `json:"values"`     // read from them, each with a good MAC
-	ValuesBad uint64   `json:"values_bad"` // not believed
-	Backup    uint64   `json:"backup"`     // the backup that was taken; 0: none
+	ValuesBad uint64   `json:"values_bad"` // values that failed verification
+	Backup    uint64   `json:"backup"`     // the number of the backup that was used; 0 if none
 	Entries   uint64   `json:"entries"`    // in the logs now
-	Lost      []Span   `json:"lost"`       // entries that were there and aren't
-	Unused    []Span   `json:"unused"`     // read from the disk, and useless until what is before them is back
-	Older     []string `json:"older"`      // kinds of items that are in no log, and may be older than the last that was written
+	Lost      []Span   `json:"lost"`       // entries that existed and are now missing
+	Unused    []Span   `json:"unused"`     // readable, but unusable until the entries before them are back
+	Older     []string `json:"older"`      // kinds of items outside the logs that may be out of date
 	Aside     []string `json:"aside"`      // items that can't be decoded, kept as they are
-	Was       string   `json:"was"`        // where the old store lies now
-	Orders    int      `json:"orders"`     // to erase, which the old store may not obey
-	Removed   []string `json:"removed"`    // stores put aside earlier, for those orders
+	Was       string   `json:"was"`        // where the old store was moved
+	Orders    int      `json:"orders"`     // erasure orders, which the old store may not have obeyed
+	Removed   []string `json:"removed"`    // stores set aside earlier, removed because of those orders
 
 	Certificates []string  `json:"certificates"` // taken from the backup
-	Attached     int       `json:"attached"`     // attachments taken from where more was
+	Attached     int       `json:"attached"`     // attachments taken from the additional source
 	AttachedLost []Finding `json:"attached_lost"`
 }
 
-// Span is a run of entries in a log. From 0 to 0 is a run whose place nobody knows.
+// Span is a range of entries in a log. From 0 to 0 means that its position is unknown.
 type Span struct {
 	Log  string `json:"log"`
 	Own  bool   `json:"own"` // written by this device
@@ -64,11 +64,11 @@ type Openers struct {
 	Other  func(dir string) (*Node, io.Closer, error) // another node that isn't running
 }
 
-// Repair rebuilds the node's store from what can be believed: entries that can be read
-// from its files, and a backup or another node if there is one. Records and all else are
-// computed from the entries, as when they first came. The old store is put aside and
-// kept; after a crash either the old or the new one is in place. The device continues
-// under a new incarnation. Lost entries that others have received come back by syncing.
+// Repair rebuilds the node's store from verifiable data: the entries that can be read from its files, and a backup or
+// another node if there is one. Records and all else are computed again from the entries. The old store is set aside
+// and kept. After a crash, either the old or the new one is in place.
+//
+// The device continues under a new incarnation. Lost entries that others have received come back by syncing.
 func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repaired, err error) {
 	m := mender{Node: n, open: open, ctx: ctx, report: &r}
 	at := filepath.Join(n.Dir, home.DirStore)
@@ -87,8 +87,8 @@ func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repai
 	return r, err
 }
 
-// nothingLeft is the store whose disk isn't mounted, most often: an empty one in its
-// place would be taken for it.
+// nothingLeft returns the error for a store with no readable data. Usually its disk isn't mounted, and an empty store
+// in its place would be mistaken for the real one.
 func nothingLeft(at string) error {
 	return node.Errorf(node.NotFound,
 		"Không có gì đọc được ở kho %s: có lẽ ổ đĩa của nó chưa được gắn. Hãy gắn rồi thử lại; nếu mất thật, chạy lại với --from (bản sao lưu, hoặc thư mục của nút khác). Không có cả hai thì --empty bắt đầu một kho trống, và chỉ những gì máy khác đã nhận mới trở về.",
@@ -103,10 +103,10 @@ type mender struct {
 	open   Openers
 	fresh  *engine.Engine // on the new store
 	report *Repaired
-	set    [16]byte              // of backups, from which more was taken
+	set    [16]byte              // the ID of the backup set that was used
 	setMS  int64                 // when that backup was made
 	after  []localItem           // to be taken over once the logs are there
-	staged map[crdt.LogID]uint64 // how far logs went by what was written down and not wholly applied
+	staged map[crdt.LogID]uint64 // how far each log went in segments that were staged but not fully applied
 }
 
 func (m *mender) build(next string, o RepairOrder) (err error) {
@@ -151,7 +151,7 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 	return m.mendAttached(o, isSet, isNode)
 }
 
-// kindOf says what there is to repair from.
+// kindOf reports whether from is a set of backups or a node's directory.
 func kindOf(from string) (isSet, isNode bool, err error) {
 	if from == "" {
 		return false, false, nil
@@ -180,7 +180,7 @@ func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
 	return set, manifest, nil
 }
 
-// loadBackup begins with what the newest backup holds.
+// loadBackup fills the new store from the newest backup.
 func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
 	set, manifest, err := m.openSet(o)
 	if err != nil {
@@ -210,7 +210,7 @@ func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
 	return errors.Join(err, set.Close())
 }
 
-// takeNode takes in what another node has sealed.
+// takeNode ingests the sealed entries that another node holds.
 func (m *mender) takeNode(dir string) (err error) {
 	other, closer, err := m.open.Other(dir)
 	if err != nil {
@@ -220,14 +220,14 @@ func (m *mender) takeNode(dir string) (err error) {
 	return other.Engine.Segments(func(s *wire.Segment) error {
 		claims, known := m.Self.Directory.ByDevice(s.Log.Device)
 		if !known || !s.Seal.Verify(s.Log, claims.SealKey) {
-			return nil // of someone whom this node doesn't know: syncing will bring both
+			return nil // from an unknown device; syncing will bring it with its certificate
 		}
 		_, err := m.take(s)
 		return err
 	})
 }
 
-// take takes a segment in, and says whether it fitted.
+// take ingests a segment, and reports whether it fitted its log.
 func (m *mender) take(s *wire.Segment) (fits bool, err error) {
 	err = m.fresh.Ingest(m.ctx, []*wire.Segment{s})
 	if errors.Is(err, engine.ErrFork) {
@@ -242,9 +242,9 @@ func (m *mender) take(s *wire.Segment) (fits bool, err error) {
 // segmentBytes is how long a segment may get before it is cut at its last seal.
 const segmentBytes = 128 << 10
 
-// takeDisk takes in what could be read from the disk.
+// takeDisk ingests the entries that could be read from the damaged store.
 func (m *mender) takeDisk() error {
-	var run store.Piece // what is not taken yet, with its seals
+	var run store.Piece // entries not yet ingested, with their seals
 	end := func() error {
 		if err := m.takeRun(&run, true); err != nil {
 			return err
@@ -270,9 +270,8 @@ func (m *mender) takeDisk() error {
 	return end()
 }
 
-// takeRun cuts a run at its seals and takes the pieces in. At the run's end, entries
-// of this device that no seal covers are sealed now; those of others nobody vouches
-// for.
+// takeRun splits a run of entries at its seals, and ingests the segments. At the run's end, this device's unsealed
+// entries are sealed now. Other devices' unsealed entries can't be verified.
 func (m *mender) takeRun(run *store.Piece, last bool) error {
 	if len(run.Entries) == 0 {
 		return nil
@@ -305,7 +304,7 @@ func (m *mender) takeRun(run *store.Piece, last bool) error {
 	return nil
 }
 
-// cut is the last of the run's seals up to which a segment isn't too long.
+// cut finds the run's last seal at which a segment isn't too long.
 func (m *mender) cut(run *store.Piece) (n int) {
 	size := 0
 	for i, seal := range run.Seals {
@@ -335,7 +334,7 @@ func (m *mender) unused(log crdt.LogID, from, to uint64) {
 	m.report.Unused = append(u, Span{Log: log.String(), Own: m.own(log), From: from, To: to})
 }
 
-// count compares what is there to what was.
+// count compares the new store's logs with the old one's, to report what is lost.
 func (m *mender) count(s *store.Store) error {
 	heads, err := m.disk.Heads()
 	if err != nil {

@@ -22,10 +22,10 @@ type localItem struct {
 	value      []byte
 }
 
-// smallPiece is how many items one transaction takes over at most.
+// smallPiece is the maximum number of local items that one transaction copies.
 const smallPiece = 512
 
-// loadSmall takes over what is in no log.
+// loadSmall copies the local items, which are in no log.
 func (m *mender) loadSmall(s *store.Store) error {
 	whole, err := m.disk.Whole()
 	if err != nil {
@@ -54,7 +54,7 @@ func (m *mender) loadSmall(s *store.Store) error {
 	return m.takeAllSmall(s, items, whole)
 }
 
-// takeAllSmall takes items over in pieces, and halves a piece that is too large for a transaction.
+// takeAllSmall copies items in batches, and halves a batch that is too large for a transaction.
 func (m *mender) takeAllSmall(s *store.Store, items []localItem, whole bool) error {
 	for n := smallPiece; len(items) > 0; {
 		n = min(n, len(items))
@@ -78,12 +78,12 @@ func (m *mender) takeAllSmall(s *store.Store, items []localItem, whole bool) err
 	return nil
 }
 
-// kindAside is of items of a good MAC that this program can't decode: a fault of the
-// program's that wrote them. They stay for whoever looks into it, and nothing reads them.
+// kindAside is the kind of items that have a valid MAC but can't be decoded, which is a bug in the program that wrote
+// them. They are kept for investigation, and nothing reads them.
 const kindAside = "aside"
 
-// readable is an item as it is to be taken over. One of what came too late that can't be
-// decoded is made anew of its name and its entry; where that can't be, it is set aside.
+// readable returns an item in the form in which it is copied. An item about a late entry that can't be decoded is
+// rebuilt from its name and its entry, or else set aside.
 func (m *mender) readable(item localItem) localItem {
 	if item.kind != engine.KindLate {
 		return item
@@ -109,8 +109,8 @@ func (m *mender) loadMeta(tx *store.Tx) error {
 	return nil
 }
 
-// takeSmall takes an item over: of the disk's copy and the backup's the newer, as far
-// as that can be known, and else the disk's, which is told by its kind.
+// takeSmall copies one item. It keeps the newer of the disk's and the backup's copy if that can be known. Otherwise it
+// keeps the disk's, and reports the item's kind as possibly out of date.
 func (m *mender) takeSmall(tx *store.Tx, item localItem, whole bool) error {
 	value := item.value
 	if item.kind == engine.KindErasure {
@@ -135,8 +135,8 @@ func (m *mender) takeSmall(tx *store.Tx, item localItem, whole bool) error {
 	return tx.PutLocal(item.kind, item.name, value)
 }
 
-// takeCompacted begins logs of which compaction has dropped entries where they go on:
-// what was dropped is in the records that the disk still has. A backup holds its own.
+// takeCompacted starts each compacted log at its first remaining entry. The dropped entries' effects are in the records
+// that the disk still has. A backup has its own records.
 func (m *mender) takeCompacted() error {
 	logs, err := m.disk.Compacted()
 	if err != nil || len(logs) == 0 || m.report.Backup > 0 {
@@ -156,9 +156,8 @@ func (m *mender) takeCompacted() error {
 	return m.fresh.InstallSnapshot(m.ctx, m.disk.Records(m.ctx), floor)
 }
 
-// takeAfter takes in, behind the logs, what was written down and not wholly applied,
-// which officers were told not to enter again. Of what came too late only that stays of
-// which the entry is there: where it is lost, that is told with its log.
+// takeAfter ingests, after the logs, the saves that were staged but not fully applied, which officers were told not to
+// enter again. An item about a late entry is kept only if the entry exists; a lost entry is reported with its log.
 func (m *mender) takeAfter() error {
 	m.staged = map[crdt.LogID]uint64{}
 	for _, item := range m.after {
@@ -180,11 +179,10 @@ func (m *mender) takeAfter() error {
 	return nil
 }
 
-// takeStaged takes in what was written down. What doesn't fit (entries before it are
-// lost) counts as lost with them.
+// takeStaged ingests a staged segment. If entries before it are lost, it counts as lost with them.
 func (m *mender) takeStaged(item localItem) error {
 	s, err := engine.StagedSegment(item.value, m.Self.Sign)
-	if err != nil { // of a good MAC, so a fault of the program's: no reason to mend nothing
+	if err != nil { // the MAC is valid, so this is a bug, and no reason to stop the repair
 		m.report.Lost = append(m.report.Lost, Span{Log: item.name})
 		return nil
 	}
@@ -202,7 +200,7 @@ func (m *mender) takeStaged(item localItem) error {
 	return nil
 }
 
-// OlderSays names a kind from Repaired.Older for people.
+// OlderSays returns a readable name for a kind in Repaired.Older.
 func OlderSays(kind string) node.Text {
 	return cmp.Or(olderWords[kind], node.Text{VI: "các thiết lập của máy này (" + kind + ")", EN: "this machine's settings (" + kind + ")"})
 }
@@ -219,12 +217,10 @@ var olderWords = map[string]node.Text{
 	},
 }
 
-// olderRecords stands in Repaired.Older for records of which compaction has dropped
-// entries: a copy that was lost can't be made anew of them.
+// olderRecords stands in Repaired.Older for records whose entries were compacted, and which therefore can't be rebuilt.
 const olderRecords = "records"
 
-// mendAttached takes attachments that are damaged or missing from where more is, and
-// tells of those that it hasn't found.
+// mendAttached copies damaged or missing attachments from the additional source, and reports those that it can't find.
 func (m *mender) mendAttached(o RepairOrder, isSet, isNode bool) (err error) {
 	wrong := map[string]bool{}
 	look := func(f func(Finding)) error {
@@ -286,7 +282,7 @@ func (m *mender) attachedOfNode(dir string, wants func(attach.Hash) bool) (err e
 			return nil
 		}
 		return copyAttachment(m.ctx, m.Attached, other.Attached, h)
-	}, func(attach.Finding) {}) // what the other lacks stays told of here
+	}, func(attach.Finding) {}) // what the other node lacks is still reported here
 }
 
 func copyAttachment(ctx context.Context, to, from *attach.Store, h attach.Hash) (err error) {

@@ -23,15 +23,15 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// RestoreOrder says which backup to restore, and how to open it.
+// RestoreOrder is a request to restore a backup, with the keys that open it.
 type RestoreOrder struct {
 	From   string         // directory of the set of backups
 	Number uint64         // of the backup; 0: the newest
 	Who    []age.Identity // opens the set
 	Secret keyring.Secret // of the new key file's first slot
 	Label  string         // of that slot
-	// Authority is the authority's public key, hexadecimal, that the node must be
-	// under; empty where nobody knows it from elsewhere.
+	// Authority is the hexadecimal public key of the authority that must have certified the node. It is empty if it
+	// isn't known from another source.
 	Authority string
 }
 
@@ -132,7 +132,7 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 	return false, err
 }
 
-// restoreStore fills the new store, and gives the files that lay beside the old one.
+// restoreStore fills the new store, and returns the backup's other files.
 func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options) (files nodeFiles, err error) {
 	s, err := store.OpenAs(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: opts.Busy}, m.StoreFormat)
 	if err != nil {
@@ -156,7 +156,7 @@ func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backu
 	if err = errors.Join(err, attached.end()); err != nil {
 		return nil, err
 	}
-	list, _, err := attachments(ctx, there) // one that is damaged makes it another list
+	list, _, err := attachments(ctx, there) // a damaged attachment makes the list differ
 	if err != nil {
 		return nil, err
 	}
@@ -178,8 +178,8 @@ func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backu
 	return files, err
 }
 
-// obeyLater takes the orders of erasure that later backups of the set hold: the
-// engine carries them out when it opens, before anything is shown.
+// obeyLater copies the erasure orders from the set's later backups. The engine carries them out when it opens, before
+// anything is shown.
 func obeyLater(ctx context.Context, s *store.Store, set *backup.Set, m *backup.Manifest) error {
 	numbers, err := set.Manifests()
 	if err != nil || numbers[len(numbers)-1] == m.Number {
@@ -204,9 +204,8 @@ func obeyLater(ctx context.Context, s *store.Store, set *backup.Set, m *backup.M
 	return nil
 }
 
-// sealOwn seals what the device had saved and not sealed when it was backed up:
-// under its new incarnation it never comes back to its old logs. What it sealed of
-// them later has the same beginning.
+// sealOwn seals the entries that were still unsealed at the time of the backup, because the device never returns to its
+// old logs under its new incarnation. Any seal that it made later covers the same prefix.
 func sealOwn(dir string, keys keyring.Keys, device crdt.Device, own home.Keys, opts Options) (err error) {
 	s, err := store.Open(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now})
 	if err != nil {

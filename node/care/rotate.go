@@ -22,22 +22,20 @@ import (
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
-// A change of the data key makes everything that lies under it anew in a directory
-// beside, and then puts that in its place:
+// A key rotation writes all encrypted data again in a sibling directory, and then moves that into place:
 //
 //	the key file holds both keys -> next/ is made -> next/whole is written
 //	-> each of next/ takes its place -> the key file holds the new key -> next/ goes
 //
-// next/whole decides, since it is sealed with the new key. Before it a crash leaves
-// the node as it was, and the next start gives the change up; after it the next
-// start finishes.
+// next/whole is the commit point, since it is encrypted with the new key. A crash before it leaves the node as it
+// was, and the next start abandons the rotation. After it, the next start finishes the rotation.
 const (
 	dirNext      = "next"
 	fileWhole    = "whole"
 	purposeWhole = "rotation: next is whole"
 )
 
-// underTheKey are the names in a node's directory whose content the data key opens.
+// underTheKey lists the files and directories of a node that the data key encrypts.
 var underTheKey = []string{home.DirStore, home.DirAttachments, home.DirRaft, home.FileSealKey, home.FilePeerKey, home.FileNoiseKey, home.FileNoiseBefore, home.FileHPKEKey, home.FileOfficeKey}
 
 // Rotate changes the data key of a node that isn't running. Its Secrets open the slots
@@ -61,7 +59,7 @@ func (n *Node) rotate(
 	ctx context.Context, begin func(...keyring.Secret) ([]int, error), started func(),
 ) (p keyring.Protection, err error) {
 	for _, lacks := range n.Self.Lacking {
-		return p, lacks // nobody could read it under the new key, whatever is wrong with it
+		return p, lacks // it would be unreadable under the new key, whatever is wrong with it
 	}
 	started()
 	if _, err := begin(n.Secrets...); err != nil {
@@ -72,13 +70,13 @@ func (n *Node) rotate(
 		return p, errors.Join(err, n.giveUp())
 	}
 	if err := n.writeWhole(next); err != nil {
-		return p, err // written or not: the next start looks
+		return p, err // the next start checks whether it was written
 	}
 	err = n.finishRotation()
 	return n.Ring.Protection(), err
 }
 
-// mayDrop refuses a change that would silently shut someone out.
+// mayDrop refuses a rotation that would remove key slots, unless drop allows that.
 func (n *Node) mayDrop(drop bool) error {
 	lacking, err := n.Ring.Lacking(n.Secrets...)
 	if err != nil || len(lacking) == 0 || drop {
@@ -97,7 +95,7 @@ func listed(numbers []int) string {
 	return strings.Join(words, ", ")
 }
 
-// SettleRotation takes up a change that was cut short.
+// SettleRotation finishes or abandons a key rotation that was interrupted.
 func (n *Node) SettleRotation() error {
 	_, next, rotating := n.Ring.Rotating()
 	_, err := os.Stat(filepath.Join(n.Dir, dirNext, fileWhole))
@@ -147,7 +145,7 @@ func (n *Node) removeNext() error {
 	return os.RemoveAll(filepath.Join(n.Dir, dirNext))
 }
 
-// makeNext makes everything anew under the new key.
+// makeNext writes a copy of all encrypted data under the new key.
 func (n *Node) makeNext(ctx context.Context, old, next keyring.Keys) error {
 	n.OnRotation("before next")
 	if err := n.removeNext(); err != nil {
@@ -208,9 +206,8 @@ func (n *Node) copyStore(ctx context.Context, old, next keyring.Keys) (err error
 	return to.CopyAll(ctx, from)
 }
 
-// wholeStore refuses what a copy would be silent about: its list of damage, and that
-// this device's logs had come further, stay behind with the old store's files. The
-// device would go on under its old incarnation and write a second history.
+// wholeStore refuses a store that is damaged or whose own logs have lost entries. A copy wouldn't carry that knowledge,
+// so the device would continue under its old incarnation and fork its logs.
 func wholeStore(s *store.Store) error {
 	r := s.Recovered()
 	if len(s.Damage()) == 0 && r.Commits == 0 && len(r.Behind) == 0 && !r.Unknown {
@@ -221,8 +218,8 @@ func wholeStore(s *store.Store) error {
 		"the store is damaged or lacks its latest data, so its data key wasn't changed; the old key stays. See `vungxa verify`, run `vungxa repair`, and change the key again")
 }
 
-// nothingAside refuses while stores that were put aside lie there (store.was-N): the
-// new key wouldn't open them, and whoever has the old one would still read them.
+// nothingAside refuses a rotation while stores that were set aside (store.was-N) exist. The new key wouldn't open them,
+// and anyone with the old key could still read them.
 func (n *Node) nothingAside() error {
 	aside, err := listing.Match(n.Dir, home.DirStore+".was-*")
 	if err != nil || len(aside) == 0 {
@@ -233,7 +230,7 @@ func (n *Node) nothingAside() error {
 		"the old stores %v are encrypted with the old data key: the new one wouldn't open them, and whoever has the old one could still read them; when you no longer need them, delete them and change the key again", aside)
 }
 
-// removeScratch takes away what unfinished work on the store left under the old key.
+// removeScratch removes the temporary stores that unfinished work has left under the old key.
 func (n *Node) removeScratch() error {
 	var errs []error
 	for _, suffix := range []string{".next", ".salvage"} {
@@ -242,7 +239,7 @@ func (n *Node) removeScratch() error {
 	return errors.Join(errs...)
 }
 
-// copyAttachments does nothing at a node that has none.
+// copyAttachments re-encrypts the attachments, if the node has any.
 func (n *Node) copyAttachments(ctx context.Context, old, next keyring.Keys) error {
 	at := filepath.Join(n.Dir, home.DirAttachments)
 	if _, err := os.Stat(at); errors.Is(err, fs.ErrNotExist) {
@@ -259,7 +256,7 @@ func (n *Node) copyAttachments(ctx context.Context, old, next keyring.Keys) erro
 	return to.CopyAll(ctx, from)
 }
 
-// finishRotation puts what is in next/ in its place. Each step may be repeated.
+// finishRotation moves the contents of next/ into place. Each step may be repeated.
 func (n *Node) finishRotation() error {
 	for _, name := range underTheKey {
 		n.OnRotation("placing " + name)

@@ -14,20 +14,20 @@ import (
 	"github.com/vungxa/vungxa/node/store/backup"
 )
 
-// Finding is something wrong in what a node has stored.
+// Finding describes one problem in a node's stored data, and what to do about it.
 type Finding struct {
 	Part  string    `json:"part"`  // "store", "records", "attachments", "certificates", "erasure", "backup"
-	Kind  string    `json:"kind"`  // of its part
-	Place string    `json:"place"` // kinds and numbers, nothing of a person's
+	Kind  string    `json:"kind"`  // the kind of problem within that part
+	Place string    `json:"place"` // only kinds and numbers, never personal data
 	What  node.Text `json:"what"`
 	Do    node.Text `json:"do"`
 }
 
-// Verified says how much was read, and how much of it is wrong.
+// Verified counts what a verification has read, and the problems that it found.
 type Verified struct {
 	Keys     uint64 `json:"keys"`
 	Entries  uint64 `json:"entries"`
-	Records  bool   `json:"records"`  // they were compared to the logs
+	Records  bool   `json:"records"`  // whether the records were compared with the logs
 	Attached int    `json:"attached"` // attachments read
 	Backups  int    `json:"backups"`
 	Findings int    `json:"findings"`
@@ -66,7 +66,7 @@ func (n *Node) Verify(ctx context.Context, tell func(Finding) error) (v Verified
 			return v, err
 		}
 		if err = verify(); node.CodeOf(err) == node.Damaged && v.Findings > 0 {
-			err = nil // by what was told already
+			err = nil // already reported
 			count(Finding{Part: "records", Kind: "unread", What: node.Text{
 				VI: "Chưa so được hết hồ sơ với nhật ký, vì kho có chỗ hỏng.", EN: "Not all records could be compared to the logs, because the store is damaged.",
 			}, Do: repairDo})
@@ -75,8 +75,7 @@ func (n *Node) Verify(ctx context.Context, tell func(Finding) error) (v Verified
 	return v, err
 }
 
-// verifyLists tells of lists that can't be shown because their index isn't made: what
-// is stored is well, and people see nothing of it.
+// verifyLists reports the lists whose index isn't built. Their data is sound, but users can't see it.
 func (n *Node) verifyLists(count func(Finding)) error {
 	views, err := n.Engine.Views()
 	for _, v := range views {
@@ -93,7 +92,7 @@ func (n *Node) verifyLists(count func(Finding)) error {
 	return err
 }
 
-// verifyErasures tells of orders to erase that something here doesn't obey yet.
+// verifyErasures reports the erasure orders that aren't fully carried out here yet.
 func (n *Node) verifyErasures(count func(Finding)) error {
 	all, err := n.Engine.Erasures()
 	if err != nil || len(all) == 0 {
@@ -140,7 +139,7 @@ var storeWords = map[store.DamageKind]node.Text{
 
 var repairDo = node.Text{VI: "Dừng nút rồi chạy `vungxa repair`.", EN: "Stop the node and run `vungxa repair`."}
 
-// ofStore tells of damage that the store found.
+// ofStore converts the store's damage into a Finding.
 func ofStore(x store.Damage) Finding {
 	f := Finding{Part: "store", Kind: string(x.Kind), Place: x.Place, What: storeWords[x.Kind], Do: repairDo}
 	if x.Kind == store.DamagedLog {
@@ -167,7 +166,7 @@ var recordsWords = map[engine.FindingKind]node.Text{
 	engine.Unreadable:     {VI: "Không còn như lúc ghi.", EN: "It is damaged."},
 }
 
-// OfRecords puts a finding of the engine into words for people.
+// OfRecords converts a finding of the engine into a Finding with readable text.
 func OfRecords(f engine.Finding) Finding {
 	return Finding{Part: "records", Kind: string(f.Kind), Place: f.Place, What: recordsWords[f.Kind], Do: f.Do}
 }
@@ -184,7 +183,7 @@ func Unopened(err error) *Finding {
 	}
 	f := &Finding{Part: "store", Kind: "unopened", What: node.Reason(err)}
 	if strings.Contains(f.What.EN, "vungxa re") {
-		return f // it says itself what to do
+		return f // it already says what to do
 	}
 	f.Do = node.Text{
 		VI: "Chạy `vungxa repair --from BẢN_SAO_LƯU`, hoặc khôi phục vào thư mục mới bằng `vungxa restore`.",
@@ -193,7 +192,7 @@ func Unopened(err error) *Finding {
 	return f
 }
 
-// VerifyBackups reads all of a set of backups.
+// VerifyBackups reads every backup in a set, and calls tell with each problem.
 func VerifyBackups(ctx context.Context, set *backup.Set, tell func(Finding) error) (v Verified, err error) {
 	var wrong []brokenBackup
 	v.Backups, err = set.CheckAll(ctx, func(p backup.Problem) {

@@ -25,17 +25,18 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Record is a record's line.
+// Record is one record in a dump.
 type Record struct {
-	Collection string                      `json:"collection"`
-	ID         string                      `json:"id"`
-	Scope      string                      `json:"scope"`
-	Exists     bool                        `json:"exists"`         // false: deleted
-	Fields     map[string][]Write          `json:"fields"`         // the newest claim first; several: nobody chose yet
-	Sets       map[string]map[string]Write `json:"sets,omitempty"` // by element
+	Collection string `json:"collection"`
+	ID         string `json:"id"`
+	Scope      string `json:"scope"`
+	Exists     bool   `json:"exists"` // false: deleted
+	// newest write first; several mean an unresolved conflict
+	Fields map[string][]Write          `json:"fields"`
+	Sets   map[string]map[string]Write `json:"sets,omitempty"` // by element
 }
 
-// Write is a write that stands.
+// Write is a field's value that no later write has replaced, with its author and time.
 type Write struct {
 	Value   any       `json:"value"`
 	At      time.Time `json:"at"` // as its device's clock claimed
@@ -45,7 +46,7 @@ type Write struct {
 	Erased  bool      `json:"erased,omitempty"`
 }
 
-// Entry is an entry's line.
+// Entry is one log entry in a dump.
 type Entry struct {
 	Log     string    `json:"log"`
 	Seq     uint64    `json:"seq"`
@@ -137,7 +138,7 @@ func at(s crdt.Stamp) time.Time { return time.UnixMilli(s.Millis()).UTC() }
 
 func place(p crdt.Pos) string { return fmt.Sprintf("%v/%d", p.Log, p.Seq) }
 
-// fieldOf is a field's name, and the field where the pack knows it.
+// fieldOf returns a field's name, and its definition if the pack has one.
 func fieldOf(pack *schema.Pack, collection string, id uint32) (string, *schema.Field) {
 	switch id {
 	case crdt.FieldExistence:
@@ -153,8 +154,7 @@ func fieldOf(pack *schema.Pack, collection string, id uint32) (string, *schema.F
 	return strconv.FormatUint(uint64(id), 10), nil
 }
 
-// value is a value as JSON has it: in the field's form, or else whatever the CBOR
-// says, bytes as hexadecimal.
+// value converts a stored value for JSON: by its field's type, or else as generic CBOR with bytes in hexadecimal.
 func value(b []byte, f *schema.Field) any {
 	if len(b) == 0 {
 		return nil
@@ -207,7 +207,7 @@ func Entries(ctx context.Context, s *store.Store, pack *schema.Pack, tell func(E
 	})
 }
 
-// Raw calls tell with an entry, given as it is carried.
+// Raw decodes an entry from its wire format, and calls tell with it.
 func Raw(pack *schema.Pack, raw []byte, tell func(Entry) error, skip func(error)) error {
 	e, err := wire.DecodeEntry(raw)
 	if err != nil {
@@ -243,7 +243,7 @@ func op(pack *schema.Pack, o *crdt.Op) Op {
 	return out
 }
 
-// Lines writes each value as a line of JSON.
+// Lines returns a function that writes each value to w as a line of JSON.
 func Lines[T any](w io.Writer) func(T) error {
 	e := json.NewEncoder(w)
 	e.SetEscapeHTML(false)

@@ -20,40 +20,40 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Config is what a Keeper works with.
+// Config configures a Keeper.
 type Config struct {
 	Own    crdt.Device
 	Store  *store.Store
-	Sign   func(message []byte) []byte // by this device's seal key
+	Sign   func(message []byte) []byte // signs with this device's seal key
 	Claims func(crdt.Device) (identity.Claims, bool)
 	Now    func() time.Time
-	Boot   string // tells one start of the machine from another; "": unknown
+	Boot   string // identifies this boot of the machine; "" if unknown
 	Log    *slog.Logger
 }
 
-// Keeper keeps beats. It is safe for concurrent use.
+// Keeper stores and exchanges heartbeats. It is safe for concurrent use.
 type Keeper struct {
 	cfg   Config
-	hub   bool // this machine is the province's
+	hub   bool // this machine is a province's hub
 	began time.Time
 
 	mu       sync.Mutex // guards what follows
 	self     self
 	started  bool                                   // this start is counted in self
 	machines map[crdt.Device]*fleet.Machine         // others, and on a hub this one too
-	dirty    map[crdt.Device]bool                   // whose Machine isn't as it is stored
+	dirty    map[crdt.Device]bool                   // machines with unstored changes
 	touched  map[crdt.Device]bool                   // whose time of contact waits for the next Flush
-	digests  map[crdt.Device]string                 // of what members share of each, until that changes
-	known    map[crdt.Device]map[crdt.Device]uint64 // by peer, the newest beats that it has of machines
-	hubs     int                                    // sessions with one
-	said     chan struct{}                          // closed when a hub knows the newest of this machine
-	together bool                                   // what is to be written waits in waiting
+	digests  map[crdt.Device]string                 // cached digests of what members share about each machine
+	known    map[crdt.Device]map[crdt.Device]uint64 // the newest heartbeat that each peer has of each machine
+	hubs     int                                    // the number of open sessions with a hub
+	said     chan struct{}                          // closed when a hub has this machine's newest heartbeat
+	together bool                                   // writes are collected in waiting
 	waiting  []func(*store.Tx) error
 }
 
-// self is what this machine keeps of itself.
+// self is the stored state of this machine's own heartbeats.
 type self struct {
-	Number   uint64     `json:"number"` // of the newest beat
+	Number   uint64     `json:"number"` // of the newest heartbeat
 	Last     fleet.Beat `json:"last"`
 	Starts   uint64     `json:"starts"`
 	Cuts     uint64     `json:"cuts"`
@@ -62,8 +62,8 @@ type self struct {
 	Boot     string     `json:"boot"`
 }
 
-// Kinds of local items: what is kept of machines, by device; the beats of one, by the first
-// number of each run; and this machine's own.
+// Kinds of local items: each machine's record, by device; a machine's heartbeats, by the first number of each run; and
+// this machine's own heartbeats.
 const (
 	kindMachine = "machine"
 	kindOwn     = "beat"
@@ -71,7 +71,7 @@ const (
 	nameSelf    = "self"
 )
 
-// Open reads what is kept.
+// Open loads the stored heartbeats, and returns their Keeper.
 func Open(cfg Config) (*Keeper, error) {
 	own, _ := cfg.Claims(cfg.Own)
 	k := &Keeper{
@@ -102,8 +102,7 @@ func Open(cfg Config) (*Keeper, error) {
 	return k, err
 }
 
-// start counts this start, and how the last run ended. A program that was killed on a machine
-// that went on running is no power cut.
+// start counts this start, and how the previous run ended. If only the program was killed, that is no power cut.
 func (k *Keeper) start() {
 	if k.started {
 		return
@@ -125,15 +124,14 @@ func (k *Keeper) start() {
 
 func minutes(t time.Time) uint64 { return uint64(max(0, t.Unix()/60)) }
 
-// Every is how often a machine looks at itself, and how long it says nothing while nothing has
-// changed.
+// A machine measures its state at the interval Every, and sends an unchanged heartbeat again after Repeat.
 const (
 	Every  = time.Hour
 	Repeat = 24 * time.Hour
 )
 
-// Due is how long it is until the next look: a machine that is started over and over doesn't
-// speak each time.
+// Due returns the time until the next measurement, so that a machine that keeps restarting doesn't send a heartbeat
+// each time.
 func (k *Keeper) Due() time.Duration {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -144,7 +142,7 @@ func (k *Keeper) Due() time.Duration {
 	return max(0, Every-since)
 }
 
-// Beat takes what was measured. It says whether that is to be told.
+// Beat records a measurement of this machine, and reports whether it is to be sent as a new heartbeat.
 func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -210,7 +208,7 @@ func putJSON(kind, name string, value any) write {
 	}
 }
 
-// Together writes all that f has this Keeper take at once: a long past has thousands of words.
+// Together batches all writes that f causes, since a simulated history has thousands of messages.
 func (k *Keeper) Together(f func() error) error {
 	k.mu.Lock()
 	k.together = true
@@ -223,7 +221,7 @@ func (k *Keeper) Together(f func() error) error {
 	return errors.Join(err, k.store(all...))
 }
 
-// kept is a run as it lies in the store.
+// kept is the stored form of a run of heartbeats.
 type kept struct {
 	_        struct{} `cbor:",toarray"`
 	GotMin   uint64
@@ -234,7 +232,7 @@ type kept struct {
 
 const maxKept = 2 * fleet.MaxWord
 
-// take takes a verified run in, durably. It says whether any of it was new. The caller holds mu.
+// take durably stores a verified run, and reports whether any of it was new. The caller holds mu.
 func (k *Keeper) take(r *fleet.Run, direct bool) (fresh bool, err error) {
 	m := k.machine(r.Device)
 	next, news := m.Take(r, k.cfg.Now(), direct)
@@ -264,10 +262,10 @@ func (k *Keeper) changed(d crdt.Device) {
 	delete(k.digests, d)
 }
 
-// oldestKept is the minute before which beats are forgotten.
+// oldestKept returns the minute before which heartbeats are deleted.
 func (k *Keeper) oldestKept() uint64 { return minutes(k.cfg.Now().AddDate(0, 0, -fleet.KeepDays)) }
 
-// Touch notes that machines are in touch with the province.
+// Touch records a contact with machines. It does nothing except on a hub.
 func (k *Keeper) Touch(devices ...crdt.Device) {
 	if !k.hub {
 		return
@@ -294,7 +292,7 @@ func (k *Keeper) Flush() error {
 	return k.store()
 }
 
-// Tend writes what has changed since, and forgets what is older than fleet.KeepDays days.
+// Tend writes pending changes, and deletes heartbeats older than fleet.KeepDays days.
 func (k *Keeper) Tend() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -331,7 +329,7 @@ func (k *Keeper) Tend() error {
 	return k.store(deletions...)
 }
 
-// Machines are all that are known, by device.
+// Machines returns the records of all known machines, by device.
 func (k *Keeper) Machines() map[crdt.Device]fleet.Machine {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -345,7 +343,7 @@ func (k *Keeper) Machines() map[crdt.Device]fleet.Machine {
 	return out
 }
 
-// Beats are those that are held of a machine, in order. Of a beat that came twice it returns the first copy.
+// Beats returns a machine's stored heartbeats in order. Of a heartbeat that arrived twice it returns the first copy.
 func (k *Keeper) Beats(d crdt.Device) (all []fleet.Heard, err error) {
 	runs, err := k.storedRuns(d)
 	oldest := k.oldestKept()

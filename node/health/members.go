@@ -264,8 +264,8 @@ func (k *Keeper) isMember(d crdt.Device) bool {
 	return c.Role == identity.RoleHub
 }
 
-// shared is what members have in common of a machine. Of a member that is only when it ran: each numbers
-// its own heartbeats, and begins again when it is wiped. The caller holds mu.
+// shared returns the part of a machine's record that members have in common. For a member, that is only when it ran,
+// because each numbers its own heartbeats and starts again when it is wiped. The caller holds mu.
 func (k *Keeper) shared(d crdt.Device) fleet.Machine {
 	m := cmp.Or(k.machines[d], &fleet.Machine{})
 	if k.isMember(d) {

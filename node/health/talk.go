@@ -12,13 +12,13 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// talk is one session's. Its fields are guarded by the Keeper's mu.
+// talk exchanges heartbeats in one sync session. Its fields are guarded by the Keeper's mu.
 type talk struct {
 	k       *Keeper
 	peer    crdt.Device
 	hub     bool
-	answers [][]byte               // to be said
-	told    map[crdt.Device]uint64 // the newest beats that were said
+	answers [][]byte               // replies to send
+	told    map[crdt.Device]uint64 // the newest heartbeat sent, by machine
 	wanted  []fleet.Held           // gaps that the peer wants to have filled
 }
 
@@ -34,8 +34,8 @@ func (k *Keeper) Talk(peer crdt.Device) replica.Talk {
 	return t
 }
 
-// Close implements replica.Talk. What was said counts as heard, since an answer would cost a
-// datagram of its own: what was lost all the same shows as a gap below the next beat.
+// Close implements replica.Talk. Sent heartbeats count as received, since an acknowledgement would cost its own
+// datagram. A lost one shows as a gap before the next heartbeat.
 func (t *talk) Close(met bool) {
 	k := t.k
 	k.mu.Lock()
@@ -83,7 +83,7 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 		t.wanted = t.wanted[1:]
 		return k.fill(gap)
 	}
-	for d, m := range k.machines { // of colleagues
+	for d, m := range k.machines { // relay those of the office's other machines
 		if to := m.Held.To(); d != t.peer && to > max(k.known[t.peer][d], t.told[d]) {
 			t.told[d] = to
 			return k.carried(d, to, to)
@@ -92,7 +92,7 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 	return nil, nil
 }
 
-// newest is this machine's last beat, for a peer. The caller holds mu.
+// newest returns the message with this machine's latest heartbeat. The caller holds mu.
 func (k *Keeper) newest() ([]byte, error) {
 	now := minutes(k.cfg.Now())
 	r, err := fleet.Sign(k.cfg.Own, k.self.Number, now-min(now, k.self.Last.AtMin), []fleet.Beat{k.self.Last}, k.cfg.Sign)
@@ -102,7 +102,7 @@ func (k *Keeper) newest() ([]byte, error) {
 	return r.Word(k.cfg.Own)
 }
 
-// fill gives as much of a gap as a word has room for. The caller holds mu.
+// fill returns a message with as many of a gap's heartbeats as fit. The caller holds mu.
 func (k *Keeper) fill(gap fleet.Held) ([]byte, error) {
 	if gap.Device != k.cfg.Own {
 		return k.carried(gap.Device, gap.First, gap.Last)
@@ -118,7 +118,7 @@ func (k *Keeper) fill(gap fleet.Held) ([]byte, error) {
 			var beat fleet.Beat
 			if b == nil || json.Unmarshal(b, &beat) != nil {
 				if first != 0 {
-					return nil // they have to be in a row
+					return nil // they must be consecutive
 				}
 				continue
 			}
@@ -144,11 +144,10 @@ func (k *Keeper) fill(gap fleet.Held) ([]byte, error) {
 	return r.Word(k.cfg.Own)
 }
 
-// mostLooked is more beats than a machine keeps.
+// mostLooked exceeds the number of heartbeats that a machine keeps.
 const mostLooked = fleet.KeepDays * 24
 
-// carried gives the first run of another machine that has something of a span; nil: none is
-// here. The caller holds mu.
+// carried returns the first stored run of another machine that overlaps a range, or nil. The caller holds mu.
 func (k *Keeper) carried(d crdt.Device, first, last uint64) (word []byte, err error) {
 	runs, err := k.storedRuns(d)
 	if err != nil {
@@ -182,9 +181,9 @@ func (t *talk) Heard(word []byte) error {
 	return err
 }
 
-// read takes what a peer said. It gives what to answer, and a gap that it wants to have filled;
-// zero values: nothing. What can't be read or believed is passed over: no line ends for it.
-// Only a word that came live, not on a stick, shows how the sender's clock goes. The caller holds mu.
+// read processes a peer's message. It returns the reply, and a gap that the peer wants filled; either may be zero. A
+// message that can't be parsed or verified is ignored, and doesn't end the connection. Only a live message, not one
+// from a USB drive, shows the sender's clock. The caller holds mu.
 func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet.Held, err error) {
 	said, err := fleet.Read(word, by, k.cfg.Own)
 	if err != nil {
@@ -199,15 +198,15 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 			return answer, gap, nil
 		}
 		if m := k.machine(w.Device); !k.hub && len(m.Held) == 0 && w.From > 1 {
-			m.Held, _ = m.Held.Add(1, w.From-1) // who carries begins with what comes first
+			m.Held, _ = m.Held.Add(1, w.From-1) // a relay starts with the first run that it gets
 		}
 		if m := k.machine(w.Device); k.hub && w.To() > m.Last.Number {
-			m.Touch(k.cfg.Now()) // news of a machine is a contact, whoever brings it
+			m.Touch(k.cfg.Now()) // a heartbeat counts as a contact, even if relayed
 			k.changed(w.Device)
 		}
 		fresh, err := k.take(w, live && w.Device == by)
 		if answer = k.holds(w.Device); fresh && answer.First == 0 && w.Beats[len(w.Beats)-1].Bye == 0 {
-			answer = fleet.Held{} // all is well, and nobody waits for it
+			answer = fleet.Held{} // nothing is missing, and no reply is awaited
 		}
 		return answer, gap, err
 	case *fleet.Held:
@@ -224,7 +223,7 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 	return answer, gap, nil
 }
 
-// holds is what this machine says that it holds of another.
+// holds returns the message that says which of a machine's heartbeats are stored here.
 func (k *Keeper) holds(d crdt.Device) fleet.Held {
 	spans := k.machine(d).Held
 	first, last := spans.Gap()
@@ -236,7 +235,7 @@ func (k *Keeper) heldBy(peer crdt.Device, h *fleet.Held) {
 	if h.Device != k.cfg.Own {
 		return
 	}
-	if h.To > k.self.Number { // this store was restored: what it says next is news again
+	if h.To > k.self.Number { // this store was restored, so its next heartbeat must count as new
 		k.self.Number, k.self.Last = h.To, fleet.Beat{}
 	}
 	if c, _ := k.cfg.Claims(peer); c.Role == identity.RoleHub && h.To == k.self.Number {
@@ -245,8 +244,7 @@ func (k *Keeper) heldBy(peer crdt.Device, h *fleet.Held) {
 	}
 }
 
-// Said gives a channel that is closed when a hub says that it has the newest beat; nil: none is
-// connected.
+// Said returns a channel that is closed when a hub confirms the newest heartbeat, or nil if no hub is connected.
 func (k *Keeper) Said() <-chan struct{} {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -315,5 +313,5 @@ func (k *Keeper) Read(by crdt.Device, word []byte) error {
 	return err
 }
 
-// Farewell is how long a machine that stops waits for a hub to have its last word.
+// Farewell is how long a stopping machine waits for a hub to confirm its last heartbeat.
 const Farewell = time.Second

@@ -23,7 +23,7 @@ const (
 	maxText  = 160
 )
 
-// LogLine is something that happened once or many times.
+// LogLine is a redacted log message, which may stand for many repeats.
 type LogLine struct {
 	AtMS  int64  `json:"at_ms" doc:"When it last happened, by that machine's clock."`
 	Level string `json:"level"`
