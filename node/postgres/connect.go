@@ -27,7 +27,7 @@ type Target struct {
 
 var schemaForm = regexp.MustCompile(`^[a-z_][a-z0-9_]{0,62}$`)
 
-// ReadTarget reads a connection string from a file. No error repeats it: it has a password.
+// ReadTarget reads a connection string from a file. Its errors never quote the string, which contains a password.
 func ReadTarget(file, schema string) (*Target, error) {
 	if !schemaForm.MatchString(schema) {
 		return nil, node.Errorf(node.Invalid, "Tên schema gồm chữ thường không dấu, chữ số và gạch dưới.", "a schema's name has lower case letters, digits and underscores")
@@ -88,7 +88,7 @@ func (t *Target) connect(ctx context.Context) (*database, error) {
 	return &database{t, conn}, nil
 }
 
-// unreached is Unavailable where trying again may help.
+// unreached converts a connection error. The code is node.Unavailable if retrying may help.
 func (t *Target) unreached(err error) error {
 	if bad, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
 		return node.Errorf(node.Forbidden, "Chứng thư của %s không được tin: %w. Hãy xem lại tên máy chủ và sslrootcert.",
@@ -97,7 +97,7 @@ func (t *Target) unreached(err error) error {
 	return t.failed(err)
 }
 
-// failed words an error. It leaves out what the server says about values, which may quote them.
+// failed converts a database error. It omits the server's details about values, which may quote them.
 func (t *Target) failed(err error) error {
 	said, ok := errors.AsType[*pgconn.PgError](err)
 	if !ok {
@@ -132,7 +132,7 @@ const keepalivesSQL = `SELECT set_config(name, wanted, false) FROM pg_catalog.pg
 	('tcp_keepalives_idle', '20'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3'),
 	('tcp_user_timeout', '50000')) AS w (name, wanted) USING (name) WHERE source <> 'client'`
 
-// enter refuses a role that can do more harm than its work needs, and a second export.
+// enter refuses a role with more privileges than the export needs, and a second concurrent export.
 func (db *database) enter(ctx context.Context) error {
 	rows, err := db.query(ctx, "SELECT 1 FROM pg_catalog.pg_roles WHERE rolname = session_user AND (rolsuper OR rolcreaterole)")
 	if err != nil {
@@ -181,5 +181,5 @@ func (db *database) exec(ctx context.Context, statements ...string) error {
 
 func quoted(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
 
-// table is a table's whole name.
+// table returns a table's quoted, schema-qualified name.
 func (db *database) table(name string) string { return quoted(db.schema) + "." + quoted(name) }

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Export is the work of one command.
+// Export copies a node's records to a database, for one run of the command.
 type Export struct {
 	Target  *Target
 	Ask     func(context.Context, Order) (Page, error)
@@ -20,7 +20,7 @@ type Export struct {
 	InStep func(Done)
 }
 
-// Done counts what was committed since it was last told.
+// Done counts the rows that were committed since the last call of InStep.
 type Done struct {
 	Loaded   int    `json:"loaded"`  // rows that came by COPY
 	Written  int    `json:"written"` // rows upserted
@@ -123,8 +123,8 @@ func (s *session) readState(ctx context.Context) error {
 	return s.requireAllRows(ctx, s.held.tables)
 }
 
-// commit ends a transaction with the position of its last page. Where locks of sessions don't
-// hold, as behind a pool, a second export is noticed here.
+// commit stores the position of the transaction's last page, and commits. It also detects a second export where session
+// locks don't work, as behind a connection pool.
 func (s *session) commit(ctx context.Context, page Page, inStep bool) error {
 	tables, err := json.Marshal(page.Tables)
 	if err != nil {
@@ -160,7 +160,7 @@ func (s *session) apply(ctx context.Context, page Page) error {
 	return s.commit(ctx, page, !page.More)
 }
 
-// of gives a table's rows, and the ids of those that are gone.
+// of returns the page's rows for a table, and the IDs of its deleted rows.
 func (p Page) of(t Table) (rows []Row, gone []string) {
 	for _, r := range p.Rows {
 		if r.Table == t.Name && r.gone() {
@@ -198,7 +198,7 @@ func (s *session) upsert(ctx context.Context, t Table, rows []Row) error {
 	return nil
 }
 
-// insert is the statement that upserts rows from somewhere. A row that stays as it is isn't written.
+// insert returns the statement that upserts the rows of from. Unchanged rows aren't written.
 func (db *database) insert(t Table, from string) string {
 	set := Table{Columns: t.Columns[1:]}.each(func(_ int, c Column) string { return quoted(c.Name) + " = excluded." + quoted(c.Name) })
 	return fmt.Sprintf("INSERT INTO %s AS _t (%s) %s ON CONFLICT (id) DO UPDATE SET %s WHERE (%s) IS DISTINCT FROM (%s)",

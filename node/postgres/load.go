@@ -10,11 +10,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// fresh is the name under which a table is filled. No collection's begins with _.
+// fresh returns the temporary name under which a table is filled. No collection's name begins with _.
 func fresh(t Table) string { return "_new_" + t.Name }
 
-// load copies all records into new tables, and then has the old ones give way or follow. It is
-// one transaction: readers see the old rows until its end, and a crash leaves nothing.
+// load copies all records into new tables, which then replace the old ones or are merged into them. It is one
+// transaction: readers see the old rows until its end, and a crash leaves nothing.
 func (s *session) load(ctx context.Context, page Page) error {
 	statements := []string{"BEGIN"}
 	for _, t := range page.Tables {
@@ -183,7 +183,7 @@ func (db *database) rename(t Table) string {
 	return "ALTER TABLE " + db.table(fresh(t)) + " RENAME TO " + quoted(t.Name)
 }
 
-// swap replaces a table that isn't restricted. Who could read the old one can read the new one.
+// swap replaces a table that isn't restricted. Roles that could read the old one can read the new one.
 func (db *database) swap(ctx context.Context, t Table) error {
 	readers, err := db.readers(ctx, t.Name)
 	if err != nil {
@@ -196,8 +196,8 @@ func (db *database) swap(ctx context.Context, t Table) error {
 	return db.exec(ctx, statements...)
 }
 
-// merge has a table follow the new one, so that what others have built on it stays: views,
-// indexes, rights, policies, its distribution over machines.
+// merge returns the statements that update a table in place from the new one, so that what others have built on it
+// stays: views, indexes, privileges, policies and its distribution over machines.
 func (db *database) merge(old, t Table) (statements []string) {
 	table, from := db.table(t.Name), db.table(fresh(t))
 	for _, c := range old.Columns {

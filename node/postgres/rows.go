@@ -16,11 +16,11 @@ import (
 	"github.com/vungxa/vungxa/node/views/changes"
 )
 
-// Order asks a node for a page.
+// Order is a request to a node for the next page of changes.
 type Order struct {
 	Since    string `json:"since"`
-	Wait     bool   `json:"wait"`     // until something has happened, or for a while
-	Database string `json:"database"` // where it goes, for the log of administration
+	Wait     bool   `json:"wait"`     // long poll: wait for a change or a timeout
+	Database string `json:"database"` // the destination, for the audit log
 }
 
 // Page is a page of changes, as rows.
@@ -33,19 +33,19 @@ type Page struct {
 	More     bool    `json:"more"`
 }
 
-// Table is that of a collection. Its first column is the id.
+// Table describes the database table for a collection. Its first column is the ID.
 type Table struct {
 	Name    string   `json:"name"`
 	Columns []Column `json:"columns"`
 }
 
-// Column has a type of SQL.
+// Column is a table's column with its SQL type.
 type Column struct {
 	Name string `json:"name"`
 	Type string `json:"type"`
 }
 
-// Row has a value for each column, as PostgreSQL reads it, or only the id of a row that is gone.
+// Row has a value for each column in PostgreSQL's text form, or only the ID if the row is deleted.
 type Row struct {
 	Table  string    `json:"table"`
 	Values []*string `json:"values"`
@@ -59,7 +59,7 @@ var sqlTypes = map[schema.Type]string{
 	schema.Decimal: "numeric", schema.Money: "bigint",
 }
 
-// Records are what pages are made of.
+// Records produces pages of rows from a node's records.
 type Records struct {
 	Source  string
 	Pack    *schema.Pack
@@ -69,10 +69,10 @@ type Records struct {
 
 const (
 	pageRows = 2000
-	patience = time.Minute // of an order that waits; then the connection is tried
+	patience = time.Minute // the longest wait of a long poll; then the connection is tested
 )
 
-// Page answers an order, with the marked columns and no others.
+// Page returns the next page of changes, with only the columns that the pack marks for export.
 func (r Records) Page(ctx context.Context, o Order) (Page, error) {
 	out, q, marked := Page{Source: r.Source}, changes.Query{Since: o.Since, Limit: pageRows, Stop: r.Stop}, map[string][]schema.Column{}
 	for _, c := range r.Pack.Collections {
@@ -117,8 +117,8 @@ func rowOf(c changes.Change, marked []schema.Column) Row {
 
 var inArray = strings.NewReplacer(`\`, `\\`, `"`, `\"`)
 
-// literal is a value in PostgreSQL's text form. One that the database would refuse would hold
-// up all others: a year that it doesn't have is NULL, and a character that it can't keep is U+FFFD.
+// literal returns a value in PostgreSQL's text form. A value that the database refused would block all others, so an
+// unsupported year becomes NULL and an unsupported character U+FFFD.
 func literal(t schema.Type, value any) *string {
 	text := ""
 	switch v := value.(type) {

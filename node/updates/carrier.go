@@ -11,15 +11,15 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Carrier says which parts may travel between this node and its peers. It doesn't ask who signed a
-// manifest: the machine that runs a program does.
+// Carrier decides which parts of releases are transferred between this node and its peers. It doesn't verify a
+// manifest's signature; the machine that runs the program does.
 type Carrier struct {
 	Records Records
 	Shelf   *update.Shelf
 	Device  string
 	Relays  bool   // it also fetches what the office's other machines need
-	Metered bool   // ... but no whole file, unless the province is in a hurry
-	Arrived func() // a part is whole
+	Metered bool   // but no whole file, unless the province's offer is urgent
+	Arrived func() // called when a part is complete
 
 	mu       sync.Mutex // guards what follows
 	revision [2]uint64  // of the records from which they were read
@@ -90,17 +90,17 @@ func (c *Carrier) needs(offers []offer, offered map[update.Hash]offeredPart) (ne
 	return needed, err
 }
 
-// Part finds one that an offer names, and the scopes of the communes that were offered it.
-// Records that can't be read name none: attachments go on travelling.
+// Part returns the offered part with a hash, and the scopes of the communes that were offered it. Unreadable records
+// are treated as naming no parts, so that attachments still sync.
 func (c *Carrier) Part(hash [32]byte) (update.Part, []crdt.Scope) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	_ = c.read() // the machine tells of it
+	_ = c.read() // the Machine reports the error
 	p := c.offered[hash]
 	return p.Part, p.scopes
 }
 
-// Needed are the parts for which a machine waits that this one fetches for.
+// Needed returns the parts that this machine, or one that it fetches for, is waiting for.
 func (c *Carrier) Needed() ([]update.Part, error) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
@@ -108,7 +108,7 @@ func (c *Carrier) Needed() ([]update.Part, error) {
 	return c.needed, err
 }
 
-// Lacks gives one of those that isn't here yet, other than except; nil: there is none.
+// Lacks returns a needed part that isn't here yet and isn't in except, or nil if there is none.
 func (c *Carrier) Lacks(except map[[32]byte]bool) (*reconcile.Content, error) {
 	needed, err := c.Needed()
 	if err != nil {
@@ -133,7 +133,8 @@ func firstLacked(shelf *update.Shelf, needed []update.Part, except map[[32]byte]
 	return nil, nil
 }
 
-// Append keeps a piece, or gives a *reconcile.Refusal; another error is the disk's.
+// Append stores a piece of a part. It returns a *reconcile.Refusal for an invalid piece; other errors come from the
+// disk.
 func (c *Carrier) Append(p update.Part, offset, total uint64, b []byte) error {
 	if total != uint64(p.Size) || offset > total {
 		return reconcile.Refuse(reconcile.Malformed, "part %v of %d bytes", p.Hash, total)
@@ -150,11 +151,11 @@ func (c *Carrier) Append(p update.Part, offset, total uint64, b []byte) error {
 	return err
 }
 
-// manifestField is the number of BanKe.
+// manifestField is the field number of BanKe, an offer's manifest.
 const manifestField = 2
 
-// Enclosed are the deltas of the offers in an entry. They go on the same stick, which saves the
-// courier a journey there and back.
+// Enclosed returns the hashes of the deltas that the offers in an entry name. They go on the same USB drive, which
+// saves the courier a round trip.
 func Enclosed(entry *crdt.Entry) (hashes [][32]byte) {
 	for _, op := range entry.Ops {
 		var signed string

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Papers calls f with the small files of a province's shelf: its grant and its manifests.
+// Papers calls f with each metadata file on a province's shelf of releases: the grant and the manifests.
 func Papers(shelf *update.Shelf, f func(name string, b []byte) error) error {
 	names, err := shelf.Names()
 	for _, name := range names {
@@ -27,14 +27,14 @@ func Papers(shelf *update.Shelf, f func(name string, b []byte) error) error {
 	return err
 }
 
-// Kept are the parts of all releases on a member's shelf. Members fetch them from each other, offered
-// or not, so that an office finds them wherever it calls.
+// Kept lists the parts of all releases on a member's shelf. Members fetch them from each other, offered or not, so that
+// an office finds them at any member.
 type Kept struct {
 	mu    sync.Mutex // guards parts
 	parts []update.Part
 }
 
-// Read reads the manifests anew, and gives the parts.
+// Read reloads the manifests, and returns their parts.
 func (k *Kept) Read(shelf *update.Shelf) (parts []update.Part, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -50,7 +50,7 @@ func (k *Kept) all() []update.Part {
 	return k.parts
 }
 
-// Part finds one.
+// Part returns the part with a hash.
 func (k *Kept) Part(hash [32]byte) (update.Part, bool) {
 	all := k.all()
 	if i := slices.IndexFunc(all, func(p update.Part) bool { return p.Hash == hash }); i >= 0 {
@@ -59,7 +59,7 @@ func (k *Kept) Part(hash [32]byte) (update.Part, bool) {
 	return update.Part{}, false
 }
 
-// Lacks is as that of a Carrier.
+// Lacks returns a part that isn't on the shelf yet and isn't in except, or nil if there is none.
 func (k *Kept) Lacks(shelf *update.Shelf, except map[[32]byte]bool) (*reconcile.Content, error) {
 	all := k.all()
 	if len(all) == 0 {

@@ -13,19 +13,19 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// A release key lies in a folder of its own, sealed as a province's key is.
+// A release key is stored in its own folder, encrypted in the same way as a province's key.
 const (
 	keyFile    = "release-key.sealed"
 	keyPurpose = "release key"
 )
 
-// HasKey says whether a folder has a release key.
+// HasKey reports whether a folder has a release key.
 func HasKey(folder string) bool {
 	_, err := os.Stat(filepath.Join(folder, keyFile))
 	return err == nil
 }
 
-// NewKey draws a release key, and seals it by a passphrase in a folder that has none.
+// NewKey generates a release key, and stores it encrypted with a passphrase in a folder that has none.
 func NewKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
 	secret, err := keyring.PasswordSecret(passphrase)
 	if err != nil {
@@ -46,7 +46,7 @@ func NewKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, erro
 	return key, durable.WriteFile(filepath.Join(folder, keyFile), b)
 }
 
-// OpenKey opens what NewKey has sealed.
+// OpenKey decrypts the release key that NewKey has stored.
 func OpenKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
 	b, err := os.ReadFile(filepath.Join(folder, keyFile))
 	if err != nil {

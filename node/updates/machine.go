@@ -19,46 +19,47 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// Machine follows its province's offers: it fetches, stages, gives way, and reports.
+// Machine updates this machine to the versions that its province offers. It fetches and stages a release, restarts into
+// it, and reports the outcome.
 type Machine struct {
 	Records Records
 	Save    func(context.Context, engine.Save) ([]crdt.RecordID, error)
 	Carrier *Carrier
 	Node    Node
 	Now     func() time.Time
-	Wake    func()       // has Step called soon
+	Wake    func()       // schedules a call of Step
 	Log     *slog.Logger // may be nil
 
 	Self    Report // its device, name, system and memory
-	Dir     string // the node's, which reports leave out
+	Dir     string // the data directory, which is removed from reports
 	Version string
 	File    string       // the running program or image
 	Format  uint32       // of the store
-	Slots   update.Slots // nil but where it boots whole images
+	Slots   update.Slots // nil unless the machine boots whole images
 	Fixed   bool         // nothing would start another program, as in the demo
 
 	mu    sync.Mutex // held during a step
 	hash  update.Hash
-	asked time.Time // when an administrator last said "now"
+	asked time.Time // when an administrator last asked to update now
 }
 
-// Node is what a Machine asks of the program around it.
+// Node is what a Machine needs from the running node.
 type Node interface {
-	// ProvinceKeys may say whose releases it takes.
+	// ProvinceKeys returns the keys that may sign the grant of trusted release keys.
 	ProvinceKeys() []ed25519.PublicKey
-	// Working says whether people are at work, or about to be.
+	// Working reports whether people are at work, or about to be.
 	Working() (bool, error)
-	// Reopens says whether the store would open again with what the program was given.
+	// Reopens reports whether the store would open after a restart with the secrets that the program was given.
 	Reopens() bool
-	// Connected says whether a peer has spoken over a line that still holds.
+	// Connected reports whether a peer has answered on a connection that is still open.
 	Connected() bool
 	// Greet is update.Shelf.Greet.
 	Greet(context.Context, *update.Program) error
-	// Again ends the program, so that the launcher starts the one that the shelf names.
+	// Again exits the program, so that the launcher starts the one that the shelf names.
 	Again()
 }
 
-// What may be the line's or the power's fault is tried so often, with a pause.
+// A failure that the connection or a power cut may have caused is tried up to mostTries times, with a pause.
 const (
 	mostTries = 3
 	pause     = time.Hour
@@ -66,25 +67,26 @@ const (
 
 var passing = []Reason{update.Peer, update.Interrupted, update.Disk}
 
-// Peace is how long before and after its hours an office counts as working. A trial takes less.
+// Peace is the margin before and after office hours in which an office still counts as working, so that updates wait. A
+// trial takes less.
 const Peace = 30 * time.Minute
 
-// askedFor is how long "now" holds: a file that comes tomorrow isn't what the person meant.
+// askedFor is how long a request to update now stays valid. It shouldn't apply to a file that arrives tomorrow.
 const askedFor = time.Hour
 
-// step is one look at the offers.
+// step is the state of one pass over the offers.
 type step struct {
 	*Machine
 	ctx   context.Context
 	shelf *update.Shelf
 	state update.State
-	said  map[string]Report // by this machine, by version
+	said  map[string]Report // this machine's reports, by version
 	waits bool              // for time to pass
-	ended bool              // the program is giving way
+	ended bool              // the program is exiting for another version
 }
 
-// Step does what there is to do. It says whether it has to be called again later even if no
-// record changes and no part arrives.
+// Step advances any pending update. It reports whether it must be called again later even if no record changes and no
+// part arrives.
 func (m *Machine) Step(ctx context.Context) (waits bool, err error) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -119,7 +121,7 @@ func (m *Machine) Step(ctx context.Context) (waits bool, err error) {
 	return s.waits, s.sweep(offers, next)
 }
 
-// offers are the province's, or else the releases that were added here; the highest first.
+// offers returns the province's offers, or else the releases that were added here, the highest version first.
 func (m *Machine) offers() ([]offer, error) {
 	all, err := readOffers(m.Records)
 	if err != nil || len(all) > 0 {
@@ -147,7 +149,7 @@ func (m *Machine) begin(ctx context.Context) (s *step, err error) {
 	return s, err
 }
 
-// say reports, if that is news.
+// say saves a report, if it differs from the last one.
 func (s *step) say(o offer, r Report) error {
 	was := s.said[o.version]
 	r.Device, r.Name, r.System, r.MemoryMiB = s.Self.Device, s.Self.Name, s.Self.System, s.Self.MemoryMiB
@@ -166,7 +168,7 @@ func (s *step) say(o offer, r Report) error {
 	return err
 }
 
-// unless reports of an offer that this machine was busy with, unless that has come to an end.
+// unless saves a report only if this machine was fetching or waiting for the offer.
 func (s *step) unless(o offer, r Report) error {
 	if was := s.said[o.version].State; was != Fetching && was != Waiting {
 		return nil
@@ -181,7 +183,7 @@ func (s *step) reached(o offer) error {
 	return s.unless(o, Report{State: Running, Detail: s.Version})
 }
 
-// failure is how a version has failed here in this round; nil: it hasn't.
+// failure returns how a version has failed here in this round, or nil.
 func (s *step) failure(o offer) *update.Failure {
 	if f := s.state.Failure; f != nil && f.Version == o.version && f.Round == o.round {
 		return f
@@ -250,7 +252,7 @@ func (s *step) pursue(o offer, all []offer) (fit bool, err error) {
 	return true, s.say(o, r)
 }
 
-// trusted are the keys of the newest grant that this machine has ever seen.
+// trusted returns the keys of the newest grant that this machine has ever seen.
 func (s *step) trusted(all []offer) ([]ed25519.PublicKey, error) {
 	kept, err := s.shelf.Get(grantFile)
 	if err != nil {
@@ -291,7 +293,7 @@ func (s *step) judge(o offer, keys []ed25519.PublicKey) (m *update.Manifest, f u
 
 func (s *step) urged(o offer) bool { return o.atOnce || s.Now().Sub(s.asked).Abs() < askedFor }
 
-// approach fetches, stages and gives way, as far as it gets now.
+// approach fetches, stages and restarts into a version, as far as is possible now.
 func (s *step) approach(o offer, next update.Program, f update.File) (Report, error) {
 	if failed := s.failure(o); failed != nil {
 		r := Report{State: Failed, Reason: failed.Reason, Detail: failed.Detail, AtMS: failed.AtMS}
@@ -319,7 +321,7 @@ func (s *step) approach(o offer, next update.Program, f update.File) (Report, er
 	return Report{}, s.giveWay(err)
 }
 
-// choose gives a part that is here, or else the smallest.
+// choose returns a part that is already here, or else the smallest.
 func (s *step) choose(f update.File) (p update.Part, here bool, err error) {
 	if s.hash == (update.Hash{}) {
 		if s.hash, err = update.HashFile(s.File); err != nil {
@@ -369,7 +371,7 @@ func (s *step) stage(o offer, next update.Program, f update.File) (Report, error
 	return r, err
 }
 
-// build makes the next program, and sees it start while this one goes on working.
+// build assembles the next program, and checks that it starts while this one keeps running.
 func (s *step) build(next update.Program, f update.File, p update.Part) (Reason, error) {
 	running, err := os.Open(s.File)
 	if err != nil {
@@ -386,14 +388,14 @@ func (s *step) build(next update.Program, f update.File, p update.Part) (Reason,
 	return update.Start, s.Node.Greet(s.ctx, &next)
 }
 
-// Detail is an error as a report has it: short, and without the directory, which may name a person.
+// Detail formats an error for a report: short, and without the data directory, whose path may name a person.
 func Detail(err error, dir string) string {
 	line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), dir, "."), "\n")
 	letters := []rune(strings.Join(strings.Fields(line), " "))
 	return string(letters[:min(len(letters), 250)])
 }
 
-// sweep keeps the parts of the newest offers, since a colleague may ask for them.
+// sweep removes old parts. It keeps those of the newest offers, since another machine of the office may need them.
 func (s *step) sweep(offers []offer, next string) error {
 	if staged := s.state.Next; staged != nil && staged.Version != next {
 		if err := s.shelf.Unstage(); err != nil {

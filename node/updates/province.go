@@ -18,15 +18,15 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// Province keeps releases, and offers them to its communes. A machine whose office has no province
-// is its own, as far as Trust and Add go: what is added there is on offer.
+// Province stores releases, and offers them to its communes. An office without a province uses Trust and Add itself,
+// and what it adds counts as offered.
 type Province struct {
 	Records Records
 	SaveIn  func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 	Shelf   *update.Shelf
 	Keys    []ed25519.PublicKey // the province's own, which signs its grant
 	Now     func() time.Time
-	// Share puts a grant or a manifest on the shelves of all members; nil: there is only this one.
+	// Share copies a grant or a manifest to the shelves of all members. It is nil if there is only this one.
 	Share func(name string, b []byte) error
 }
 
@@ -37,7 +37,7 @@ func (p *Province) put(name string, b []byte) error {
 	return p.Shelf.Put(name, b)
 }
 
-// Release is one that a province has.
+// Release describes a version of the program that a province has stored.
 type Release struct {
 	Version    string   `json:"version"`
 	Minimum    string   `json:"minimum"`
@@ -71,7 +71,7 @@ const (
 
 func releaseFile(version string) string { return releasePrefix + version + ".json" }
 
-// Trust has the province's key say whose releases its machines take from now on.
+// Trust signs a grant with the province's key, which makes its machines accept releases signed by keys from now on.
 func (p *Province) Trust(own ed25519.PrivateKey, keys []ed25519.PublicKey) error {
 	before, _, _ := p.grant() // there may be none
 	signed, err := update.Grant{Keys: keys, MadeMS: max(p.Now().UnixMilli(), before.MadeMS+1)}.Sign(own)
@@ -91,7 +91,7 @@ func (p *Province) grant() (g update.Grant, signed []byte, err error) {
 	return g, signed, err
 }
 
-// open verifies a manifest, and gives the grant by which it is believed.
+// open verifies a manifest, and returns it with the grant under which it is trusted.
 func (p *Province) open(signed []byte) (m *update.Manifest, grant []byte, err error) {
 	g, grant, err := p.grant()
 	if err != nil {
@@ -101,7 +101,7 @@ func (p *Province) open(signed []byte) (m *update.Manifest, grant []byte, err er
 	return m, grant, worded(err)
 }
 
-// worded puts what is wrong with a release's folder into a sentence.
+// worded converts an error about a release's folder into a message for users.
 func worded(err error) error {
 	switch {
 	case errors.Is(err, update.ErrSignature):
@@ -114,7 +114,7 @@ func worded(err error) error {
 	return err
 }
 
-// Add takes in the release in a folder.
+// Add verifies and stores the release in a folder.
 func (p *Province) Add(folder string) (Release, error) {
 	signed, err := update.ReadSigned(folder)
 	if err != nil {
@@ -141,7 +141,7 @@ func (p *Province) Add(folder string) (Release, error) {
 	return releaseOf(m), p.put(releaseFile(m.Version), signed)
 }
 
-// Releases are those that have been added, the highest version first.
+// Releases returns the releases that were added, the highest version first.
 func (p *Province) Releases() (all []Release, err error) {
 	err = eachAdded(p.Shelf, func(m *update.Manifest, _ []byte) { all = append(all, releaseOf(m)) })
 	order.Sort(all, func(a, b Release) int { return update.Compare(b.Version, a.Version) })
@@ -225,7 +225,7 @@ func (p *Province) withdraw(ctx context.Context, by, version string, communes []
 	return f.Withdraw(ctx, p.SaveIn, by, copies, f.Withdrawn.Set(true), f.AtOnce.Set(atOnce))
 }
 
-// Outcome is what has become of a version in one office.
+// Outcome is the state of an update to one version in one office.
 type Outcome struct {
 	Commune   string   `json:"commune"`
 	Version   string   `json:"version"`
@@ -237,10 +237,11 @@ type Outcome struct {
 	Machines  []Report `json:"machines" nullable:"false" doc:"Those that have spoken of this round."`
 }
 
-// behind orders states: the first decides an office's.
+// behind ranks the states. An office has the first of them that any of its machines has.
 var behind = []State{Failed, Fetching, Waiting, Running, Back}
 
-// Outcomes are those of a version, or of all if it is empty: the highest first, then by commune.
+// Outcomes returns the offices' outcomes for a version, or for all if it is empty, sorted by descending version and
+// then by commune.
 func (p *Province) Outcomes(version string) (all []Outcome, err error) {
 	offers, errOffers := readOffers(p.Records)
 	reports, errReports := readReports(p.Records)

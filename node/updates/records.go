@@ -2,7 +2,7 @@ package updates
 
 import "github.com/vungxa/vungxa/node/internal/downlink"
 
-// The collections.
+// The IDs of the collections of offers and of the machines' reports.
 const (
 	Offers  = "program_offers"
 	Reports = "program_reports"

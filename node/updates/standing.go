@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Standing is what an office's administrator sees.
+// Standing is the state of updates in an office, as its administrator sees it.
 type Standing struct {
 	Running string `json:"running"`
 	Former  string `json:"former"` // The version that the machine would go back to; empty: none.
@@ -16,12 +16,12 @@ type Standing struct {
 	Offered   string   `json:"offered"` // The highest version that the province has offered; empty: none.
 	Withdrawn bool     `json:"withdrawn"`
 	Notes     string   `json:"notes"`
-	Machines  []Report `json:"machines"` // What the office's machines say of it.
+	Machines  []Report `json:"machines"` // The office's machines' reports about that version.
 	Fetched   int64    `json:"fetched"`  // Bytes that this machine has, while it is fetching.
 	Ready     bool     `json:"ready"`    // This machine can be told to update now.
 }
 
-// Standing doesn't wait for a step.
+// Standing returns the state of updates. It doesn't wait for a running Step.
 func (m *Machine) Standing() (out Standing, err error) {
 	out = Standing{Running: m.Version, Machines: []Report{}}
 	state, errState := m.Carrier.Shelf.State()
@@ -56,10 +56,10 @@ func (m *Machine) Standing() (out Standing, err error) {
 	return out, err
 }
 
-// unhelped are the reasons that "now" doesn't remove.
+// unhelped are the reasons that a request to update now doesn't override.
 var unhelped = []Reason{update.Signature, update.System, update.Minimum, update.Format, update.Locked, update.Trying}
 
-// Ask has the machine update although the office is open, the line is metered, or it has failed before.
+// Ask makes the machine update now, even if the office is open, the connection is metered, or it has failed before.
 func (m *Machine) Ask() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -78,7 +78,7 @@ func (m *Machine) Ask() error {
 	return m.Carrier.Shelf.Forgive()
 }
 
-// Add takes the parts of a release from a folder, such as one on a stick, and gives them.
+// Add copies the parts of a release from a folder, such as one on a USB drive, and returns them.
 func (m *Machine) Add(folder string) (Release, []update.Part, error) {
 	signed, err := update.ReadSigned(folder)
 	if err != nil {
@@ -99,5 +99,5 @@ func (m *Machine) Add(folder string) (Release, []update.Part, error) {
 	return releaseOf(manifest), parts, worded(err)
 }
 
-// ErrNoUpdates is the answer of a node that has no Machine.
+// ErrNoUpdates is the error of a node that doesn't receive updates from a province.
 var ErrNoUpdates error = node.Errorf(node.NotFound, "Máy này không nhận cập nhật từ tỉnh. Hãy cài bộ cài mới.", "this machine takes no updates from a province; install a newer package")

@@ -11,9 +11,9 @@ import (
 // meetWithin is how long a program on trial has to meet a peer; its launcher waits longer.
 const meetWithin = update.TrialTime / 2
 
-// Prove is the first thing that a program does once its node is open. On trial it has to save,
-// show its page, and meet a peer if the former program had one; else it gives way, and says so.
-// A trial of another version has been broken off, which it notes.
+// Prove runs the trial of a newly installed version, and is called as soon as the node is open. The program must save,
+// serve its page, and reach a peer if the former program had one. Otherwise it reports the failure and exits for the
+// former program. Prove also records an interrupted trial of another version.
 func (m *Machine) Prove(ctx context.Context, page func(context.Context) error) (goesOn bool, err error) {
 	s, err := m.begin(ctx)
 	if err != nil {
@@ -45,7 +45,7 @@ func (m *Machine) Prove(ctx context.Context, page func(context.Context) error) (
 	return true, err
 }
 
-// GiveUp ends the trial of the program that calls it, which then has to end.
+// GiveUp records that the calling program has failed its trial. The program must then exit.
 func GiveUp(shelf *update.Shelf, slots update.Slots, p update.Program, why Reason, detail string) error {
 	err := shelf.Fail(p, why, detail)
 	if slots != nil {

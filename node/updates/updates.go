@@ -17,19 +17,19 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// Dir is the shelf's, in a node's directory.
+// Dir is the subdirectory of the data directory that holds the shelf of releases.
 const Dir = "programs"
 
-// State is how far a version has come.
+// State is the progress of an update to one version.
 type State string
 
-// The states. The first two are an office's of which no machine has spoken.
+// The states. The first two apply to an office from which no machine has reported yet.
 const (
 	Queued   State = "queued"
 	Arrived  State = "arrived"
 	Fetching State = "fetching"
 	Waiting  State = "waiting"
-	Running  State = "running" // it has proved itself
+	Running  State = "running" // it has passed its trial
 	Failed   State = "failed"  // the old program goes on
 	Back     State = "back"    // it was withdrawn, and the machine doesn't run it
 )
@@ -37,7 +37,7 @@ const (
 // Reason is why a machine waits or has failed.
 type Reason = update.Reason
 
-// Report is what a machine says of a version.
+// Report is a machine's status report about its update to one version.
 type Report struct {
 	Device    string `json:"device"`
 	Name      string `json:"name"`
@@ -54,7 +54,7 @@ type Report struct {
 	scope         crdt.Scope
 }
 
-// Records are a province's or an office's.
+// Records is the access to a province's or an office's records that this package needs.
 type Records interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 	Revision(collection string) uint64
@@ -71,7 +71,7 @@ type offer struct {
 
 func (o offer) commune() string { return downlink.CommuneOf(o.record.Scope) }
 
-// readOffers gives the highest version first.
+// readOffers returns all offers, the highest version first.
 func readOffers(r Records) (all []offer, err error) {
 	records, err := offerRecords.List(r)
 	for _, p := range records {
@@ -87,7 +87,7 @@ func readOffers(r Records) (all []offer, err error) {
 	return all, err
 }
 
-// readReports gives them by the machines' names.
+// readReports returns all reports, sorted by machine name.
 func readReports(r Records) (all []Report, err error) {
 	records, err := reportRecords.List(r)
 	for _, p := range records {
@@ -124,12 +124,12 @@ var reasons = map[Reason]node.Text{
 	update.Crashes:     {VI: "chương trình mới bị sập ba lần trong một ngày", EN: "the new program crashed three times in a day"},
 }
 
-// Says gives a reason in words; that of a later program as it is.
+// Says returns the readable text of a reason. A reason from a later program is returned as it is.
 func Says(r Reason) node.Text {
 	return cmp.Or(reasons[r], node.Text{VI: string(r), EN: string(r)})
 }
 
-// Save is how a machine reports of a version. round is the time of the offer (Outcome.OfferedMS).
+// Save returns the save that stores the report for a version. round is the time of the offer (Outcome.OfferedMS).
 func (r Report) Save(version string, round int64) engine.Save {
 	f := reportRecords
 	return f.NewSave(keeper, f.Put(r.Device+" "+version,
@@ -148,10 +148,10 @@ var states = map[State]node.Text{
 	Back:     {VI: "đã về bản trước", EN: "is back on the former program"},
 }
 
-// Text gives a state in words.
+// Text returns the readable name of a state.
 func (s State) Text() node.Text { return cmp.Or(states[s], node.Text{VI: string(s), EN: string(s)}) }
 
-// Text gives a report's state and reason in words.
+// Text returns a report's state and reason as readable text.
 func (r Report) Text() node.Text {
 	state, why := r.State.Text(), Says(r.Reason)
 	if r.Reason == "" {
