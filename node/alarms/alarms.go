@@ -18,9 +18,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Alarm is one thing that people should know. It names offices, never people.
+// Alarm is an alert for a province's administrators. It names offices, never people.
 type Alarm struct {
-	ID       string   `json:"id"` // the same for as long as it holds
+	ID       string   `json:"id"` // stable for as long as the alarm is active
 	Kind     string   `json:"kind"`
 	Communes []string `json:"communes"`
 	Text     string   `json:"text"`
@@ -28,18 +28,18 @@ type Alarm struct {
 	Link     string   `json:"link,omitempty"` // to the page about it; the Sender sets it
 }
 
-// Delivery is the last attempt on a channel.
+// Delivery is the result of the last attempt to send on a channel.
 type Delivery struct {
 	Channel string `json:"channel" enum:"mail,webhook"`
 	AtMS    int64  `json:"at_ms"`
 	Error   string `json:"error" doc:"Empty if it was accepted."`
 }
 
-// Config is what a Sender works with.
+// Config configures a Sender.
 type Config struct {
 	Load  func() ([]byte, error) // nil if nothing was saved yet
 	Save  func([]byte) error
-	Stale func() bool // says once that somebody else has saved; nil: nobody does
+	Stale func() bool // reports, once, that another member has saved; may be nil
 	Now   func() time.Time
 }
 
@@ -70,7 +70,7 @@ func New(cfg Config) *Sender {
 	return &Sender{cfg: cfg, changed: make(chan struct{}, 1), alone: map[string]map[string]attempt{}}
 }
 
-// Changed signals that the channels were set, so that open alarms can go out at once.
+// Changed returns a channel that signals new settings, so that active alarms can be sent at once.
 func (s *Sender) Changed() <-chan struct{} { return s.changed }
 
 func (s *Sender) with(f func(*state) error) error {
@@ -116,9 +116,8 @@ func (s *Sender) State() (c Channels, last []Delivery, err error) {
 	return c, last, err
 }
 
-// Set replaces the channels. An empty password keeps the stored one, but only for the same
-// server and user: nobody can have it sent elsewhere. A channel with new recipients starts
-// afresh, so they get the alarms that are open.
+// Set replaces the channels. An empty password keeps the stored one, but only for the same server and user, so that
+// nobody can redirect it. A channel with new recipients starts afresh, so they get the active alarms.
 func (s *Sender) Set(c Channels) error {
 	s.sending.Lock()
 	defer s.sending.Unlock()
@@ -150,8 +149,8 @@ func (s *Sender) Set(c Channels) error {
 	return err
 }
 
-// Raise sends those of the alarms that a channel hasn't had, and forgets all others.
-// A failed delivery is no error here: State reports it.
+// Raise sends each channel the active alarms that it hasn't had yet, and forgets those that have ended. A failed
+// delivery is no error here: State reports it.
 func (s *Sender) Raise(ctx context.Context, open []Alarm) error {
 	return s.each(func(ch channel, sent []string) ([]string, *Delivery) {
 		var fresh []Alarm
@@ -175,7 +174,7 @@ func (s *Sender) Raise(ctx context.Context, open []Alarm) error {
 	})
 }
 
-// Test sends a message that says it is a test.
+// Test sends a test message on each active channel.
 func (s *Sender) Test(ctx context.Context) error {
 	if c, _, err := s.State(); err == nil && len(c.active()) == 0 {
 		return node.Errorf(node.Invalid, "Hãy điền máy chủ thư hoặc địa chỉ webhook trước.", "enter a mail server or a webhook first")
@@ -212,7 +211,7 @@ func (s *Sender) each(round func(ch channel, sent []string) ([]string, *Delivery
 	return err
 }
 
-// patience is how long one delivery may take.
+// patience is the timeout of one delivery.
 const patience = 12 * time.Second
 
 func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm) (*Delivery, bool) {

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Channels says where alarms go.
+// Channels holds the e-mail and webhook settings for sending alarms.
 type Channels struct {
 	Server   string `json:"server" maxLength:"260" doc:"The mail server as host:port; empty: no mail."`
 	Security string `json:"security" enum:"starttls,tls,none"`

@@ -8,18 +8,18 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// Door is a member's carrier. While the member can't serve, it is shut: offices are hung up on,
-// and call another. It is shut at first.
+// Door wraps a member's carrier, and refuses offices while the member can't serve, so that they connect to another
+// member. It starts closed.
 type Door struct {
 	replica.Carrier
-	Fellow func(ed25519.PublicKey) bool // other members always get in
+	Fellow func(ed25519.PublicKey) bool // identifies other members, which are always accepted
 
 	mu     sync.Mutex // guards what follows
 	open   bool
 	inside map[*guest]bool
 }
 
-// Set opens or shuts it.
+// Set opens or closes the door. Closing it disconnects the offices.
 func (d *Door) Set(open bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -32,7 +32,7 @@ func (d *Door) Set(open bool) {
 	clear(d.inside)
 }
 
-// Open says whether it is.
+// Open reports whether the door accepts offices.
 func (d *Door) Open() bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -49,7 +49,7 @@ func (d *Door) Accept(ctx context.Context) (replica.Conn, error) {
 		if g := (&guest{conn, d}); d.enter(g) {
 			return g, nil
 		}
-		_ = conn.Close() // nothing was said on it
+		_ = conn.Close() // nothing was sent on it
 	}
 }
 

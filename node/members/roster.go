@@ -21,15 +21,15 @@ import (
 // Max is how many members a province may have: three, and one that replaces another.
 const Max = 4
 
-// Roster says who the members are to be. All of them hold it alike, and the leader takes raft's
-// group there step by step: so a change goes on after any crash.
+// Roster is the intended membership of a province's cluster. All members hold the same one, and the leader moves Raft's
+// group towards it step by step, so that a change resumes after any crash.
 type Roster struct {
 	Serial  uint64   `json:"serial"` // grows with each change
 	Members []Member `json:"members"`
-	Group   []byte   `json:"group"` // the certificate that counts once nobody joins or leaves
+	Group   []byte   `json:"group"` // the group certificate that applies once the change is complete
 }
 
-// Member is a machine of a province.
+// Member is one server of a province's cluster.
 type Member struct {
 	Device      string `json:"device"`
 	Name        string `json:"name"`
@@ -39,7 +39,7 @@ type Member struct {
 	Change      Change `json:"change,omitempty"`
 }
 
-// Change is what is happening to a member; "": nothing.
+// Change says whether a member is joining or leaving. It is empty otherwise.
 type Change string
 
 // The changes.
@@ -48,7 +48,7 @@ const (
 	Leaves Change = "leaves"
 )
 
-// Read reads a roster; of no bytes, an empty one.
+// Read decodes a roster. Empty input gives an empty roster.
 func Read(b []byte) (r Roster, err error) {
 	if len(b) == 0 {
 		return r, nil
@@ -59,12 +59,12 @@ func Read(b []byte) (r Roster, err error) {
 	return r, nil
 }
 
-// Find gives the member that is a device.
+// Find returns the member with a device ID.
 func (r Roster) Find(device string) (Member, bool) {
 	return r.first(func(m Member) bool { return m.Device == device })
 }
 
-// Changing gives the member that joins or leaves.
+// Changing returns the member that is joining or leaving.
 func (r Roster) Changing() (Member, bool) {
 	return r.first(func(m Member) bool { return m.Change != "" })
 }
@@ -76,7 +76,7 @@ func (r Roster) first(is func(Member) bool) (Member, bool) {
 	return Member{}, false
 }
 
-// MayAdd says why no member can be added now.
+// MayAdd returns an error if no member can be added now.
 func (r Roster) MayAdd() error {
 	if len(r.Members) >= Max {
 		return node.Errorf(node.Conflict, "Tỉnh đã có %d máy chủ. Hãy bỏ bớt một máy trước.", "the province has %d members already; remove one first", len(r.Members))
@@ -92,7 +92,7 @@ func (r Roster) mayChange(but string) error {
 	return nil
 }
 
-// With is the roster in which a machine joins.
+// With returns the roster in which m is joining.
 func (r Roster) With(m Member) (Roster, error) {
 	if err := r.MayAdd(); err != nil {
 		return r, err
@@ -105,7 +105,7 @@ func (r Roster) With(m Member) (Roster, error) {
 	return Roster{Serial: r.Serial + 1, Members: append(slices.Clone(r.Members), m)}, nil
 }
 
-// Without is the roster in which a member leaves. Most of those that stay have to be there.
+// Without returns the roster in which a member is leaving. A majority of the remaining members must be reachable.
 func (r Roster) Without(device string, there func(Member) bool) (Roster, error) {
 	if err := r.mayChange(device); err != nil {
 		return r, err
@@ -129,7 +129,7 @@ func (r Roster) Without(device string, there func(Member) bool) (Roster, error) 
 	return next, nil
 }
 
-// Settled is the roster when the change is over.
+// Settled returns the roster as it will be when the change is complete.
 func (r Roster) Settled() Roster {
 	next := Roster{Serial: r.Serial + 1, Group: r.Group}
 	for _, m := range r.Members {
@@ -141,8 +141,8 @@ func (r Roster) Settled() Roster {
 	return next
 }
 
-// Certify signs the group that follows another. Its epoch is at least the time in seconds, and so
-// above those that a machine from an old backup has never heard of.
+// Certify signs the certificate of the group that succeeds g. Its epoch is at least the time in seconds, so that it
+// exceeds any epoch that a machine restored from an old backup has missed.
 func (r *Roster) Certify(key ed25519.PrivateKey, known *identity.Directory, g identity.Group, now time.Time, rand io.Reader) (err error) {
 	g.Epoch, g.Members = max(g.Epoch+1, uint64(max(0, now.Unix()))), nil
 	for _, m := range r.Settled().Members {
@@ -160,19 +160,19 @@ func (r *Roster) Certify(key ed25519.PrivateKey, known *identity.Directory, g id
 	return err
 }
 
-// Step is what the leader does next about a member.
+// Step is the leader's next action for a member that is joining or leaving.
 type Step int
 
 // The steps.
 const (
 	Wait    Step = iota
-	Admit        // raft begins to fill it
-	Promote      // it gets its vote
-	Dismiss      // raft forgets it
-	Settle       // the new certificate counts
+	Admit        // Raft starts replicating to it
+	Promote      // it becomes a voter
+	Dismiss      // Raft removes it
+	Settle       // the new certificate takes effect
 )
 
-// Next gives the step for a member that changes, by who votes in raft, and whether it is filled.
+// Next returns the next step for a member that is joining or leaving, given Raft's voters and whether it has caught up.
 func (m Member) Next(votes map[string]bool, filled bool) Step {
 	voter, known := votes[m.Raft]
 	switch {
@@ -188,7 +188,7 @@ func (m Member) Next(votes map[string]bool, filled bool) Step {
 	return Wait
 }
 
-// Report is what a member says of itself when another asks.
+// Report is the status that a member sends to another member on request.
 type Report struct {
 	Program string        `json:"program"`
 	Index   uint64        `json:"index"`
@@ -197,13 +197,13 @@ type Report struct {
 	Stuck   bool          `json:"stuck"`
 	Serves  bool          `json:"serves"`
 	Lines   []crdt.Device `json:"lines"`            // offices' machines that it has a session with
-	Roster  *Roster       `json:"roster,omitempty"` // where the asker's is older
-	Envoy   bool          `json:"envoy"`            // it has one, for the centre
+	Roster  *Roster       `json:"roster,omitempty"` // set if the requester's is older
+	Envoy   bool          `json:"envoy"`            // it has the uplink to the centre
 
 	// Its last dealing with the authority that takes submissions.
 	AuthorityMS      int64     `json:"authority_ms"`
 	AuthorityTrouble node.Text `json:"authority_trouble"`
 }
 
-// Able says whether it counts for a majority.
+// Able reports whether the member counts towards a majority.
 func (r *Report) Able() bool { return r != nil && !r.Filling && !r.Stuck }

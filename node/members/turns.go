@@ -15,17 +15,17 @@ const Patience = 5 * time.Second
 
 var errAnother = errors.New("another member of the province has answered first")
 
-// Turns is an office's carrier that keeps a line to one member at a time, so that a save goes
-// over a dear line once. Calls of the others wait until that line ends.
+// Turns wraps an office's carrier so that it connects to only one member at a time, and a save crosses an expensive
+// link only once. Dials to other members wait until that connection ends.
 type Turns struct {
 	replica.Carrier
-	// Member says whether a peer is a member, and whether the province has several.
+	// Member reports whether a peer is a member, and whether the province has several.
 	Member   func(ed25519.PublicKey) (is, several bool)
 	Patience time.Duration
 
 	mu      sync.Mutex // guards what follows
-	live    *turn      // on which a member has spoken
-	trying  *turn      // called less than Patience ago
+	live    *turn      // the connection on which a member has answered
+	trying  *turn      // dialled less than Patience ago
 	changed chan struct{}
 }
 
@@ -53,7 +53,7 @@ func (t *Turns) Dial(ctx context.Context, address string, peer ed25519.PublicKey
 	return own, nil
 }
 
-// take gives nil, or what to wait for.
+// take claims the turn to dial and returns nil, or returns a channel to wait on.
 func (t *Turns) take(own *turn) <-chan struct{} {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -67,7 +67,7 @@ func (t *Turns) take(own *turn) <-chan struct{} {
 	return t.changed
 }
 
-// give lets the next one try, unless a member speaks.
+// give releases the turn for the next dial, unless a member has answered.
 func (t *Turns) give(own *turn, ended bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -83,7 +83,7 @@ func (t *Turns) give(own *turn, ended bool) {
 	}
 }
 
-// wins says whether a line is the first on which a member speaks.
+// wins reports whether a connection is the first on which a member has answered.
 func (t *Turns) wins(own *turn) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -98,7 +98,7 @@ type turn struct {
 	of    *Turns
 	alone bool
 	late  *time.Timer
-	spoke bool // used by the one who reads
+	spoke bool // used only by the reader
 	ended bool // guarded by of.mu
 }
 

@@ -7,16 +7,16 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// wordPlaces begins the aside that tells an office where the members are (sync/fleet/FORMAT.md).
+// wordPlaces is the type of the side message that gives an office the members' addresses (sync/fleet/FORMAT.md).
 const wordPlaces = 16
 
-// maxWord is what an aside has room for; MaxAddress lets Max members fit.
+// maxWord is the maximum size of a side message. MaxAddress limits an address so that Max members fit.
 const (
 	maxWord    = 1100
 	MaxAddress = 200
 )
 
-// Place is where a member is called.
+// Place is the network address of a member.
 type Place struct {
 	_       struct{} `cbor:",toarray"`
 	Device  crdt.Device
@@ -29,7 +29,7 @@ type wirePlaces struct {
 	Places []Place
 }
 
-// Word tells where the members are. It says nothing of who is one: the group's certificate does.
+// Word encodes the side message with the members' addresses. It doesn't prove membership; the group's certificate does.
 func (r Roster) Word() ([]byte, error) {
 	w := wirePlaces{Word: wordPlaces}
 	for _, m := range r.Members {
@@ -42,7 +42,7 @@ func (r Roster) Word() ([]byte, error) {
 	return wire.Marshal(w)
 }
 
-// Places reads such a word; nil for any other.
+// Places decodes a message from [Roster.Word]. It returns nil for any other message.
 func Places(word []byte) []Place {
 	var w wirePlaces
 	if wire.Unmarshal(word, maxWord, &w) != nil || w.Word != wordPlaces {

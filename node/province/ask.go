@@ -27,14 +27,13 @@ const format = 1
 type Request struct {
 	_      struct{} `cbor:",toarray"`
 	Format uint
-	TimeMS int64 // by the clock of the machine that asks
-	// Certificates are what the office's key says of itself, and of its machines; that which
-	// asks is the first of them.
+	TimeMS int64 // by the requesting machine's clock
+	// Certificates are the office key's own certificate and those of its machines, the requesting machine first.
 	Certificates [][]byte
 	Signature    []byte // by the office's key, over the invitation's ID and the above
 }
 
-// Answer is what a province says to it.
+// Answer is a province's reply to an office's Request to join.
 type Answer struct {
 	_       struct{} `cbor:",toarray"`
 	Format  uint
@@ -47,7 +46,7 @@ type Answer struct {
 	Peers        []Peer
 }
 
-// Peer is a machine of the province, and where it is called.
+// Peer is a server of the province, with the addresses at which offices reach it.
 type Peer struct {
 	_       struct{} `cbor:",toarray"`
 	Device  string
@@ -55,10 +54,10 @@ type Peer struct {
 	Thin    string // host:port of the thin link; "": none
 }
 
-// Waiting says whether the province has yet to certify the office.
+// Waiting reports whether the province has yet to certify the office.
 func (a *Answer) Waiting() bool { return a.Province == "" }
 
-// refusal is what an answer refuses with.
+// refusal returns the error with which the answer refuses the request, or nil.
 func (a *Answer) refusal() error {
 	if a.Refused[0] == "" {
 		return nil
@@ -69,7 +68,7 @@ func (a *Answer) refusal() error {
 	return &node.Error{Code: node.Code(a.Refused[0]), Message: node.Text{VI: a.Refused[1], EN: a.Refused[2]}}
 }
 
-// letter is a message with the proof that its writer has the invitation.
+// letter is a message with a MAC that proves that its sender has the invitation.
 type letter struct {
 	_    struct{} `cbor:",toarray"`
 	ID   [4]byte
@@ -105,7 +104,7 @@ func write(c join.Code, purpose string, message any) ([]byte, error) {
 	return wire.Marshal(letter{ID: c.ID, Body: body, MAC: mac})
 }
 
-// errProof says that a message isn't from who has the invitation.
+// errProof means that a message's sender doesn't have the invitation.
 var errProof = errors.New("the message isn't proved by the invitation's secret")
 
 func (l *letter) read(c join.Code, purpose string, message any) error {
@@ -119,10 +118,10 @@ func (l *letter) read(c join.Code, purpose string, message any) error {
 	return wire.Unmarshal(l.Body, maxMessage, message)
 }
 
-// open reads a letter whose writer nobody has looked at yet.
+// open decodes a letter without authenticating it.
 func open(b []byte) (l letter, err error) { return l, wire.Unmarshal(b, maxMessage, &l) }
 
-// Ask writes an office's request, by the invitation's code.
+// Ask encodes an office's request to join, authenticated with the invitation's code.
 func Ask(c join.Code, office ed25519.PrivateKey, timeMS int64, certificates [][]byte) ([]byte, error) {
 	r := Request{Format: format, TimeMS: timeMS, Certificates: certificates}
 	m, err := r.signed(c.ID)
@@ -137,14 +136,14 @@ func (r *Request) signed(id [4]byte) ([]byte, error) {
 	return wire.Marshal([]any{asking, id, r.TimeMS, r.Certificates})
 }
 
-// office is what a request shows about who asks.
+// office is the identity of the requesting office.
 type office struct {
 	identity.Authority
-	machine string // that asks
+	machine string // the requesting machine
 	device  crdt.Device
 }
 
-// read gives the office of a request, all of whose signatures are right.
+// read verifies all of a request's signatures, and returns its office.
 func (r *Request) read(id [4]byte) (o office, err error) {
 	if r.Format != format || len(r.Certificates) < 2 {
 		return o, fmt.Errorf("a request of format %d with %d certificates", r.Format, len(r.Certificates))
@@ -172,7 +171,7 @@ func (r *Request) read(id [4]byte) (o office, err error) {
 	return o, err
 }
 
-// Take reads the answer to an office's request. A refusal is its error.
+// Take authenticates and decodes the answer to an office's request. A refusal is returned as an error.
 func Take(c join.Code, b []byte) (*Answer, error) {
 	l, err := open(b)
 	a := &Answer{}
@@ -191,7 +190,7 @@ func Take(c join.Code, b []byte) (*Answer, error) {
 	return a, a.refusal()
 }
 
-// Signed gives the province's name as its key signed it, in the certificate of an office's key.
+// Signed returns the province's name from the certificate that its key has signed for an office's key.
 func (a *Answer) Signed(office ed25519.PublicKey) (name string, err error) {
 	root, err := identity.New(a.Root)
 	if err != nil {
@@ -210,9 +209,8 @@ func (a *Answer) Signed(office ed25519.PublicKey) (name string, err error) {
 		"the {province}'s key doesn't certify this {office}; ask the {province} for a new invitation")
 }
 
-// Believe gives what the office's machines need to believe the province and its hub, in
-// the order in which they are to learn it. The office's key signs that the province's
-// certifies.
+// Believe returns the certificates that the office's machines need to trust the province and its hub, in the order in
+// which to learn them. It certifies the province's key with the office's key.
 func (a *Answer) Believe(key ed25519.PrivateKey, name string, rand io.Reader) (certs [][]byte, err error) {
 	root, err := identity.New(a.Root)
 	if err != nil {

@@ -26,26 +26,26 @@ const (
 	DaysDefault = 30
 )
 
-// keyOpen is how long the province's key stays open after its passphrase was typed: who
-// joins meanwhile doesn't wait.
+// keyOpen is how long the province's key stays unlocked after its passphrase was typed. Offices that join meanwhile
+// don't wait.
 const keyOpen = time.Hour
 
-// Items keep the invitations, by the ID of their codes.
+// Items stores the invitations, by the IDs of their codes.
 type Items interface {
 	Each(func(name string, value []byte) error) error
 	Put(name string, value []byte) error
 }
 
-// Desk is where a province invites offices and lets them in.
+// Desk manages a province's invitations, and certifies the offices that join.
 type Desk struct {
 	Province places.Province
 	Communes []places.Commune
 	Root     ed25519.PublicKey // the province's key
 	Hub      [][]byte          // certificates of the hub's machines
-	Peers    func() []Peer     // where offices call them
+	Peers    func() []Peer     // the hub's addresses for offices
 	Items    Items
-	Believe  func(cert []byte) error // believes a certificate from now on, and keeps it
-	IsCut    func(crdt.Device) bool  // who was revoked, asked as identity.ObeyCuts does; nil: nobody
+	Believe  func(cert []byte) error // stores a certificate and trusts it from now on
+	IsCut    func(crdt.Device) bool  // reports revoked devices, as for identity.ObeyCuts; may be nil
 	Now      func() time.Time
 	Rand     io.Reader
 	// Renamed, unless nil, returns today's name of a commune, given its code and its name in the national list.
@@ -56,7 +56,7 @@ type Desk struct {
 	until time.Time          // when it is sealed again
 }
 
-// Standing is how it stands with a commune.
+// Standing is a commune's progress in joining the province.
 type Standing struct {
 	places.Commune
 	State    State
@@ -64,20 +64,20 @@ type Standing struct {
 	JoinedMS int64       // when its office joined first; 0: it hasn't
 }
 
-// State says how far a commune has come.
+// State is the stage that a commune has reached in joining the province.
 type State string
 
 // The states, as the HTTP interface calls them.
 const (
 	Uninvited State = "uninvited"
 	Invited   State = "invited"
-	Old       State = "old"          // the invitation has ended unused
-	Waits     State = "waits"        // for the province's key
-	Joined    State = "joined"       // and no further invitation is on its way
-	Anew      State = "invited-anew" // joined, and invited again: its machine was lost, say
+	Old       State = "old"          // the invitation has expired unused
+	Waits     State = "waits"        // it waits for the province's key to be unlocked
+	Joined    State = "joined"       // and has no further invitation pending
+	Anew      State = "invited-anew" // joined, and invited again, as after losing its machine
 )
 
-// List says of each commune how it stands, in the order of the national list.
+// List returns each commune's progress in joining, in the order of the national list.
 func (d *Desk) List() ([]Standing, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -125,7 +125,7 @@ func (d *Desk) standing(c places.Commune, all []*Invitation) Standing {
 	return s
 }
 
-// invitations are all, the oldest first.
+// invitations returns all invitations, the oldest first.
 func (d *Desk) invitations() (all []*Invitation, err error) {
 	err = d.Items.Each(func(_ string, b []byte) error {
 		i, err := readInvitation(b)
@@ -148,8 +148,8 @@ func (d *Desk) put(i *Invitation) error {
 	return d.Items.Put(string(c.ID[:]), b)
 }
 
-// Invite makes an invitation for each commune, in the place of one by which nobody has joined. No
-// communes: all that have neither joined nor an invitation that still holds.
+// Invite creates an invitation for each commune, replacing one by which nobody has joined. No communes means all that
+// have neither joined nor a valid invitation.
 func (d *Desk) Invite(by string, communes []string, days int) (made []*Invitation, err error) {
 	if days < DaysMin || days > DaysMax {
 		return nil, node.Errorf(node.Invalid, "Thư mời có hạn từ %d đến %d ngày.", "an invitation lasts %d to %d days", DaysMin, DaysMax)
@@ -169,7 +169,7 @@ func (d *Desk) Invite(by string, communes []string, days int) (made []*Invitatio
 	}
 	now := d.Now()
 	for _, s := range wanted {
-		if i := s.Newest; i != nil && (i.Used == nil || i.Used.JoinedMS == 0) { // who waits by it is refused
+		if i := s.Newest; i != nil && (i.Used == nil || i.Used.JoinedMS == 0) { // an office that waits on it is refused
 			s.Newest.Cancelled = true
 			if err := d.put(s.Newest); err != nil {
 				return made, err
@@ -204,8 +204,8 @@ func (d *Desk) wanted(communes []string, all []*Invitation) (wanted []Standing, 
 	return wanted, nil
 }
 
-// Secret gives what proves the invitation of an ID, also of one that is over: who comes with
-// it hears why.
+// Secret returns the secret of the invitation with an ID, even an expired one, so that its holder can be told why it is
+// refused.
 func (d *Desk) Secret(id [4]byte) (secret []byte, ok bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -244,9 +244,8 @@ func (d *Desk) presentName(code string) string {
 	return d.Renamed(code, nameOf(code))
 }
 
-// Answer answers an office's request; waits: only that it waits for the province's key. A
-// refusal is told in the answer; the error is about a request that isn't for this province, or
-// that can't be read.
+// Answer returns the answer to an office's request. waits reports that it only says that the province's key is still
+// locked. A refusal is part of the answer. An error means that the request is unreadable or isn't for this province.
 func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	l, err := open(request)
 	if err != nil {
@@ -288,7 +287,7 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	return answer, a.Waiting() && a.Refused[0] == "", err
 }
 
-// admitted notes who has come, and certifies them where the province's key is open.
+// admitted records which office has used an invitation, and certifies it if the province's key is unlocked.
 func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 	if i.Used == nil {
 		i.Used = &Used{Machine: o.machine, AskedMS: a.TimeMS, Key: o.Key, Certificates: r.Certificates[1:]}
@@ -312,7 +311,7 @@ func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 	return nil
 }
 
-// certify signs the key of who has come by an invitation, if the province's is open.
+// certify signs the key of the office that has used an invitation, if the province's key is unlocked.
 func (d *Desk) certify(i *Invitation) error {
 	key := d.opened()
 	if i.Used == nil || i.Cancelled || i.Used.JoinedMS != 0 || key == nil {
@@ -344,7 +343,7 @@ func (d *Desk) opened() ed25519.PrivateKey {
 	return d.key
 }
 
-// Open certifies all who wait, by the province's key, and keeps that open for a while.
+// Open certifies all waiting offices with the province's key, and keeps the key unlocked for an hour.
 func (d *Desk) Open(key ed25519.PrivateKey) (certified int, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -372,7 +371,7 @@ func (d *Desk) Joined() (n int, err error) {
 	return n, err
 }
 
-// OpenUntil is when the province's key is sealed again; zero: it is.
+// OpenUntil returns when the province's key will be locked again, or zero if it is locked.
 func (d *Desk) OpenUntil() time.Time {
 	d.mu.Lock()
 	defer d.mu.Unlock()

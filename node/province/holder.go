@@ -18,8 +18,8 @@ func (d *Desk) wasCut(o office) bool {
 	return d.IsCut != nil && (d.IsCut(o.device) || d.IsCut(identity.DeviceOf(o.Key)))
 }
 
-// KeyHeldBy gives the key of an office that lies on a machine: the one that has asked to join.
-// nil: the machine holds none.
+// KeyHeldBy returns the office key that a machine holds, or nil if it holds none. The holder is the machine that asked
+// to join.
 func (d *Desk) KeyHeldBy(device crdt.Device) (ed25519.PublicKey, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

@@ -21,27 +21,27 @@ type Invitation struct {
 	UntilMS   int64  `json:"until_ms"`
 	Cancelled bool   `json:"cancelled,omitempty"` // another one took its place
 	Used      *Used  `json:"used,omitempty"`      // nil: nobody has come with it yet
-	Others    uint   `json:"others,omitempty"`    // how often somebody else came with it afterwards
+	Others    uint   `json:"others,omitempty"`    // how often another office tried it afterwards
 }
 
-// Used is who has joined by an invitation, or waits for the province's key.
+// Used describes the office that has used an invitation, and has joined or waits to be certified.
 type Used struct {
-	Machine      string   `json:"machine"` // that asked, by its certificate
+	Machine      string   `json:"machine"` // the requesting machine's name, from its certificate
 	AskedMS      int64    `json:"asked_ms"`
-	JoinedMS     int64    `json:"joined_ms,omitempty"` // 0: it waits
+	JoinedMS     int64    `json:"joined_ms,omitempty"` // 0 while it waits
 	Key          []byte   `json:"key"`                 // of the office
 	Certificates [][]byte `json:"certificates"`        // of its machines
 	Certificate  []byte   `json:"certificate,omitempty"`
 }
 
-// clockSlack is how far a clock may be off before anything is said about it.
+// clockSlack is how far a clock may be off before that is reported.
 const clockSlack = 24 * time.Hour
 
-// admit says why an office can't join by the invitation; nil: it can.
+// admit returns an error if an office may not join with this invitation.
 func (i *Invitation) admit(o office, now time.Time) error {
 	day := func(ms int64) string { return time.UnixMilli(ms).In(due.Vietnam).Format("02/01/2006") }
 	if i.Used != nil && string(i.Used.Key) == string(o.Key) && !i.Cancelled {
-		return nil // it comes back for the answer, however late
+		return nil // it may come back for the answer at any time
 	}
 	for _, reason := range []struct {
 		holds  bool
@@ -74,12 +74,12 @@ func (i *Invitation) admit(o office, now time.Time) error {
 	return nil
 }
 
-// certifiesOnly says whether the office's key speaks for one commune and nothing else.
+// certifiesOnly reports whether the office's key is limited to this one commune.
 func (o office) certifiesOnly(commune string) bool {
 	return len(o.Scopes) == 1 && string(o.Scopes[0]) == "c/"+commune
 }
 
-// nameOf is what a commune is called.
+// nameOf returns the name of the commune with a code.
 func nameOf(code string) string {
 	if c, ok := places.Member(code); ok {
 		return c.Name

@@ -17,8 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// KeyFolder is the folder of a province's key, in the hub's directory or on a stick: a key
-// file that a passphrase opens (package keyring), and the key sealed with it.
+// KeyFolder is the folder of a province's key, in the hub's directory or on a USB drive. It holds a key file that a
+// passphrase opens (package keyring), and the province's key encrypted with it.
 const KeyFolder = "province-key"
 
 const (
@@ -26,8 +26,8 @@ const (
 	purposeKey = "province key"
 )
 
-// KeyFiles are the files of a province's key in a directory, by their names in it; none where it
-// lies elsewhere. The last makes the others a key. They are worth nothing without the passphrase.
+// KeyFiles returns the relative names of the files of a province's key in a directory, or none if the key is elsewhere.
+// The key counts as present once the last file is. They are useless without the passphrase.
 func KeyFiles(dir string) (names []string) {
 	if !HasKey(dir) {
 		return nil
@@ -40,13 +40,13 @@ func KeyFiles(dir string) (names []string) {
 	return names
 }
 
-// HasKey says whether a province's key lies in a directory.
+// HasKey reports whether a directory holds a province's key.
 func HasKey(dir string) bool {
 	_, err := os.Stat(filepath.Join(dir, KeyFolder, fileKey))
 	return err == nil
 }
 
-// PutKey seals a province's key by a passphrase, in a directory that has none.
+// PutKey stores a province's key, encrypted with a passphrase, in a directory that has none.
 func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reader) error {
 	if HasKey(dir) {
 		return level.Errorf(node.Conflict, "Trong %s đã có khóa của {tỉnh}. Không có gì bị ghi đè.",
@@ -59,7 +59,7 @@ func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reade
 			keyring.MinPassword, keyring.MaxPassword)
 	}
 	folder := filepath.Join(dir, KeyFolder)
-	if err := os.RemoveAll(folder); err != nil { // half made: without the key itself it is worth nothing
+	if err := os.RemoveAll(folder); err != nil { // left by an interrupted attempt, and useless without the key
 		return fmt.Errorf("make room for the province's key: %w", err)
 	}
 	ring, err := keyring.Create(folder, secret, "", rand)
@@ -93,8 +93,7 @@ func ReplaceKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.R
 	return durable.SyncDir(dir)
 }
 
-// OpenKey opens the key of a province in the first of some directories that has it: the
-// hub's own, then sticks.
+// OpenKey decrypts a province's key from the first of dirs that has it: the hub's own directory, then USB drives.
 func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
 	for _, dir := range dirs {
 		if !HasKey(dir) {
@@ -144,8 +143,8 @@ func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, err
 	return ed25519.NewKeyFromSeed(seed), nil
 }
 
-// MoveKey moves the sealed key from one directory to another, a stick's say. It is gone from
-// the first only when it has been read back whole from the second.
+// MoveKey moves the encrypted key to another directory, such as a USB drive. It removes the original only after it has
+// read the copy back.
 func MoveKey(from, to string) error {
 	if !HasKey(from) {
 		return level.Errorf(node.NotFound, "Trong %s không có khóa của {tỉnh}.",
@@ -181,7 +180,7 @@ func copyKey(from, to string) error {
 	return nil
 }
 
-// sameKey reads both copies, and says where they differ.
+// sameKey returns an error if the two copies of the key differ.
 func sameKey(from, to string) error {
 	for _, name := range KeyFiles(from) {
 		want, err := os.ReadFile(filepath.Join(from, name))

@@ -17,18 +17,16 @@ var lettersPage string
 
 var lettersForm = template.Must(template.New("letters").Parse(lettersPage))
 
-// printed is what a letter says.
+// printed is the content of an invitation letter.
 type printed struct {
 	Commune, Address, Code, Until, By string
 	QR                                template.HTML
 }
 
-// Typed is what stands on a letter to be typed or scanned: where the province is called, and
-// the code.
+// Typed returns the text on a letter that is typed or scanned: the province's address and the code.
 func (i *Invitation) Typed(address string) string { return address + "/" + i.Code }
 
-// Letters is a document of one sheet for each invitation. It asks nobody for anything: a
-// browser prints it.
+// Letters returns a self-contained HTML document for printing, with one page for each invitation.
 func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error) {
 	var all []printed
 	for _, i := range invitations {

@@ -18,7 +18,7 @@ var paperPage string
 
 var paperForm = template.Must(template.New("paper").Parse(paperPage))
 
-// PaperPage is a page with a province's key, to be printed and kept in the safe.
+// PaperPage returns an HTML page with a province's key, to be printed and kept in the safe.
 func PaperPage(name string, key ed25519.PrivateKey) ([]byte, error) {
 	lines := Paper(key)
 	qr, err := slips.Picture(strings.Join(lines, "-"))
@@ -30,8 +30,8 @@ func PaperPage(name string, key ed25519.PrivateKey) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// A key on paper has four lines of sixteen letters. Each holds 8 bytes of the key and one
-// that checks the line, so that who types it back hears which line is wrong.
+// A key on paper has four lines of sixteen letters. Each holds 8 bytes of the key and a check byte, so that a typing
+// mistake can be traced to its line.
 const (
 	letters     = "23456789ABCDEFGHJKMNPQRSTUVWXYZ" // none that looks like another
 	paperLines  = 4
@@ -40,7 +40,7 @@ const (
 	group       = 4
 )
 
-// Paper writes a province's key so that a person can type it. Who reads it has the key.
+// Paper encodes a province's private key as lines that a person can type. They are not encrypted.
 func Paper(key ed25519.PrivateKey) (lines []string) {
 	seed := key.Seed()
 	for n := range paperLines {
@@ -72,7 +72,7 @@ func lineCheck(n int, part []byte) byte {
 	return sum[0]
 }
 
-// Plain is typed text without what doesn't count.
+// Plain normalizes a typed key, removing dashes and white space.
 func Plain(text string) string {
 	return strings.Map(func(r rune) rune {
 		if r == '-' || r == ' ' || r == '\n' || r == '\r' || r == '\t' {
@@ -106,7 +106,7 @@ func decode(text string, n int) ([]byte, bool) {
 	return all.FillBytes(make([]byte, n)), true
 }
 
-// grouped sets dashes after each four letters.
+// grouped inserts a dash after every four letters.
 func grouped(text string) string {
 	var parts []string
 	for len(text) > group {

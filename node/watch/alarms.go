@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// sentences are the alarms by kind. Machines aren't named: people call them after their owners.
-// Notices and goodbyes have no sentence, since somebody knows of them already.
+// sentences are the alarms' texts by kind. They name no machines, which are often named after their owners. Announced
+// outages and shutdowns have no text, since somebody knows of them already.
 var sentences = map[string]node.Text{
 	needLost:    {VI: "một máy được báo mất và chưa bị cắt", EN: "a machine was reported lost and isn't revoked"},
 	needReplace: {VI: "máy chính đã bị cắt và chưa được thay", EN: "the main machine is revoked and not yet replaced"},
@@ -35,7 +35,7 @@ var sentences = map[string]node.Text{
 	"centre":          {VI: "không có gì lên trung ương; hãy xem Cài đặt → Trung ương", EN: "nothing goes to the centre; see Settings → The centre"},
 }
 
-// alarms are those that hold now: one for each need, and one for a whole outage.
+// alarms returns the active alarms: one for each need, and one for a whole outage.
 func (s *survey) alarms() (all []alarms.Alarm) {
 	raise := func(kind, of, where, name string, n int, communes []string) {
 		if text, known := sentences[kind]; known {

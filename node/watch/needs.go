@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// Kinds of needs beside a machine's own troubles.
+// Kinds of needs, which are problems that need attention, other than a machine's own troubles.
 const (
 	needLost    = "lost"
 	needReplace = "replace"
@@ -67,7 +67,7 @@ func (o *office) revokedMain() (main *Machine) {
 	return main
 }
 
-// supply is what makes others the office's neighbours: its feeder, else its line.
+// supply returns what the office shares with its neighbours: its power feeder, or else its network line.
 func (o *office) supply() officestatus.Site {
 	if o.Site.Feeder != "" {
 		return officestatus.Site{Feeder: o.Site.Feeder}

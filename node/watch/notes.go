@@ -35,7 +35,7 @@ func (w *Watch) read() (Facts, notes, error) {
 	return f, n, err
 }
 
-// edit stores a change, unless it fails.
+// edit applies change to the notes, and stores them unless it fails.
 func (w *Watch) edit(change func(Facts, *notes) error) error {
 	w.editing.Lock()
 	defer w.editing.Unlock()
@@ -49,7 +49,7 @@ func (w *Watch) edit(change func(Facts, *notes) error) error {
 	return w.save(kindWatch, nameNotes, n)
 }
 
-// has refuses communes of other provinces.
+// has returns an error unless all codes are communes of this province.
 func (f Facts) has(codes ...string) error {
 	for _, code := range codes {
 		if !slices.ContainsFunc(f.Communes, func(c Commune) bool { return c.Code == code }) {
@@ -127,7 +127,7 @@ func (w *Watch) ReportLost(device string, lost bool) error {
 	})
 }
 
-// expected is what people have said of an office's contacts.
+// expected is the contact schedule that an administrator has entered for an office.
 type expected struct {
 	officestatus.Expected
 	Set  bool   `json:"set"` // days, hours and silence too

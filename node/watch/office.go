@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// office is what the page shows of one, with what that rests on.
+// office is an office's status for the page, with the data from which it is derived.
 type office struct {
 	officestatus.Office
 	all      []Machine
@@ -23,7 +23,7 @@ type office struct {
 
 func (o *office) is(s fleet.State) bool { return o.State == string(s) }
 
-// since is when the office's silence began.
+// since returns when the office's silence began.
 func (o *office) since() time.Time {
 	if o.known.Last.IsZero() {
 		return o.known.Joined
@@ -76,7 +76,7 @@ func (o *office) backupWarning() string {
 	return ""
 }
 
-// agree finds the contract: what people said, else what the office does, else what is usual.
+// agree sets the office's expected contact schedule: the entered one, else its observed habits, else the default.
 func (o *office) agree(said expected, now time.Time) {
 	o.contract = fleet.Usual
 	if c, ok := fleet.Propose(o.known.Touched, o.known.Ran, now); ok {
@@ -93,7 +93,7 @@ func expectedAs(c fleet.Contract) officestatus.Expected {
 	return officestatus.Expected{Days: int(c.Days), From: c.From, To: c.To, SilentHours: c.SilentHours}
 }
 
-// add adds up what the office's machines said.
+// add adds one machine's heartbeat to the office's totals.
 func (o *office) add(m *Machine) {
 	o.alive, o.Machines, o.Connected = append(o.alive, m), o.Machines+1, o.Connected || m.Connected
 	last := m.Last.Dated()
@@ -101,7 +101,7 @@ func (o *office) add(m *Machine) {
 		return
 	}
 	if unsent := m.unsent(); unsent > 0 {
-		o.Unsent = max(o.Unsent, unsent) // colleagues count the same saves
+		o.Unsent = max(o.Unsent, unsent) // an office's machines count the same saves
 		if oldest := minMS(last.AtMin - min(last.AtMin, last.OldestMin)); o.OldestMS == nil || oldest < *o.OldestMS {
 			o.OldestMS = &oldest
 		}
@@ -145,7 +145,7 @@ func (m *Machine) lastMS(now time.Time) int64 {
 	return m.TouchMS
 }
 
-// unsent is what the machine had not sent, unless the province has all of its saves by now.
+// unsent returns how many saves the machine reported as unsent, or 0 if the province has all of its saves by now.
 func (m *Machine) unsent() int {
 	if m.Last.Unsent <= m.Last.Saves && m.Entries >= m.Last.Saves {
 		return 0

@@ -40,7 +40,7 @@ func (s *site) add(p period) {
 	order.Sort(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
 }
 
-// plain is a name without accents, case and punctuation.
+// plain returns a name without accents, case and punctuation.
 func plain(name string) string { return strings.Join(schema.Words(name), " ") }
 
 // spellings makes "lo 371" and "Lộ 371" one feeder: the first spelling stands.

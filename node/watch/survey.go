@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// survey is the judged province at one moment.
+// survey is the assessment of all of a province's offices at one moment.
 type survey struct {
 	Facts
 	notes
@@ -59,7 +59,7 @@ func (s *survey) explain() {
 	reasons := fleet.Explain(witnesses, s.outages(), s.Now)
 	for _, o := range s.offices {
 		o.reason = reasons[o.Code]
-		// Those who remain of an outage keep its reason, and aren't taken for a new one.
+		// Offices that are still silent after an outage keep its reason, and don't count as a new outage.
 		if old := s.excuses[o.Code]; o.reason.Cause != old.Cause && !overrules(o.reason, old.Reason) && s.stillExcuses(old, o) {
 			o.reason, o.over = old.Reason, true
 		}

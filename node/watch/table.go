@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// headings are the columns of a table of communes, by what people call them.
+// headings maps the accepted column headings of a table of communes to their columns.
 var headings = map[string]string{
 	"ma xa": "code", "ma": "code", "code": "code",
 	"xa": "name", "ten xa": "name", "commune": "name",

@@ -32,14 +32,14 @@ type Facts struct {
 	RestoredMS   int64    // when this server was last restored from a backup; 0 if never
 }
 
-// Commune is one of the province's.
+// Commune is a commune of the province, with its office's machines.
 type Commune struct {
 	Code, Name string
-	JoinedMS   int64 // 0 if it hasn't
+	JoinedMS   int64 // 0 if it hasn't joined
 	Machines   []Machine
 }
 
-// Machine is one of an office's.
+// Machine is what the province knows about one machine of an office.
 type Machine struct {
 	fleet.Machine
 	Device     crdt.Device
@@ -66,10 +66,10 @@ const (
 	nameToken    = "token"
 )
 
-// Config is what a Watch works with.
+// Config configures a Watch.
 type Config struct {
 	Store Store
-	Stale func() bool // says once that another member has written there; nil: none does
+	Stale func() bool // reports, once, that another member has written to Store; may be nil
 	Facts func() (Facts, error)
 	Beats func(crdt.Device) ([]fleet.Heard, error)
 	Now   func() time.Time
@@ -77,7 +77,8 @@ type Config struct {
 	Log   *slog.Logger
 }
 
-// Watch implements api.Offices and api.Watch. It is safe for concurrent use.
+// Watch monitors a province's offices and raises alarms. It implements api.Offices and api.Watch, and is safe for
+// concurrent use.
 type Watch struct {
 	Alarms  *alarms.Sender
 	cfg     Config
@@ -111,7 +112,7 @@ func (w *Watch) Run(ctx context.Context) {
 	_ = runner.Run(ctx, w.Loop()) // A round's error is never fatal.
 }
 
-// round remembers who is excused, and sends what is new.
+// round stores the reasons that explain offices' silences, and sends new alarms.
 func (w *Watch) round(ctx context.Context) error {
 	s, err := w.survey()
 	if err != nil {
