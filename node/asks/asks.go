@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What a province can send.
+// The kinds of requests that a province can send.
 const (
 	Question = "question"
 	Message  = "message"
@@ -42,7 +42,7 @@ const (
 	Failed    = "failed"
 )
 
-// Ask is one thing that the province has sent to some offices.
+// Ask is a request or message that the province has sent to some offices.
 type Ask struct {
 	ID        string         `json:"id"`
 	Kind      string         `json:"kind" enum:"question,message,backup,log"`
@@ -57,14 +57,14 @@ type Ask struct {
 	Offices   []AskedOffice  `json:"offices,omitempty" nullable:"false"`
 }
 
-// AskedOffice says how far an ask has come in one office.
+// AskedOffice is the status of a province's request in one office.
 type AskedOffice struct {
 	Commune string     `json:"commune"`
 	State   string     `json:"state" enum:"queued,arrived,failed,answered" doc:"arrived: one of its machines has signed for it; failed: a machine tried, and needs a person."`
 	Replies []AskReply `json:"replies,omitempty" nullable:"false"`
 }
 
-// AskReply is what an officer or a machine replied.
+// AskReply is an officer's or a machine's reply to a province's request.
 type AskReply struct {
 	Outcome string        `json:"outcome" enum:"said,read,logged,backed-up,same-disk,no-place,unplugged,failed"`
 	Text    string        `json:"text"`
@@ -79,7 +79,7 @@ func (r AskReply) settles() bool {
 	return r.Outcome != NoPlace && r.Outcome != Unplugged && r.Outcome != Failed
 }
 
-// MachineState is what a helper at the province needs to know. It has no personal data.
+// MachineState describes a machine for the province's support staff. It has no personal data.
 type MachineState struct {
 	Name      string            `json:"name"`
 	Version   string            `json:"version"`
@@ -95,12 +95,12 @@ type MachineState struct {
 	Log       []journal.LogLine `json:"log,omitempty" nullable:"false"`
 }
 
-// Records are a province's or an office's.
+// Records is the access to a province's or an office's records that this package needs.
 type Records interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
-// Reader is what both sides share.
+// Reader reads requests and replies, for both Province and Office.
 type Reader struct {
 	Records Records
 	Pack    *schema.Pack
@@ -109,7 +109,7 @@ type Reader struct {
 
 func (r Reader) today() string { return r.Now().In(r.Pack.Zone()).Format(time.DateOnly) }
 
-// Asks lists what one commune was asked, or all if none is named: open ones first, then the newest.
+// Asks lists the requests to one commune, or to all if commune is empty: open ones first, then the newest.
 func (r Reader) Asks(commune string) ([]*Ask, error) {
 	replied, err := r.replies()
 	if err != nil {
@@ -130,7 +130,7 @@ func (r Reader) Asks(commune string) ([]*Ask, error) {
 	return all, err
 }
 
-// Ask finds one by its id.
+// Ask returns the request with an ID.
 func (r Reader) Ask(id string) (*Ask, error) {
 	all, err := r.Asks("")
 	if i := slices.IndexFunc(all, func(a *Ask) bool { return a.ID == id }); i >= 0 {
@@ -139,7 +139,7 @@ func (r Reader) Ask(id string) (*Ask, error) {
 	return nil, cmp.Or(err, errNotFound)
 }
 
-// askOf puts an ask together from its copies and their replies.
+// askOf assembles a request from its per-commune copies and their replies.
 func askOf(copies []engine.Placed, replied map[replyKey][]AskReply, today string) *Ask {
 	v := copies[0].Values
 	a := &Ask{
@@ -162,7 +162,7 @@ func askOf(copies []engine.Placed, replied map[replyKey][]AskReply, today string
 	return a
 }
 
-// replyKey names one commune's replies to one ask.
+// replyKey identifies one commune's replies to one request.
 type replyKey struct {
 	ask   string
 	scope crdt.Scope

@@ -59,7 +59,7 @@ func helpOf(p engine.Placed) HelpRequest {
 	return h
 }
 
-// Helps lists the requests of one commune, or of all if none is named.
+// Helps lists the requests for help from one commune, or from all if commune is empty.
 func (p *Province) Helps(commune string) ([]HelpRequest, error) {
 	return p.helps(func(r engine.Placed) bool { return commune == "" || downlink.CommuneOf(r.Scope) == commune })
 }
@@ -81,7 +81,7 @@ func (p *Province) Answer(ctx context.Context, by, id, words string) error {
 	return helpRequests.Amend(ctx, p.SaveIn, by, []engine.Placed{found[0].record}, values...)
 }
 
-// AskHelp sends an officer's words together with this machine's state.
+// AskHelp sends an officer's request for help to the province, together with this machine's state.
 func (o *Office) AskHelp(ctx context.Context, officer, name, page, words string) error {
 	if blank(words) {
 		return errNoText

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// Machine is what a province may have a machine do. Nothing in an ask is passed to it.
+// Machine is the actions that a province may request of a machine. No data from a request is passed to it.
 type Machine interface {
 	State() MachineState
 	// LastBackup returns when the newest backup was made, 0 if never, and BackedUp or SameDisk.
@@ -59,8 +59,8 @@ func (o *Office) Reply(ctx context.Context, by, id, words string) error {
 		replies.Batch.Set(id), replies.Outcome.Set(outcome), replies.Text.Set(words), replies.By.Set(by))
 }
 
-// Work does what the province has asked of the office's machines, each thing once. It reports
-// whether a backup waits for a person: Work then has to run again to notice that they made one.
+// Work carries out the province's requests to the office's machines, each once. It reports whether a backup waits for a
+// person, in which case Work must run again to notice that they made one.
 func (o *Office) Work(ctx context.Context) (waits bool, err error) {
 	all, err := o.Asks("")
 	if err != nil {
@@ -68,7 +68,7 @@ func (o *Office) Work(ctx context.Context) (waits bool, err error) {
 	}
 	for _, a := range all {
 		own := slices.DeleteFunc(a.Offices[0].Replies, func(r AskReply) bool { return r.device != o.Device })
-		over := a.Withdrawn || !a.Open && a.Due < o.today() // a new machine doesn't go through the past
+		over := a.Withdrawn || !a.Open && a.Due < o.today() // a new machine skips past requests
 		if over || slices.ContainsFunc(own, AskReply.settles) {
 			continue
 		}
@@ -110,7 +110,7 @@ func (o *Office) backUp(ctx context.Context, a *Ask, failures []AskReply) error 
 	return o.report(ctx, a, replies.Outcome.Set(outcome), replies.BackupBefore.Set(last))
 }
 
-// report saves this machine's reply to an ask.
+// report saves this machine's reply to a request.
 func (o *Office) report(ctx context.Context, a *Ask, values ...downlink.Value) error {
 	values = append(values, replies.Batch.Set(a.ID), replies.Device.Set(o.Device), replies.By.Set(o.Name))
 	return o.create(ctx, replies.Collection, keeper, values...)

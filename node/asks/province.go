@@ -17,11 +17,11 @@ import (
 type Province struct {
 	Reader
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
-	Rand   io.Reader // not used: an ask's ID is derived from its content
+	Rand   io.Reader // not used: a request's ID is derived from its content
 }
 
-// Send queues an ask with its kind, text, author and due day for some communes, and returns its ID.
-// Sending the same ask to the same communes again completes an interrupted attempt, and asks nobody twice.
+// Send queues a request with its kind, text, author and due day for some communes, and returns its ID. Sending the same
+// request to the same communes again completes an interrupted attempt, and asks nobody twice.
 func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id string, err error) {
 	switch {
 	case len(to) == 0:
@@ -61,7 +61,8 @@ func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id str
 // have answered. Machines always are, because a log or a backup goes out of date and a second one troubles nobody.
 func worthRepeating(a *Ask) bool { return a.Kind == Backup || a.Kind == Log || !a.Open }
 
-// Withdraw ends an ask. An office that hears of both at once does nothing; replies stay.
+// Withdraw cancels a request. An office that receives the request and its withdrawal together does nothing. Replies are
+// kept.
 func (p *Province) Withdraw(ctx context.Context, by, id string) error {
 	copies, err := requests.Where(p.Records, func(r engine.Placed) bool { return requests.Batch.Get(r.Values) == id })
 	if err != nil || len(copies) == 0 {

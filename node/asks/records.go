@@ -2,7 +2,7 @@ package asks
 
 import "github.com/vungxa/vungxa/node/internal/downlink"
 
-// Collection holds what the province asks.
+// Collection is the ID of the collection that holds the province's requests.
 const Collection = "province_asks"
 
 const (

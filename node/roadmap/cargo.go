@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/waves"
 )
 
-// What goes out in waves.
+// The kinds of things that are rolled out in waves.
 const (
 	Release   = "release"
 	Rule      = "rule"
@@ -19,11 +19,11 @@ const (
 	Register  = "register"
 )
 
-// cargo is how one kind of thing reaches communes. Doing something twice does no harm.
+// cargo delivers one kind of rollout to communes. Its methods are idempotent.
 type cargo interface {
 	offer(ctx context.Context, by string, r *rollout, communes []string) error
 	takeBack(ctx context.Context, by string, r *rollout) error
-	// evidence is what the offices have said of it, by commune.
+	// evidence returns the offices' reports about a rollout, by commune.
 	evidence(r *rollout) (map[string]waves.Evidence, error)
 }
 

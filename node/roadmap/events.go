@@ -17,13 +17,13 @@ import (
 	"github.com/vungxa/vungxa/node/waves"
 )
 
-// rollout is one with what it carries, if that is a rule.
+// rollout is a waves.Rollout with its rule, if it carries one.
 type rollout struct {
 	*waves.Rollout
 	letter rules.Letter
 }
 
-// rollouts returns copies of all, the newest first. The caller holds p.busy.
+// rollouts returns copies of all rollouts, the newest first. The caller holds p.busy.
 func (p *Province) rollouts() (list []*rollout, err error) {
 	if revision := p.Engine.Revision(eventsCollection); p.read == nil || revision != p.revision {
 		if p.read, err = p.readRollouts(); err != nil {
@@ -102,7 +102,7 @@ func (p *Province) note(ctx context.Context, r *rollout, events ...waves.Rollout
 // eventsInSave has room for the plan of the largest province, which has to be written whole.
 const eventsInSave = 180
 
-// recordBytes is how much of them a record takes.
+// recordBytes is the maximum size of the events in one record.
 const recordBytes = 8000
 
 // records packs events into as few records as hold them, a line of JSON for each.

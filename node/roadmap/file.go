@@ -21,13 +21,13 @@ import (
 // FileName is the file in a province's directory that replaces the roadmap that ships.
 const FileName = "roadmap.yaml"
 
-// Map is the roadmap.
+// Map is the parsed roadmap: the phases in which communes adopt the program, and the policy for waves.
 type Map struct {
 	Phases []Phase      `yaml:"phases"`
 	Waves  waves.Policy `yaml:"waves"`
 }
 
-// Phase is one step of it. Phases are numbered from 1.
+// Phase is one stage of the roadmap, with the pages that it adds to an office. Phases are numbered from 1.
 type Phase struct {
 	Label node.Text    `json:"label" yaml:"label"`
 	Pages []string     `json:"-" yaml:"pages"`
@@ -35,7 +35,7 @@ type Phase struct {
 	Proof []PhaseCheck `json:"proof" yaml:"proof" nullable:"false"`
 }
 
-// PhaseCheck is a bound on a measure or a figure.
+// PhaseCheck is a condition for a phase: a minimum or maximum for a measure or a figure.
 type PhaseCheck struct {
 	ID      string    `json:"id" yaml:"id"`
 	Label   node.Text `json:"label" yaml:"label"`
@@ -47,13 +47,13 @@ type PhaseCheck struct {
 
 func (c PhaseCheck) of() string { return c.Measure + c.Figure }
 
-// holds is false for what is unknown.
+// holds reports whether the check passes. An unknown value fails.
 func (c PhaseCheck) holds(values map[string]float64) bool {
 	v, known := values[c.of()]
 	return known && (c.AtLeast == nil || v >= float64(*c.AtLeast)) && (c.AtMost == nil || v <= float64(*c.AtMost))
 }
 
-// Read reads a roadmap, and says by key what is wrong with it.
+// Read parses and validates a roadmap. Errors name the offending key.
 func Read(b []byte, pack *schema.Pack) (*Map, error) {
 	m := &Map{}
 	_, err := yamlfile.Read(FileName, b, m)
@@ -95,7 +95,7 @@ func (m *Map) check(pack *schema.Pack) error {
 	return nil
 }
 
-// toLeave returns what stands between a phase and the next: its proof, and the next one's needs.
+// toLeave returns the checks for advancing from a phase: its proof, and the next phase's needs.
 func (m *Map) toLeave(phase int) []PhaseCheck {
 	if phase >= len(m.Phases) {
 		return m.Phases[len(m.Phases)-1].Proof
@@ -103,7 +103,7 @@ func (m *Map) toLeave(phase int) []PhaseCheck {
 	return slices.Concat(m.Phases[phase-1].Proof, m.Phases[phase].Needs)
 }
 
-// proved is the last of the phases that some values prove without a gap, or the first.
+// proved returns the last phase that values prove together with all before it, or else the first phase.
 func (m *Map) proved(values map[string]float64) int {
 	for i, p := range m.Phases {
 		if slices.ContainsFunc(p.Proof, func(c PhaseCheck) bool { return !c.holds(values) }) {

@@ -26,11 +26,11 @@ type Commune struct {
 	Machines   map[crdt.Device]fleet.Machine // that aren't revoked
 }
 
-// observed is a commune with what its records say.
+// observed is a commune with the facts from its records.
 type observed struct {
 	Commune
 	now                                     time.Time
-	record                                  engine.Placed // of its phase; without values: there is none yet
+	record                                  engine.Placed // its phase record; it has no values if none exists yet
 	suggestions, suggestionsOff, directives int
 }
 
@@ -55,7 +55,7 @@ var measures = map[string]func(*observed) (int, bool){
 
 const day = 24 * time.Hour
 
-// most is the largest value among the machines that have said how they are.
+// most returns the largest value among the machines that have sent a heartbeat.
 func (o *observed) most(value func(fleet.Machine) int) (n int, known bool) {
 	for _, m := range o.Machines {
 		if m.Last.Number > 0 {
@@ -140,7 +140,7 @@ func (o *observed) takeProvinceDirective(r engine.Placed) {
 	}
 }
 
-// countDirective counts one that stands, and whose four weeks of measuring have ended within the last 90 days.
+// countDirective counts a directive that isn't withdrawn, and whose four weeks of measuring ended in the last 90 days.
 func (o *observed) countDirective(f directiveFields, values map[string]any) {
 	ago := func(days int) string { return o.now.AddDate(0, 0, -days).Format(time.DateOnly) }
 	if issued := f.Issued.Get(values); f.WithdrawnOn.Get(values) == "" && ago(28+90) <= issued && issued <= ago(28) {

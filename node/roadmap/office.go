@@ -13,14 +13,15 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Office reads its place on the roadmap, and tells the province what has come and how it goes.
+// Office is an office's side of the roadmap. It reads the office's phase, and reports to the province what has arrived
+// and how it works.
 type Office struct {
 	Engine interface {
 		Records
 		Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 	}
 	Pack *schema.Pack
-	Map  func() (*Map, error) // only for its words: the province may have another
+	Map  func() (*Map, error) // used only for labels, since the province may have another
 	Now  func() time.Time
 }
 
@@ -42,10 +43,10 @@ type OfficeNews struct {
 	Trouble string `json:"trouble" doc:"What an officer has told the province."`
 }
 
-// What an office was when its phase first reached it.
+// The values for whether an office was already in use when it first received a phase.
 const starting, working = "starting", "working"
 
-// Read returns nil until a province has placed the office.
+// Read returns the office's phase, or nil until a province has assigned one.
 func (o *Office) Read() (*OfficePhase, error) {
 	placed, err := phaseRecords.List(o.Engine)
 	if err != nil || len(placed) == 0 {
@@ -78,8 +79,8 @@ func (o *Office) Read() (*OfficePhase, error) {
 	return out, err
 }
 
-// Confirm notes since when the office has what came in a wave. It also notes, once, whether the
-// office was at work before it had a phase: such an office never loses a page.
+// Confirm records when the office received each rollout. It also records, once, whether the office was in use before it
+// had a phase: such an office never loses a page.
 func (o *Office) Confirm(ctx context.Context) error {
 	placed, errPhases := phaseRecords.List(o.Engine)
 	news, errNews := newsRecords.List(o.Engine)
@@ -120,7 +121,7 @@ func (o *Office) was() (string, error) {
 	return starting, nil
 }
 
-// Tell says what is wrong with something that came in a wave. Without words it takes that back.
+// Tell reports a problem with a rollout to the province. Empty words withdraw the report.
 func (o *Office) Tell(ctx context.Context, by, id, words string) error {
 	news, err := newsRecords.List(o.Engine)
 	if err != nil {

@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/waves"
 )
 
-// RoadmapOrder is something that the province's administrator does.
+// RoadmapOrder is a request by the province's administrator to set phases, or to start or steer a rollout.
 type RoadmapOrder struct {
 	Do       string   `json:"do" enum:"set,release,phase,pause,resume,onward,back" doc:"set: the phase or trained officers of communes, at once; release, phase: begin waves; onward: open the next wave without waiting for evidence."`
 	Communes []string `json:"communes,omitempty" maxItems:"256" nullable:"false" doc:"For waves, none: all that have joined."`
@@ -31,7 +31,7 @@ var (
 	errMoved     = node.Errorf(node.Conflict, "Tình hình vừa thay đổi. Hãy xem lại trang rồi chọn lại.", "things have just changed; look at the page again")
 )
 
-// Do carries out an order.
+// Do carries out an administrator's request.
 func (p *Province) Do(ctx context.Context, by string, o RoadmapOrder) error {
 	p.busy.Lock()
 	defer p.busy.Unlock()
@@ -86,7 +86,7 @@ func (p *Province) choose(ctx context.Context, codes []string) (*Map, []*Commune
 	return m, slices.DeleteFunc(list, func(c *CommunePhase) bool { return !slices.Contains(codes, c.Code) }), nil
 }
 
-// SendRule begins the waves of a rule, and returns the rule's id.
+// SendRule starts rolling out a rule in waves, and returns the rule's ID.
 func (p *Province) SendRule(ctx context.Context, by string, d rules.Draft) (string, error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()
@@ -138,14 +138,14 @@ func (p *Province) begin(ctx context.Context, m *Map, plan waves.RolloutEvent, l
 	return p.turn(ctx, r, r.Onward())
 }
 
-// hard reports whether a commune lies in region III, has a line on fewer than three days a week,
-// or keeps losing its power.
+// hard reports whether a commune lies in region III, is connected on fewer than three days a week, or keeps losing
+// power.
 func (o *observed) hard() bool {
 	cuts, _ := o.powerCuts()
 	return o.Region == 3 || o.contacts(1) < 12 || cuts >= 3
 }
 
-// traits are what offices with faults may have in common.
+// traits returns the properties that offices with faults may have in common.
 func (o *observed) traits() (traits []string) {
 	if o.Region != 0 {
 		traits = append(traits, fmt.Sprint("region:", o.Region))
@@ -156,7 +156,7 @@ func (o *observed) traits() (traits []string) {
 	return traits
 }
 
-// steering has the event of an order, and the states in which it may be given.
+// steering maps each steering request to its event, and to the states in which it is allowed.
 var steering = map[string]struct {
 	what string
 	from []string

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// CommunePhase is where a commune stands.
+// CommunePhase is a commune's phase on the roadmap, with the checks that keep it from the next.
 type CommunePhase struct {
 	Code    string `json:"code"`
 	Name    string `json:"name"`
@@ -25,14 +25,14 @@ type CommunePhase struct {
 	observed *observed
 }
 
-// Lack is a check that doesn't hold.
+// Lack is a roadmap check that a commune fails, with the measured value.
 type Lack struct {
 	Check string   `json:"check"`
 	Value *float64 `json:"value" doc:"null: unknown, or not told to an office."`
 	Since string   `json:"since" doc:"The day on which the province first saw it."`
 }
 
-// readyKey stands among the lacks' days for lacking nothing. No check has this id.
+// readyKey is the key, among the days of failed checks, for the day since which none has failed. No check has this ID.
 const readyKey = ""
 
 func daysOf(record engine.Placed) (days map[string]string) {
@@ -40,7 +40,7 @@ func daysOf(record engine.Placed) (days map[string]string) {
 	return days
 }
 
-// stand measures all communes. A change, if there is one, comes before a commune is judged.
+// stand assesses all communes. change, unless nil, is applied to each before it is assessed.
 func (p *Province) stand(ctx context.Context, m *Map, change func(*CommunePhase)) (list []*CommunePhase, err error) {
 	communes, err := p.observe()
 	for _, o := range communes {

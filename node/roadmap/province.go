@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// Province runs the roadmap. It is safe for concurrent use.
+// Province is a province's side of the roadmap: it assesses communes and runs rollouts. It is safe for concurrent use.
 type Province struct {
 	Engine interface {
 		Records
@@ -43,8 +43,8 @@ type Province struct {
 	Registers Registers // nil: no register goes out in waves
 
 	busy     sync.Mutex // held from reading the rollouts until what follows is written
-	read     []*rollout // as they were ...
-	revision uint64     // ... with these events
+	read     []*rollout // cached rollouts
+	revision uint64     // the revision of the events in read
 }
 
 // send commits an outbox. Most rounds have nothing to write, and then it doesn't wait for the cluster.
@@ -55,10 +55,10 @@ func (p *Province) send(ctx context.Context, out *downlink.Outbox) error {
 	return out.Send(ctx, p.SaveIn)
 }
 
-// followed is for how long offices are listened to after a rollout has ended.
+// followed is how long the offices' reports still count after a rollout has ended.
 const followed = 60 * day
 
-// current returns the rollouts that offices may still speak of. A release ends the one before it.
+// current returns the rollouts about which offices may still report. A release supersedes the one before it.
 func (p *Province) current(list []*rollout) (current []*rollout) {
 	newest := slices.IndexFunc(list, func(r *rollout) bool { return r.Kind == Release })
 	for i, r := range list {
@@ -69,7 +69,7 @@ func (p *Province) current(list []*rollout) (current []*rollout) {
 	return current
 }
 
-// Round measures the communes, listens to the offices, and opens or stops waves.
+// Round assesses the communes, reads the offices' reports, and opens or stops waves.
 func (p *Province) Round(ctx context.Context) error {
 	p.busy.Lock()
 	defer p.busy.Unlock()
@@ -107,7 +107,7 @@ func (p *Province) follow(ctx context.Context, r *rollout, communes []*observed)
 	return err
 }
 
-// evidence adds to what the offices have said when they were heard and, if asked, how they worked.
+// evidence returns the offices' reports, with their last contact and, if work is set, their days of work.
 func (p *Province) evidence(r *rollout, communes []*observed, work bool) (map[string]waves.Evidence, error) {
 	said, err := p.cargo(r.Kind).evidence(r)
 	if err != nil {
@@ -152,7 +152,7 @@ func (p *Province) workDays(o *observed, sinceMS int64) (int, error) {
 	return len(days), nil
 }
 
-// turn does what an event means for the communes, and then notes it.
+// turn applies an event's effects to the communes, and then stores the event.
 func (p *Province) turn(ctx context.Context, r *rollout, e waves.RolloutEvent) (err error) {
 	by, load := cmp.Or(e.By, keeper), p.cargo(r.Kind)
 	switch e.What {
@@ -180,7 +180,7 @@ func (p *Province) turn(ctx context.Context, r *rollout, e waves.RolloutEvent) (
 	return p.note(ctx, r, e)
 }
 
-// Roadmap is the province's page.
+// Roadmap is the view model of the province's roadmap page.
 type Roadmap struct {
 	Phases   []Phase              `json:"phases" nullable:"false"`
 	Communes []*CommunePhase      `json:"communes" nullable:"false" doc:"Those that have joined."`
@@ -189,7 +189,7 @@ type Roadmap struct {
 	Reasons  map[string]node.Text `json:"reasons" doc:"Sentences for the faults of releases."`
 }
 
-// RolloutShown is a rollout with its counts.
+// RolloutShown is the view model of a rollout, with the counts for each wave.
 type RolloutShown struct {
 	waves.Rollout
 	Waves   []waves.Wave    `json:"waves" nullable:"false"`
@@ -199,7 +199,7 @@ type RolloutShown struct {
 
 const mostShown = 20
 
-// Read returns the page. It writes nothing; whether an office is well is as of the last round.
+// Read returns the view model of the roadmap page. It writes nothing, so the offices' health is as of the last round.
 func (p *Province) Read(ctx context.Context) (out Roadmap, err error) {
 	p.busy.Lock()
 	defer p.busy.Unlock()

@@ -16,7 +16,7 @@ const (
 	keeper           = "roadmap"
 )
 
-// Records are a province's or an office's.
+// Records is the access to a province's or an office's records that this package needs.
 type Records interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }

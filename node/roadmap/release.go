@@ -23,7 +23,7 @@ func (c releaseCargo) takeBack(ctx context.Context, by string, r *rollout) error
 	return c.Releases.Withdraw(ctx, by, r.Subject, nil)
 }
 
-// hold spares the offices that don't run a release yet, while it is paused or stopped.
+// hold withdraws a paused or stopped release from the offices that don't run it yet.
 func (c releaseCargo) hold(ctx context.Context, by string, r *rollout) error {
 	said, err := c.evidence(r) // since the last round too
 	spared := r.Communes(func(to waves.Recipient) bool {
@@ -110,7 +110,7 @@ func (p *Province) smallMachines() (map[string]bool, error) {
 	return small, err
 }
 
-// reasons words the faults of releases.
+// reasons returns readable texts for the faults of releases.
 func reasons(shown []RolloutShown) map[string]node.Text {
 	said := map[string]node.Text{}
 	for _, r := range shown {

@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Book has the province's rules. An office reads and confirms them; the province also writes them.
+// Book gives access to the province's rules. An office reads and confirms them; the province also writes them.
 type Book struct {
 	Pack   *schema.Pack // as it ships, without anybody's code items
 	Engine interface {
@@ -29,7 +29,7 @@ type Book struct {
 	SaveIn   func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 }
 
-// Rule is one rule with the communes that it is for, by their codes.
+// Rule is a setting that the province has issued, with the codes of the communes that it applies to.
 type Rule struct {
 	ID     string         `json:"id"`
 	Kind   string         `json:"kind" doc:"The collection of the settings whose fields it has."`
@@ -50,7 +50,7 @@ type Rule struct {
 	Record string `json:"record" doc:"In an office: its record."`
 }
 
-// idOf names a rule by what it says, so that sending it twice makes one rule.
+// idOf derives a rule's ID from its content, so that sending it twice makes one rule.
 func idOf(values map[string]any) string {
 	content := []string{
 		stored.Kind.Get(values), stored.From.Get(values), stored.Basis.Get(values), stored.Content.Get(values),
@@ -122,7 +122,7 @@ func (b *Book) kind(collection string) (Kind, *schema.Collection, bool) {
 	return kind, c, ok && known
 }
 
-// subject is the same for all words about one thing in one commune.
+// subject returns a key that is the same for all versions of one setting in one commune.
 func (k Kind) subject(scope crdt.Scope, values map[string]any) string {
 	parts := []string{string(scope), k.Collection}
 	for _, name := range k.Same {
@@ -131,7 +131,7 @@ func (k Kind) subject(scope crdt.Scope, values map[string]any) string {
 	return strings.Join(parts, "\n")
 }
 
-// ownWords returns the day of the offices' latest own word, by subject.
+// ownWords returns the day of each office's latest own version of a setting, by subject.
 func (b *Book) ownWords() (map[string]string, error) {
 	latest := map[string]string{}
 	for _, kind := range Kinds {

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// edition changes whenever the province sends a rule again or ends it.
+// edition returns a rule's version stamp, which changes whenever the province sends it again or ends it.
 func edition(p engine.Placed) string {
 	return strconv.FormatInt(p.MadeMS, 36) + stored.Until.Get(p.Values)
 }

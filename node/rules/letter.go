@@ -8,14 +8,15 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// Letter is a checked rule that can be kept, and sent to some communes at a time.
+// Letter is a validated rule that can be stored, and sent to communes in waves.
 type Letter struct {
 	ID, Kind, From, Until, Basis, By string
 	Content                          string `json:"-"` // as long as a field may be, so it is kept apart
 	Everyone                         bool   // also for communes that join later
 }
 
-// Letter checks a draft. A replacement can't be one: the old rule ends everywhere at once.
+// Letter validates a draft and returns it as a Letter. It refuses a replacement, since the old rule ends everywhere at
+// once.
 func (b *Book) Letter(by string, d Draft) (Letter, error) {
 	if d.Replaces != "" {
 		return Letter{}, node.Errorf(node.Invalid, "Bản sửa của một quy định đi tới mọi xã cùng lúc. Muốn gửi theo đợt, hãy thêm một quy định mới.",

@@ -148,7 +148,7 @@ func (d Draft) lastDayOf(old map[string]any) string {
 	return min(last, cmp.Or(stored.Until.Get(old), last))
 }
 
-// End gives a rule its last day. Without a day it is withdrawn, as if it had never held.
+// End sets a rule's last day. An empty day withdraws the rule, as if it had never applied.
 func (b *Book) End(ctx context.Context, by, id, until string) error {
 	parsed, err := stored.Parse(b.Pack, stored.Until.Set(until))
 	if err != nil {

@@ -13,16 +13,16 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Kind is a collection of the settings in which the province may have a word.
+// Kind describes a collection of settings for which the province may issue rules.
 type Kind struct {
 	Collection string
-	Same       []string // fields by which two words are about the same thing; none: all are
+	Same       []string // the fields that identify a setting; none means there is only one
 	From       string   // the field with the first day
-	Until      string   // ... with the last; "": only a rule has one
-	Basis      string   // ... with the text that says so; "": only a rule has one
+	Until      string   // the field with the last day; "" if only rules have one
+	Basis      string   // the field with the legal basis; "" if only rules have one
 }
 
-// Kinds are those that there are, in the order in which people look for them.
+// Kinds lists all kinds of rules, in display order.
 var Kinds = []Kind{
 	{Collection: "own_procedures", Same: []string{"Ma"}, From: "TuNgay", Basis: "CanCu"},
 	{Collection: "office_days", Same: []string{"Ngay"}, From: "Ngay", Basis: "CanCu"},
@@ -34,7 +34,7 @@ var Kinds = []Kind{
 	{Collection: "code_items", Same: []string{"DanhSach", "Ma"}, From: "TuNgay", Until: "DenNgay", Basis: "CanCu"},
 }
 
-// KindOf finds the kind of a collection.
+// KindOf returns the Kind for a collection.
 func KindOf(collection string) (Kind, bool) {
 	i := slices.IndexFunc(Kinds, func(k Kind) bool { return k.Collection == collection })
 	if i < 0 {
@@ -43,7 +43,7 @@ func KindOf(collection string) (Kind, bool) {
 	return Kinds[i], true
 }
 
-// OneDay says whether a word of this kind is about its first day alone.
+// OneDay reports whether a setting of this kind applies only to its first day.
 func (k Kind) OneDay() bool { return slices.Contains(k.Same, k.From) }
 
 // Fields names the fields that a rule has besides its days and its basis.
@@ -56,31 +56,31 @@ func (k Kind) Fields(c *schema.Collection) (names []string) {
 	return names
 }
 
-// Word is what somebody says of a thing in the settings.
+// Word is one version of a setting: the built-in default, a province's rule or the office's own.
 type Word struct {
 	Values   map[string]any // as the office's collection has them
-	From     string         // its first day; "": since ever
-	Until    string         // its last day; "": without end
-	Basis    string         // the text that says so
-	Province bool           // else the office's own, or what ships
-	Record   crdt.RecordID  // zero: it ships
+	From     string         // its first day; "" means always
+	Until    string         // its last day; "" means no end
+	Basis    string         // its legal basis
+	Province bool           // false for the office's own and for a default
+	Record   crdt.RecordID  // zero for a built-in default
 	// WholeYear reports that it is a day of a calendar which the province has confirmed for that day's year.
 	WholeYear bool
 
-	said   string // the day by which it is put into order
+	said   string // the day by which it is sorted
 	madeMS int64  // orders the rules of one day
 }
 
-// On says whether the word holds on a day.
+// On reports whether the setting applies on a day.
 func (w Word) On(day string) bool { return w.From <= day && (w.Until == "" || day <= w.Until) }
 
-// Records are those of an office.
+// Records is the access to an office's records that this package needs.
 type Records interface {
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
 }
 
-// Words are all that is said in a collection of the settings, in the order in which they
-// count. A rule that was taken back before its first day is no word.
+// Words returns all versions of the settings in a collection, by increasing precedence. It omits rules that were
+// withdrawn before their first day.
 func Words(records Records, pack *schema.Pack, collection string) ([]Word, error) {
 	kind, ok := KindOf(collection)
 	c, known := pack.Collection(collection)
@@ -118,8 +118,8 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 	return all, err
 }
 
-// own reads a word of the office. Without a first day it holds since ever, and was said on the
-// day on which it was written.
+// own reads an office's own setting. Without a first day it has always applied, and is sorted by the day on which it
+// was written.
 func (k Kind) own(values map[string]any, made string) Word {
 	w := Word{
 		Values: values, From: downlink.Text(k.From).Get(values), Until: downlink.Text(k.Until).Get(values),
@@ -129,7 +129,7 @@ func (k Kind) own(values map[string]any, made string) Word {
 	return w
 }
 
-// ruled reads a rule. What a newer program has written and this one doesn't know is left out.
+// ruled reads a province's rule. It omits what only a newer program knows.
 func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok bool) {
 	w = Word{
 		Values: map[string]any{}, Province: true,

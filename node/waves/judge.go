@@ -6,17 +6,17 @@ import (
 	"time"
 )
 
-// Evidence is what an office has said about a rollout, and when it was last heard.
+// Evidence is what an office has reported about a rollout, and when it was last in contact.
 type Evidence struct {
 	HeardMS  int64
-	TookMS   int64  // since when it has the new thing; 0: it hasn't said so
+	TookMS   int64  // when it received the rollout; 0 if it hasn't confirmed that
 	WorkDays int    // on how many days it has worked since
 	Fault    string // what went wrong
-	Returned bool   // it is as it was before
+	Returned bool   // it has rolled back
 	Traits   []string
 }
 
-// Hear notes who is silent, and returns the events by which communes change their state.
+// Hear marks the silent communes, and returns the events for the communes whose state the evidence changes.
 func (r *Rollout) Hear(of map[string]Evidence, now time.Time) (events []RolloutEvent) {
 	for i, c := range r.Recipients {
 		if !r.Offered(c) {
@@ -38,7 +38,7 @@ func (r *Rollout) changes(c Recipient, e Evidence, nowMS int64) (events []Rollou
 	switch {
 	case r.State == Back && e.Returned && (has || c.State == Waiting):
 		events = append(events, RolloutEvent{What: Returned, AtMS: nowMS})
-	case r.State == Back && (c.State != Waiting || e.TookMS == 0): // else the way back hasn't reached it yet
+	case r.State == Back && (c.State != Waiting || e.TookMS == 0): // otherwise the rollback hasn't reached it yet
 	case e.Fault != "":
 		if c.State != Fault {
 			events = append(events, RolloutEvent{What: Fault, AtMS: nowMS, Why: e.Fault})
@@ -56,7 +56,7 @@ func (r *Rollout) changes(c Recipient, e Evidence, nowMS int64) (events []Rollou
 	return events
 }
 
-// Wave counts one wave's offices.
+// Wave counts the offices of one wave by their state.
 type Wave struct {
 	Size   int `json:"size"`
 	Hard   int `json:"hard"`
@@ -66,7 +66,7 @@ type Wave struct {
 	Enough int `json:"enough" doc:"How many have to be well for the next wave to open."`
 }
 
-// Count counts the wave with a number, from 1.
+// Count returns the counts for a wave. Waves are numbered from 1.
 func (r *Rollout) Count(wave int) (w Wave) {
 	accepted := 0
 	for _, c := range r.Recipients {
@@ -86,8 +86,8 @@ func one(b bool) int {
 	return 0
 }
 
-// Next returns what follows from the evidence, if anything does. Faults also stop a rollout that
-// was done or paused, so that somebody looks at them.
+// Next returns the event that the evidence calls for, if any: opening a wave, finishing or stopping. Faults also stop a
+// finished or paused rollout, so that somebody looks at them.
 func (r *Rollout) Next(now time.Time) (e RolloutEvent, due bool) {
 	if r.State == Stopped || r.State == Back {
 		return e, false
@@ -100,7 +100,7 @@ func (r *Rollout) Next(now time.Time) (e RolloutEvent, due bool) {
 	return e, due
 }
 
-// Onward is the event that opens the next wave or, after the last, ends the rollout.
+// Onward returns the event that opens the next wave or, after the last, ends the rollout.
 func (r *Rollout) Onward() RolloutEvent {
 	w := r.Count(r.Open)
 	if r.Open == r.Waves() {
@@ -109,7 +109,7 @@ func (r *Rollout) Onward() RolloutEvent {
 	return RolloutEvent{What: Opened, Wave: r.Open + 1, Count: w.Well, Of: w.Size}
 }
 
-// gathered says whether the faults that nobody has accepted are enough to stop, and why.
+// gathered reports whether the unaccepted faults are enough to stop the rollout, and returns the event with the reason.
 func (r *Rollout) gathered() (RolloutEvent, bool) {
 	var faults, fine []Recipient
 	for _, c := range r.Recipients {
@@ -131,7 +131,7 @@ func (r *Rollout) gathered() (RolloutEvent, bool) {
 	return e, hopeless || e.Count >= r.Policy.Faults && (len(e.Traits) > 0 || e.Count*100 >= e.Of*r.Policy.FaultShare)
 }
 
-// telling returns the traits that all faults have, and none of the others.
+// telling returns the traits that all offices with faults have, and no other office has.
 func telling(faults, others []Recipient) (traits []string) {
 	for _, trait := range faults[0].traits {
 		has := func(c Recipient) bool { return slices.Contains(c.traits, trait) }

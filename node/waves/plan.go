@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// Candidate is a commune that is to get something.
+// Candidate is a commune to be assigned to a wave of a rollout.
 type Candidate struct {
 	Code   string
 	Hard   bool // its region, line, power or machines are poor
@@ -17,9 +17,8 @@ type Candidate struct {
 	Traits []string
 }
 
-// Plan deals communes into waves. Each wave has the same share of hard ones as the whole, and at
-// least one of either sort as far as they go round. The seed decides who comes first, so that it
-// isn't always the same offices that run the risk.
+// Plan assigns communes to waves. Each wave has the same share of hard communes as the whole, and at least one hard and
+// one easy one while enough are left. The seed sets the order, so that the same offices don't always take the risk.
 func Plan(p Policy, seed string, all []Candidate) (placed []RolloutEvent) {
 	draw := func(c Candidate) []byte { sum := sha256.Sum256([]byte(seed + c.Code)); return sum[:] }
 	all = order.Sorted(slices.Values(all), func(a, b Candidate) int { return bytes.Compare(draw(a), draw(b)) })

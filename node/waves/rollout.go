@@ -12,7 +12,7 @@ import (
 	"time"
 )
 
-// Policy says how large waves are, and how much evidence opens or stops them.
+// Policy sets the sizes of waves, and how much evidence opens or stops them.
 type Policy struct {
 	Shares     []int `json:"shares" yaml:"shares" nullable:"false" doc:"Percent of the communes in each wave but the last."`
 	WorkDays   int   `json:"work_days" yaml:"work_days" doc:"Days of work after which an office counts as well."`
@@ -23,7 +23,7 @@ type Policy struct {
 	SilentDays int   `json:"silent_days" yaml:"silent_days" doc:"An office that wasn't heard for so long is silent."`
 }
 
-// What happens to a rollout. Those from Waiting on are also the states of a commune.
+// The kinds of rollout events. Those from Waiting on are also the states of a commune.
 const (
 	Planned = "planned"
 	Opened  = "opened"
@@ -44,7 +44,7 @@ const (
 // Going is the state of a rollout that is neither Paused, Stopped, Done nor taken Back.
 const Going = "going"
 
-// RolloutEvent is one thing that happened. Events are stored as JSON, and never changed.
+// RolloutEvent is one event in a rollout's history. Events are stored as JSON, and never changed.
 type RolloutEvent struct {
 	What    string   `json:"what"`
 	AtMS    int64    `json:"at_ms"`
@@ -77,7 +77,7 @@ type Recipient struct {
 	accepted bool // a person has seen its fault and gone on
 }
 
-// Rollout is one release, rule or phase on its way.
+// Rollout is the state of the staged delivery of one release, rule, phase or register.
 type Rollout struct {
 	ID         string         `json:"id"`
 	Kind       string         `json:"kind" enum:"release,rule,phase,register"`
@@ -102,7 +102,7 @@ func (r *Rollout) Clone() *Rollout {
 	return &c
 }
 
-// Apply adds events. It passes over those that only a later program knows.
+// Apply updates the rollout with events. It ignores kinds that only a later program knows.
 func (r *Rollout) Apply(events ...RolloutEvent) {
 	for _, e := range events {
 		r.Events++
@@ -165,7 +165,7 @@ func (r *Rollout) move(e RolloutEvent) {
 	}
 }
 
-// Waves is how many there are.
+// Waves returns the number of waves.
 func (r *Rollout) Waves() (n int) {
 	for _, c := range r.Recipients {
 		n = max(n, c.Wave)
@@ -186,7 +186,7 @@ func (r *Rollout) Communes(accept func(Recipient) bool) (codes []string) {
 // Offered reports whether a commune's wave is open.
 func (r *Rollout) Offered(c Recipient) bool { return c.Wave <= r.Open }
 
-// Reached counts the communes that had got it by the end of a day, and had no fault since.
+// Reached counts the communes that had received a rollout by the end of a day, and have had no fault since.
 type Reached struct {
 	All  int `json:"all"`
 	Hard int `json:"hard"`
@@ -194,8 +194,8 @@ type Reached struct {
 
 const dayMS = 24 * 60 * 60 * 1000
 
-// ByDay returns who was reached for each day since the rollout began, for at most 90. Once the rollout
-// has ended, so does the list, with the last day on which a commune was reached.
+// ByDay returns the counts of reached communes for each day since the rollout began, for at most 90 days. For a rollout
+// that has ended, the list stops at the last day on which a commune was reached.
 func (r *Rollout) ByDay(now time.Time) []Reached {
 	last := r.EndedMS
 	if last == 0 {

@@ -67,7 +67,7 @@ func (v *visit) procedure() error {
 	return nil
 }
 
-// offered tells whether an officer finds a procedure at the counter.
+// offered reports in the result whether an officer finds a procedure at the counter.
 func (v *visit) offered(code string) error {
 	found, err := v.desk.Procedures(code, 100)
 	offered := node.Text{VI: "không", EN: "no"}

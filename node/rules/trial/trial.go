@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Example is a citizen's visit. Only the commune is needed.
+// Example is an imagined citizen's visit on which a rule is tried. Only the commune is required.
 type Example struct {
 	Commune   places.Commune
 	Received  time.Time // zero: a moment at which the rule matters
@@ -23,7 +23,7 @@ type Example struct {
 	Pages     int64     // of a certified copy; 0: five
 }
 
-// Line is one thing that the citizen would be told.
+// Line is one thing that the citizen would be told, without the rule and with it.
 type Line struct{ Label, Before, After node.Text }
 
 // Result is what a rule changes.
@@ -34,7 +34,7 @@ type Result struct {
 	Slip     string      // as it prints with the rule
 }
 
-// Try refuses a rule that an office couldn't work with, and else shows what it changes.
+// Try returns what a draft rule would change in an example, or an error if an office couldn't work with the rule.
 func Try(book *rules.Book, d rules.Draft, e Example) (Result, error) {
 	without, with, err := book.Preview(d, e.Commune.Code)
 	if err != nil {
@@ -68,7 +68,7 @@ func usualMoment(pack *schema.Pack, d rules.Draft) time.Time {
 	return day.Add(9 * time.Hour)
 }
 
-// visit is an example played at one counter.
+// visit is one run of an example at a counter.
 type visit struct {
 	Example
 	desk  *reception.Desk
