@@ -23,14 +23,14 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// The collections besides figures.Sums, and who alone writes them.
+// The collections besides figures.Sums, and their only writer.
 const (
 	covers  = "province_covers"
 	Records = "province_records"
 	keeper  = "centre"
 )
 
-// Refresh is how often a province sends its figures while nothing is saved: time alone moves them.
+// Refresh is how often a province sends its figures while nothing is saved, since they also change with time.
 const Refresh = time.Hour
 
 // Source is what a Post reads of its province's records.
@@ -40,7 +40,7 @@ type Source interface {
 	Revision(collection string) uint64
 }
 
-// Post carries from a province's records to its envoy's.
+// Post copies figures and approved records from a province to its uplink, which syncs them to the centre.
 type Post struct {
 	Province places.Province
 	Pack     func() *schema.Pack
@@ -51,7 +51,7 @@ type Post struct {
 	// Erase, unless nil, has the text of withdrawn copies erased from the centre's history.
 	Erase func(ctx context.Context, copies []crdt.RecordID) error
 
-	mu      sync.Mutex // held while the envoy's records are compared and saved
+	mu      sync.Mutex // held while the uplink's records are compared and saved
 	checked *uint64    // the revision at which nothing was left to withdraw
 }
 
@@ -63,7 +63,7 @@ type statement struct {
 	Definitions string `json:"definitions"`
 }
 
-// SendFigures saves the days whose sums differ from what was sent, and then what they cover.
+// SendFigures saves the daily sums that differ from those already sent, and then a statement of what they cover.
 func (p *Post) SendFigures(ctx context.Context) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -106,7 +106,8 @@ func (p *Post) statement() (s statement, err error) {
 	return s, nil
 }
 
-// changedDays names each record by its day, so an envoy that replaces a lost one counts nothing twice.
+// changedDays returns the changes for the days whose sums differ. Records are keyed by day, so that an uplink that
+// replaces a lost one counts nothing twice.
 func (p *Post) changedDays() (changes []engine.Change, err error) {
 	days, err := p.From.Figures().DailySums()
 	if err != nil {
@@ -149,7 +150,7 @@ func (p *Post) save(ctx context.Context, changes []engine.Change) error {
 	return nil
 }
 
-// statements are by the provinces' codes. One that can't be read is none.
+// statements returns the provinces' statements by code, skipping unreadable ones.
 func statements(in overview.Records) (map[string]statement, error) {
 	all := map[string]statement{}
 	return all, in.EachPlaced(covers, func(r engine.Placed) error {
@@ -163,8 +164,8 @@ func statements(in overview.Records) (map[string]statement, error) {
 
 func codeOf(scope crdt.Scope) string { return strings.TrimPrefix(string(scope), "c/") }
 
-// Provinces returns those that have joined as the centre's overview takes them: each in the place
-// of a machine. connected says by their codes whether they are in touch.
+// Provinces returns the provinces that have joined, each as a machine for the centre's overview. connected says which
+// are connected, by code.
 func Provinces(in overview.Records, pack *schema.Pack, connected map[string]bool, now time.Time) (all []overview.Machine, err error) {
 	said, err := statements(in)
 	own := figures.Definitions(pack)

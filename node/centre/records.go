@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// List is what a province's administrator sees of what goes to the centre.
+// List shows a province's administrator what is sent to the centre, and what awaits approval.
 type List struct {
 	Counts    []node.Text `json:"counts" nullable:"false" doc:"What is sent by itself, as sums by day over the whole province."`
 	FiguresMS int64       `json:"figures_ms" doc:"As of when they were last sent; 0: never."`
@@ -29,13 +29,13 @@ type List struct {
 	Unsent    int         `json:"unsent" doc:"Saves that the centre hasn't signed for yet."`
 }
 
-// Marked is a register with the fields that may go.
+// Marked is a register with those of its fields that may be sent to the centre.
 type Marked struct {
 	Label  node.Text   `json:"label"`
 	Fields []node.Text `json:"fields" nullable:"false"`
 }
 
-// Item is a record word for word as it would go.
+// Item is a record that awaits approval, with the exact text that would be sent to the centre.
 type Item struct {
 	Mark     string `json:"mark" doc:"Names the record with this very text."`
 	Commune  string `json:"commune"`
@@ -48,10 +48,10 @@ type Item struct {
 	copy   *crdt.RecordID
 }
 
-// MaxItems is how many records a list shows.
+// MaxItems is the maximum number of records in a List.
 const MaxItems = 500
 
-// Announce returns what would go under a pack, before anything has.
+// Announce returns a List of the figures and fields that a pack would send, before anything is sent.
 func Announce(pack *schema.Pack) List {
 	l := List{Counts: []node.Text{}, Marked: []Marked{}, Waiting: []Item{}}
 	for _, f := range pack.Figures {
@@ -74,7 +74,7 @@ func marked(pack *schema.Pack) []*schema.Collection {
 	return slices.DeleteFunc(slices.Clone(pack.Collections), func(c *schema.Collection) bool { return len(c.Centre) == 0 })
 }
 
-// List returns what goes, and what waits for somebody to agree.
+// List returns what is sent automatically, and the records that await approval.
 func (p *Post) List() (l List, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -94,7 +94,7 @@ func (p *Post) List() (l List, err error) {
 	return l, err
 }
 
-// waiting returns the records that may go and haven't, as they read now, and counts those that have gone.
+// waiting returns the current text of the records that may be sent and haven't been, and counts those that have.
 func (p *Post) waiting() (items []Item, sent int, err error) {
 	copies := map[any]engine.Placed{}
 	err = p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
@@ -127,10 +127,10 @@ func (p *Post) waiting() (items []Item, sent int, err error) {
 	return items, len(copies), err
 }
 
-// maxText is what the field NoiDung takes, in characters.
+// maxText is the maximum length of the field NoiDung, in characters.
 const maxText = 8000
 
-// textOf writes what of a record may go, a field a line; "": nothing may.
+// textOf formats the fields of a record that may be sent, one to a line. It returns "" if none may.
 func textOf(pack *schema.Pack, c *schema.Collection, values map[string]any) string {
 	var lines []string
 	for _, f := range c.ForCentre(values) {
@@ -170,8 +170,8 @@ func valueOf(pack *schema.Pack, f *schema.Field, value any) string {
 	return fmt.Sprint(value)
 }
 
-// Send sends the records of some marks, and says how many went. One that has changed since it was
-// listed has another mark by now, and stays.
+// Send sends the records with the given marks, and returns their number. A record that has changed since it was listed
+// has another mark, and isn't sent.
 func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -190,8 +190,8 @@ func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
 	return len(changes), p.save(ctx, changes)
 }
 
-// Withdraw erases and deletes the copies of what may not go any more: it was deleted or
-// restricted, or a field of it was erased, emptied or is no longer marked. That waits for nobody.
+// Withdraw erases and deletes the centre's copies of records that may no longer be sent: the record was deleted or
+// restricted, or a field was erased, emptied or unmarked. It needs no approval.
 func (p *Post) Withdraw(ctx context.Context) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -204,7 +204,7 @@ func (p *Post) Withdraw(ctx context.Context) error {
 	}
 	var emptied, deleted []engine.Change
 	var withdrawn []crdt.RecordID
-	seen := map[string]bool{} // an envoy that replaces a lost one may have sent a record again
+	seen := map[string]bool{} // an uplink that replaces a lost one may have sent a record again
 	err := p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
 		origin, _ := r.Values["Goc"].(string)
 		text, _ := r.Values["NoiDung"].(string)
@@ -219,7 +219,7 @@ func (p *Post) Withdraw(ctx context.Context) error {
 		return err
 	})
 	if err == nil {
-		err = p.save(ctx, emptied) // for a centre with an older program, which obeys no order
+		err = p.save(ctx, emptied) // for a centre with an older program, which ignores erasure orders
 	}
 	if err == nil && p.Erase != nil && len(withdrawn) > 0 {
 		err = p.Erase(ctx, withdrawn)
@@ -233,7 +233,7 @@ func (p *Post) Withdraw(ctx context.Context) error {
 	return err
 }
 
-// stands says whether the text that was sent of a record may still be at the centre.
+// stands reports whether the text that was sent of a record may remain at the centre.
 func (p *Post) stands(ctx context.Context, pack *schema.Pack, origin, text string) (bool, error) {
 	collection, name, _ := strings.Cut(origin, "/")
 	c, known := pack.Collection(collection)

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// above are the words for the parties to a joining, one level up.
+// above maps the terms for an office and its province to those for a province and the centre.
 var above = map[string]string{
 	"tỉnh": "trung ương", "Tỉnh": "Trung ương", "xã": "tỉnh", "Xã": "Tỉnh", "văn phòng": "tỉnh", "Văn phòng": "Tỉnh",
 	"a province": "the centre", "A province": "The centre", "another province": "another centre", "province": "centre",

@@ -23,8 +23,8 @@ const statusColumn = "Trạng thái"
 // maxCells bounds a list, all of which is held in memory. It is a busy commune's year: 20,000 rows of 20 columns.
 const maxCells = 400_000
 
-// Compare reads a list that the official system exported, and says what it means for the
-// dossiers here. The error of a file that can't be read says why.
+// Compare reads a list that the official system exported, and compares it with the office's dossiers. If the file can't
+// be read, the error says why.
 func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Comparison, error) {
 	m, err := imports.ReadMapping("list.yaml", listMapping)
 	if err != nil {
@@ -53,7 +53,7 @@ func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Compariso
 	return out, (&comparing{d, c, out}).all(ctx, rows.rows)
 }
 
-// read notes a word for a status, and gives what it means.
+// read records a status text from the list, and returns the status that it maps to.
 func (o *Comparison) read(text string, known map[string]string) string {
 	if text == "" {
 		return ""
@@ -66,7 +66,7 @@ func (o *Comparison) read(text string, known map[string]string) string {
 	return o.Words[i].Status
 }
 
-// statusWords are the words for statuses that the office knows: its own before the pack's.
+// statusWords returns the known status texts with their statuses. The office's own override the pack's.
 func statusWords(d *reception.Desk, c *schema.Collection) (map[string]string, error) {
 	words := map[string]string{}
 	if f, ok := c.Field(c.StatusField); ok {
@@ -102,7 +102,7 @@ func (r *reader) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcom
 	return out, nil
 }
 
-// comparing is a list on its way to a comparison.
+// comparing is the state of a comparison in progress.
 type comparing struct {
 	desk *reception.Desk
 	c    *schema.Collection
@@ -135,7 +135,7 @@ func (p *comparing) all(ctx context.Context, rows []imports.Row) error {
 	return nil
 }
 
-// add adds a line, unless the dossier says the same.
+// add adds a line, unless the dossier agrees with the row.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
 	changes := append(first, p.differences(row.Values, v.Values)...)
 	if len(changes) == 0 {

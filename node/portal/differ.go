@@ -7,8 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// differences are the fields in which a row says something else than the dossier. What is
-// missing in the row is no difference.
+// differences returns the fields in which a row differs from the dossier. A value that the row lacks is no difference.
 func (p *comparing) differences(theirs, ours map[string]any) (all []Change) {
 	for _, f := range p.c.Fields {
 		said := theirs[f.Name]
@@ -23,15 +22,15 @@ func (p *comparing) differences(theirs, ours map[string]any) (all []Change) {
 	return all
 }
 
-// passedOver are fields in which the official system differs by its nature: its own number,
-// its wording of the procedure, and when it heard of a dossier that was received before.
+// passedOver reports whether a field is expected to differ in the official system: its own number, its wording of the
+// procedure, and its time of receipt for a dossier that was received earlier.
 func (p *comparing) passedOver(f *schema.Field, ours map[string]any) bool {
 	named := f.Name == p.c.KeyField || f.Name == p.c.CodeField || p.c.Clock != nil && (f.Name == p.c.Clock.Procedure || f.LabelOf == p.c.Clock.Procedure)
 	return named || f.Name == p.c.KPI.Received && ours[f.Name] != nil
 }
 
-// moment is when something was of which a list may tell the day alone: then it is the earliest
-// moment of that day at which the dossier was here. What is due on a day has all of that day.
+// moment interprets a time of which the list may give only the day. That means the earliest time of the day at which
+// the dossier was here or, for a due date, the end of the day.
 func (p *comparing) moment(f *schema.Field, ms int64, ours map[string]any) int64 {
 	if f.Name == p.c.KPI.Due && p.dayAlone(ms) {
 		return p.at(ms).AddDate(0, 0, 1).UnixMilli() - 1
@@ -49,7 +48,7 @@ func (p *comparing) day(ms int64) string { return p.at(ms).Format(time.DateOnly)
 
 func (p *comparing) dayAlone(ms int64) bool { return p.at(ms).Format(time.TimeOnly) == "00:00:00" }
 
-// same says whether two values mean the same, however a system writes them.
+// same reports whether two values are equal, apart from formatting.
 func (p *comparing) same(f *schema.Field, theirs, ours any) bool {
 	switch said := theirs.(type) {
 	case int64:
@@ -68,8 +67,8 @@ func (p *comparing) same(f *schema.Field, theirs, ours any) bool {
 	return false
 }
 
-// plain is a text or number without what systems write differently: accents, case, signs, and
-// the zeros that a workbook takes off the beginning of a number.
+// plain normalizes a text or number for comparison. It removes accents, case, punctuation, and the leading zeros that a
+// spreadsheet drops.
 func plain(s string) string {
 	if digits := strings.NewReplacer(" ", "", ".", "", "-", "").Replace(s); digits != "" && strings.Trim(digits, "0123456789") == "" {
 		return strings.TrimLeft(digits, "0")
@@ -77,8 +76,8 @@ func plain(s string) string {
 	return strings.Join(schema.Words(s), " ")
 }
 
-// goesOn says whether a status leads on from ours. One that would open again what is done here
-// doesn't, nor one that may be older than ours.
+// goesOn reports whether the list's status is later than ours. One that would reopen a finished dossier isn't, nor one
+// that may be older than ours.
 func (p *comparing) goesOn(ours map[string]any, status any) bool {
 	now, _ := ours[p.c.StatusField].(string)
 	return !p.c.Closed(ours) && (p.c.Closed(map[string]any{p.c.StatusField: status}) || now == "" || now == p.c.Starts)

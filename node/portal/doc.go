@@ -21,17 +21,17 @@ import (
 //go:embed list.yaml
 var listMapping []byte
 
-// Comparison is what a list says beside what is here.
+// Comparison is the result of comparing the official system's list with the office's dossiers.
 type Comparison struct {
 	Rows    int // of the list
-	Same    int // whose dossier says the same
+	Same    int // rows that agree with their dossier
 	Lines   []Line
 	Missing []Missing // rows without a dossier here
-	Words   []Word    // the list's words for a status
+	Words   []Word    // the list's status texts
 	Faults  []imports.RowError
 }
 
-// Line is a row with a dossier that it means, or may mean.
+// Line is a row of the list with a dossier that matches it, or may match it.
 type Line struct {
 	Row     int // of the file
 	Code    string
@@ -44,17 +44,17 @@ type Line struct {
 // By is how a row's dossier was found.
 type By string
 
-// The ways, the surest first.
+// The ways of matching, the most certain first.
 const (
 	ByCode   By = "code"
 	ByNumber By = "number" // the citizen's
 	ByName   By = "name"
 )
 
-// Doubt is why a proposal isn't sure; empty where it is.
+// Doubt is the reason why a proposed match is uncertain. It is empty for a certain one.
 type Doubt string
 
-// What may be in doubt.
+// The reasons for doubt.
 const (
 	OtherDay Doubt = "day"     // received on different days
 	Unsaid   Doubt = "unsaid"  // the row or the dossier doesn't say when it was received, or what for
@@ -62,20 +62,20 @@ const (
 	Several  Doubt = "several" // the row or the dossier has another match
 )
 
-// Change is a field in which the list says something else.
+// Change is a field in which the official list differs from the dossier.
 type Change struct {
 	Field  string
 	Theirs any
-	Take   bool // it is proposed: nothing here is lost by it
+	Take   bool // accepting it is proposed, because nothing here is lost by that
 }
 
-// Missing is a row of which nothing is here.
+// Missing is a row of the official list for which the office has no dossier.
 type Missing struct {
 	Row              int
 	Code, Who, About string
 }
 
-// Word is a word for a status, and ours for it; "" where nobody has said one.
+// Word is a status text in the official list, and the status that it maps to, or "" if none is set.
 type Word struct {
 	Text, Status string
 	Rows         int

@@ -20,7 +20,7 @@ const (
 	mostProposed = 3
 )
 
-// match is a dossier that a row may mean.
+// match is a dossier that may belong to a row.
 type match struct {
 	row    imports.Row
 	v      *engine.View
@@ -77,7 +77,7 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 	}
 }
 
-// keys are by what a person is looked up: their number, and their name.
+// keys returns the keys by which a person is looked up: their identity number and their name.
 func (p *comparing) keys(values map[string]any) (keys []string) {
 	for _, field := range []string{p.c.Person.Number, p.c.Person.Name} {
 		if text, _ := values[field].(string); plain(text) != "" {
@@ -87,8 +87,8 @@ func (p *comparing) keys(values map[string]any) (keys []string) {
 	return keys
 }
 
-// mayMean says whether a row may mean a dossier: the same person, by number or by name, asks
-// for the same, and was received when it can have been.
+// mayMean reports whether a row may belong to a dossier: the same person, by number or name, the same procedure, and a
+// plausible time of receipt.
 func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 	m := match{row: row, v: v, by: ByName}
 	theirs, _ := row.Values[p.c.Person.Number].(string)
@@ -115,7 +115,7 @@ func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 	return m, true
 }
 
-// answer is how sure it is that two things agree.
+// answer is how certain it is that two values agree.
 type answer int
 
 const (
@@ -124,7 +124,7 @@ const (
 	yes
 )
 
-// asked is what a row or a dossier asks for, in words.
+// asked returns the name of the procedure in a row or a dossier.
 func (p *comparing) asked(values map[string]any) string {
 	for _, f := range p.c.Fields {
 		if p.c.Clock != nil && f.LabelOf == p.c.Clock.Procedure {
@@ -135,8 +135,8 @@ func (p *comparing) asked(values map[string]any) string {
 	return ""
 }
 
-// sameProcedure compares codes as far as the national list has them, 1.001193, or else names,
-// of which one may say more than the other.
+// sameProcedure compares the national part of the codes, such as 1.001193, or else the names, of which one may be
+// longer.
 func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
 	code := func(values map[string]any) string {
 		text, _ := values[p.c.Clock.Procedure].(string)

@@ -9,19 +9,19 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// Adapter speaks to one kind of authority. What it sends never changes under its ID: a change
-// is a new adapter with a higher version, which an administrator has to choose.
+// Adapter implements the protocol of one kind of authority that accepts dossiers. What it sends never changes under its
+// ID: a change is a new adapter with a higher version, which an administrator has to choose.
 type Adapter struct {
 	ID      string // name and version, as "dvcqg-2020/1"
 	Title   node.Text
 	Assumes []Assumption
-	// Lacks says why the authority can't be given a dossier as it is.
+	// Lacks returns the reasons why a dossier can't be submitted as it is.
 	Lacks func(Dossier) []node.Text
 	// Open signs in. It sends nothing of any dossier.
 	Open func(context.Context, Settings) (Authority, error)
 }
 
-// Assumption is something that an adapter takes for true of its authority.
+// Assumption is something that an adapter assumes about its authority's system, with the source for it.
 type Assumption struct {
 	Says       node.Text
 	Source     string // empty: none was found
@@ -29,28 +29,29 @@ type Assumption struct {
 	Confidence string // as in packs: V, S or ?
 }
 
-// Authority is a session with the system that takes dossiers. Its errors go to a page and a log,
-// so they hold nothing of a dossier.
+// Authority is a session with the system that accepts dossiers. Its errors are shown and logged, so they must contain
+// no data from a dossier.
 type Authority interface {
-	// Ask returns the authority's number for the dossier with our code; "" if it has none such.
+	// Ask returns the authority's number for the dossier with our code, or "" if it has no such dossier.
 	Ask(ctx context.Context, code string) (number string, err error)
-	// Hand makes one request and never repeats it. After an error the dossier may have arrived.
+	// Hand submits a dossier in one request, which it never retries. After an error, the dossier may still have
+	// arrived.
 	Hand(context.Context, Dossier) (Answer, error)
 }
 
-// Answer is what an authority says to a dossier.
+// Answer is an authority's response to a submitted dossier.
 type Answer struct {
 	Refused bool
 	Reason  string
 }
 
-// ErrCannotAsk says that the authority answers, but won't look dossiers up.
+// ErrCannotAsk means that the authority is reachable, but won't look dossiers up.
 var ErrCannotAsk error = node.Errorf(node.Unavailable, "Cổng không cho tra cứu hồ sơ", "the authority doesn't look dossiers up")
 
-// Adapters are those that a program has.
+// Adapters lists the adapters that are built into the program.
 type Adapters []*Adapter
 
-// Find returns nil for an ID that none has.
+// Find returns the adapter with an ID, or nil.
 func (all Adapters) Find(id string) *Adapter {
 	if i := slices.IndexFunc(all, func(a *Adapter) bool { return a.ID == id }); i >= 0 {
 		return all[i]
@@ -58,17 +59,17 @@ func (all Adapters) Find(id string) *Adapter {
 	return nil
 }
 
-// Dossier is what may leave.
+// Dossier is the data of a dossier that may be sent to an authority.
 type Dossier struct {
-	Code   string // ours: the same at every handover, and no other dossier's
+	Code   string // our unique code, which is the same in every attempt
 	Office string // the commune's name
 	Values map[string]any
 }
 
-// Text is a field's text; "" where it has none.
+// Text returns a field's text, or "" if it has none.
 func (d Dossier) Text(field string) string { return downlink.Text(field).Get(d.Values) }
 
-// Time is a moment as an officer saved it. Where there is none, nothing may stand in for it.
+// Time returns a field's time as an officer saved it. If it is unknown, the caller must not substitute another.
 func (d Dossier) Time(field string) (at time.Time, known bool) {
 	ms, known := d.Values[field].(int64)
 	return time.UnixMilli(ms), known

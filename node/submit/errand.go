@@ -15,12 +15,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-// Program is who saves, in a dossier's history.
+// Program is the author that a dossier's history shows for the saves of a submission.
 const Program = "liên thông"
 
 const (
-	mostHandovers = 5                  // after so many, only a person has it sent again
-	askedFor      = 7 * 24 * time.Hour // how long an undecided dossier is still asked for
+	mostHandovers = 5                  // after this many, only a person can have it sent again
+	askedFor      = 7 * 24 * time.Hour // how long an undecided dossier is still looked up
 
 	maxNumber, maxReason = 64, 400 // characters, within what the pack's fields take
 )
@@ -30,7 +30,7 @@ var (
 	errNoContact = errors.New("the authority isn't spoken to now")
 )
 
-// errand is one turn of one dossier.
+// errand is the state of one attempt to advance one dossier's submission.
 type errand struct {
 	*Sender
 	progress
@@ -82,8 +82,7 @@ func (e *errand) step(ctx context.Context) error {
 	return nil
 }
 
-// follow goes on with a dossier that has left and wasn't found. asking is nil where the
-// authority says that it doesn't have it.
+// follow handles a dossier that was sent and wasn't found. asking is nil if the authority says that it doesn't have it.
 func (e *errand) follow(ctx context.Context, over bool, asking error) error {
 	unreached := asking != nil && !errors.Is(asking, ErrCannotAsk)
 	waits := !over || unreached && !e.over(2*e.set.wait())
@@ -94,7 +93,7 @@ func (e *errand) follow(ctx context.Context, over bool, asking error) error {
 		return nil
 	case e.state == Taken && errors.Is(asking, ErrCannotAsk): // accepted, so it is filed under our code
 		return e.confirm(ctx, Code(e.v))
-	case waits && e.state == Handed: // who handed it over was stopped
+	case waits && e.state == Handed: // the sender was interrupted
 		return e.become(ctx, Unknown, "")
 	case waits:
 		return nil
@@ -104,10 +103,10 @@ func (e *errand) follow(ctx context.Context, over bool, asking error) error {
 	return e.become(ctx, Undecided, "")
 }
 
-// over reports whether the last handover is longer ago than a time.
+// over reports whether more than d has passed since the last handover.
 func (e *errand) over(d time.Duration) bool { return e.Now().After(time.UnixMilli(e.atMS).Add(d)) }
 
-// rest is how long nothing is to be done after this turn.
+// rest returns how long to wait before the dossier's next turn.
 func (e *errand) rest() time.Duration {
 	if e.state == Undecided && !e.wanted() {
 		return cmp.Or(e.set.wait(), time.Hour)
@@ -115,7 +114,7 @@ func (e *errand) rest() time.Duration {
 	return cmp.Or(e.set.patience(), time.Minute)
 }
 
-// ask signs in anew for each dossier, so that a session's end is never taken for a refusal.
+// ask looks the dossier up. It signs in again each time, so that an expired session is never mistaken for a refusal.
 func (e *errand) ask(ctx context.Context) (number string, err error) {
 	if e.adapter == nil || e.authority == nil && e.Now().Before(e.askFrom) {
 		return "", errNoContact
@@ -134,13 +133,13 @@ func (e *errand) ask(ctx context.Context) (number string, err error) {
 	return number, err
 }
 
-// hand commits that the dossier leaves, sends it, and commits the answer.
+// hand commits that the dossier is being sent, sends it, and commits the answer.
 func (e *errand) hand(ctx context.Context) error {
 	if len(lacks(e.v, e.adapter)) > 0 {
 		return e.become(ctx, Held, "")
 	}
 	dossier, doubted := dossierOf(e.v), e.state.mayBeThere()
-	// The time runs from before the claim: a server that stalls behind it sends nothing late.
+	// The timeout starts before the claim, so that a server that stalls after it sends nothing late.
 	sending, cancel := context.WithTimeout(ctx, e.set.patience())
 	defer cancel()
 	if err := e.claim(ctx); err != nil {
@@ -168,8 +167,8 @@ func (e *errand) hand(ctx context.Context) error {
 	return e.become(ctx, Refused, reason)
 }
 
-// claim commits a handover with a ticket of its own, and reads it back. If another server has
-// claimed the same one, both tickets stand in the field, and whoever sees that doesn't send.
+// claim commits a handover with a random ticket, and reads it back. If another server has claimed the same handover,
+// the field holds both tickets, and a server that sees that doesn't send.
 func (e *errand) claim(ctx context.Context) error {
 	drawn := make([]byte, 8)
 	if _, err := io.ReadFull(e.Rand, drawn); err != nil {
@@ -204,7 +203,7 @@ func (e *errand) become(ctx context.Context, state State, reason string) error {
 	return e.write(ctx, values...)
 }
 
-// write commits values over those that were read, and no others, and reads the dossier again.
+// write commits values that replace only the version that was read, and reads the dossier again.
 func (e *errand) write(ctx context.Context, values ...downlink.Value) error {
 	change := dossiers.Update(e.v.ID, values...)
 	change.Seen = e.v.Version
@@ -216,7 +215,7 @@ func (e *errand) write(ctx context.Context, values ...downlink.Value) error {
 	return e.read(ctx, e.v.ID)
 }
 
-// oneLine makes an authority's words fit a field.
+// oneLine shortens an authority's message to fit a field.
 func oneLine(said string, most int) string {
 	runes := []rune(strings.Join(strings.FieldsFunc(said, func(r rune) bool { return r == ' ' || r == unicode.ReplacementChar || !unicode.IsPrint(r) }), " "))
 	return strings.TrimSpace(string(runes[:min(len(runes), most)]))

@@ -8,14 +8,14 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// Office is an officer's side. It needs no line.
+// Office is an office's side of submitting dossiers. It works offline.
 type Office struct {
 	Records  Records
 	Save     func(context.Context, engine.Save) ([]crdt.RecordID, error)
 	Adapters Adapters
 }
 
-// Standing is what an officer is told of a dossier's submission.
+// Standing is the status of a dossier's submission, as an officer sees it.
 type Standing struct {
 	State     State
 	On        bool        // the province takes submissions, as far as this machine has heard
@@ -28,14 +28,14 @@ type Standing struct {
 	Lacks     []node.Text // why it can't be sent as it is
 }
 
-// Sendable reports whether an officer may ask for it now.
+// Sendable reports whether an officer may request the submission now.
 func (s *Standing) Sendable() bool { return s.On && len(s.Lacks) == 0 && s.atRest() }
 
 func (s *Standing) atRest() bool {
 	return s.State == Unsent || s.State == Held || s.State == Refused || s.State == Undecided
 }
 
-// Standing is nil where there is nothing to tell: of other registers, of imported dossiers, of
+// Standing returns the status of a dossier's submission. It returns nil for other registers, for imported dossiers, for
 // those whose code was entered by hand, and while submissions are off.
 func (o Office) Standing(ctx context.Context, v *engine.View) (*Standing, error) {
 	state := StateOf(v.Values)
@@ -57,9 +57,8 @@ func (o Office) Standing(ctx context.Context, v *engine.View) (*Standing, error)
 	return s, nil
 }
 
-// Prepare asks the province to send dossiers: all of them, or none. Asking twice is asking once.
-// With absent the officer says that she has looked for them at the authority and they aren't
-// there, which an undecided one needs.
+// Prepare asks the province to submit dossiers, either all or none. It is idempotent. absent is the officer's statement
+// that she has looked and the authority doesn't have them, which an undecided dossier requires.
 func (o Office) Prepare(ctx context.Context, officer string, ids []crdt.RecordID, absent bool) error {
 	save := dossiers.NewSave(officer)
 	for _, id := range ids {

@@ -8,13 +8,13 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// Overview is what a province's administrator sees. It names no citizen.
+// Overview summarizes all submissions for a province's administrator. It names no citizen.
 type Overview struct {
 	Settings Settings // without the password
 	Contact  Contact
 	Counts   map[State]int // of the stored states
 	Open     []Open        // the first of those that the province isn't done with
-	Waiting  int           // how many those are
+	Waiting  int           // the total number of those
 }
 
 // Open is a submission that isn't settled.
@@ -26,7 +26,7 @@ type Open struct {
 
 const mostOpen = 50
 
-// Overview reads it from the index.
+// Overview returns the summary of submissions, from the index.
 func (s *Sender) Overview(ctx context.Context) (o Overview, err error) {
 	if o.Settings, err = s.settings(); err != nil {
 		return o, err
@@ -59,7 +59,7 @@ func (s *Sender) Overview(ctx context.Context) (o Overview, err error) {
 	return o, err
 }
 
-// Try signs in and asks for a code that no dossier has. The overview tells how that went.
+// Try tests the connection: it signs in and looks up a code that no dossier has. [Sender.Overview] shows the result.
 func (s *Sender) Try(ctx context.Context) error {
 	set, err := s.settings()
 	adapter := s.Adapters.Find(set.Adapter)

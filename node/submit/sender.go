@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loop"
 )
 
-// Engine is what a province's server needs of its own.
+// Engine is what a Sender needs from the engine of a province's server.
 type Engine interface {
 	Records
 	Local(kind, name string) ([]byte, error)
@@ -23,7 +23,7 @@ type Engine interface {
 	Changed() <-chan struct{}
 }
 
-// Config is what a Sender works with.
+// Config configures a Sender.
 type Config struct {
 	Engine   Engine
 	SaveIn   func(context.Context, []engine.Save) ([][]crdt.RecordID, error)  // returns when they are committed, and applied here
@@ -36,11 +36,12 @@ type Config struct {
 	Log      *slog.Logger
 }
 
-// Sender is the province's side. What it holds in memory only spares the authority requests.
+// Sender submits the offices' dossiers from a province's server. Its in-memory state only saves requests to the
+// authority.
 type Sender struct {
 	Config
 	wake    loop.Signal
-	changed atomic.Bool // the settings have, since the last pass
+	changed atomic.Bool // the settings have changed since the last pass
 
 	// Only Pass uses these. After a failure the authority isn't asked, or is given no further
 	// dossier, for a while.
@@ -57,18 +58,17 @@ type turn struct {
 	as progress
 }
 
-// Contact is how the last dealing with the authority went.
+// Contact is the result of the last request to the authority.
 type Contact struct {
 	AtMS    int64     // 0: there was none since the start
 	Trouble node.Text // empty: none
 }
 
-// NewSender returns one that sends nothing until it is configured.
+// NewSender returns a Sender, which sends nothing until it is configured.
 func NewSender(cfg Config) *Sender { return &Sender{Config: cfg, wake: loop.NewSignal()} }
 
 const (
-	// Passes lie apart, the more so the longer the queue is: a busy province doesn't read it at
-	// each save.
+	// The pause between passes grows with the queue, so that a busy province doesn't read it at each save.
 	passesApart, apartByDossier = 300 * time.Millisecond, 2 * time.Millisecond
 	// lookAgain is the longest that a server waits after it couldn't read or save.
 	lookAgain = 10 * time.Second
@@ -101,7 +101,7 @@ func (s *Sender) Run(ctx context.Context) {
 	_ = runner.Run(ctx, s.Loop()) // It returns only fatal errors, and this loop has none.
 }
 
-// Reconfigured says that the settings have changed, here or at another server.
+// Reconfigured notifies the Sender that the settings have changed, here or at another server.
 func (s *Sender) Reconfigured() {
 	s.mu.Lock()
 	s.contact = Contact{}
@@ -110,7 +110,7 @@ func (s *Sender) Reconfigured() {
 	s.wake.Notify()
 }
 
-// queue asks for the dossiers with which the province has something to do.
+// queue returns the query for the dossiers with a pending submission.
 func queue(limit int) engine.Query {
 	wanted := dossiers.Wanted.Name()
 	return engine.Query{
@@ -119,8 +119,8 @@ func queue(limit int) engine.Query {
 	}
 }
 
-// Pass takes each waiting dossier as far as it can go now. It returns how soon another pass has
-// something to do; 0: not before something changes. Passes must not overlap.
+// Pass advances each waiting dossier as far as is possible now. It returns the time until another pass is needed, or 0
+// if none is until something changes. Passes must not overlap.
 func (s *Sender) Pass(ctx context.Context) (again time.Duration, err error) {
 	rested := s.next
 	if s.changed.Swap(false) {
@@ -177,14 +177,14 @@ func (s *Sender) advance(ctx context.Context, id crdt.RecordID) error {
 	return err
 }
 
-// Contact is this server's last.
+// Contact returns the result of this server's last request to the authority.
 func (s *Sender) Contact() Contact {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.contact
 }
 
-// heard notes how a request went.
+// heard records the result of a request.
 func (s *Sender) heard(err error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()

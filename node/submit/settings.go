@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Settings say where dossiers go. None has a default. They are an item that the province's
-// servers share, and no record: the password reaches no office.
+// Settings configure the authority to which dossiers are submitted. None has a default. They are a local item that the
+// province's servers share, and not a record, so the password reaches no office.
 type Settings struct {
 	Adapter  string `json:"adapter" maxLength:"64" doc:"Empty: submissions are off."`
 	SignIn   string `json:"sign_in" maxLength:"1000" doc:"The address for signing in."`
@@ -22,16 +22,16 @@ type Settings struct {
 	WaitS    int    `json:"wait_s" minimum:"0" maximum:"604800" doc:"How long after a handover the authority may still file it. Only then does its not having a dossier count."`
 }
 
-// Kind is that of the item with the settings.
+// Kind is the kind of the local item that stores the settings.
 const Kind = "submit"
 
 const (
 	nameSettings = "settings"
 
-	leastWaitS = 120 // but for an authority on this machine
+	leastWaitS = 120 // except for an authority on this machine
 )
 
-// Where names the adapter and the authority's host, for the log of administration.
+// Where returns the adapter and the authority's host, for the audit log.
 func (s Settings) Where() string {
 	u, err := url.Parse(s.Address)
 	if err != nil || s.Adapter == "" {
@@ -42,7 +42,7 @@ func (s Settings) Where() string {
 
 func (s Settings) wait() time.Duration { return time.Duration(s.WaitS) * time.Second }
 
-// patience is how long a request may take: it is over well before the wait is.
+// patience returns a request's timeout, which ends well before the wait does.
 func (s Settings) patience() time.Duration { return min(time.Minute, s.wait()/2) }
 
 func (s Settings) check(adapters Adapters) error {
@@ -65,7 +65,7 @@ func (s Settings) check(adapters Adapters) error {
 	return nil
 }
 
-// judge says whether citizens' data may go to an address, and whether that is on this machine.
+// judge reports whether citizens' data may be sent to an address, and whether that is on this machine.
 func judge(address string) (good, here bool) {
 	u, err := url.Parse(address)
 	if err != nil || u.Hostname() == "" || u.User != nil {
@@ -83,8 +83,8 @@ func (s *Sender) settings() (set Settings, err error) {
 	return set, err
 }
 
-// Configure keeps the settings and tells every commune, also those that join later. Without an
-// adapter it switches submissions off, and keeps the rest as it was.
+// Configure stores the settings and notifies every commune, including those that join later. Without an adapter it
+// switches submissions off, and keeps the other settings.
 func (s *Sender) Configure(ctx context.Context, officer string, set Settings) error {
 	before, err := s.settings()
 	if err != nil {
@@ -112,7 +112,7 @@ func (s *Sender) Configure(ctx context.Context, officer string, set Settings) er
 	return s.tell(ctx, officer, set.Adapter)
 }
 
-// tell names the adapter to each commune that has been told another one.
+// tell writes the adapter to each commune that has a different one.
 func (s *Sender) tell(ctx context.Context, officer, adapter string) error {
 	out := offers.Outbox(officer)
 	for _, scope := range s.Scopes {

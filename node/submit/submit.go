@@ -15,29 +15,29 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// State is how far a submission has got.
+// State is the status of a dossier's submission.
 type State string
 
 // The states. The first two follow from the other fields, and are never stored.
 const (
 	Unsent    State = "unsent"    // nobody has asked for it
-	Prepared  State = "prepared"  // an officer has
+	Prepared  State = "prepared"  // an officer has requested it
 	Held      State = "held"      // it wasn't ready when its turn came
 	Handed    State = "handed"    // written before the request leaves
 	Taken     State = "taken"     // accepted, and its number isn't known yet
 	Confirmed State = "confirmed" // with the authority's number
 	Refused   State = "refused"   // with a reason
 	Unknown   State = "unknown"   // the answer was lost, and the authority is being asked
-	Undecided State = "undecided" // asking settles nothing: a person decides
+	Undecided State = "undecided" // look-ups were inconclusive, so a person decides
 )
 
 // Stored are the states that the province writes.
 var Stored = []State{Handed, Taken, Unknown, Undecided, Refused, Held, Confirmed}
 
-// mayBeThere reports whether a dossier has left, and the outcome is open.
+// mayBeThere reports whether a dossier was sent and the outcome is still open.
 func (s State) mayBeThere() bool { return s == Handed || s == Taken || s == Unknown || s == Undecided }
 
-// Records reads dossiers and offers; *engine.Engine does.
+// Records reads dossiers and offers. *engine.Engine implements it.
 type Records interface {
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
 	Search(context.Context, engine.Query) (engine.Page, error)
@@ -57,11 +57,11 @@ func progressOf(values map[string]any) progress {
 	}
 }
 
-// wanted reports whether an officer has asked for a handover that wasn't begun.
+// wanted reports whether an officer has requested a handover that hasn't begun.
 func (p progress) wanted() bool { return p.wish > p.made }
 
-// StateOf is the state of a dossier's values. It is "" where an officer has entered the official
-// code, which ends any submission.
+// StateOf returns the submission state in a dossier's values. It is "" if an officer has entered the official code,
+// which ends any submission.
 func StateOf(values map[string]any) State {
 	switch p := progressOf(values); {
 	case p.state == Confirmed:
@@ -77,7 +77,7 @@ func StateOf(values map[string]any) State {
 	}
 }
 
-// Step is the state that writing a value means, for a record's history; "" for bookkeeping.
+// Step returns the state that writing a value stands for in a record's history, or "" for a bookkeeping field.
 func Step(field string, value any) State {
 	if state, _ := value.(string); field == dossiers.State.Name() {
 		return State(state)
@@ -88,8 +88,8 @@ func Step(field string, value any) State {
 	return ""
 }
 
-// Code is what we call a dossier before the authority. It is made of the record's id, since an
-// office's own numbers can be edited and recur in other communes.
+// Code returns the code under which a dossier is submitted. It is derived from the record's ID, since an office's own
+// numbers can be edited and recur in other communes.
 func Code(v *engine.View) string {
 	return "VX" + downlink.CommuneOf(v.Scope) + "-" + base32.StdEncoding.EncodeToString(v.ID[:10])
 }
@@ -99,8 +99,8 @@ func dossierOf(v *engine.View) Dossier {
 	return Dossier{Code: Code(v), Office: commune.Name, Values: v.Values}
 }
 
-// lacks says what keeps a dossier from going out: what the pack's checks mark, what two officers
-// disagree on, and what the adapter needs, if this program has it.
+// lacks returns what prevents a dossier's submission: failed checks of the pack, unresolved conflicts, and what the
+// adapter requires, if this program has it.
 func lacks(v *engine.View, by *Adapter) (all []node.Text) {
 	for _, flag := range v.Flags {
 		if !flag.Advisory {
@@ -116,7 +116,7 @@ func lacks(v *engine.View, by *Adapter) (all []node.Text) {
 	return all
 }
 
-// offerIn is the adapter that the province has named to a commune; "": submissions are off.
+// offerIn returns the adapter that the province has announced to a commune, or "" if submissions are off.
 func offerIn(ctx context.Context, r Records, scope crdt.Scope) (string, error) {
 	v, err := r.Get(ctx, Offers, offers.IDOf(scope, offerKey))
 	if node.CodeOf(err) == node.NotFound {

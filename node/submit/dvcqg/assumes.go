@@ -5,7 +5,7 @@ import (
 	"github.com/vungxa/vungxa/node/submit"
 )
 
-// seen is what a published client does; the portal's own description wasn't found.
+// seen returns an assumption that is based on a published client. The portal's own specification wasn't found.
 func seen(vi, en string) submit.Assumption {
 	return submit.Assumption{Says: node.Text{VI: vi, EN: en}, Source: "VietOpenCPS/opencps-v2, DVCQGIntegrationActionImpl.java", Dated: "2020", Confidence: "S"}
 }

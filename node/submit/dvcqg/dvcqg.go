@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/submit"
 )
 
-// Adapter returns version 1.
+// Adapter returns version 1 of the adapter for the national portal.
 func Adapter() *submit.Adapter {
 	return &submit.Adapter{
 		ID:      "dvcqg-2020/1",
@@ -62,7 +62,7 @@ func (s session) call(ctx context.Context, service string, body object) (reply, 
 	return r, err
 }
 
-// Ask takes only an empty list for "not there".
+// Ask implements submit.Authority. Only an empty list means that the dossier isn't there.
 func (s session) Ask(ctx context.Context, code string) (string, error) {
 	r, err := s.call(ctx, "TraCuuHoSo", object{"mahoso": code})
 	if err != nil {
@@ -89,8 +89,8 @@ func (s session) Hand(ctx context.Context, d submit.Dossier) (submit.Answer, err
 
 const maxReply = 1 << 20
 
-// post makes one request on a connection of its own and follows no redirect, so nothing below
-// repeats it. Whatever has no error_code is no answer.
+// post makes one request on its own connection and follows no redirect, so that the HTTP client can't repeat it. A
+// response without an error_code is an error.
 func post(ctx context.Context, address string, body object) (r reply, err error) {
 	b, err := json.Marshal(body)
 	if err != nil {

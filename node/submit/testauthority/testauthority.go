@@ -12,13 +12,13 @@ import (
 	"time"
 )
 
-// What a sender is set up with.
+// The paths and credentials with which to configure a sender.
 const (
 	SignInPath, ServicePath = "/login", "/services"
 	User, Password, Unit    = "thu", "thu", "Z98"
 )
 
-// Fault is what happens to one handover.
+// Fault is a simulated failure of one submission.
 type Fault string
 
 // The faults.
@@ -31,7 +31,7 @@ const (
 	Refuse      Fault = "refuse"
 )
 
-// Faults are all of them.
+// Faults lists all faults.
 var Faults = []Fault{None, LoseRequest, LoseAnswer, Delay, Repeat, Refuse}
 
 // Filed is a dossier that has arrived.
@@ -41,7 +41,7 @@ type Filed struct {
 	from         time.Time // when a look-up finds it
 }
 
-// Authority is an http.Handler. Its fields are set before it serves.
+// Authority is the fake authority's http.Handler. Set its fields before it serves.
 type Authority struct {
 	Now   func() time.Time
 	Late  time.Duration                  // how long a delayed dossier takes
@@ -53,7 +53,7 @@ type Authority struct {
 	filed []Filed
 }
 
-// Filed returns what has arrived, in that order.
+// Filed returns the dossiers that have arrived, in order.
 func (a *Authority) Filed() []Filed {
 	a.mu.Lock()
 	defer a.mu.Unlock()
