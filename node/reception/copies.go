@@ -8,11 +8,11 @@ const copyFeesCollection = "copy_fees"
 type CopyFee struct {
 	First int64  // each of the pages 1 and 2
 	More  int64  // each page from the third on
-	Most  int64  // for one copy; 0: without end
-	Basis string // the text that says so
+	Most  int64  // the maximum for one copy; 0 if there is none
+	Basis string // the legal basis
 }
 
-// CopyFee is the one that holds today, by the pack, the province and the office.
+// CopyFee returns today's fee for certified copies, from the pack's, the province's and the office's settings.
 func (d *Desk) CopyFee() (fee CopyFee, err error) {
 	today := d.day(d.Now().UnixMilli())
 	words, err := rules.Words(d.Engine, d.Pack(), copyFeesCollection)

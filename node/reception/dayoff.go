@@ -10,18 +10,16 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Redated is a record that was promised for a day on which the office turns out to be
-// closed, or whose term that day makes longer.
+// Redated is a record whose due date moves because of a day off: it was due on that day, or its term includes it.
 type Redated struct {
 	View     *engine.View
 	Was, Due int64
-	Values   map[string]any // what moves its date, with the reason
+	Values   map[string]any // the values that move its date, with the reason
 }
 
-// DayOff gives the open records whose date a day off of the office's own moves, the first
-// promised first. A date that was extended, typed or worked out after a wait stays, unless
-// it is that very day: nobody promised it by the term. So does one before the end that the
-// term has by the country's days off alone.
+// DayOff returns the open records whose due date the office's own day off moves, the earliest due first. A date that
+// was extended, typed or computed after a wait doesn't follow from the term, so it stays unless it is that very day. So
+// does a date before the end that the term has under the national days off alone.
 func (d *Desk) DayOff(ctx context.Context, off map[string]any) (all []Redated, err error) {
 	calendar, err := d.Calendar()
 	if err != nil {
@@ -29,7 +27,7 @@ func (d *Desk) DayOff(ctx context.Context, off map[string]any) (all []Redated, e
 	}
 	day, err := time.ParseInLocation(time.DateOnly, text(off, "Ngay"), calendar.Zone)
 	if works, _ := off["LamViec"].(bool); works || err != nil {
-		return nil, nil // nobody's date moves, or the record is half filled
+		return nil, nil // no date moves, or the record is incomplete
 	}
 	usual := d.withoutOwnDaysOff(calendar)
 	for _, c := range d.Pack().Collections {
@@ -60,7 +58,7 @@ func (d *Desk) DayOff(ctx context.Context, off map[string]any) (all []Redated, e
 	return all, nil
 }
 
-// withoutOwnDaysOff is a calendar as it would be if the office had set no days off.
+// withoutOwnDaysOff returns the calendar as it would be if the office had set no days off.
 func (d *Desk) withoutOwnDaysOff(c *due.Calendar) *due.Calendar {
 	usual := nationalCalendar(d.Pack())
 	usual.Weeks = c.Weeks
@@ -72,7 +70,7 @@ func (d *Desk) withoutOwnDaysOff(c *due.Calendar) *due.Calendar {
 	return usual
 }
 
-// redate is until when a record is due by a calendar in which a day is off; 0: as it was.
+// redate returns a record's due time under a calendar with a new day off, or 0 if it is unchanged.
 func redate(c *schema.Collection, values map[string]any, off time.Time, calendar, usual *due.Calendar) (int64, error) {
 	ms, dated := values[c.KPI.Due].(int64)
 	if !dated || c.Closed(values) {
@@ -95,8 +93,8 @@ func redate(c *schema.Collection, values map[string]any, off time.Time, calendar
 	return answer.At.UnixMilli(), err
 }
 
-// byTerm is when a record is due by the term that it keeps, if a day lies within that; zero
-// where its date has another reason.
+// byTerm returns a record's due time by its stored term, if the day off lies within it. It returns zero if the date
+// doesn't follow from the term.
 func byTerm(c *schema.Collection, values map[string]any, off time.Time, calendar *due.Calendar) (time.Time, error) {
 	term, ok := due.ParseTerm(text(values, c.Clock.Term))
 	from, known := values[c.KPI.Received].(int64)

@@ -10,21 +10,21 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Ask is of what a due date is asked.
+// Ask is a request to compute the due date for a procedure.
 type Ask struct {
 	Procedure string
 	Other     *int      // which of the procedure's other terms; nil: the usual one
 	Received  time.Time // zero: now
-	Elsewhere time.Time // when it came to the competent office, if reception was at another; zero: it was here
+	Elsewhere time.Time // when the competent office got it, if another office received it; otherwise zero
 }
 
-// Due is until when an office has to answer, by the rules of the day of receipt.
+// Due is a dossier's computed deadline and its term, by the rules of the day of receipt.
 type Due struct {
 	due.Answer
 	Term *due.Term // nil: the procedure leaves it open, and there is no date
 }
 
-// Due works out a due date.
+// Due computes the due date for a procedure and a time of receipt.
 func (d *Desk) Due(a Ask) (Due, error) {
 	from := a.Received
 	if from.IsZero() {
@@ -56,7 +56,7 @@ func (d *Desk) Due(a Ask) (Due, error) {
 	return Due{answer, term}, err
 }
 
-// termOf is the usual term of a procedure, or one of its others.
+// termOf returns a procedure's usual term, or the alternative that other selects.
 func termOf(p *procedures.Procedure, other *int) (*due.Term, error) {
 	if p == nil || p.Term == nil {
 		return nil, nil
@@ -72,8 +72,7 @@ func termOf(p *procedures.Procedure, other *int) (*due.Term, error) {
 	return &term, err
 }
 
-// Values are what a record keeps of its due date, so that nobody counts it anew by later
-// rules.
+// Values returns the field values that store a due date in a record, so that later rules don't change it.
 func (d Due) Values(c *schema.Collection) map[string]any {
 	if d.Term == nil || c.Clock == nil || c.KPI == nil {
 		return nil

@@ -9,26 +9,25 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Found is what any words or digits find: who was here, records of the registers in the
-// menu, and what can be asked for.
+// Found is the result of the combined search: people, records of the registers in the menu, and procedures.
 type Found struct {
 	People     []Person
 	Records    []FoundRecords
 	Procedures []Asked
 }
 
-// FoundRecords are the newest of a collection's records that have the words.
+// FoundRecords are a collection's newest records that match a search.
 type FoundRecords struct {
 	Collection *schema.Collection
 	Views      []*engine.View
 	Total      int
 }
 
-// looked is how many records of a collection one question looks at for people: it is asked
-// at every key, and who has a common name is found by a further word.
+// looked is how many records of a collection a search examines for people. It is small because the search runs at every
+// keystroke, and another word narrows down a common name.
 const looked = 40
 
-// Find looks for words, the last as far as it goes, and gives up to so many of each kind.
+// Find searches for words, the last as a prefix, and returns up to limit results of each kind.
 func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error) {
 	var out Found
 	text := cmp.Or(withoutYears(words), words)

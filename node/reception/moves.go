@@ -13,14 +13,14 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Step is a move that a record can take as it stands.
+// Step is a workflow move that is available for a record in its current state.
 type Step struct {
 	*schema.Move
-	May    []string       // fields that may be said with it, beside those that it asks for
-	Values map[string]any // what it writes into them unless something else is said
+	May    []string       // optional fields, besides those that the move requires
+	Values map[string]any // the values that it writes unless the officer gives others
 }
 
-// Steps are the moves that a record can take.
+// Steps returns the moves that are available for a record.
 func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	if !ok {
@@ -31,7 +31,7 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 			continue
 		}
 		writes := map[string]any{}
-		if m.Clock != schema.ClockExtend { // whose date an officer gives
+		if m.Clock != schema.ClockExtend { // an officer gives an extension's date
 			if writes, err = d.take(c, m, v.Values, nil); err != nil {
 				return nil, err
 			}
@@ -46,8 +46,7 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 	return steps, nil
 }
 
-// offered says whether a move is one of those for the record's status. A record without
-// a status is as new.
+// offered reports whether a move is available in the record's status. A record without a status counts as new.
 func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]any) bool {
 	status := text(values, c.StatusField)
 	if f, ok := c.Field(c.StatusField); ok && status == "" && len(d.Pack().CodeLists[f.List].Items) > 0 {
@@ -62,7 +61,7 @@ func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]a
 	return slices.Contains(m.From, status) && extendable && m.Applies(values)
 }
 
-// may are the fields that can be said with a move.
+// may returns the optional fields of a move.
 func may(c *schema.Collection, m *schema.Move, values map[string]any) []string {
 	names := slices.Concat(m.Offers, m.Sets)
 	switch {
@@ -74,14 +73,14 @@ func may(c *schema.Collection, m *schema.Move, values map[string]any) []string {
 	return names
 }
 
-// resumes says whether a move ends that the office waits for the citizen: any does that
-// leads on and isn't the end.
+// resumes reports whether a move ends a wait for the citizen. Any move to another status does, unless it pauses or
+// closes the record.
 func resumes(c *schema.Collection, m *schema.Move, values map[string]any) bool {
 	return m.To != "" && m.Clock != schema.ClockPause && c.Waiting(values) && !c.Closed(map[string]any{c.StatusField: m.To})
 }
 
-// Move gives what a move writes into a record: what was said with it, and what follows.
-// seen is the version that the officer looked at. A slip that goes with it is kept at once.
+// Move returns the values that a move writes into a record: those in said, and those that follow. seen is the version
+// that the officer looked at. A slip that belongs to the move is stored with it.
 func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]any) (map[string]any, error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	i := -1
@@ -158,7 +157,7 @@ func notOffered(m *schema.Move, values map[string]any) error {
 	return node.Errorf(node.Conflict, "Trạng thái hiện tại của hồ sơ không có bước “%[1]s”.", "the record's status doesn't allow the step “%[2]s”", m.Label.VI, m.Label.EN)
 }
 
-// askedFor holds what was said to what a move asks for and takes.
+// askedFor validates the officer's values against a move's required and optional fields.
 func askedFor(m *schema.Move, may []string, said map[string]any) error {
 	var wrong []node.FieldError
 	for _, name := range m.Asks {
@@ -177,9 +176,8 @@ func askedFor(m *schema.Move, may []string, said map[string]any) error {
 	return &node.Error{Code: node.Invalid, Fields: wrong, Message: node.Text{VI: "Chưa chuyển được: có chỗ cần điền hoặc sửa.", EN: "not done: something has to be filled in or corrected"}}
 }
 
-// Follow adds to the values of a save what follows from a status that it sets: what the
-// move to that status would write. before is the record, or nil for a new one. One that
-// was received another day is typed in from paper, and today is none of its dates.
+// Follow adds to a save's values what the move to its new status would write. before is the record, or nil for a new
+// one. A new record that was received on another day is being entered from paper, so none of its dates is set to today.
 func (d *Desk) Follow(c *schema.Collection, before, said map[string]any) (map[string]any, error) {
 	to := text(said, c.StatusField)
 	if to == "" || to == text(before, c.StatusField) || before == nil && !d.today(c, said) {
@@ -195,7 +193,7 @@ func (d *Desk) Follow(c *schema.Collection, before, said map[string]any) (map[st
 	if err != nil || !c.Closed(before) || c.Closed(out) {
 		return out, err
 	}
-	for _, m := range c.Moves { // it is open again, so what its end had set isn't so
+	for _, m := range c.Moves { // it is reopened, so clear what closing it had set
 		for _, name := range m.Sets {
 			if _, given := out[name]; m.To == text(before, c.StatusField) && !given {
 				out[name] = nil
@@ -210,12 +208,12 @@ func (d *Desk) today(c *schema.Collection, values map[string]any) bool {
 	return received != nil && d.day(*received) == d.day(d.Now().UnixMilli())
 }
 
-// day is a moment's day at the office.
+// day returns the date of a time in the office's time zone.
 func (d *Desk) day(ms int64) string {
 	return time.UnixMilli(ms).In(d.Pack().Zone()).Format(time.DateOnly)
 }
 
-// take gives what a move writes: what was said goes before what it would set.
+// take returns the values that a move writes. The officer's values override its defaults.
 func (d *Desk) take(c *schema.Collection, m *schema.Move, before, said map[string]any) (map[string]any, error) {
 	out := maps.Clone(said)
 	if out == nil {
@@ -268,8 +266,8 @@ func (d *Desk) startTerm(c *schema.Collection, before, out map[string]any) error
 	return err
 }
 
-// resume lets the term run on that the record keeps. The wait moves the first deadline of an
-// extended record too, unless that had passed before.
+// resume restarts the record's stored term after a wait. The wait also moves an extended record's first deadline,
+// unless that had already passed.
 func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 	was := c.Moment(c.KPI.Due, before)
 	came, known := out[c.KPI.Complete].(int64)
@@ -304,7 +302,7 @@ func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 
 // afterWait returns what becomes of a deadline of a waiting record when its papers come.
 func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came int64) (due.Answer, error) {
-	paused := before[c.KPI.Waits].(int64) // or nobody would wait
+	paused := before[c.KPI.Waits].(int64) // set on every waiting record
 	began := paused
 	for _, name := range []string{c.KPI.Received, c.Clock.Elsewhere, c.KPI.Complete} {
 		if at, ok := before[name].(int64); ok {
@@ -339,7 +337,7 @@ func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 	return nil
 }
 
-// explain adds to why the due date is as it is. Of a long story it keeps the end.
+// explain appends steps to the explanation of the due date. Of a long explanation it keeps the end.
 func (d *Desk) explain(c *schema.Collection, before, out map[string]any, steps ...string) {
 	old, _ := before[c.Clock.Steps].([]string)
 	if all := slices.Concat(old, steps); len(steps) > 0 && c.Clock.Steps != "" {

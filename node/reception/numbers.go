@@ -18,10 +18,10 @@ const (
 	officeCollection = "office"
 )
 
-// Numbers says with what the numbers begin that this machine gives to dossiers. An
-// administrator gives each machine that receives citizens a digit of its own, so that none
-// has to ask another. The digit holds for the machine's present incarnation: a copy of it,
-// or one that was restored, could give a number twice, and has none until it gets one again.
+// Numbers determines the prefix of the dossier numbers that this machine assigns. An administrator gives each machine
+// that receives citizens its own digit, so that machines needn't coordinate. The digit is tied to the machine's current
+// incarnation: a copied or restored machine could assign a number twice, so it has no digit until it is given one
+// again.
 type Numbers struct {
 	Engine interface {
 		EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
@@ -30,11 +30,11 @@ type Numbers struct {
 		Incarnation() crdt.Incarnation
 	}
 	Device  string // this machine
-	Commune string // its name, whose initials numbers begin with where the office sets no letters
+	Commune string // its name, whose initials start a number unless the office sets letters
 	Founder bool   // the office was founded at this machine: it has the digit 1
 
 	mu     sync.Mutex // guards what follows
-	read   [2]uint64  // at which revisions
+	read   [2]uint64  // the revisions that were read
 	known  bool
 	desks  map[string]desk
 	letter string
@@ -64,7 +64,7 @@ func (n *Numbers) refresh() error {
 		})
 	}
 	if node.CodeOf(err) == node.Damaged {
-		desks, err = nil, nil // no number is better than one that was given, and the dossier is saved
+		desks, err = nil, nil // no number is better than a duplicate, and the dossier is still saved
 	}
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func (n *Numbers) refresh() error {
 	return nil
 }
 
-// Series is what the engine asks before it gives a number.
+// Series returns this machine's number series. The engine calls it before it assigns a number.
 func (n *Numbers) Series() (engine.Series, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -85,7 +85,7 @@ func (n *Numbers) Series() (engine.Series, error) {
 	if here.incarnation != n.Engine.Incarnation().String() {
 		here.digit = 0
 	}
-	for device, d := range n.desks { // two administrators without a line gave both one digit: the first by name keeps it
+	for device, d := range n.desks { // if two offline administrators gave out one digit, the first by name keeps it
 		if device < n.Device && d.digit == here.digit {
 			here.digit = 0
 		}
@@ -93,7 +93,7 @@ func (n *Numbers) Series() (engine.Series, error) {
 	return engine.Series{Letters: n.letter, Digit: here.digit}, nil
 }
 
-// Digits are those of the machines that have one; without this machine's where it has lapsed.
+// Digits returns the machines' digits, by device. It omits this machine's if that has lapsed.
 func (n *Numbers) Digits() (map[string]int, error) {
 	own, err := n.Series()
 	if err != nil {
@@ -113,7 +113,7 @@ func (n *Numbers) Digits() (map[string]int, error) {
 	return digits, nil
 }
 
-// Give gives a machine a digit that no other has, or takes it away with 0.
+// Give assigns a machine a digit that no other has. The digit 0 removes the assignment.
 func (n *Numbers) Give(ctx context.Context, officer, device string, digit int) error {
 	digits, err := n.Digits()
 	if err != nil {
@@ -132,14 +132,14 @@ func (n *Numbers) Give(ctx context.Context, officer, device string, digit int) e
 			return err
 		}
 	}
-	incarnation := "" // it says so itself, when it hears of it
+	incarnation := "" // the machine fills it in when it receives the record
 	if device == n.Device {
 		incarnation = n.Engine.Incarnation().String()
 	}
 	return n.save(ctx, officer, device, desk{digit, incarnation})
 }
 
-// Take lets this machine take the digit that it was given elsewhere, or the founder's.
+// Take claims for this machine the digit that it was assigned elsewhere, or the founder's.
 func (n *Numbers) Take(ctx context.Context) error {
 	n.mu.Lock()
 	err := n.refresh()
@@ -173,7 +173,7 @@ func orNothing(s string) any {
 // kinds are the words before a commune's own name.
 var kinds = regexp.MustCompile(`^(xa|phuong|dac khu|thi tran) `)
 
-// initials are the first letters of a commune's name: BL of Xã Bảo Lâm.
+// initials returns the first letters of a commune's name: BL for Xã Bảo Lâm.
 func initials(commune string) string {
 	name, _, _ := strings.Cut(commune, "(")
 	letters := ""
@@ -183,7 +183,7 @@ func initials(commune string) string {
 	return letters[:min(len(letters), 6)]
 }
 
-// lettersOf are the plain capital letters of a text.
+// lettersOf returns the unaccented capital letters of a text.
 func lettersOf(s string) string {
 	return strings.Map(func(r rune) rune {
 		if r < 'A' || r > 'Z' {

@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Official brings an official code among a save's values into its form, and refuses one that
-// is none or that another record has. before is the record as it stands, or nil for a new one.
+// Official normalizes the official portal's code in a save's values, and refuses one that is malformed or that another
+// record has. before is the stored record, or nil for a new one.
 func (d *Desk) Official(ctx context.Context, c *schema.Collection, before *engine.View, said map[string]any) error {
 	typed, given := said[c.OfficialField].(string)
 	if c.OfficialField == "" || !given || before != nil && before.Values[c.OfficialField] == typed {
@@ -31,14 +31,14 @@ func (d *Desk) Official(ctx context.Context, c *schema.Collection, before *engin
 	}
 	for _, o := range others {
 		if before == nil || o.ID != before.ID {
-			which := d.named(c, o) // without whom it is about: this is an error's text
+			which := d.named(c, o) // no personal data, since this goes into an error
 			return aboutCode(c, node.Text{VI: "hồ sơ " + which + " đã có mã này; hãy xem lại mã vừa dán", EN: "the dossier " + which + " has this code already; look at it again"})
 		}
 	}
 	return nil
 }
 
-// named is a record's number, with what it asks for.
+// named returns a record's number and its procedure.
 func (d *Desk) named(c *schema.Collection, v *engine.View) string {
 	number := text(v.Values, c.CodeField)
 	for _, f := range c.Fields {
@@ -54,7 +54,7 @@ func aboutCode(c *schema.Collection, why node.Text) error {
 		Fields: []node.FieldError{{Field: c.OfficialField, Message: why}}}
 }
 
-// WithCode are the records that have an official code, in its own field or as their number.
+// WithCode returns the records that have an official code, in its own field or as their number.
 func (d *Desk) WithCode(ctx context.Context, c *schema.Collection, code string) (found []*engine.View, err error) {
 	seen := map[crdt.RecordID]bool{}
 	for _, name := range []string{c.OfficialField, c.CodeField} {

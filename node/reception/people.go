@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Person is someone who was here, as the newest record has them.
+// Person is a citizen who appears in the office's records, with the details from the newest one.
 type Person struct {
 	Name, Number, Phone, Address, Email string
 	Born                                string // "1996-12-23", or the year alone
@@ -27,8 +27,7 @@ type Person struct {
 // searched is how many records of a collection one search for people looks at, the newest.
 const searched = engine.MaxPage
 
-// People finds who was here by any words or digits of them, the last as far as it goes:
-// each once, the newest first.
+// People searches for citizens by words or digits, the last as a prefix. It returns each person once, the newest first.
 func (d *Desk) People(ctx context.Context, words string, limit int) ([]Person, error) {
 	all := crowd{words: words}
 	err := d.eachPerson(ctx, words, all.add)
@@ -38,7 +37,7 @@ func (d *Desk) People(ctx context.Context, words string, limit int) ([]Person, e
 	return all.first(limit), err
 }
 
-// crowd is people whom some words mean, each once.
+// crowd collects the distinct people who match a search.
 type crowd struct {
 	words  string
 	people []Person
@@ -57,7 +56,7 @@ func (w *crowd) first(limit int) []Person {
 
 func (w *crowd) add(p Person) {
 	if !p.has(w.words) {
-		return // the words stand elsewhere in the record
+		return // the words match another part of the record
 	}
 	i := slices.IndexFunc(w.people, p.same)
 	if i < 0 {
@@ -74,8 +73,8 @@ func (w *crowd) add(p Person) {
 	w.people = append(w.people[:i+1], slices.DeleteFunc(rest, p.same)...)
 }
 
-// Records are those of one person, newest first: by their number and name, or by name and telephone
-// where no number is known. A number without a name gives all records that have it.
+// Records returns one person's records, newest first. They match by identity number and name, or by name and telephone
+// if no number is known. A number without a name matches all records that have it.
 func (d *Desk) Records(ctx context.Context, of Person) (views []*engine.View, err error) {
 	if views, err = d.ownRecords(ctx, of); err == nil {
 		_, views, err = d.withMerged(ctx, of, views)
@@ -100,7 +99,7 @@ func (d *Desk) ownRecords(ctx context.Context, of Person) (views []*engine.View,
 	return views, nil
 }
 
-// PersonOf is whom a record is about, with all that they have here, newest first.
+// PersonOf returns the person whom a record is about, with all their records, newest first.
 func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []*engine.View, err error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	if ok && c.ID == duplicates.Residents {
@@ -134,7 +133,7 @@ func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []
 
 func newestFirst(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) }
 
-// eachPerson gives the persons of the records that have the words, from the newest on.
+// eachPerson calls f with the person of each record that matches the words, newest first.
 func (d *Desk) eachPerson(ctx context.Context, words string, f func(Person)) error {
 	words = withoutYears(words)
 	if words == "" {
@@ -155,7 +154,7 @@ func (d *Desk) eachPerson(ctx context.Context, words string, f func(Person)) err
 	return nil
 }
 
-// persons gives whom records are about, from the newest on.
+// persons calls f with the person of each record, newest first.
 func (d *Desk) persons(of []*engine.View, f func(Person)) {
 	for _, v := range slices.SortedStableFunc(slices.Values(of), newestFirst) {
 		if c, _ := d.Pack().Collection(v.Collection); c.Person != nil {
@@ -166,8 +165,7 @@ func (d *Desk) persons(of []*engine.View, f func(Person)) {
 	}
 }
 
-// withoutYears leaves out years of birth, by which no record is found; of a year alone it
-// gives nothing.
+// withoutYears removes years of birth from a search, since they find no record. A year alone gives "".
 func withoutYears(words string) string {
 	all := schema.Words(words)
 	rest := slices.DeleteFunc(slices.Clone(all), func(w string) bool {
@@ -195,8 +193,8 @@ func personOf(c *schema.Collection, v *engine.View) Person {
 	return p
 }
 
-// birthYear is the year that a personal number of 12 digits says: its fourth digit is the
-// century and the sex, the next two are the year.
+// birthYear returns the year of birth in a 12-digit identity number. Its fourth digit encodes the century and the sex,
+// and the next two are the year.
 func birthYear(number string) string {
 	n := schema.Number(number)
 	if len(n) != 12 {
@@ -245,7 +243,7 @@ func (p *Person) doubtYear(o Person) {
 	}
 }
 
-// fill takes what an older record knows and the newer one doesn't.
+// fill completes a person's missing details from an older record.
 func (p *Person) fill(old Person) {
 	p.Times += old.Times
 	p.Number, p.Phone, p.Address = cmp.Or(p.Number, old.Number), cmp.Or(p.Phone, old.Phone), cmp.Or(p.Address, old.Address)
@@ -255,7 +253,7 @@ func (p *Person) fill(old Person) {
 	}
 }
 
-// has says whether all words are the person's own.
+// has reports whether all words match the person's own details.
 func (p Person) has(words string) bool {
 	number := schema.Number(words)
 	if number != "" && (strings.HasPrefix(fold(p.Number), number) || strings.HasPrefix(fold(p.Phone), number)) {

@@ -28,14 +28,14 @@ const (
 	proceduresCollection = "own_procedures"
 )
 
-// Engine is what is asked of the records.
+// Engine is the access to records that this package needs.
 type Engine interface {
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
 	Search(context.Context, engine.Query) (engine.Page, error)
 	Work(context.Context, engine.Work) (engine.Page, error)
 }
 
-// Desk answers the counter's questions.
+// Desk does the work of an office's reception counter: due dates, fees, searches, workflow steps and slips.
 type Desk struct {
 	Engine  Engine
 	Pack    func() *schema.Pack
@@ -50,7 +50,7 @@ type Desk struct {
 
 func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }
 
-// Calendar is when the office works, by the pack, the province and what it has set itself.
+// Calendar returns the office's working calendar, from the pack's, the province's and its own settings.
 func (d *Desk) Calendar() (*due.Calendar, error) {
 	p := d.Pack()
 	c := nationalCalendar(p)
@@ -78,8 +78,7 @@ func nationalCalendar(p *schema.Pack) *due.Calendar {
 	return c
 }
 
-// weeksOf are the weeks by all that is said of hours. A weekday of which nothing new is said
-// stays as it was.
+// weeksOf builds the working weeks from all settings of office hours. A weekday that a setting omits stays as it was.
 func weeksOf(words []rules.Word) (weeks []due.Week) {
 	since := []string{""}
 	for _, w := range words {
@@ -119,7 +118,7 @@ func setHours(week due.Week, values map[string]any) {
 	}
 }
 
-// own are the procedures of which the province or the office has a word on a day, each once.
+// own returns the procedures that the province or the office has defined or changed as of a day, each once.
 func (d *Desk) own(day string) (all []procedures.Own, err error) {
 	words, err := rules.Words(d.Engine, d.Pack(), proceduresCollection)
 	for _, w := range words {
@@ -150,12 +149,12 @@ func ownOf(w rules.Word) procedures.Own {
 	}
 }
 
-// Procedure is one as it is today, by its code; nil if nobody knows it.
+// Procedure returns today's version of the procedure with a code, or nil if it is unknown.
 func (d *Desk) Procedure(code string) (*procedures.Procedure, error) {
 	return d.procedure(code, d.day(d.Now().UnixMilli()))
 }
 
-// procedure is one as it is for what is received on a day.
+// procedure returns the version of a procedure that applies to dossiers received on a day.
 func (d *Desk) procedure(code, day string) (*procedures.Procedure, error) {
 	list, err := procedures.All()
 	if err != nil {
@@ -172,7 +171,7 @@ func (d *Desk) procedure(code, day string) (*procedures.Procedure, error) {
 	return p, err
 }
 
-// fold is how addresses and numbers are compared: without accents and signs.
+// fold normalizes an address or a number for comparison, removing accents and punctuation.
 func fold(s string) string {
 	if n := schema.Number(s); n != "" {
 		return n

@@ -12,14 +12,14 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// lately is how long a request that is done is still pointed out when it comes again.
+// lately is how long a finished application is still shown as a possible duplicate.
 const lately = 30 * 24 * time.Hour
 
-// alike is how many records one search for a person's request looks at, the newest.
+// alike is how many of the newest records a search for duplicates examines.
 const alike = 50
 
-// Similar are the records in which the person of a form asks for the same, as far as these
-// are open or were received lately, newest first.
+// Similar returns possible duplicates of a form: the open or recent records in which the same person asks for the same
+// thing, newest first.
 func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[string]any) ([]*engine.View, error) {
 	if c.Person == nil {
 		return nil, nil
@@ -65,8 +65,8 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 	return found, nil
 }
 
-// asksAgain says whether two forms name one person, so surely that an officer may be
-// stopped for it: one name with the same number, day of birth or telephone.
+// asksAgain reports whether two forms name one person certainly enough to interrupt an officer: the same name with the
+// same number, date of birth or telephone.
 func (p Person) asksAgain(o Person) bool {
 	if p.Number != "" && o.Number != "" {
 		return p.same(o)
@@ -77,10 +77,10 @@ func (p Person) asksAgain(o Person) bool {
 	return names.Same(p.Name, o.Name) && (isDay(p.Born) && p.Born == o.Born || p.Phone != "" && fold(p.Phone) == fold(o.Phone))
 }
 
-// isDay says whether a date of birth is more than the year.
+// isDay reports whether a date of birth is a full date, and not only a year.
 func isDay(born string) bool { return len(born) == len(time.DateOnly) }
 
-// matters says whether a record is open, or was received lately.
+// matters reports whether a record is open, or was received recently.
 func (d *Desk) matters(c *schema.Collection, v *engine.View) bool {
 	received, resolved, _ := c.Fact(v.Values)
 	if resolved == nil && !c.Closed(v.Values) {

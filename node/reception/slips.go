@@ -21,8 +21,8 @@ import (
 
 const formsCollection = "slip_forms"
 
-// kept are the lines that a record keeps of slips, and their field. Two machines that print
-// without having heard of each other leave two lists: they are one.
+// kept returns the encoded slips that a record stores, and their field. It merges the two lists that concurrent
+// printing on two machines leaves.
 func kept(c *schema.Collection, v *engine.View) (f *schema.Field, lines []string) {
 	f, ok := c.Kept(schema.KeeperSlips)
 	if !ok {
@@ -39,8 +39,7 @@ func kept(c *schema.Collection, v *engine.View) (f *schema.Field, lines []string
 	return f, lines
 }
 
-// Printed are the slips that were printed of a record, newest first. One that a newer
-// program wrote in another form is left out.
+// Printed returns the slips that were printed for a record, newest first. It omits those in a newer program's format.
 func Printed(c *schema.Collection, v *engine.View) (all []slips.Slip) {
 	_, lines := kept(c, v)
 	for _, line := range lines {
@@ -52,7 +51,7 @@ func Printed(c *schema.Collection, v *engine.View) (all []slips.Slip) {
 	return all
 }
 
-// Slip fills in a form from a record as it stands.
+// Slip fills in a slip from a record's current values.
 func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer string) (slips.Slip, error) {
 	if _, err := slips.TitleOf(form); err != nil {
 		return slips.Slip{}, err
@@ -120,7 +119,7 @@ func (d *Desk) markProvisional(c *schema.Collection, values map[string]any, s *s
 	return nil
 }
 
-// figure writes a moment, or an amount of money: a slip has no other numbers.
+// figure formats a time or an amount of money, which are the only numbers on a slip.
 func (d *Desk) figure(f *schema.Field, v int64) string {
 	if f.Type != schema.Datetime {
 		return Money(v)
@@ -132,7 +131,7 @@ func (d *Desk) figure(f *schema.Field, v int64) string {
 	return at.Format("15:04 ngày 02/01/2006")
 }
 
-// Money writes an amount of đồng as a slip does.
+// Money formats an amount of đồng for a slip.
 func Money(v int64) string {
 	if v == 0 {
 		return "không thu"
@@ -144,8 +143,8 @@ func Money(v int64) string {
 	return digits + " đồng"
 }
 
-// Office is what stands of it on paper, as it has set it: name, above (whom it is under),
-// place, address, phone, signer, position.
+// Office returns the office's letterhead values: name, above (its parent body), place, address, phone, signer and
+// position.
 func (d *Desk) Office() (map[string]string, error) {
 	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": placeOf(d.Commune)}
 	err := d.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
@@ -176,8 +175,7 @@ func (d *Desk) letterhead(s *slips.Slip) (err error) {
 	return err
 }
 
-// CheckForm refuses a form of the office's own that can't be printed, before anybody waits
-// for a slip at the counter.
+// CheckForm refuses an office's own slip template that can't be rendered, so that it doesn't fail later at the counter.
 func CheckForm(c *schema.Collection, values map[string]any) error {
 	own := text(values, "NoiDung")
 	if c.ID != formsCollection || own == "" {
@@ -194,7 +192,7 @@ func CheckForm(c *schema.Collection, values map[string]any) error {
 	return &node.Error{Code: node.Invalid, Message: fault.Message, Fields: []node.FieldError{{Field: "NoiDung", Message: fault.Message}}, Err: err}
 }
 
-// keep adds a slip to those that a record keeps, among what is saved of it.
+// keep adds a slip to the record's stored slips, by writing to saved.
 func keep(c *schema.Collection, v *engine.View, saved map[string]any, s slips.Slip) error {
 	f, lines := kept(c, v)
 	if f == nil {
@@ -212,16 +210,16 @@ func keep(c *schema.Collection, v *engine.View, saved map[string]any, s slips.Sl
 	return nil
 }
 
-// Order is what is to be printed of a record.
+// Order is a request to print a slip for a record.
 type Order struct {
 	Form    string
 	Officer string
-	Anew    bool      // from the record as it stands, though the form was printed before
-	Of      time.Time // when it was printed before; zero: the last time
+	Anew    bool      // use the record's current values, even if the form was printed before
+	Of      time.Time // selects an earlier print by its time; zero means the latest
 }
 
-// Print gives the slip that was printed before, or one from the record as it stands, with
-// what the record has to keep of it.
+// Print returns the slip that was printed before, or else a new one from the record's current values. saved has the
+// values that the caller must store in the record.
 func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]any, err error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	if !ok {
@@ -245,8 +243,8 @@ func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]an
 	return s, saved, keep(c, v, saved, s)
 }
 
-// Outdated says whether a slip that was printed would say something else today. What was
-// printed on whose paper by whom makes no difference.
+// Outdated reports whether a printed slip would have different content today. The time of printing, the letterhead and
+// the officer are ignored.
 func (d *Desk) Outdated(v *engine.View, old slips.Slip) (bool, error) {
 	c, _ := d.Pack().Collection(v.Collection)
 	s, err := d.Slip(c, v.Values, old.Form, "")

@@ -8,13 +8,13 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Standing is how a record stands to its due date.
+// Standing describes in a sentence whether a record is on time or late.
 type Standing struct {
 	Says node.Text
 	Late bool
 }
 
-// Standing says how a record stands now; nil where nothing is due.
+// Standing returns whether a record is on time or late now, or nil if it has no due date.
 func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 	_, resolved, until := c.Fact(values)
 	first := c.FirstDeadline(values)
@@ -59,13 +59,13 @@ func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 	return &Standing{Says: node.Text{VI: fmt.Sprintf("Còn %d ngày%s", n, missed.VI), EN: days(n) + " left" + missed.EN}}
 }
 
-// Mark is Standing in two or three words, for a list. Urgent is what is due today.
+// Mark is a Standing in two or three words, for a list. Urgent means due today.
 type Mark struct {
 	Says               node.Text
 	Late, Urgent, Done bool
 }
 
-// Mark says in short how a record stands to its due date; nil where nothing is due.
+// Mark returns a short label for whether a record is on time or late, or nil if it has no due date.
 func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 	_, resolved, until := c.Fact(values)
 	now := d.Now().UnixMilli()
@@ -93,7 +93,7 @@ func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 	return d.MarkOf(*until)
 }
 
-// MarkOf returns how open work stands against a deadline, given in Unix milliseconds.
+// MarkOf returns the Mark for open work with a deadline, given in Unix milliseconds.
 func (d *Desk) MarkOf(deadline int64) *Mark {
 	now := d.Now().UnixMilli()
 	late := time.Duration(now-deadline) * time.Millisecond
@@ -120,7 +120,7 @@ func (d *Desk) MarkOf(deadline int64) *Mark {
 // days counts the midnights from one moment to another.
 func (d *Desk) days(from, to int64) int {
 	midnight := func(ms int64) time.Time {
-		t, _ := time.Parse(time.DateOnly, d.day(ms)) // which wrote it
+		t, _ := time.Parse(time.DateOnly, d.day(ms)) // day has just formatted it
 		return t
 	}
 	return int(midnight(to).Sub(midnight(from)).Hours()) / 24

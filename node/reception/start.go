@@ -6,10 +6,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Start completes what an officer says of a new record, so that it is in the lists and
-// figures where one looks for it: without a status it has the first one, and without a
-// moment it is received now. One that has got further, or was due before, was received at
-// another time, which nobody guesses. Copies are certified now where nobody says when.
+// Start fills in a new record's defaults, so that it appears in the expected lists and figures: the first status, and
+// now as the time of receipt. A record that is further along or already due was received at another time, which isn't
+// guessed. Certified copies are dated now by default.
 func (d *Desk) Start(c *schema.Collection, said map[string]any) map[string]any {
 	now := d.Now().UnixMilli()
 	if c.Copies != nil && said[c.Copies.At] == nil {

@@ -10,10 +10,10 @@ import (
 	"github.com/vungxa/vungxa/node/procedures"
 )
 
-// Asked is a procedure that some words may ask for.
+// Asked is a procedure that a search has found or guessed.
 type Asked struct {
 	procedures.Found
-	Guess *infer.Suggestion[string] // nil if it has the words in its name or in what people call it
+	Guess *infer.Suggestion[string] // nil if the words match its name or an everyday name
 
 	// Unsure reports that it must not be preselected: it is a guess with a low score, or the words are only scattered
 	// over its name.
@@ -28,7 +28,7 @@ const (
 	minBesideRecords = procedure.Sure // words that find records are probably meant to
 )
 
-// Procedures finds procedures by any words of them, and guesses more from a citizen's own words.
+// Procedures searches the procedures by words, and guesses more from a citizen's own description.
 func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
 	own, err := d.own(d.day(d.Now().UnixMilli()))
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Figure is one of an officer's first page, with how many records are behind it.
+// Figure is a counter on an officer's first page: a kind of pending work, and how many records it has.
 type Figure struct {
 	ID    string
 	Count int
@@ -20,13 +20,13 @@ type Figure struct {
 // readyFigure counts what is finished and waits to be handed over.
 const readyFigure = "ready"
 
-// OfficialFigure counts what was received here and isn't known to the national portal yet.
+// OfficialFigure is the ID of the Figure for dossiers that were received here and aren't in the national portal yet.
 const OfficialFigure = "official"
 
-// Coming is what is open and not due yet. It is no figure of the first page.
+// Coming is the ID for open work that isn't due yet. The first page has no Figure for it.
 const Coming = "coming"
 
-// figure is what lies behind one: a heap of the engine's, and of which moments.
+// figure defines the records that a Figure counts: one of the engine's work lists, and a range of time.
 type figure struct {
 	id   string
 	heap engine.Heap // 0: those that are ready to be handed over
@@ -48,14 +48,13 @@ var (
 	}
 )
 
-// Officer is whose work is looked for.
+// Officer identifies the officer whose pending work is listed.
 type Officer struct {
 	ID, Name string
 	Tags     []schema.Tag // unless nil, only records with one of them count
 }
 
-// Figures are those of all that an officer has to do. While an index is made anew, some are
-// left out.
+// Figures counts each kind of an officer's pending work. While an index is being rebuilt, some are omitted.
 func (d *Desk) Figures(ctx context.Context, who Officer) (all []Figure, err error) {
 	counter := slices.ContainsFunc(d.Pack().Collections, func(c *schema.Collection) bool { return c.Clock != nil })
 	for _, f := range figures {
@@ -74,8 +73,8 @@ func (d *Desk) Figures(ctx context.Context, who Officer) (all []Figure, err erro
 	return all, nil
 }
 
-// Work is what lies behind a figure, or with "" all that has a due date: the most urgent
-// first, up to a limit, and how much there is.
+// Work returns up to limit of the records that a Figure counts, the most urgent first, and their total. An empty id
+// selects all that have a due date.
 func (d *Desk) Work(ctx context.Context, who Officer, id string, limit int) (engine.Page, error) {
 	for _, f := range append([]figure{dated, coming}, figures...) {
 		if f.id == id {
@@ -85,7 +84,7 @@ func (d *Desk) Work(ctx context.Context, who Officer, id string, limit int) (eng
 	return engine.Page{}, node.Errorf(node.NotFound, "Không có mục này.", "there is no such figure")
 }
 
-// work reads one of all registers in the menu.
+// work reads one kind of pending work from all registers in the menu.
 func (d *Desk) work(ctx context.Context, who Officer, f figure, limit int) (engine.Page, error) {
 	if f.id == readyFigure {
 		return d.results(ctx, who, limit)
@@ -103,14 +102,13 @@ func (d *Desk) work(ctx context.Context, who Officer, f figure, limit int) (engi
 	return d.Engine.Work(ctx, w)
 }
 
-// ready says whether what a citizen has asked for is done by a status, and they haven't got it:
-// a step is left.
+// ready reports whether a status means that the result is finished but not yet handed to the citizen.
 func ready(c *schema.Collection, status string) bool {
 	return c.Clock != nil && slices.Contains(c.KPI.Closed, status) &&
 		slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return slices.Contains(m.From, status) })
 }
 
-// results reads what is ready to be handed over. Who has waited longest is first.
+// results returns the records that are ready to be handed over, the longest waiting first.
 func (d *Desk) results(ctx context.Context, who Officer, limit int) (all engine.Page, err error) {
 	for _, c := range d.Pack().Collections {
 		if c.KPI == nil {
@@ -146,8 +144,8 @@ func (d *Desk) firstOf(ctx context.Context, limit int, q engine.Query) (all engi
 	}
 }
 
-// Next is the step that an officer most likely takes with a record: the first that the pack
-// offers, or where it is late since another day, a new date with an apology. nil: there is none.
+// Next returns the most likely next step for a record, or nil if there is none. That is the first that the pack offers
+// or, if the record has been late since an earlier day, an extension with an apology.
 func (d *Desk) Next(v *engine.View) (*Step, error) {
 	steps, err := d.Steps(v)
 	// Who takes these depends on the office's staff, which package registers knows.
@@ -155,7 +153,7 @@ func (d *Desk) Next(v *engine.View) (*Step, error) {
 	return d.Likeliest(v, steps), err
 }
 
-// Likeliest is Next among some of a record's steps.
+// Likeliest is like [Desk.Next], but chooses among the given steps.
 func (d *Desk) Likeliest(v *engine.View, steps []Step) *Step {
 	if len(steps) == 0 {
 		return nil

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Limits of following links. A save can't close a ring of them, but an import can.
+// Limits of following links. A save can't create a cycle of links, but an import can.
 const (
 	maxDepth    = 12
 	maxChildren = 1000
@@ -78,7 +78,7 @@ func Ordinal(link schema.Backlink, v *engine.View) int64 {
 	return n
 }
 
-// Progress is "2 of 5 done".
+// Progress counts the finished and all records that came from a record, as in "2 of 5 done".
 type Progress struct{ Done, Total int }
 
 // Progress counts what came from a record. A child without dates of its own, such as a
@@ -113,7 +113,7 @@ func (o *Office) progress(ctx context.Context, v *engine.View, depth int) (p Pro
 	return p, nil
 }
 
-// Propose returns what a record starts with that is made from an origin.
+// Propose returns the initial values of a record that is created from an origin.
 func (o *Office) Propose(link schema.Backlink, origin *engine.View) (map[string]any, error) {
 	c, from := link.Collection, o.collection(origin)
 	values := secrecy(c, from, origin.Values)

@@ -24,7 +24,7 @@ type Engine interface {
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
 }
 
-// Office answers one request of one officer.
+// Office applies the workflow rules for one request of one officer.
 type Office struct {
 	Engine   Engine
 	Whole    Engine // leaves out nothing; used only to pass secrecy on

@@ -26,7 +26,7 @@ const (
 
 var byUrgency = []Reason{Overdue, Nobody, Unaccepted, Approval, Soon, Undated}
 
-// Level is how far up a reminder has gone.
+// Level is how far up the hierarchy a reminder has escalated.
 type Level int
 
 // The levels.
@@ -36,7 +36,7 @@ const (
 	Chairman
 )
 
-// Reminder is a record that an officer is told of.
+// Reminder is a notice to an officer that a record needs attention.
 type Reminder struct {
 	View    *engine.View
 	Reason  Reason
@@ -47,8 +47,8 @@ type Reminder struct {
 // maxOpen is how many open records of a register are looked at, the earliest due first.
 const maxOpen = 1000
 
-// Reminders returns what the officer is told of now, the most urgent first; with everyone set,
-// what anybody is told of. partial says that a register has more open records than were read.
+// Reminders returns the officer's current reminders, the most urgent first, or all officers' if everyone is set.
+// partial reports that a register has more open records than were read.
 func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, partial bool, err error) {
 	staff, errStaff := o.staff()
 	terms, errTerms := o.terms()

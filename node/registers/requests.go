@@ -56,7 +56,7 @@ func (q ApprovalQueue) Says(values map[string]any) (says []node.Text) {
 	return says
 }
 
-// RequestDetails words the dates and texts that a request holds.
+// RequestDetails returns the dates and texts of a request in readable form.
 func RequestDetails(c *schema.Collection, request string, values map[string]any) (details []node.Text) {
 	held := c.Held(request, values)
 	for _, f := range c.Fields {

@@ -25,11 +25,11 @@ type saving struct {
 	conflicts []string        // fields in which a person has to choose
 	from      Origin          // once it has been looked up
 	others    []engine.Change // of linked records
-	anew      bool            // values are written even where they stand already
+	anew      bool            // values are written even if they are unchanged
 }
 
-// Complete adds to an officer's change all that the pack makes follow from it. It returns that
-// change first, then those of linked records, to be saved together.
+// Complete adds to an officer's change everything that follows from the pack's rules. It returns that change first,
+// then those of linked records, to be saved together.
 func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engine.Change) ([]engine.Change, error) {
 	s := &saving{Office: o, c: c, w: c.Working(), id: change.Record, seen: change.Seen, said: map[string]any{}}
 	maps.Copy(s.said, change.Values)
@@ -114,7 +114,7 @@ func (s *saving) keepCode(context.Context) error {
 	return nil
 }
 
-// inherit gives a new record what its origin proposes and the officer hasn't said.
+// inherit gives a new record the values that its origin proposes and the officer hasn't entered.
 func (s *saving) inherit(ctx context.Context) (err error) {
 	if s.id != nil {
 		return nil

@@ -94,7 +94,7 @@ func (s staff) departmentOf(officer string) string {
 
 // heads reports whether the officer heads a department or one above it.
 func (s staff) heads(code string) bool {
-	for range s.departments { // bounded, since somebody may have made the tree a ring
+	for range s.departments { // bounded, since the tree may contain a cycle
 		u := s.department(code)
 		if s.isMe(u.head) {
 			return true
@@ -132,7 +132,7 @@ func (s staff) concerned() []schema.Tag {
 	return s.me.Concerned(departments, hamlets)
 }
 
-// Whose narrows a list. The empty value is the whole office.
+// Whose selects whose records a list shows. The empty value is the whole office.
 type Whose string
 
 // The ways to narrow it.

@@ -60,7 +60,7 @@ func naming(m *schema.Move, name string) *schema.Move {
 	return &named
 }
 
-// turn is how one officer stands to one record.
+// turn is one officer's relation to one record, which decides the steps that she is offered.
 type turn struct {
 	*Office
 	assigned   bool         // somebody who works here holds the record

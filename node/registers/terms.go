@@ -18,7 +18,7 @@ const termsCollection = "terms"
 // urgent is the most that an urgent record has to finish.
 type term struct{ accept, finish, urgent, soon, head, chairman int }
 
-// terms are all that the pack, the province and the office say, the most specific last.
+// terms holds the terms that the pack, the province and the office have set, the most specific last.
 type terms struct {
 	pack     *schema.Pack
 	rows     []rules.Word
