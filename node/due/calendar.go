@@ -6,18 +6,17 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Span is a time of day in which an office is open.
+// Span is a period of the day in which an office is open.
 type Span struct{ From, To Clock }
 
-// Week is the hours of an office from a day on.
+// Week is an office's weekly opening hours, from a day on.
 type Week struct {
-	Since string                  // "2026-12-23"; "" since ever
-	Open  map[time.Weekday][]Span // in order; none of a day on which it is closed
+	Since string                  // "2026-12-23"; "" means always
+	Open  map[time.Weekday][]Span // in order; none on a closed day
 }
 
-// hours are those of a weekday. A weekend's day that is worked in exchange for another one is
-// a whole day, also where Saturdays are half ones: it has Monday's hours, or those of the
-// first day of the week.
+// hours returns a weekday's opening hours. A weekend day that is worked in exchange for another is a full day, even if
+// Saturdays are half days: it has the hours of Monday, or of the week's first working day.
 func (w Week) hours(day time.Weekday, exchanged bool) []Span {
 	spans := w.Open[day]
 	if exchanged && (day == time.Saturday || day == time.Sunday) {
@@ -29,11 +28,11 @@ func (w Week) hours(day time.Weekday, exchanged bool) []Span {
 	return spans
 }
 
-// Calendar is when an office works.
+// Calendar holds an office's working hours and days off.
 type Calendar struct {
 	Zone  *time.Location
 	Weeks []Week          // in the order of Since
-	Days  map[string]bool // by day: worked though the week says no, or off though it says yes
+	Days  map[string]bool // exceptions to the week, by day: true if worked, false if off
 	Years map[int]bool    // whose days off are known
 	// Proposed reports whether a day is expected to be off. It counts only outside Years and Days, and may be nil.
 	Proposed func(day time.Time) bool
@@ -64,7 +63,7 @@ func (c *Calendar) at(t time.Time, clock Clock) time.Time {
 	return time.Date(t.Year(), t.Month(), t.Day(), int(clock)/60, int(clock)%60, 0, 0, c.Zone)
 }
 
-// open is the hours of a day, none if the office is closed.
+// open returns a day's opening hours, or none if the office is closed.
 func (c *Calendar) open(t time.Time) []Span {
 	i := len(c.Weeks) - 1
 	for i > 0 && c.Weeks[i].Since > day(t) {
@@ -85,7 +84,7 @@ func (c *Calendar) Closing(day time.Time) time.Time {
 	return c.at(day, 24*60-1)
 }
 
-// next is the first day after t on which the office works.
+// next returns the first working day after t.
 func (c *Calendar) next(t time.Time) (time.Time, error) {
 	for d, n := dayOf(t), 0; n < maxDays; n++ {
 		if d = d.AddDate(0, 0, 1); len(c.open(d)) > 0 {
@@ -95,7 +94,7 @@ func (c *Calendar) next(t time.Time) (time.Time, error) {
 	return time.Time{}, neverOpen()
 }
 
-// known says whether the days off of all years from a to b are known.
+// known reports whether the days off of all years from a to b are known.
 func (c *Calendar) known(a, b time.Time) bool {
 	for year := a.Year(); year <= b.Year(); year++ {
 		if !c.Years[year] {

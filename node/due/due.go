@@ -27,11 +27,11 @@ const (
 	Months      Unit = "months"
 )
 
-// Term is how long an office has.
+// Term is the time that an office has to process a dossier.
 type Term struct {
 	Amount int
 	Unit   Unit
-	CutOff Clock // what comes later counts from the next working day; 0: there is none
+	CutOff Clock // later receipts count from the next working day; 0 if none
 }
 
 // Clock is a time of day, in minutes since midnight.
@@ -45,7 +45,7 @@ func ParseClock(s string) (Clock, error) {
 	return Clock(t.Hour()*60 + t.Minute()), err
 }
 
-// Answer is when the office has to answer.
+// Answer is a computed deadline, with the steps that explain it.
 type Answer struct {
 	At time.Time // the end of the last day that counts, or the hour
 	// Provisional reports that a year is counted whose days off are only proposed.
@@ -53,7 +53,7 @@ type Answer struct {
 	Steps       []Step
 }
 
-// Step is one rule that was applied.
+// Step is one rule that was applied in computing a deadline.
 type Step struct {
 	At   time.Time // what it led to
 	Says node.Text
@@ -62,8 +62,8 @@ type Step struct {
 // maxDays bounds a search for a working day: an office that never opens has none.
 const maxDays = 5000
 
-// Compute gives the moment until which a dossier received at a moment is due. Its error
-// says what of the calendar or the term is wrong.
+// Compute returns the deadline for a dossier with a term and a time of receipt. Its error says what is wrong with the
+// calendar or the term.
 func Compute(t Term, received time.Time, c *Calendar) (Answer, error) {
 	if err := t.check(); err != nil {
 		return Answer{}, err
@@ -72,9 +72,9 @@ func Compute(t Term, received time.Time, c *Calendar) (Answer, error) {
 	return a.run(received)
 }
 
-// Resume gives the new due moment of what was due and waited for the citizen from
-// paused until came: what was left of its term runs on from then. began is when the
-// term began to run, at the receipt or after the wait before.
+// Resume returns the new deadline of a dossier that was due at was, and waited for the citizen from paused until came.
+// The rest of its term runs from came. began is when the term started running: at the receipt, or after the previous
+// wait.
 func Resume(t Term, began, was, paused, came time.Time, c *Calendar) (Answer, error) {
 	if err := t.check(); err != nil {
 		return Answer{}, err
@@ -107,7 +107,7 @@ func Resume(t Term, began, was, paused, came time.Time, c *Calendar) (Answer, er
 	return a.run(came)
 }
 
-// unchanged is the answer where a wait took none of the days that are counted.
+// unchanged returns the answer for a wait that took none of the counted days.
 func (a *account) unchanged(was, came time.Time) Answer {
 	at := show(came.In(a.calendar.Zone))
 	return Answer{At: was, Steps: []Step{{At: came, Says: node.Text{
@@ -116,8 +116,8 @@ func (a *account) unchanged(was, came time.Time) Answer {
 	}}}}
 }
 
-// last is the day on which a term ended that was due at a moment: one of days or months may
-// have ended on a day off before that, and those days are nobody's.
+// last returns the term's real last day, given its deadline. A term of days or months may have ended on an earlier day
+// off, and the days in between don't count.
 func (a *account) last(was time.Time) time.Time {
 	day := was
 	switch a.term.Unit {
@@ -141,7 +141,7 @@ func (t Term) check() error {
 	return nil
 }
 
-// size is how a unit is counted inside: hours in minutes.
+// size returns the factor from a unit to its internal one: hours are counted in minutes.
 func (u Unit) size() int {
 	if u == Hours {
 		return 60
@@ -186,7 +186,7 @@ func (a *account) run(from time.Time) (Answer, error) {
 	return a.answer, nil
 }
 
-// begin lets the term run from a moment on, or from when the office next works.
+// begin starts the term at a time, or when the office next works.
 func (a *account) begin(at time.Time) error {
 	c := a.calendar
 	late := a.term.CutOff > 0 && clockOf(at) >= a.term.CutOff
@@ -212,7 +212,7 @@ func (a *account) begin(at time.Time) error {
 	return nil
 }
 
-// end is when what is left of the term runs out.
+// end returns when the rest of the term runs out.
 func (a *account) end() (time.Time, error) {
 	c, day := a.calendar, a.from
 	switch a.term.Unit {
@@ -267,8 +267,8 @@ func (a *account) endOfHours() (time.Time, error) {
 	return time.Time{}, neverOpen()
 }
 
-// between is how much of the term lies between two moments. A day that had begun counts
-// as the office's, so that nobody is late on the day on which the papers come.
+// between returns how much of the term lies between two times. A day that had begun counts in the office's favour, so
+// that nobody is late on the day on which the papers come.
 func (a *account) between(from, to time.Time) (left int) {
 	c := a.calendar
 	for day := dayOf(from); !day.After(to); day = day.AddDate(0, 0, 1) {
@@ -291,7 +291,7 @@ func (a *account) between(from, to time.Time) (left int) {
 	return left
 }
 
-// since and until are the part of a day that lies after from, and before to.
+// since and until bound the part of a day that lies after from and before to.
 func since(day, from time.Time) Clock {
 	if sameDay(day, from) {
 		return clockOf(from)
@@ -306,7 +306,7 @@ func until(day, to time.Time) Clock {
 	return 24 * 60
 }
 
-// addMonths gives the same day of a later month, or that month's last.
+// addMonths returns the same day of a later month, or that month's last day.
 func addMonths(t time.Time, n int) time.Time {
 	first := time.Date(t.Year(), t.Month()+time.Month(n), 1, t.Hour(), t.Minute(), 0, 0, t.Location())
 	last := first.AddDate(0, 1, -1).Day()

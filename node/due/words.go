@@ -23,7 +23,7 @@ var units = []struct {
 
 var sameDayText = node.Text{VI: "trong ngày", EN: "the same day"}
 
-// Text is the term in words.
+// Text returns the term as readable text.
 func (t Term) Text() node.Text {
 	out := sameDayText
 	for _, u := range units {
@@ -39,7 +39,7 @@ func (t Term) Text() node.Text {
 
 var termForm = regexp.MustCompile(`^(?:(\d{1,4}) )?([^,\d]+)(?:, nhận trước (\d{1,2}:\d\d))?$`)
 
-// ParseTerm reads the Vietnamese words of a term; false if they are somebody's own.
+// ParseTerm parses a term in Vietnamese, as [Term.Text] writes it. It returns false for any other wording.
 func ParseTerm(s string) (t Term, ok bool) {
 	parts := termForm.FindStringSubmatch(strings.ToLower(strings.TrimSpace(s)))
 	if parts == nil {

@@ -2,7 +2,7 @@ package due
 
 import "time"
 
-// Works says whether the office is open at a moment, or within a margin before or after it.
+// Works reports whether the office is open at a time, or within a margin before or after it.
 func (c *Calendar) Works(t time.Time, margin time.Duration) bool {
 	t = t.In(c.Zone)
 	for _, s := range c.open(t) {

@@ -2,10 +2,10 @@ package places
 
 import "sync"
 
-// Country stands to the provinces as each of them does to its communes.
+// Country is the centre as a Province, whose members are the provinces.
 var Country = Province{Code: "00", Name: "Trung ương"}
 
-// Provinces gives the provinces as the members of the Country, in the order of the list.
+// Provinces returns the provinces as members of Country, in the order of the national list.
 func Provinces() (all []Commune) {
 	for c := range All() {
 		if len(all) == 0 || all[len(all)-1].Code != c.Province.Code {
@@ -15,7 +15,7 @@ func Provinces() (all []Commune) {
 	return all
 }
 
-// Members gives who can join the server of a code: a province's communes, or the Country's provinces.
+// Members returns the units that can join the server with a code: a province's communes, or Country's provinces.
 func Members(code string) (of Province, members []Commune, ok bool) {
 	if code == Country.Code {
 		return Country, Provinces(), true
@@ -23,7 +23,7 @@ func Members(code string) (of Province, members []Commune, ok bool) {
 	return FindProvince(code)
 }
 
-// Member gives the commune of a code, or the province as a member of the Country.
+// Member returns the commune with a code, or for a province's code that province as a member of Country.
 func Member(code string) (Commune, bool) {
 	if len(code) != provinceCode {
 		return Find(code)
@@ -32,7 +32,7 @@ func Member(code string) (Commune, bool) {
 	return Commune{p.Code, p.Name, Country}, ok
 }
 
-// Count gives the number of communes in the province of a code, or in the Country.
+// Count returns the number of communes in the province with a code, or in Country.
 func Count(code string) int { return counts()[code] }
 
 var counts = sync.OnceValue(func() map[string]int {

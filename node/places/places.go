@@ -17,10 +17,10 @@ import (
 //go:embed communes.txt
 var list string
 
-// Commune is a commune of the national list. Its code is text: 00004 is one.
+// Commune is a commune of the national list. Its code is text with leading zeros, such as 00004.
 type Commune struct {
 	Code     string
-	Name     string // with what it is: Xã Bảo Lâm, Phường Ba Đình, Đặc khu Cô Tô
+	Name     string // including its kind: Xã Bảo Lâm, Phường Ba Đình, Đặc khu Cô Tô
 	Province Province
 }
 
@@ -30,7 +30,7 @@ type Province struct{ Code, Name string }
 // provinceCode is the length of a province's code; a commune's is longer.
 const provinceCode = 2
 
-// All gives every commune, in the order of the list.
+// All yields every commune, in the order of the national list.
 func All() iter.Seq[Commune] {
 	return func(yield func(Commune) bool) {
 		for _, c := range each {
@@ -41,7 +41,7 @@ func All() iter.Seq[Commune] {
 	}
 }
 
-// each gives the communes with their lines' numbers.
+// each yields the communes with their line numbers.
 func each(yield func(int, Commune) bool) {
 	var in Province
 	line := -1
@@ -62,7 +62,7 @@ func each(yield func(int, Commune) bool) {
 // and an office needs only one.
 var byCode sync.Map
 
-// Find gives the commune of a code.
+// Find returns the commune with a code.
 func Find(code string) (Commune, bool) {
 	if c, known := byCode.Load(code); known {
 		return c.(Commune), true
@@ -76,7 +76,7 @@ func Find(code string) (Commune, bool) {
 	return Commune{}, false
 }
 
-// FindProvince gives the province of a code, and its communes in the order of the list.
+// FindProvince returns the province with a code, and its communes in the order of the national list.
 func FindProvince(code string) (p Province, communes []Commune, ok bool) {
 	for c := range All() {
 		if c.Province.Code == code {
@@ -92,9 +92,8 @@ var folded = sync.OnceValue(func() []string {
 	return strings.Split(schema.Fold(strings.ReplaceAll(list, "\n", " | ")), " | ")
 })
 
-// Search gives the communes that a person may mean, best first, at most so many: those where
-// each of her words begins one of the name, of the province's name, or the code. Accents and
-// letter case don't count.
+// Search returns up to most communes, best first. Each word of text must be a prefix of a word of the commune's name,
+// its province's name or its code. Accents and letter case are ignored.
 func Search(text string, most int) []Commune {
 	words := schema.Words(text)
 	if len(words) == 0 {
@@ -124,10 +123,10 @@ func Search(text string, most int) []Commune {
 	return out
 }
 
-// kinds are what communes and provinces are, as their names begin.
+// kinds are the prefixes that give the kind of a commune or province in its name.
 var kinds = []string{"xa ", "phuong ", "dac khu ", "tinh ", "thanh pho "}
 
-// called are the ways in which a folded name is said: with what it is, and without.
+// called returns a folded name with and without its kind.
 func called(name string) []string {
 	for _, kind := range kinds {
 		if bare, ok := strings.CutPrefix(name, kind); ok {
@@ -143,8 +142,8 @@ func IsCalled(name, text string) bool {
 	return slices.Contains(called(strings.Join(schema.Words(name), " ")), strings.Join(schema.Words(text), " "))
 }
 
-// Named gives the communes whose whole name a text is, with or without what they are (Xã,
-// Phường, Đặc khu) and their province. Accents and letter case don't count.
+// Named returns the communes whose whole name is text, with or without their kind (Xã, Phường, Đặc khu) and their
+// province. Accents and letter case are ignored.
 func Named(text string) (found []Commune) {
 	wanted := strings.Join(schema.Words(text), " ")
 	for line, c := range each {
@@ -164,8 +163,8 @@ func split(folded string) []string {
 	return strings.FieldsFunc(folded, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-// distance takes each word for a whole one where it can, and for one of the commune's own
-// rather than the province's. Half a word is farther than a word of its own that nobody typed.
+// distance scores a match; lower is better. It prefers whole words to prefixes, and the commune's words to the
+// province's. A prefix costs more than a word of the commune's name that wasn't typed.
 func distance(words, own, province []string) (far int, ok bool) {
 	province = slices.Clone(province)
 	for _, w := range words {

@@ -7,8 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 )
 
-// Own is a procedure as the province or the office itself has it: a new one, or what they say
-// instead of the list that ships.
+// Own is the province's or the office's version of a procedure: a new one, or a correction of the built-in one.
 type Own struct {
 	Code, Name, Field string
 	Amount            int
@@ -16,12 +15,12 @@ type Own struct {
 	CutOff            string
 	Fee               string
 	Papers            []string
-	Ended             bool // not asked for any more
+	Ended             bool // no longer accepted
 	Basis             string
-	Province          bool // it is the province's word alone
+	Province          bool // only the province has set it
 }
 
-// Then gives what holds after a later word: what that leaves out stays as it was.
+// Then returns o overridden by a later version. What that leaves empty stays as it was.
 func (o Own) Then(later Own) Own {
 	o.Name, o.Field, o.Fee = cmp.Or(later.Name, o.Name), cmp.Or(later.Field, o.Field), cmp.Or(later.Fee, o.Fee)
 	if later.Unit != "" {
@@ -34,7 +33,7 @@ func (o Own) Then(later Own) Own {
 	return o
 }
 
-// Over gives the word over what ships: what it leaves out stays as it was.
+// Over returns the built-in procedure p, which may be nil, overridden by o. What o leaves empty stays as it was.
 func (o Own) Over(p *Procedure) *Procedure {
 	out := Procedure{Code: o.Code}
 	if p != nil {

@@ -37,13 +37,13 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Procedure is one, as it is on a day.
+// Procedure is an administrative procedure that citizens can apply for, with its term, fees and papers as of one day.
 type Procedure struct {
 	Code      string            `json:"code"`
 	Name      string            `json:"name"`
 	Short     string            `json:"short,omitempty"`
 	Field     string            `json:"field"`
-	Who       []string          `json:"who,omitempty"` // may ask for it
+	Who       []string          `json:"who,omitempty"` // who may apply
 	Term      *Term             `json:"term,omitempty"`
 	Fees      []Fee             `json:"fee,omitempty"`
 	Cases     []Case            `json:"cases,omitempty"`
@@ -54,8 +54,8 @@ type Procedure struct {
 	Source    map[string]string `json:"source"`              // of a part, or of all: "default"
 	Certainty map[string]string `json:"certainty,omitempty"`
 	Replaced  *Replacement      `json:"replaced_by,omitempty"`
-	Own       bool              `json:"-"` // the office has a word of its own
-	Province  bool              `json:"-"` // the province has ruled something, and the office says nothing else
+	Own       bool              `json:"-"` // the office has its own version
+	Province  bool              `json:"-"` // the province has a rule for it, and the office doesn't override it
 	MostUsed  bool              `json:"-"`
 
 	// PapersIncomplete reports that the source lists more papers than Cases has, which couldn't be read. If Cases is
@@ -63,7 +63,7 @@ type Procedure struct {
 	PapersIncomplete bool `json:"papers_incomplete,omitempty"`
 }
 
-// Term is how long the office has, and how long in other cases.
+// Term is a procedure's usual processing time, with the alternatives for special cases.
 type Term struct {
 	Amount int         `json:"amount"`
 	Unit   due.Unit    `json:"unit"`
@@ -72,14 +72,14 @@ type Term struct {
 	Note   string      `json:"note,omitempty"` // what the term includes, or from when it counts
 }
 
-// Condition is another term, and when it holds.
+// Condition is an alternative processing time, and the case in which it applies.
 type Condition struct {
 	When   string   `json:"when"`
 	Amount int      `json:"amount"`
 	Unit   due.Unit `json:"unit"`
 }
 
-// Due is the term as package due counts it.
+// Due converts the term for package due.
 func (t Term) Due() (due.Term, error) {
 	d := due.Term{Amount: t.Amount, Unit: t.Unit}
 	if t.CutOff == "" {
@@ -90,8 +90,8 @@ func (t Term) Due() (due.Term, error) {
 	return d, err
 }
 
-// Fee is what one pays; null where the province sets it. Text is the portal's words,
-// where they aren't a number.
+// Fee is a procedure's fee in one case. Amount is nil if the province sets it. Text is the portal's wording, where that
+// isn't a number.
 type Fee struct {
 	When   string `json:"when,omitempty"`
 	Amount *int64 `json:"amount_vnd"`
@@ -104,13 +104,13 @@ type Fee struct {
 	Since      string `json:"since,omitempty"`
 }
 
-// Case is what is handed in, in one kind of case.
+// Case lists the papers that a procedure requires in one kind of case.
 type Case struct {
 	Name   string  `json:"case"`
 	Papers []Paper `json:"papers"`
 }
 
-// Paper is handed in, shown and taken back, or filled in at the desk (form).
+// Paper is a document that an applicant hands in, only shows, or fills in at the counter.
 type Paper struct {
 	Name    string `json:"name"`
 	Kind    string `json:"kind,omitempty"` // form, hand_in, show; "" where the portal doesn't say
@@ -121,7 +121,7 @@ type Paper struct {
 	Optional bool `json:"optional,omitempty"` // needed only in the case that Note describes
 }
 
-// Ask is something that has to be asked of the citizen.
+// Ask is a question that the officer must ask an applicant for a procedure.
 type Ask struct {
 	Name     string `json:"name"`
 	Label    string `json:"label"`
@@ -160,7 +160,7 @@ var economy []byte
 //go:embed data/everyday.json
 var everyday []byte
 
-// entry is what a search needs; the whole is read from its line when it is asked for.
+// entry holds what a search needs of a procedure. The rest is parsed from line on demand.
 type entry struct {
 	code, name, short, field string
 	words                    []string
@@ -169,7 +169,7 @@ type entry struct {
 	whole                    *Procedure // of the most used
 }
 
-// List is all procedures that the program ships, the most used first.
+// List holds all built-in procedures, the most used first.
 type List struct {
 	entries    []entry
 	successors map[string]Replacement // by the old code
@@ -177,7 +177,7 @@ type List struct {
 	said       map[string][]string
 }
 
-// All reads the list once.
+// All returns the built-in list of procedures, which is parsed at the first call.
 var All = sync.OnceValues(load)
 
 func load() (*List, error) {
@@ -363,13 +363,10 @@ func (e *entry) found() Found {
 	return Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.whole != nil}
 }
 
-// Find gives at most limit procedures that have all words of a text, the last as far as
-// it goes, without accents, in their name or in what people call them: those that the office
-// named first, then what people call just so, then the most used, then those in whose name the
-// words stand first.
-//
-// An old code finds its successor. A replaced procedure itself is found only while the office or the province has a
-// version of its own.
+// Find returns at most limit procedures whose name or everyday name has all words of a text, ignoring accents and
+// taking the last word as a prefix. The office's own come first, then exact everyday names, then the most used, then
+// those whose name has the words earliest. An old code finds its successor. A replaced procedure itself is found only
+// while the office or the province has its own version of it.
 func (l *List) Find(text string, own []Own, limit int) []Found {
 	words := schema.Words(text)
 	code := strings.TrimSpace(text)
@@ -409,13 +406,13 @@ func (l *List) Find(text string, own []Own, limit int) []Found {
 	return out
 }
 
-// named says whether a word leaves a procedure that ships its name: people find it as before.
+// named reports whether o keeps a built-in procedure's name, so that searches find it as before.
 func (l *List) named(o Own) bool {
 	i, ships := l.byCode[o.Code]
 	return ships && (o.Name == "" || o.Name == l.entries[i].name)
 }
 
-// match says whether a procedure is meant, and how well: the lower the better.
+// match reports whether a procedure matches the words, with a score. Lower is better.
 func (e *entry) match(words []string) (score int, ok bool) {
 	score, ok = match(words, e.words)
 	switch {
@@ -428,7 +425,7 @@ func (e *entry) match(words []string) (score int, ok bool) {
 		at, has := match(words, phrase)
 		switch {
 		case len(words) >= len(phrase):
-			at -= 100 // it is said just so
+			at -= 100 // an exact everyday name
 		case e.whole == nil:
 			at += 50
 		}
@@ -440,8 +437,7 @@ func (e *entry) match(words []string) (score int, ok bool) {
 	return score, ok
 }
 
-// match says whether every word stands in what is searched, and how far back: the lower
-// the better.
+// match reports whether every word occurs in the searched words, with a score for how late. Lower is better.
 func match(words, in []string) (score int, ok bool) {
 	for i, w := range words {
 		last := i == len(words)-1

@@ -11,11 +11,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// maxKept is as many characters as one item of a record's list has.
+// maxKept is the maximum length of one item of a record's list, in characters.
 const maxKept = 8000
 
-// Keep is a slip as a line of text, which a record keeps of what was printed: its JSON,
-// compressed, in base64. What Read makes of it is printed the same everywhere and always.
+// Keep encodes a slip as a line of text for storing in a record: compressed JSON in base64. The slip that Read returns
+// from it always prints the same, on any machine.
 func Keep(s Slip) (string, error) {
 	if s.Own == "" {
 		file, err := fileOf(s)
@@ -43,7 +43,7 @@ func Keep(s Slip) (string, error) {
 	return line, nil
 }
 
-// Read reads a slip that was kept.
+// Read decodes a slip that Keep has encoded.
 func Read(line string) (s Slip, err error) {
 	packed, err := base64.RawStdEncoding.DecodeString(line)
 	if err == nil {

@@ -47,10 +47,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
 )
 
-// Form is one of the slips.
+// Form is a kind of slip, such as a receipt or an apology.
 type Form struct {
 	ID    string    // its file: "receipt"
-	Title node.Text // as on the paper; English for who reads the screen so
+	Title node.Text // as printed; the English is for the screen
 }
 
 // Forms are the slips of an office, in the order of their official numbers, 01 to 06.
@@ -63,17 +63,19 @@ var Forms = []Form{
 	{"stopped", node.Text{VI: "Thông báo dừng giải quyết hồ sơ", EN: "Notice that work has stopped"}},
 }
 
-// Slip is what a form is filled in with. Text stays text, whatever stands in it.
+// Slip holds the values with which a form is filled in. They are always treated as plain text.
 type Slip struct {
-	Form     string              `json:"form"`
-	Received time.Time           `json:"received"`       // decides which version of the form holds
-	Printed  time.Time           `json:"printed"`        // place and date
-	Code     string              `json:"code,omitempty"` // stands in the QR code too
-	Office   map[string]string   `json:"office"`         // of the office: name, above (whom it is under), place, address, phone, signer, position
-	Values   map[string]string   `json:"values"`         // by the names that the form asks for
-	Lists    map[string][]string `json:"lists,omitempty"`
-	Own      string              `json:"own,omitempty"`  // the office's own form, or ""
-	File     string              `json:"file,omitempty"` // ours on which it was printed; "" before that
+	Form     string    `json:"form"`
+	Received time.Time `json:"received"`       // selects the version of the form
+	Printed  time.Time `json:"printed"`        // place and date
+	Code     string    `json:"code,omitempty"` // also encoded in the QR code
+	// letterhead: name, above (parent body), place, address, phone, signer, position
+	Office map[string]string   `json:"office"`
+	Values map[string]string   `json:"values"` // by the names that the form asks for
+	Lists  map[string][]string `json:"lists,omitempty"`
+	Own    string              `json:"own,omitempty"` // the office's own form, or ""
+	// the built-in template it was printed with; "" before printing
+	File string `json:"file,omitempty"`
 
 	// LookupAddress is where a citizen can look the dossier up by LookupCode, or "". The QR code then holds that link
 	// instead of Code.
@@ -81,7 +83,7 @@ type Slip struct {
 	LookupCode    string `json:"lookup_code,omitempty"`
 }
 
-// maxSlip bounds what a form may make, and maxForm what an office may store as one.
+// maxSlip limits a rendered slip, and maxForm an office's own template, in bytes.
 const (
 	maxSlip = 256 << 10
 	maxForm = 32 << 10
@@ -90,7 +92,7 @@ const (
 //go:embed forms
 var files embed.FS
 
-// Render fills a form in.
+// Render returns a slip as an HTML document.
 func Render(s Slip) ([]byte, error) {
 	title, err := TitleOf(s.Form)
 	if err != nil {
@@ -144,7 +146,7 @@ func addForm(t *template.Template, body string, withLookup bool) error {
 	return err
 }
 
-// sheet is what a form can name. A value that isn't there is an empty text.
+// sheet is the data that a form's template can use. A missing value is an empty text.
 type sheet struct {
 	Title, Code      string
 	QR               template.HTML
@@ -159,7 +161,7 @@ func unreadable(err error) error {
 	return node.Errorf(node.Invalid, "Mẫu phiếu này có chỗ sai nên không in được: %w", "this form has a fault and can't be printed: %w", err)
 }
 
-// TitleOf is what a form is called.
+// TitleOf returns the title of the form with an ID.
 func TitleOf(id string) (node.Text, error) {
 	for _, f := range Forms {
 		if f.ID == id {
@@ -169,10 +171,10 @@ func TitleOf(id string) (node.Text, error) {
 	return node.Text{}, node.Errorf(node.NotFound, "Không có mẫu phiếu này.", "there is no such form")
 }
 
-// since is from when on files of forms/ hold, newest first; "" since ever.
+// since lists the first days of the versions in forms/, newest first. "" means always.
 var since = []string{""}
 
-// Texts returns the forms that ship for what is received at a time, by their ids.
+// Texts returns the built-in templates for dossiers received at a time, by form ID.
 func Texts(received time.Time) (texts map[string]string, err error) {
 	texts = map[string]string{}
 	for _, f := range Forms {
@@ -183,7 +185,7 @@ func Texts(received time.Time) (texts map[string]string, err error) {
 	return texts, nil
 }
 
-// formOf is the office's own form, or ours.
+// formOf returns the office's own template, or else the built-in one.
 func formOf(s Slip) (string, error) {
 	if s.Own != "" {
 		if len(s.Own) > maxForm {
@@ -203,8 +205,8 @@ func formOf(s Slip) (string, error) {
 	return string(b), err
 }
 
-// fileOf is on which of our files a slip was printed, or is: the newest that held on the
-// day of receipt.
+// fileOf returns a slip's built-in template file: the one it was printed with, or else the newest on the day of
+// receipt.
 func fileOf(s Slip) (string, error) {
 	if s.File != "" {
 		return s.File, nil
@@ -220,12 +222,12 @@ func fileOf(s Slip) (string, error) {
 
 var committee = regexp.MustCompile(`(?i)(ủy|uỷ) ban nhân dân`)
 
-// whole keeps the words together that no letterhead divides.
+// whole puts non-breaking spaces between the words that a letterhead never splits.
 func whole(office string) string {
 	return committee.ReplaceAllStringFunc(office, func(s string) string { return strings.ReplaceAll(s, " ", "\u00a0") })
 }
 
-// line is a labelled line; dots to write on where nothing is known.
+// line renders a labelled value, or a dotted line to write on if the value is empty.
 func line(label, value string) template.HTML {
 	if strings.TrimSpace(value) == "" {
 		return template.HTML(`<p class="line">` + template.HTMLEscapeString(label) + `: <i></i></p>`)
@@ -233,7 +235,7 @@ func line(label, value string) template.HTML {
 	return template.HTML(`<p class="line">` + template.HTMLEscapeString(label) + `: <b>` + template.HTMLEscapeString(value) + `</b></p>`)
 }
 
-// Picture is a QR code as SVG; empty for no text.
+// Picture returns a QR code of text as SVG. It is empty for empty text.
 func Picture(text string) (template.HTML, error) {
 	if text == "" {
 		return "", nil
@@ -246,7 +248,7 @@ func Picture(text string) (template.HTML, error) {
 	return template.HTML(svg), err
 }
 
-// capped refuses a form that writes without end.
+// capped is a buffer that stops a template from writing too much.
 type capped struct {
 	bytes.Buffer
 	left int
