@@ -49,8 +49,8 @@ func (v *converter) lacksAccents(p Proposal) bool {
 	})
 }
 
-// addAccents runs after a row has got its key, so that it is the same record with and without them.
-// It leaves alone a value that has any accent.
+// addAccents restores the accents of values that have none. It runs after the row has got its key, so that the row
+// identifies the same record with and without accents.
 func (v *converter) addAccents(j *judged) {
 	for _, c := range v.cells {
 		text, _ := j.Values[c.field.Name].(string)

@@ -14,14 +14,14 @@ const (
 	maxBatchSpan = 2 * MaxBatchRows // rows of the file in a batch, taken or not
 )
 
-// batch is consecutive rows of the file, of which those that are taken fit one save.
+// batch holds consecutive rows of the file. Its accepted rows fit into one save.
 type batch struct {
 	all   []judged
 	taken []Row
 	size  int
 }
 
-// produce is the second reading, which has to find what the first did.
+// produce is the second pass: it converts rows into batches. The rows must match the first pass's checksum.
 func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed uint64) error {
 	var b batch
 	send := func() {
@@ -154,7 +154,7 @@ func (s *saver) upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
 	return outcomes, nil
 }
 
-// record reports a row's findings; of a row that is left out, only why.
+// record reports a row's findings. For a rejected row, it reports only the reasons for the rejection.
 func (s *saver) record(j judged) error {
 	if j.fate != passed {
 		s.report.Rows++

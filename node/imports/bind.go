@@ -10,8 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// bind holds the mapping to the collection. Every mistake is the mapping's, and the error
-// names its line.
+// bind checks the mapping against the collection. Any mismatch is reported as an error that names the mapping's line.
 func (v *converter) bind() error {
 	m, c := v.Mapping, v.Collection
 	fault := func(key, format string, args ...any) error {
@@ -53,12 +52,12 @@ func (v *converter) target(name string) (*schema.Field, string) {
 	return f, ""
 }
 
-// Fields are those that a file can fill.
+// Fields returns the fields of a collection that an import can fill.
 func Fields(c *schema.Collection) []*schema.Field {
 	return slices.DeleteFunc(slices.Clone(c.Fields), func(f *schema.Field) bool { return f.KeptBy != "" })
 }
 
-// Field finds one of them by its name or label, as a person types it.
+// Field finds an importable field by its name or label, as a person types it.
 func Field(c *schema.Collection, name string) (*schema.Field, error) {
 	if f, ok := c.Field(name); ok && f.KeptBy == "" {
 		return f, nil
@@ -167,7 +166,7 @@ func (v *converter) locate() error {
 	return nil
 }
 
-// findByCodes knows a column with an unknown heading by the national system's codes in it.
+// findByCodes identifies a column with an unknown heading by the national system's codes in it.
 func (t *table) findByCodes(name string) {
 	for i, cells := range t.samples() {
 		if _, found := t.columns[name]; !found && mostly(cells, isOfficialCode) {

@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// Choices are a person's answers; whatever is left out is found in the file. A mapping takes
-// the place of the last four.
+// Choices are the user's import settings. Whatever is left out is detected from the file. A mapping replaces the last
+// four fields.
 type Choices struct {
 	Sheet   string                       `json:"sheet,omitempty"`
 	Header  int                          `json:"header,omitempty"` // the row with the headings
@@ -24,7 +24,7 @@ type Choices struct {
 	Accents []string                     `json:"accents,omitempty"` // fields whose text gets accents where it has none
 }
 
-// choose puts a person's choices over what was proposed, and makes the cells.
+// choose applies the user's choices to the proposed columns, and builds the cell readers.
 func (v *converter) choose() error {
 	for _, column := range sortedKeys(v.Choices.Columns) {
 		if err := v.chooseColumn(column, v.Choices.Columns[column]); err != nil {
@@ -111,7 +111,7 @@ type Preview struct {
 	Notes    []node.Text
 }
 
-// Look proposes fields by the beginning of the file, and reads on for unknown words. It is for jobs without a mapping.
+// Look previews an import without a mapping. It proposes fields from the first rows, and reads on for unknown words.
 func (j Job) Look() (*Preview, error) {
 	v, err := j.open()
 	if err != nil {

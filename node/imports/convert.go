@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// converter makes records of a table's rows.
+// converter converts a table's rows into records.
 type converter struct {
 	Job
 	book      *sheet.Book
@@ -49,7 +49,7 @@ const (
 	passed // it is no data
 )
 
-// judged is a row of the file, converted.
+// judged is a converted row, with its fate and its findings.
 type judged struct {
 	Row
 	fate     fate
@@ -73,7 +73,7 @@ func passOver(row sheet.Row) judged {
 	return j
 }
 
-// convert makes a record's values of a row, or says why it can't.
+// convert turns a row into a record's values, or records why it is rejected.
 func (v *converter) convert(row sheet.Row, mark string) judged {
 	j := judged{Row: Row{Number: row.Number, Mark: mark, Values: make(map[string]any, len(v.cells)+len(v.constants)+1)}}
 	if v.isAside(row) {
@@ -109,8 +109,8 @@ func (v *converter) convert(row sheet.Row, mark string) judged {
 	return j
 }
 
-// isAside finds a lone serial number, and a lone phrase in the first column of a wider list:
-// a subheading or a footnote. So is a cell that is merged across most columns.
+// isAside reports whether a row is a subheading or a footnote: a lone serial number, a lone phrase in the first column
+// of a wider list, or a cell that is merged across most columns.
 func (v *converter) isAside(row sheet.Row) bool {
 	spansList := func(c sheet.Cell) bool { return c.Across > 1 && 2*int(c.Across) >= len(v.table.headings) }
 	if !v.basic && slices.ContainsFunc(row.Cells, spansList) && len(row.Filled()) <= 2 {
@@ -142,7 +142,7 @@ func (v *converter) cellOf(field string) *cell {
 	return nil
 }
 
-// columnOf is what the file calls a field, or else what the form does.
+// columnOf returns the heading of a field's column, or the field's label if it has no column.
 func (v *converter) columnOf(field string) string {
 	if c := v.cellOf(field); c != nil {
 		return c.name
@@ -224,7 +224,7 @@ func (v *converter) read(c *cell, row sheet.Row, j *judged) any {
 // isCutDate reports whether the end of a file could have made a day or a month of a whole date.
 func isCutDate(text string) bool { return strings.Trim(text, "0123456789/.-") == "" }
 
-// rewritten makes the finding about a value that was understood, with what it became if that differs.
+// rewritten returns the finding for a reinterpreted value, including the new value if it differs.
 func (v *converter) rewritten(c *cell, why cause, differs bool, value any) *RowError {
 	finding := why.found()
 	if ms, ok := value.(int64); ok && differs && c.dates != nil {

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// What happens to values before they get here, mostly by Excel's doing.
+// These match values that were damaged before the import, mostly by Excel.
 var (
 	errorValue    = regexp.MustCompile(`^#(?:N/A|(?:REF|VALUE|DIV/0|NUM|NULL|SPILL)!|NAME\?|##+)$`)
 	withExponent  = regexp.MustCompile(`^\d(?:[.,]\d+[eE][+-]?|[eE]\+)\d{1,3}$`)
@@ -43,7 +43,7 @@ func (v *converter) damage(f *schema.Field, from sheet.Cell) *RowError {
 	return nil
 }
 
-// questionMarks tells lost letters from questions. A name has none of those.
+// questionMarks reports question marks that stand for lost letters. In a person's name, they all do.
 func questionMarks(f *schema.Field, text string) *RowError {
 	switch n := len(lostInWord.FindAllString(webAddress.ReplaceAllString(text, ""), 2)); {
 	case f.Person, n > 1, n == 1 && f.Type != schema.Multiline:
@@ -54,7 +54,7 @@ func questionMarks(f *schema.Field, text string) *RowError {
 	return nil
 }
 
-// identityDamage knows that identity numbers have 12 digits, and the old ones 9.
+// identityDamage reports an identity number that has lost digits. Current numbers have 12, and old ones 9.
 func identityDamage(text string) *RowError {
 	digits := ungrouped.Replace(strings.TrimSuffix(text, ".0"))
 	switch {

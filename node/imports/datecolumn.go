@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// Order says what 05/11/2026 means.
+// Order is the order of day and month in a date such as 05/11/2026.
 type Order string
 
 // The orders. The empty one leaves it to the file's dates.
@@ -48,8 +48,8 @@ func (d *dateColumn) observe(c sheet.Cell) {
 	}
 }
 
-// order is the column's, and whether it is clear enough for dates that read both ways. A single
-// date against the country's habit may be a slip of the hand, and so proves nothing.
+// order returns the column's date order, and whether it is certain enough to read ambiguous dates. A single month-first
+// date may be a typing mistake, and so proves nothing.
 func (d *dateColumn) order(chosen Order) (o Order, sure bool) {
 	switch {
 	case chosen != "":
@@ -162,7 +162,7 @@ func (d *dateColumn) read(c sheet.Cell) (written, bool) {
 
 var usualFormats = map[Order]string{DayFirst: "dd/MM/yyyy", MonthFirst: "MM/dd/yyyy"}
 
-// dated reads a date or a moment. atEnd says that the file stops right after it.
+// dated parses a date or a timestamp. atEnd means that the file ends right after it, so it may be truncated.
 func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError) {
 	d := c.dates
 	order, sure := v.orderOf(d)
@@ -260,7 +260,7 @@ var oddClocks = map[clockOdd]cause{clockTwice: timeTwice, clockSkipped: timeSkip
 // earliestNow stands in for the year on a machine whose clock has been reset.
 const earliestNow = 2026
 
-// judgeYear completes a year of two digits, and holds it to what the field can mean.
+// judgeYear completes a two-digit year, and checks that the year is plausible for the field.
 func (v *converter) judgeYear(f *schema.Field, w *written) *RowError {
 	now := max(v.Now.Year(), earliestNow)
 	first, last, past := now-50, now+10, false

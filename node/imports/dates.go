@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// written is a date as it stands in a cell, before its column decides what is open about it.
+// written is a date parsed from a cell, before its column resolves the order of day and month, and the century.
 type written struct {
 	day, month, year int
 	clock            time.Duration
@@ -26,7 +26,7 @@ var (
 	dateWords = []string{"ngày", "tháng", "thg", "năm"}
 )
 
-// readDate takes every common way to write a day, with or without a time, and nothing beside.
+// readDate parses a text that is only a date, in any common format, with or without a time.
 func readDate(text string) (w written, ok bool) {
 	if days, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64); err == nil {
 		const from, to = 3654, 73051 // 1910 and 2100, as a workbook counts
@@ -93,7 +93,7 @@ func monthNamed(word string) int {
 	return 0
 }
 
-// wall is the reading of a clock, as if in UTC, and whether the calendar has that day.
+// wall returns the wall-clock time as if it were UTC, and reports whether the date exists.
 func (w written) wall() (time.Time, bool) {
 	t := time.Date(w.year, time.Month(w.month), w.day, 0, 0, 0, 0, time.UTC)
 	return t.Add(w.clock), t.Day() == w.day && int(t.Month()) == w.month

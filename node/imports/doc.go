@@ -38,8 +38,8 @@ const (
 	MaxBatchSize = 40 << 10
 )
 
-// Row is one row of the file, read. Values are in Go form, by field name; a
-// field that the file doesn't know of is absent, one that is missing is nil.
+// Row is one converted row of the file. Values holds Go values by field name. A field without a column is absent, and a
+// field with an empty cell is nil.
 type Row struct {
 	Number int    // as a spreadsheet counts
 	Key    string // the natural key
@@ -51,10 +51,10 @@ type Row struct {
 	FormerKeys []string
 }
 
-// State is what became of a row.
+// State is the result of importing a row.
 type State int
 
-// The states. What a comparing sink says would happen, an engine does.
+// The states. In a dry run they say what would happen.
 const (
 	Created State = iota
 	Changed
@@ -63,8 +63,7 @@ const (
 	Held    // because it might undo newer work: Outcome.Concerns
 )
 
-// Outcome is the answer to one row. Flags are those of the record as it is, or
-// would be, after it.
+// Outcome is a sink's result for one row. Flags are the record's flags after the row is, or would be, applied.
 type Outcome struct {
 	State  State
 	Flags  []schema.Flag
@@ -74,9 +73,8 @@ type Outcome struct {
 	Deleted  bool             // the row is as it was exported, and its record has been deleted since
 }
 
-// Sink takes batches. Upsert writes all rows or none, is durable when it
-// returns, and answers row by row. Keys within a batch are distinct. A sink that
-// only compares makes a dry run.
+// Sink stores batches of rows. Upsert writes all rows or none, is durable when it returns, and returns one outcome per
+// row. Keys within a batch are distinct. A sink that only compares makes a dry run.
 type Sink interface {
 	Upsert(ctx context.Context, rows []Row) ([]Outcome, error)
 }

@@ -13,12 +13,12 @@ type cause struct {
 	kind, vi, en string
 }
 
-// found makes the finding; its place and value are added by whoever knows them.
+// found creates a finding of this kind. The caller adds its position and value.
 func (c cause) found(args ...any) *RowError {
 	return &RowError{Level: c.level, Kind: c.kind, Reason: sentence(c.vi, c.en, args...)}
 }
 
-// refusal is a finding in the words of the collection or the sink.
+// refusal turns a rejection by the collection or the sink into a finding.
 func refusal(why node.Text) RowError {
 	return RowError{Level: LeftOut, Kind: strings.Join(strings.FieldsFunc(why.EN, unicode.IsDigit), "#"), Reason: why}
 }
@@ -65,7 +65,7 @@ var (
 	timeSkipped = cause{Doubtful, "time-skipped", "giờ này không có vì đồng hồ vặn tới; đã lấy theo giờ trước khi vặn", "the clocks went forward and this time didn't exist; the hour before the change was taken"}
 )
 
-// What is no fault.
+// Notes that need no correction.
 var (
 	oldFont       = cause{Noted, "old-font", "đã chuyển từ phông cũ (TCVN3, VNI) sang Unicode", "converted from an old font (TCVN3, VNI) to Unicode"}
 	passedOver    = cause{Noted, "passed-over", "dòng tiêu đề, tổng cộng hoặc ghi chú; không nhập", "a heading, total or remark; not imported"}

@@ -52,7 +52,7 @@ func formatPart(s string) (string, int) {
 	return "", 0
 }
 
-// clockOdd says what is odd about a local time.
+// clockOdd classifies a local time that a change of the clocks made ambiguous or skipped.
 type clockOdd int
 
 const (
@@ -61,9 +61,8 @@ const (
 	clockSkipped          // the clocks went forward: the time never was
 )
 
-// moment is when a clock in zone showed wall, which carries the reading as if it
-// were UTC. A time that occurred twice is the first of the two. One that never
-// was is what a clock would have shown that had not been put forward.
+// moment converts a wall-clock time, given as if in UTC, to an instant in zone. An ambiguous time resolves to its first
+// occurrence, and a skipped time is read with the offset from before the change.
 func moment(wall time.Time, zone *time.Location) (time.Time, clockOdd) {
 	before, after := wall.Add(-offset(wall.Add(-24*time.Hour), zone)), wall.Add(-offset(wall.Add(24*time.Hour), zone))
 	first, second := before, after

@@ -23,8 +23,7 @@ var (
 	amount  = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
 )
 
-// framing tells the rows of a list from what people write between and below them. It is given
-// all rows in their order.
+// framing separates a list's data rows from totals, subheadings and signatures. It must be given all rows in order.
 type framing struct {
 	*table
 	foot bool // a total or a signature has come, and no data since

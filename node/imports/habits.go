@@ -250,7 +250,7 @@ func (v *converter) yearlyNumber(from sheet.Cell) (sheet.Cell, *cause) {
 	return from, nil
 }
 
-// doubt finds what is odd about a text that its field has taken.
+// doubt returns a warning about a suspicious text that its field has accepted, or nil.
 func (v *converter) doubt(c *cell, text string) *RowError {
 	if c.field.Name == v.Collection.StatusField && v.Mapping == nil {
 		if _, known := c.meaning(text); !known {

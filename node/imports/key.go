@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// identify gives a row the key by which the next import knows it again. It reports whether the
-// row has to have all that a new record needs.
+// identify sets the key by which a later import recognises the row. It reports whether the row must have all the fields
+// that a new record requires.
 func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 	if v.Mapping != nil {
 		v.mappedKey(row, j)
@@ -40,7 +40,7 @@ func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 	return true
 }
 
-// mappedKey needs a text in all of the key's columns: half a key would make two records one.
+// mappedKey builds a mapping's key. All of its columns must be filled, since a partial key could merge two records.
 func (v *converter) mappedKey(row sheet.Row, j *judged) {
 	if slices.ContainsFunc(v.key.from, func(i int) bool { return v.missing[row.At(i).Text] }) {
 		j.note(noKey.found(), v.key.name, "")
@@ -55,7 +55,7 @@ func (v *converter) mappedKey(row sheet.Row, j *judged) {
 	j.Values[v.key.field.Name] = key
 }
 
-// numberFields are those that name one record, the surest first.
+// numberFields returns the fields that identify a record, the most reliable first.
 func (j Job) numberFields() (fields []*schema.Field) {
 	c := j.Collection
 	if title, ok := c.Field(c.TitleField); ok && j.isCodeList() {
@@ -108,7 +108,7 @@ const contentPrefix = "row/"
 
 func isContentKey(key string) bool { return strings.HasPrefix(key, contentPrefix) }
 
-// contentKey knows a row without a number by all that it says, but for its place in the list.
+// contentKey derives the key of a row without a number from all of its content except its serial number.
 func (v *converter) contentKey(row sheet.Row, r Row) string {
 	var unread []string
 	for i, p := range v.proposed {
@@ -120,7 +120,7 @@ func (v *converter) contentKey(row sheet.Row, r Row) string {
 	return fmt.Sprintf("%s%x", contentPrefix, digestOf(v.says(r)+strings.Join(unread, "\x00")))
 }
 
-// says is a row's values without its key, in a form that never changes: stored keys depend on it.
+// says encodes a row's values without its key. The encoding must never change, because stored keys depend on it.
 func (v *converter) says(r Row) string {
 	var b []byte
 	for _, name := range sortedKeys(r.Values) {
@@ -139,7 +139,7 @@ func digestOf(s string) digest {
 	return digest(sum[:])
 }
 
-// firstRow is where a key first stood, and what that row said.
+// firstRow holds the number and the content digest of the first row with a key.
 type firstRow struct {
 	number int32
 	alike  int32 // later rows that say the same under other serials
@@ -169,7 +169,7 @@ func (v *converter) countAlike(j *judged, seen map[digest]firstRow) {
 	}
 }
 
-// once lets only the first row of a key through.
+// once accepts only the first row with each key.
 func (v *converter) once(j *judged, seen map[digest]firstRow) {
 	v.countAlike(j, seen)
 	key, says := v.identityOf(j.Key), digestOf(v.says(j.Row))

@@ -26,9 +26,9 @@ type Mapping struct {
 	Missing    []string           `yaml:"missing"` // texts that mean no value, besides the empty one
 	Columns    map[string]*Column `yaml:"columns"` // by field name
 	Constants  map[string]any     `yaml:"constants"`
-	// Names are others that a column goes by, by its name in this mapping.
+	// Names lists alternative headings for a column, keyed by its name in this mapping.
 	Names map[string][]string `yaml:"names"`
-	// Partial: the rows only change records that are there, and may lack what a new one needs.
+	// Partial means that rows only update existing records, and may lack the fields that a new one requires.
 	Partial bool `yaml:"partial"`
 
 	file  *yamlfile.File
@@ -84,7 +84,7 @@ func ReadMapping(name string, b []byte) (*Mapping, error) {
 	return m, nil
 }
 
-// asTyped undoes what editors add unseen: a byte order mark, UTF-16, other line ends and spaces.
+// asTyped normalises what editors change invisibly: a byte order mark, UTF-16, line ends and non-breaking spaces.
 func asTyped(b []byte) []byte {
 	if text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), b); err == nil {
 		b = text
@@ -95,13 +95,13 @@ func asTyped(b []byte) []byte {
 // clean composes accents and makes every run of white space one space.
 func clean(text string) string { return norm.NFC.String(strings.Join(strings.Fields(text), " ")) }
 
-// unusable is the error of a mapping that a person can mend.
+// unusable wraps a mistake in a mapping as an error for the user.
 func unusable(err error) error {
 	return node.Errorf(node.Invalid, "không dùng được bảng ánh xạ: %[1]w. Đây phải là một tệp YAML, viết như node/imports/MAPPING.md chỉ; bảng mẫu ở deploy/examples",
 		"the mapping can't be used: %[1]w; node/imports/MAPPING.md describes this YAML file, and deploy/examples has examples", err)
 }
 
-// verify judges what needs no collection. It fills in zone and comma.
+// verify runs the checks that need no collection, and sets zone and comma.
 func (m *Mapping) verify() *yamlfile.Problem {
 	var err error
 	switch {

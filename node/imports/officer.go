@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Allow refuses what an officer may not do by a file: change a record that is kept from her, or
-// go round the rules that saving on its page applies. It serves as EngineSink.Allow.
+// Allow returns the function for EngineSink.Allow. It stops an officer's import from changing a record that she may not
+// see, or from bypassing the rules that apply when the record is saved on its page.
 func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) error {
 	c, ruled := j.Collection, j.ruledFields()
 	return func(stored, after map[string]any) error {
@@ -46,7 +46,7 @@ func (j Job) NameAuthor(officer string, rows []engine.Row) {
 	}
 }
 
-// ruledFields are fixed, need an approval, or have consequences when they change.
+// ruledFields returns the fields that are fixed, need an approval, or have side effects when they change.
 func (j Job) ruledFields() []string {
 	c, work := j.Collection, j.Collection.Working()
 	names := []string{work.First}

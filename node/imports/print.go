@@ -144,7 +144,7 @@ type ReportFile struct {
 	language
 }
 
-// NewReportFile begins the table.
+// NewReportFile starts a table of an import's findings and writes its headings.
 func NewReportFile(w io.Writer, format sheet.Format, english bool) (*ReportFile, error) {
 	l := language(english)
 	rows, err := sheet.NewWriter(w, format, l.say("Kết quả nhập", "Import report"), []sheet.Column{

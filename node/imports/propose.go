@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// RecordColumn heads the ids in an exported list that shows no number.
+// RecordColumn is the heading of the record IDs in an exported list that has no column of record numbers.
 const RecordColumn = "Mã bản ghi (ID)"
 
 // CommuneColumn heads the communes in a province's export. An import never guesses a field for it.
@@ -37,7 +37,7 @@ type Proposal struct {
 	ticks string     // the word that a tick in it stands for
 }
 
-// Basis is why a field is proposed.
+// Basis is the reason for which a field is proposed for a column.
 type Basis string
 
 // The bases.
@@ -84,7 +84,7 @@ func roles(c *schema.Collection) []role {
 	return slices.DeleteFunc(all, func(r role) bool { return r.field == "" })
 }
 
-// nameField holds the name of whom a record is about.
+// nameField returns the field with the name of the person whom a record is about.
 func nameField(c *schema.Collection) string {
 	if f, ok := c.Field(c.TitleField); ok && f.Person {
 		return f.Name
@@ -121,7 +121,7 @@ func (v *converter) propose() {
 	v.proposeByContent()
 }
 
-// proposeFully also knows the values that take several columns, and holds the headings against the cells below them.
+// proposeFully is like propose, but also finds values that span several columns, and checks headings against cells.
 func (v *converter) proposeFully(names lexicon) {
 	v.proposeByName()
 	basic := lexiconOf(v.Collection)

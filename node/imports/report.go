@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Bounds of what a report lists. It counts everything, and Job.Found is told of everything.
+// Limits on what a report lists. It still counts every finding, and Job.Found receives them all.
 const (
 	MaxListed   = 100 // rejected values, and remarks
 	maxExamples = 10  // of a kind
@@ -48,7 +48,7 @@ type Report struct {
 	collection string
 }
 
-// Level is what a finding means for its row.
+// Level is the severity of a finding, which decides whether its row is imported.
 type Level string
 
 // The levels.
@@ -82,12 +82,11 @@ type Group struct {
 	First []RowError
 }
 
-// Private is a value of the file. It may be personal, so it shows itself only
-// where Show or Reveal is called: for the person who runs the import.
+// Private is a cell value that may be personal data. It is hidden from logs, JSON and formatting, and only Show and
+// Reveal return it, for the person who runs the import.
 type Private struct{ text string }
 
-// Show is the value, quoted and cut to some 80 characters, so that it can do
-// nothing to a terminal.
+// Show returns the value quoted and truncated to about 80 characters, so that it is safe to print on a terminal.
 func (p Private) Show() string {
 	if r := []rune(p.text); len(r) > maxShown {
 		return fmt.Sprintf("%q…", string(r[:maxShown]))
@@ -95,7 +94,7 @@ func (p Private) Show() string {
 	return fmt.Sprintf("%q", p.text)
 }
 
-// Reveal is the value as it is.
+// Reveal returns the raw value.
 func (p Private) Reveal() string { return p.text }
 
 const hidden = "(hidden)"

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// Job is one file on its way into a collection. Only File and Collection are always needed.
+// Job describes the import of one file into a collection. Only File and Collection are required.
 type Job struct {
 	File       Opener
 	Collection *schema.Collection
@@ -28,10 +28,10 @@ type Job struct {
 	MaxCells int
 
 	Progress func(Progress)
-	Found    func(RowError) error // is told of every finding, in the order of rows
+	Found    func(RowError) error // called with every finding, in the order of rows
 }
 
-// Progress counts rows. Total is 0 during the first reading, which finds it out.
+// Progress counts the rows that an import has processed. Total is 0 during the first pass, which determines it.
 type Progress struct{ Done, Total int }
 
 func (j Job) tell(p Progress) {
@@ -65,9 +65,8 @@ func (p planner) Upsert(_ context.Context, rows []Row) (outcomes []Outcome, _ er
 	return outcomes, nil
 }
 
-// Run sends the file's rows to the sink. A broken file or a mapping that doesn't fit is an
-// error of code node.Invalid, without a report. When the sink fails, the report says how far it
-// got; what is in stays, and running again goes on from there.
+// Run sends the file's rows to the sink. A broken file or an unsuitable mapping gives a node.Invalid error and no
+// report. If the sink fails, the report shows how far the import got. Saved rows stay, and running again resumes.
 func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {
 	v, err := j.open()
 	if err != nil {
@@ -121,7 +120,7 @@ func (j Job) open() (v *converter, err error) {
 	})
 }
 
-// openTable leaves the book open unless it fails.
+// openTable opens the file, finds its table and calls assign. It leaves the book open unless it fails.
 func (v *converter) openTable(names lexicon, delimiter byte, assign func() error) (err error) {
 	if v.book, err = sheet.Open(v.File, sheet.Hint{Delimiter: delimiter, IsHeading: names.knows}); err != nil {
 		return err
@@ -136,7 +135,7 @@ func (v *converter) openTable(names lexicon, delimiter byte, assign func() error
 	return nil
 }
 
-// nothingWentIn says of a file that is refused as a whole that it has changed nothing.
+// nothingWentIn adds to the error of a rejected file that nothing was imported.
 func nothingWentIn(err error) error {
 	var e *node.Error
 	if !errors.As(err, &e) || e.Code != node.Invalid {

@@ -108,8 +108,8 @@ func HasLostLetters(text string) bool {
 	return garbled.MatchString(text) || lostInWord.MatchString(text)
 }
 
-// Days reads the days of a list that lie in the past. It has to observe all of them first, to learn whether the list
-// writes the day or the month first. The zero value is ready.
+// Days parses a list's dates, which lie in the past. Observe must see all of them first, to learn whether the list
+// writes the day or the month first. The zero value is ready for use.
 type Days struct {
 	Order  Order // a person's choice; empty leaves it to the dates
 	column dateColumn

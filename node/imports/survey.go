@@ -32,10 +32,10 @@ func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string,
 	return sum.Sum64(), nil
 }
 
-// progressEvery is after how many rows the first reading tells of itself.
+// progressEvery is the number of rows between progress reports in the first pass.
 const progressEvery = 1000
 
-// survey is the first reading. It returns the number of rows and their checksum.
+// survey is the first pass over the file. It returns the number of rows and their checksum.
 func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum uint64, err error) {
 	cells, tinted := 0, 0
 	sum, err = v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {

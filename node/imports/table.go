@@ -32,7 +32,7 @@ type table struct {
 	unsure     map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
 }
 
-// lexicon knows what wanted columns may be called, by the plain form of each name.
+// lexicon maps normalised headings to the wanted columns that they may name.
 type lexicon map[string][]alias
 
 type alias struct {
@@ -53,7 +53,7 @@ func plainName(s string) string { return cmp.Or(strings.Join(schema.Words(s), ""
 
 var brackets = regexp.MustCompile(`\(.*?\)`)
 
-// claim says that a column may be a wanted one.
+// claim is a candidate match between a column of the file and a wanted column.
 type claim struct {
 	wanted       string
 	column, rank int
@@ -98,7 +98,7 @@ func (l lexicon) headed(row, above sheet.Row, basic bool) *table {
 	return t
 }
 
-// settle gives each wanted column to its best claim.
+// settle assigns each wanted column to its best-ranked claim.
 func (t *table) settle(claims []claim) {
 	t.columns, t.unsure, t.twice = map[string]int{}, map[string]bool{}, ""
 	order.Stable(claims, func(a, b claim) int { return a.rank - b.rank })
@@ -157,8 +157,8 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 
 func (t *table) worth() int { return 2*len(t.columns) + min(1, len(t.sample)) }
 
-// tableIn finds the header among a sheet's first rows: the one that is said, or the one with
-// the most known names, or the first that fills most columns.
+// tableIn finds the header among a sheet's first rows: row number said if given, else the row with the most known
+// headings, else the first that fills most columns.
 func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
 	widest := 0
 	for _, row := range head {

@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// cell makes one field's value of one or more columns.
+// cell reads one field's value from one or more columns.
 type cell struct {
 	field       *schema.Field
 	name        string // of its columns, for findings
@@ -59,8 +59,8 @@ func (v *converter) newCell(f *schema.Field) *cell {
 	return c
 }
 
-// vocabulary translates words: as they are, in any letter case, or without accents, as long as
-// that leaves one meaning.
+// vocabulary maps words to meanings. It matches exactly, then ignoring case, then ignoring accents, as long as the
+// match is unambiguous.
 type vocabulary [len(spellings)]map[string]string
 
 var spellings = [...]func(string) string{clean, func(s string) string { return strings.ToLower(clean(s)) }, schema.Fold}
@@ -80,8 +80,8 @@ func (v *vocabulary) add(word, meaning string) {
 	}
 }
 
-// find returns the word itself if it isn't known. Accents may be missing but never others:
-// Đông is not Đồng.
+// find returns a word's meaning, or the word itself if it is unknown. Accents may be missing but not different: Đông is
+// not Đồng.
 func (v *vocabulary) find(word string) (string, bool) {
 	if v[0] == nil {
 		return word, false
@@ -96,7 +96,7 @@ func (v *vocabulary) find(word string) (string, bool) {
 	return word, false
 }
 
-// value reads a text that isn't empty.
+// value converts a non-empty cell to its field's value.
 func (v *converter) value(c *cell, from sheet.Cell, atEnd bool) (any, *RowError) {
 	t := c.field.Type
 	textual := c.dates == nil && !t.IsNumber() && t != schema.Bool

@@ -22,10 +22,10 @@ const (
 	maxAskedRows    = 20_000 // in which a preview looks for them
 )
 
-// AnyField stands in [Choices].Words for every field whose list has the meaning.
+// AnyField is the key in [Choices].Words that applies to every field whose code list has the meaning.
 const AnyField = "*"
 
-// Word is what a person has said that a word in a column means.
+// Word is a user's translation of a word in an imported column into a value of the field's code list.
 type Word struct {
 	Collection string `json:"collection"`
 	Field      string `json:"field"`
@@ -37,7 +37,7 @@ func (w Word) isAbout(other Word) bool {
 	return w.Collection == other.Collection && w.Field == other.Field && strings.EqualFold(w.Text, other.Text)
 }
 
-// Memory keeps an office's words as records of its settings, so that all of its machines know them.
+// Memory stores an office's [Word] translations as settings records, so that they sync to all of its machines.
 type Memory struct {
 	Engine interface {
 		EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
@@ -64,7 +64,7 @@ func (m Memory) read() (words []Word, ids []crdt.RecordID, err error) {
 	return words, ids, err
 }
 
-// Remember stores words, in place of what was said about them before.
+// Remember stores words, replacing their earlier meanings.
 func (m Memory) Remember(ctx context.Context, officer string, words []Word) error {
 	if _, ok := m.Pack.Collection(wordsCollection); !ok || len(words) == 0 {
 		return nil
@@ -102,7 +102,7 @@ func (v *converter) asksAbout(f *schema.Field) bool {
 	return f.Type == schema.Code && !v.takesAnyWord(f) || v.isDeadline(f)
 }
 
-// teach tells a cell what a person has said about its words, now or in an earlier import.
+// teach gives a cell reader the meanings that a user has chosen for its words, now or in an earlier import.
 func (v *converter) teach(c *cell) {
 	var said []Word
 	add := func(text, meaning string) (Word, bool) {
