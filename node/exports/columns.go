@@ -22,7 +22,8 @@ var (
 	}
 )
 
-// columns adds the records' ids to a list without their numbers, so that an import finds them.
+// columns returns the columns and their value getters. A list without record numbers gets a column of record IDs, so
+// that an import can find the records.
 func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any, err error) {
 	fields, err := l.fields()
 	for _, f := range fields {
@@ -92,7 +93,7 @@ func (l List) heading(f *schema.Field) string {
 	return l.say(f.LabelWithUnit())
 }
 
-// labels shows a code by its label, unless that could mean another code too, or has a field of its own.
+// labels returns a function that maps a code to its label, unless the label is ambiguous or has a field of its own.
 func (l List) labels(f *schema.Field) func(code string) string {
 	shown, uses := map[string]string{}, map[string]int{}
 	hasOwn := slices.ContainsFunc(l.Collection.Fields, func(other *schema.Field) bool { return other.LabelOf == f.Name })

@@ -15,12 +15,12 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// Records answers queries, with what the person who asks may see.
+// Records runs queries, returning only what the requesting user may see.
 type Records interface {
 	Search(context.Context, engine.Query) (engine.Page, error)
 }
 
-// List is a list as it stands: its filter, order and columns.
+// List describes a list of records to export: its filter, order, columns and file format.
 type List struct {
 	Pack       *schema.Pack
 	Collection *schema.Collection
@@ -47,7 +47,7 @@ type Written struct {
 	Secret  int `json:"secret,omitempty" hidden:"true"` // left out by SkipSecret, which only the command line sets
 }
 
-// Write writes the whole list, and tells after each page how far it is.
+// Write exports the whole list to w, and calls progress after each page.
 func (l List) Write(ctx context.Context, from Records, w io.Writer, progress func(done, total int) error) (n Written, err error) {
 	columns, values, err := l.columns()
 	if err != nil {
@@ -124,7 +124,7 @@ func (l List) eachPage(ctx context.Context, from Records, f func(engine.Page) er
 	return ctx.Err()
 }
 
-// cellOf gives a stored value the type that a spreadsheet has for it.
+// cellOf returns a function that converts a record's value of f to a spreadsheet value.
 func (l List) cellOf(f *schema.Field) func(*engine.View) any {
 	label, zone := l.labels(f), l.Pack.Zone()
 	return func(record *engine.View) any {

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// Order describes a list in the words of the command line.
+// Order is an export request as given on the command line.
 type Order struct {
 	Query      engine.Query // without filters; its sort field may be a label
 	Where      []string     // FIELD=VALUE, FIELD>=VALUE, FIELD<=VALUE, or FIELD= for an empty one
@@ -22,7 +22,7 @@ type Order struct {
 	Restricted bool // secret records too
 }
 
-// List holds the order to the pack.
+// List validates the request against the pack, and returns the list to export.
 func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 	c, ok := pack.Collection(o.Query.Collection)
 	if !ok {

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// ShownTable is a list that is no register, such as the province's offices, as the page shows it.
+// ShownTable is a table that a page sends for export, for a list that isn't a register, such as the province's offices.
 type ShownTable struct {
 	Title   string        `json:"title" maxLength:"100" pattern:"^[^\\x00-\\x1f\\x7f]+$"`
 	Format  sheet.Format  `json:"format" enum:"xlsx,csv"`
@@ -16,13 +16,13 @@ type ShownTable struct {
 	Rows    [][]any       `json:"rows" nullable:"false" doc:"Texts, numbers and nulls."`
 }
 
-// ShownColumn is one of its columns.
+// ShownColumn is a column of a [ShownTable].
 type ShownColumn struct {
 	Heading string `json:"heading" maxLength:"200"`
 	Moment  bool   `json:"moment,omitempty" doc:"Its numbers are milliseconds since 1970."`
 }
 
-// Write writes the table, with moments in a zone.
+// Write writes the table to w, showing timestamps in zone.
 func (t ShownTable) Write(w io.Writer, zone *time.Location) error {
 	columns := make([]sheet.Column, len(t.Columns))
 	for i, c := range t.Columns {
