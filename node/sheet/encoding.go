@@ -38,7 +38,7 @@ func (c charset) decode(r io.Reader) io.Reader {
 	return transform.NewReader(r, unicode.BOMOverride(c.encoding.NewDecoder()))
 }
 
-// charsetOf judges a text by its first part that isn't plain ASCII.
+// charsetOf detects a text's encoding from its first part that isn't plain ASCII.
 func charsetOf(r io.Reader) (charset, error) {
 	buffer := make([]byte, sampleBytes)
 	for first := true; ; first = false {
@@ -49,7 +49,7 @@ func charsetOf(r io.Reader) (charset, error) {
 			}
 		}
 		if !isASCII(string(buffer[:n])) {
-			more, _ := io.ReadFull(r, buffer[n:]) // whoever reads the rows meets the same error
+			more, _ := io.ReadFull(r, buffer[n:]) // reading the rows reports the same error
 			return bySpelling(buffer[:n+more])
 		}
 		if err != nil {

@@ -43,7 +43,7 @@ func (v votes) winner() oldfont.Font {
 func columnFonts(scan scanner) []oldfont.Font {
 	var whole votes
 	columns := make([]votes, MaxColumns)
-	_ = scan(func(row Row) error { // whoever reads the rows meets the same error
+	_ = scan(func(row Row) error { // reading the rows reports the same error
 		for i, c := range row.Cells {
 			if c.Was != "" {
 				continue

@@ -5,7 +5,7 @@ import (
 	"strconv"
 )
 
-// catalog is what the sheets of a workbook share, in either format.
+// catalog holds what the sheets of an .xlsx or .xls workbook share.
 type catalog struct {
 	from1904 bool // days count from 1904, as on old Macs
 	styles   []style
@@ -14,7 +14,7 @@ type catalog struct {
 	memo     memo
 }
 
-// grid makes rows of the cells that one sheet stores, in either format.
+// grid assembles rows from the stored cells of one .xlsx or .xls sheet.
 type grid struct {
 	*catalog
 	work         meter

@@ -58,7 +58,7 @@ const (
 	WhollyStruck
 )
 
-// Row is a row that isn't blank.
+// Row is a non-blank row of a sheet.
 type Row struct {
 	Number  int // as a spreadsheet counts, blank rows included
 	Cells   []Cell
@@ -85,7 +85,7 @@ func (r Row) Filled() []string {
 	return texts
 }
 
-// Book is an open file.
+// Book is an open workbook or text file with its sheets.
 type Book struct {
 	Encoding  string // of a text; empty for a workbook
 	Delimiter byte   // of delimited text; else 0
@@ -118,7 +118,7 @@ type Hint struct {
 	IsHeading func(string) bool
 }
 
-// Open finds out what a file is.
+// Open detects a file's format from its content, and opens it for reading.
 func Open(open Opener, hint Hint) (*Book, error) {
 	start := make([]byte, 8)
 	err := open.read(func(r io.Reader) error {
@@ -206,7 +206,7 @@ func (s *Sheet) tidy(row Row) (filled bool) {
 	return filled
 }
 
-// visible replaces what comes along unseen with text copied from the web.
+// visible replaces or drops the invisible characters that come with text copied from the web.
 func visible(r rune) rune {
 	switch r {
 	case '\u00a0', '\u202f':

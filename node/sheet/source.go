@@ -51,8 +51,8 @@ func openerAt(r io.ReaderAt, size int64) Opener {
 	return func() (io.ReadCloser, error) { return section{io.NewSectionReader(r, 0, size)}, nil }
 }
 
-// Spool makes an upload readable several times until discard is called. It lies in a temporary
-// file, encrypted with a key that never leaves memory, so a crash leaves nothing readable.
+// Spool makes an upload readable several times until discard is called. It is stored in a temporary file, encrypted
+// with a key that never leaves memory, so a crash leaves nothing readable.
 func Spool(upload io.Reader) (open Opener, discard func(), err error) {
 	file, err := os.CreateTemp("", "vungxa-upload-")
 	if err != nil {

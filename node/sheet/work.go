@@ -34,7 +34,7 @@ func allowanceFor(fileSize int64) *allowance {
 	return &allowance{baseContent + contentPerByte*fileSize}
 }
 
-// meter counts the content of one sheet or part. A sheet is read several times, and only its dearest reading counts.
+// meter counts the content of one sheet or part. A sheet is read several times, and only its costliest pass counts.
 type meter struct {
 	file        *allowance
 	used, taken int64

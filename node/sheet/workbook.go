@@ -44,7 +44,7 @@ func openWorkbook(open Opener) (*Book, error) {
 	return book, nil
 }
 
-// broken words an error of the zip or XML readers for a person; theirs may quote the file.
+// broken replaces an error of the zip or XML reader, which may quote the file, with a message for the user.
 func broken(err error) error {
 	if err == nil || errors.Is(err, errEnough) || node.CodeOf(err) == node.Invalid {
 		return err

@@ -18,7 +18,7 @@ const (
 	CSV  Format = "csv"
 )
 
-// FormatOf tells the format by a file's name.
+// FormatOf returns the format that a file name's extension stands for.
 func FormatOf(name string) (Format, error) {
 	f := Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(name), ".")))
 	if f != XLSX && f != CSV {
@@ -27,7 +27,7 @@ func FormatOf(name string) (Format, error) {
 	return f, nil
 }
 
-// Look is how a column shows its values.
+// Look is the display format of a column's values.
 type Look int
 
 // The looks.

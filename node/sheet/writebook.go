@@ -74,7 +74,7 @@ func sheetName(title string) string {
 	return cmp.Or(fmt.Sprintf("%.*s", excelize.MaxSheetNameLength, strings.Join(words, " ")), "Sheet1")
 }
 
-// Letter is what a spreadsheet calls a column, counted from 0.
+// Letter returns the spreadsheet name of a zero-based column, such as "A".
 func Letter(column int) string {
 	name, _ := excelize.ColumnNumberToName(column + 1) // MaxColumns is within its range
 	return name
@@ -124,7 +124,7 @@ func (w *workbookWriter) value(value any, look Look) {
 	case string:
 		v = escapeLike.ReplaceAllString(v, "_x005F$0")
 		fmt.Fprint(w.out, ` t="inlineStr"><is><t>`)
-		_ = xml.EscapeText(w.out, []byte(v)) // the end of the row tells
+		_ = xml.EscapeText(w.out, []byte(v)) // Write returns the error at the end of the row
 		fmt.Fprint(w.out, `</t></is></c>`)
 	}
 }

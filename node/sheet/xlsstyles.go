@@ -41,7 +41,7 @@ func (w *oldWorkbook) readCellFormat(r *record) {
 		r.skip(4) // its protection and alignment
 		index, pattern = r.uint16()&colourBits, r.uint8()&patternBits
 	} else {
-		r.skip(13) // these and its borders
+		r.skip(13) // its protection, alignment and borders
 		pattern, index = r.uint8()>>2, r.uint16()&colourBits
 	}
 	var fill fillEntry
