@@ -29,7 +29,7 @@ func AboutOf(f *schema.Figure) About {
 	return About{f.ID, label, f.Name, f.Unit, f.Better, f.Max}
 }
 
-// Card is a figure beside what it is judged by.
+// Card is a figure's value together with its previous value and its target.
 type Card struct {
 	About
 	Now    Amount     `json:"now"`
@@ -39,7 +39,7 @@ type Card struct {
 	Trend  []*float64 `json:"trend" nullable:"false" doc:"Its value in each of the frame's periods, or null."`
 }
 
-// Frame is the times and machines that cards are about.
+// Frame describes the periods and machines that a set of cards covers.
 type Frame struct {
 	Period  Period   `json:"period"`
 	Before  Period   `json:"before" doc:"The period before, cut to as many days as have passed of this one."`
@@ -58,8 +58,8 @@ func (d *Desk) frame(q figures.Query) Frame {
 	return f
 }
 
-// before returns what a range is compared with. Ten days of this month would always look
-// small beside all of the last.
+// before returns the previous period, shortened to the days elapsed in r, so that a partial month isn't compared with a
+// whole one.
 func (d *Desk) before(r tally.Range) tally.Range {
 	before := r.Shift(-1)
 	if today := d.Clock.Today(); r.From <= today && today < r.To {
@@ -105,7 +105,7 @@ func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Car
 	return cards, nil
 }
 
-// Board is a set of figures.
+// Board is the view model of a set of figures.
 type Board struct {
 	Frame
 	Sets       []Unit    `json:"sets" nullable:"false" doc:"All that the pack has."`
@@ -116,7 +116,7 @@ type Board struct {
 	Groups     []Group   `json:"groups" nullable:"false"`
 }
 
-// Unit is a key with its words.
+// Unit is a key with its display label, such as one value of a dimension.
 type Unit struct {
 	Key   string    `json:"key"`
 	Label node.Text `json:"label"`
@@ -150,7 +150,7 @@ func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, 
 	return b, nil
 }
 
-// Office is one commune beside the others.
+// Office is one commune's row in a comparison of communes.
 type Office struct {
 	Code   string   `json:"code"`
 	Name   string   `json:"name"`

@@ -6,7 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Cover says what the sums that provinces have sent to the centre are made of.
+// Cover describes which provinces and communes the totals sent to the centre include.
 type Cover struct {
 	AsOfMS    int64  `json:"as_of_ms" doc:"When the province added them up; of several, the earliest. 0: none has."`
 	Provinces int    `json:"provinces" doc:"Those that have sent sums."`
@@ -38,7 +38,7 @@ func (d *Desk) Cover() (c Cover, unsent int, single bool) {
 	return c, q.Unsent, !q.Unbounded
 }
 
-// earlier takes 0 for no moment.
+// earlier returns the earlier of two timestamps, where 0 means none.
 func earlier(a, b int64) int64 {
 	if a == 0 || b != 0 && b < a {
 		return b

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// Contact is how a province judges a commune against that commune's own rhythm of contact.
+// Contact is a commune's sync status at the province, judged against its usual sync interval.
 type Contact struct {
 	State          fleet.State
 	LastMS         *int64 // when it was last in touch; nil if never

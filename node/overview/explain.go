@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Explanation says why a figure is what it is.
+// Explanation breaks a figure's value down into the parts that it is computed from.
 type Explanation struct {
 	Frame
 	Card       Card      `json:"card"`
@@ -101,7 +101,7 @@ func (d *Desk) Split(ctx context.Context, q figures.Query, f *schema.Figure) ([]
 	return split, err
 }
 
-// Dimensions returns those that at least one of a figure's registers has.
+// Dimensions returns the dimensions by which a figure can be split: those that any of its registers has.
 func Dimensions(f *schema.Figure) []string {
 	has := []string{}
 	for i, name := range tally.Dimensions {

@@ -8,20 +8,20 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Order is what `vungxa kpi` asks a node.
+// Order is the request that `vungxa kpi` sends to a node.
 type Order struct {
 	Question
 	IDs     []string `json:"ids"`     // of figures or sets
 	Records int      `json:"records"` // how many to list of each part that counts any
 }
 
-// Answer is one figure of an order.
+// Answer is the result for one figure of an [Order].
 type Answer struct {
 	Explanation
 	Records []Record `json:"records,omitempty"`
 }
 
-// Record is one that a figure counts. It names no person.
+// Record is a record that a figure counts. It names no person.
 type Record struct {
 	Figure string `json:"figure"`
 	ID     string `json:"id"`

@@ -22,7 +22,7 @@ type Records interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
-// Desk answers one request.
+// Desk computes the figures for one request.
 type Desk struct {
 	Figures *figures.Figures
 	Pack    *schema.Pack
@@ -35,7 +35,7 @@ type Desk struct {
 	unread   uint64
 }
 
-// Open returns figures.ErrCounting until the records have been counted.
+// Open returns a desk for one request, or figures.ErrCounting until the records have been counted.
 func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err error) {
 	d = &Desk{Figures: records.Figures(), Pack: pack, machines: machines}
 	if d.Clock, err = d.Figures.Clock(); err != nil {
@@ -49,7 +49,7 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 	return d, d.readTargets(records)
 }
 
-// Question says which records figures are wanted of.
+// Question selects the period and the records for which figures are computed.
 type Question struct {
 	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month."`
 	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code, with those merged into it. Absent: all that are here."`
@@ -60,7 +60,7 @@ type Question struct {
 // NoKey is the key of the records that have no value in a dimension.
 const NoKey = "-"
 
-// Query checks a question.
+// Query validates a question and converts it to a query for figures.
 func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 	q = figures.Query{Range: d.Clock.Today().Month(), By: ask.By}
 	if ask.Period != "" {

@@ -28,7 +28,7 @@ type Machine struct {
 	CompleteMS int64 `json:"-"`
 }
 
-// Reach says what figures cover.
+// Reach describes how complete the data behind some figures is: which machines and saves are missing.
 type Reach struct {
 	AsOfMS   int64     `json:"as_of_ms"`
 	Machines int       `json:"machines"`
@@ -97,14 +97,14 @@ func (d *Desk) Communes() (codes []string) {
 	return slices.Compact(codes)
 }
 
-// Hear notes what is held of a machine, and what its health beats have declared.
+// Hear updates m from the entries held of that machine and from its heartbeats.
 func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	last := beats.Last
 	if last.Number > 0 {
 		m.Unsent = new(int(min(last.Saves-min(last.Saves, held.Entries), math.MaxInt32)))
 		m.Single = last.Single == 1
 	}
-	// A beat or a save that came by way of another machine is word from it too.
+	// A heartbeat or a save that another machine relayed also counts as hearing from it.
 	heard := max(beats.TouchMS, orZero(held.LastHeardMS), orZero(held.NewestEntryMS), int64(min(last.AtMin, last.GotMin))*time.Minute.Milliseconds())
 	if heard > 0 {
 		m.HeardMS = new(min(heard, now.UnixMilli()))
@@ -112,8 +112,8 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	m.CompleteMS = m.completeMS(orZero(held.NewestEntryMS), last, now)
 }
 
-// completeMS doesn't go by the last contact, because a USB drive or a laptop counts as one when it arrives, and what it
-// brings may have been on its way for days.
+// completeMS computes CompleteMS. It ignores the last contact, because a USB drive or a laptop counts as a contact when
+// it arrives, although its data may be days old.
 func (m *Machine) completeMS(newestSaveMS int64, last fleet.Heard, now time.Time) int64 {
 	if newestSaveMS > now.UnixMilli() { // Its clock is wrong.
 		newestSaveMS = 0
@@ -131,7 +131,7 @@ func (m *Machine) completeMS(newestSaveMS int64, last fleet.Heard, now time.Time
 	return max(newestSaveMS, int64(beatMin)*time.Minute.Milliseconds())
 }
 
-// justHeard is how long word that came through a colleague counts as being in touch.
+// justHeard is how long a machine counts as connected after another machine has relayed news of it.
 const justHeard = 5 * time.Minute
 
 // ConnectRelayed is for a province, which hears of a laptop only through its office's box. A
