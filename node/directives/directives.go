@@ -28,7 +28,7 @@ type Records interface {
 	Search(context.Context, engine.Query) (engine.Page, error)
 }
 
-// Book is the directives that one officer sees at a node.
+// Book reads and writes the directives of a node on behalf of one officer.
 type Book struct {
 	*overview.Desk
 	Records Records
@@ -37,7 +37,7 @@ type Book struct {
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 }
 
-// Directive is what was ordered, and what has become of it.
+// Directive is a leader's instruction, with its progress and its effects on the figures.
 type Directive struct {
 	ID         string          `json:"id"`
 	Collection string          `json:"collection" enum:"directives,province_directives"`
@@ -63,7 +63,7 @@ type Directive struct {
 	shared           map[string]Comparison // by figure, as the province sent it
 }
 
-// Copy is a directive at one commune.
+// Copy is one commune's copy of a directive, with its delivery status.
 type Copy struct {
 	Record         string `json:"record"`
 	Commune        string `json:"commune"`
@@ -83,7 +83,7 @@ type Aim struct {
 	Target float64 `json:"target"`
 }
 
-// keptAim has the baseline as it was known on the day, of this commune and of all together.
+// keptAim is a stored aim, with the baselines known on the day of issue for this commune and for all together.
 type keptAim struct {
 	Aim
 	Baseline *float64 `json:"baseline"`

@@ -20,11 +20,11 @@ const window = 28
 // few is the number of records below which a share or a mean is mostly chance.
 const few = 20
 
-// silence is how much of the days after a directive a commune may have left unreported and still
-// be compared. In a silent one nothing seems to get done, which would flatter any directive.
+// silence is how long a commune may be out of touch after a directive and still be compared. A silent commune seems to
+// get nothing done, which would flatter any directive.
 const silence = 7 * 24 * time.Hour
 
-// Effect is what one figure did. It says nothing of causes: units aren't chosen at random.
+// Effect shows how one figure changed after a directive. It proves no cause, as units aren't chosen at random.
 type Effect struct {
 	Figure   overview.About `json:"figure"`
 	Baseline *float64       `json:"baseline" doc:"As it was known when the directive was issued. Late entries may have changed before since."`
@@ -64,7 +64,7 @@ func (d *Directive) communes() (codes []string) {
 	return codes
 }
 
-// follow fills in what has become of a directive.
+// follow fills in a directive's progress and effects.
 func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error {
 	after := d.after(b.Clock.Today())
 	q := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())

@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// Draft is a directive as a leader words it.
+// Draft is a directive that a leader has entered but not yet issued.
 type Draft struct {
 	Text     string   `json:"text" maxLength:"2000"`
 	Owner    string   `json:"owner" maxLength:"200"`
@@ -224,7 +224,7 @@ func (b *Book) write(ctx context.Context, d Directive, values ...downlink.Value)
 	return c.Amend(ctx, b.SaveIn, b.Officer, d.records, values...)
 }
 
-// Acknowledge notes who took a directive in at the office, unless somebody already has.
+// Acknowledge records which officer received a directive at the office, unless one already has.
 func (b *Book) Acknowledge(ctx context.Context, d Directive) error {
 	if d.Copies[0].AcknowledgedMS != nil {
 		return nil
