@@ -17,8 +17,8 @@ const (
 	freshFor    = time.Hour
 )
 
-// Delays keeps an office's model of delays. It learns when asked, so an idle box does nothing.
-// The zero value is ready for use.
+// Delays caches an office's model of delays. It trains on demand, so an idle box does no work. The zero value is ready
+// for use.
 type Delays struct {
 	mu      sync.Mutex // guards what follows, and lets one request learn at a time
 	model   *late.Model
@@ -26,8 +26,8 @@ type Delays struct {
 	records int // that the office had then
 }
 
-// Model returns the model, after learning anew if it is an hour old or a twentieth of the
-// records has come or gone since. Secret records are left out, since all officers share it.
+// Model returns the model, retraining it if it is an hour old or the number of records has changed by a twentieth.
+// Secret records are left out, since all officers share the model.
 func (d *Delays) Model(ctx context.Context, records Records, p *schema.Pack, calendar func() (*due.Calendar, error), now time.Time) (*late.Model, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()

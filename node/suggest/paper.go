@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/infer/scan"
 )
 
-// Paper reads a picture, or without one, a text. A field is only as sure as its characters.
+// Paper extracts fields from a picture by OCR, or else from text. A field's score is limited by that of its characters.
 func Paper(ctx context.Context, text string, picture []byte) (paper extract.Paper, page *scan.Page, err error) {
 	page = &scan.Page{Text: text}
 	if len(picture) > 0 {

@@ -89,8 +89,7 @@ func caseOf(p *schema.Pack, c *schema.Collection, values map[string]any) petitio
 	return one
 }
 
-// Sorting is how a petition would be sorted, in the office's codes, and who has reported the
-// same before.
+// Sorting is a petition's suggested classification, in the office's codes, with earlier reports of the same matter.
 type Sorting struct {
 	petition.Sorted
 	Earlier []*engine.View // the newest first
@@ -100,8 +99,8 @@ type Sorting struct {
 // Elsewhere reports whether the commune seems not to be competent.
 func (s Sorting) Elsewhere() bool { return s.Unit.Value == petition.Elsewhere }
 
-// Sort sorts the petition with these values; self is its id, once it has one. It learns from
-// and points to only what records shows, so a secret petition tells nobody else anything.
+// Sort classifies the petition with these values; self is its ID, once it has one. It learns from and refers to only
+// the petitions visible through records, so a secret petition leaks nothing.
 func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collection, self crdt.RecordID, values map[string]any, now time.Time) (Sorting, error) {
 	model, err := petition.Shipped()
 	if err != nil {
@@ -128,7 +127,7 @@ func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collec
 	return out, nil
 }
 
-// teachers returns the petitions to learn from, those saved last first.
+// teachers returns the petitions to learn from, the most recently saved first.
 func teachers(ctx context.Context, records Records, c *schema.Collection, self crdt.RecordID) ([]*engine.View, error) {
 	byID := map[crdt.RecordID]*engine.View{}
 	keep := func(v *engine.View) { byID[v.ID] = v }

@@ -15,7 +15,7 @@ type Records interface {
 	Search(context.Context, engine.Query) (engine.Page, error)
 }
 
-// each passes on about the first so many records that a query finds, a page at a time.
+// each calls f with the records that a query finds, a page at a time, and stops after about most of them.
 func each(ctx context.Context, records Records, q engine.Query, most int, f func(*engine.View)) error {
 	q.Limit = min(most, engine.MaxPage)
 	for ; most > 0; most -= q.Limit {
