@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/reports/stock"
 )
 
-// A commune whose line is down can't wait to be asked, so every node has a disaster form of its
-// own, and such a report is named by the moment at which the event began.
+// A commune that is offline can't wait for a request, so every node has a built-in disaster form. Such a report's ID is
+// the time at which the event began.
 const (
 	eventID = "tt0601021504"
 	// The first report is due this long after the event began, and each further one after the

@@ -48,8 +48,8 @@ type counted struct {
 
 func (w *filling) version() string { return downlink.Digest([]byte(w.values.Encode())) }
 
-// fill takes for each cell the first there is of: what was typed, what the registers say, what
-// was sent before, last period's number, the template's own words.
+// fill gives each cell the first available of: the typed value, the count from the registers, the value sent before,
+// the last period's number, and the template's text.
 func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	w = &filling{report: r, office: d.Office, values: form.Values{}, cells: map[form.Ref]*ReportInput{}}
 	if w.typed, w.editing, err = d.draft(r); err != nil {
@@ -156,7 +156,7 @@ func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
 	})
 }
 
-// count asks the registers and the figures. A period that hasn't ended is counted up to now.
+// count computes cells from the registers and the figures. A period that hasn't ended is counted up to now.
 func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Values) (counted, error) {
 	rows := form.Values{} // only these bear on what is counted
 	for _, in := range f.Inputs(known) {
@@ -241,7 +241,7 @@ func rowsOf(found sources.Found) (rows []Row) {
 	return rows
 }
 
-// Rows are the records that a cell counts today, whoever may see them.
+// Rows returns the records that a cell currently counts, without checking who may see them.
 func (d *Desk) Rows(ctx context.Context, id string, cell form.Ref) (rows []Row, err error) {
 	err = d.edit(ctx, id, func(w *filling) error {
 		if share, ok := w.shares[cell]; ok && share.Cells != nil {

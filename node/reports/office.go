@@ -24,7 +24,7 @@ type draft struct {
 
 const draftOwner = ":reports" // no officer's name
 
-// draft says too whether the report is being worked on, rather than sent.
+// draft returns a report's typed values, and reports whether it is being edited rather than sent.
 func (d *Desk) draft(r *report) (typed form.Values, editing bool, err error) {
 	var stored []byte
 	for _, id := range append([]string{r.id}, r.aliases...) {
@@ -77,8 +77,8 @@ func (d *Desk) edit(ctx context.Context, id string, f func(*filling) error) erro
 	return f(w)
 }
 
-// Type keeps what an officer typed, right or wrong, and gives the cells in reset back to the
-// program. With neither, it reopens a sent report.
+// Type saves the values that an officer typed, valid or not, and returns the cells in reset to automatic filling. With
+// neither, it reopens a sent report.
 func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...form.Ref) error {
 	return d.edit(ctx, id, func(w *filling) error {
 		if n := w.take(typed); n < len(typed) {
@@ -91,7 +91,7 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 	})
 }
 
-// TakeWorkbook keeps what was changed in Excel.
+// TakeWorkbook saves into the draft the cells that were changed in an uploaded workbook.
 func (d *Desk) TakeWorkbook(ctx context.Context, id string, content []byte) error {
 	return d.edit(ctx, id, func(w *filling) error {
 		v, err := w.form.Take(content)
@@ -170,7 +170,7 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 	})
 }
 
-// Answer is the record of a report's n-th sending, to be saved by Keeper.
+// Answer returns the change that records a report's n-th submission. It must be saved as Keeper.
 func Answer(id string, n int64, v form.Values) engine.Change {
 	return answers.Create(answerValues(id, n, v)...)
 }

@@ -82,7 +82,7 @@ type ReportInput struct {
 	Tie  *ReportTie `json:"tie,omitempty" doc:"In a preview."`
 }
 
-// ReportSending is one answer.
+// ReportSending is one submission of a report, with its delivery status.
 type ReportSending struct {
 	AtMS  int64  `json:"at_ms"`
 	By    string `json:"by"`
@@ -90,7 +90,7 @@ type ReportSending struct {
 	Final bool   `json:"final"`
 }
 
-// ReportCommune is how a commune stands with a report.
+// ReportCommune is one commune's progress in answering a report.
 type ReportCommune struct {
 	Code       string `json:"code"`
 	Name       string `json:"name"`

@@ -39,7 +39,7 @@ type ReportLine struct {
 	Trial  string      `json:"trial,omitempty" doc:"That count in the trial commune's records."`
 }
 
-// ReportTie is how a template's cell stands with the ties of its lines.
+// ReportTie describes what the ties of its lines make a template's cell count.
 type ReportTie struct {
 	Lines    []string    `json:"lines" nullable:"false" doc:"The keys of its table, row and column, and its own."`
 	Counts   *ReportText `json:"counts,omitempty" doc:"What it counts, or would once its lines are confirmed."`

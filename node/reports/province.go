@@ -20,7 +20,7 @@ import (
 
 var errOnlyProvince = node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh.", "this is done on the province's server")
 
-// Order is a template and what the province wants done with it.
+// Order is a province's request for a report: the template, period, deadline and communes.
 type Order struct {
 	Template []byte
 	Marks    form.Values

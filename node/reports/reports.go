@@ -39,7 +39,7 @@ type ScopedRecords interface {
 	EachInScope(*schema.Collection, crdt.Scope, func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
 }
 
-// Desk is the reports of one node. A province has SaveIn, and an office has its name.
+// Desk manages the reports of one node. SaveIn is set at a province, and Office at an office.
 type Desk struct {
 	Engine Engine
 	Pack   func() *schema.Pack
@@ -53,7 +53,7 @@ type Desk struct {
 	trials  sync.Map // trialRecords by collection
 }
 
-// report is what was asked, and of whom. An office knows only its own part.
+// report is a requested report with each commune's part. An office knows only its own part.
 type report struct {
 	id, title       string
 	template, marks string
@@ -76,7 +76,7 @@ type part struct {
 	answers           []answer // the oldest first
 }
 
-// answer is one sending. It is never changed: a later one replaces it.
+// answer is one submission. It is never changed: a later one replaces it.
 type answer struct {
 	id           crdt.RecordID
 	number, atMS int64
@@ -194,12 +194,12 @@ func (r *report) due(p *part) int64 {
 	return p.dueMS
 }
 
-// owes says whether a commune has yet to answer: at all, or for today in a disaster.
+// owes reports whether a commune has yet to answer: at all, or for today in a disaster.
 func (d *Desk) owes(r *report, p *part) bool {
 	return r.due(p) > 0 && d.at(p.latest().atMS).Format(time.DateOnly) != d.now().Format(time.DateOnly)
 }
 
-// Report is a line of the list of reports.
+// Report is the summary of a report in the list of reports.
 type Report struct {
 	ID         string `json:"id"`
 	Title      string `json:"title"`

@@ -32,7 +32,7 @@ type Book struct {
 	err      error // the first failure; writing goes on without effect
 }
 
-// Fill is the template as an office has filled it in on a day.
+// Fill returns the template filled in with an office's values on a day.
 func (f *Form) Fill(office string, day time.Time, v Values) (*Book, error) {
 	b, err := f.newBook(v)
 	if err != nil {
@@ -219,7 +219,7 @@ func (b *Book) name(office string, day time.Time) {
 	}
 }
 
-// typed is a value as a cell stores it.
+// typed converts an input's value to the type that its cell stores.
 func (in *Input) typed(value string) any {
 	if n, ok := ParseNumber(value); ok && (in.Kind == Number || in.Kind == Rate) {
 		if in.percent {

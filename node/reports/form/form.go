@@ -20,7 +20,7 @@ import (
 
 // Limits of a template and of what is typed into it.
 const (
-	MaxBytes    = 512 << 10 // it travels to every commune, also on thin lines
+	MaxBytes    = 512 << 10 // it is sent to every commune, also over slow links
 	MaxRows     = 5000      // of a sheet, and added to a list
 	MaxText     = 2000      // characters in a cell
 	maxCells    = 40_000
@@ -90,7 +90,7 @@ type Table struct {
 	total            int // the row of totals under a list, or 0
 }
 
-// Grows says whether a commune may add rows.
+// Grows reports whether a commune may add rows.
 func (t *Table) Grows() bool { return t != nil && (t.Shape == Hamlets || t.Shape == List) }
 
 // At is a cell of a list's i-th row, counted from 0, which may be beyond the printed ones.
@@ -105,7 +105,7 @@ func (t *Table) Index(r Ref) int { return r.Row - t.First + r.Extra }
 // by hand, a Kind and a Type ("text:yesno"), or a Kind and the figure that fills it ("rate:dossiers.on_time").
 const MarkFixed = "fixed"
 
-// Form is a template that has been understood. It doesn't change afterwards.
+// Form is a parsed report template. It is immutable.
 type Form struct {
 	Title    string
 	From, To string // the period that it names, as "2026-11-15"; empty if none
@@ -127,7 +127,7 @@ type Form struct {
 	relations []relation
 }
 
-// Read understands a template, with the clerk's corrections.
+// Read parses a template and applies the clerk's corrections.
 func Read(content []byte, marks Values) (*Form, error) {
 	sheets, err := readSheets(content)
 	if err != nil {
@@ -260,8 +260,7 @@ func (f *Form) expand(cells []*Input, v Values) []*Input {
 	return all
 }
 
-// InputsOf leaves out the rows of other communes. An office that the template doesn't list
-// under its name gets all rows.
+// InputsOf returns an office's inputs, without other communes' rows. An office that isn't listed gets all rows.
 func (f *Form) InputsOf(office string, v Values) []*Input {
 	all := f.Inputs(v)
 	own := func(in *Input) bool { return in.Commune != "" && in.Concerns(office) }
@@ -271,7 +270,7 @@ func (f *Form) InputsOf(office string, v Values) []*Input {
 	return slices.DeleteFunc(all, func(in *Input) bool { return in.Commune != "" && !own(in) })
 }
 
-// Concerns is false in the row of another commune.
+// Concerns reports whether an input is for the office to fill in, which it isn't in another commune's row.
 func (in *Input) Concerns(office string) bool {
 	office, _, _ = strings.Cut(office, " (")
 	return in.Commune == "" || bareName(in.Commune) == bareName(office)
@@ -283,7 +282,7 @@ func bareName(s string) string { return communeTitle.ReplaceAllString(Plain(s), 
 
 var periodWords = regexp.MustCompile(`\b(quy|dot) [ivx]+\b|\d+`)
 
-// Series is the same for templates of one report in different periods.
+// Series returns a key that is the same for templates of one report in different periods.
 func (f *Form) Series() string {
 	words := f.Title
 	for _, t := range f.Tables {

@@ -57,13 +57,13 @@ func copiedDown(formula string, rows int) string {
 	})
 }
 
-// onlyAdds says whether a formula is a plain sum.
+// onlyAdds reports whether a formula is a plain sum.
 func onlyAdds(formula string) bool {
 	rest := strings.NewReplacer("SUM", "", "SUBTOTAL(9", "").Replace(reference.ReplaceAllString(formula, ""))
 	return formula != "" && strings.Trim(rest, "+(), =") == ""
 }
 
-// addsRows says whether a cell is the sum of other rows of its column.
+// addsRows reports whether a cell is the sum of other rows of its column.
 func (c *cell) addsRows() bool {
 	cells, own := 0, true
 	rewrite(c.formula, func(s *span) {

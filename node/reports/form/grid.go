@@ -18,7 +18,7 @@ type Block struct {
 	Rows    [][]Shown
 }
 
-// Shown is a visible cell.
+// Shown is the view model of a visible cell.
 type Shown struct {
 	Ref
 	Text                     string
@@ -104,7 +104,7 @@ func (b *Book) stored(r Ref) any {
 	}
 }
 
-// Text is a cell as a Vietnamese reads it.
+// Text returns a cell's display text, with Vietnamese number formatting.
 func (b *Book) Text(r Ref) string {
 	c, value := b.form.cell(r), b.stored(r)
 	n, number := value.(float64)

@@ -55,7 +55,7 @@ func (s *sheet) at(row, col int) *cell {
 	return s.cells[(row-1)*s.cols+col-1]
 }
 
-// starts says whether a cell begins at a place, rather than being merged over it.
+// starts reports whether a cell begins at a position, rather than being merged over it.
 func (s *sheet) starts(row, col int) bool {
 	c := s.at(row, col)
 	return c.top == row && c.left == col
@@ -241,7 +241,7 @@ func (r *reader) look(sheet, at string) look {
 	return l
 }
 
-// grey is how clerks block a cell. Colours and the lightest grey only decorate.
+// grey reports whether a colour is the grey with which clerks block a cell. The lightest grey only decorates.
 func grey(rgb string) bool {
 	n, err := strconv.ParseUint(rgb, 16, 32)
 	r, g, b := n>>16&255, n>>8&255, n&255

@@ -32,7 +32,7 @@ func blank(text string) bool { return strings.Trim(text, ".…_ \n") == "" }
 
 func (c *cell) crossed() bool { return strings.EqualFold(c.text, "x") || c.text == "×" }
 
-// worded says whether a cell has words that could name a row.
+// worded reports whether a cell has words that could name a row.
 func (c *cell) worded() bool {
 	_, number := ParseNumber(c.text)
 	return c.formula == "" && !c.number && !number && !blank(c.text) && !c.crossed()
@@ -106,7 +106,7 @@ func (b *block) numbersColumns(row int) bool {
 	return marks >= 2 && 2*marks > len(b.row(row))
 }
 
-// continuesHeadings says whether headings reach down into a row, or are divided in it.
+// continuesHeadings reports whether headings reach down into a row, or are divided in it.
 func (b *block) continuesHeadings(row int) bool {
 	for col := b.left; col <= b.right; col++ {
 		c, above := b.at(row, col), b.at(row-1, col)

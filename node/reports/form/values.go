@@ -71,7 +71,7 @@ func columnName(col int) string { s, _ := excelize.ColumnNumberToName(col); retu
 
 func address(row, col int) string { return columnName(col) + strconv.Itoa(row) }
 
-// Values are what stands in inputs, as a Vietnamese types it: "1234,5".
+// Values holds the contents of inputs, with numbers in Vietnamese notation: "1234,5".
 type Values map[Ref]string
 
 var (
@@ -79,7 +79,7 @@ var (
 	unescape = strings.NewReplacer("%25", "%", "%3B", ";", "%7C", "|")
 )
 
-// Encode writes values as runs down the columns, "E15=3;1;4|F24=120,5", for thin lines.
+// Encode writes values compactly, for slow links, as runs down the columns: "E15=3;1;4|F24=120,5".
 func (v Values) Encode() string {
 	var out strings.Builder
 	var next Ref
@@ -146,13 +146,13 @@ func FormatNumber(n float64) string {
 	return strings.Replace(s, ".", ",", 1)
 }
 
-// unknown says whether words stand for a number that isn't known yet: "Đang thống kê", "khoảng 20".
+// unknown reports whether words stand for a number that isn't known yet: "Đang thống kê", "khoảng 20".
 func unknown(s string) bool {
 	_, number := ParseNumber(s)
 	return s != "" && !number && pending.MatchString(Plain(s))
 }
 
-// pending is unknown for the value of an input. What the province wrote into the cell isn't awaited.
+// pending reports whether an input's value stands for a number still to come. The template's own text never does.
 func (in *Input) pending(value string) bool { return value != in.Preset && unknown(value) }
 
 func oneLine(s string) string {

@@ -136,7 +136,7 @@ func (c *counter) countAll(tallies []*tally) error {
 	return nil
 }
 
-// isHamlet says whether a row's name is one that records can have.
+// isHamlet reports whether a row names a hamlet that records can have.
 func (c *counter) isHamlet(t *tally) bool {
 	f, ok := t.register.collection.Field(t.register.collection.Working().Hamlet)
 	if !ok || c.pack.CodeLists[f.List] == nil {

@@ -132,7 +132,7 @@ func (r *register) read(in *form.Input, t *form.Table, implied bool) *Source {
 	return s.complete()
 }
 
-// complete supplies what goes without saying, and gives up on what is ambiguous.
+// complete fills in a source's defaults, and returns nil if it is ambiguous.
 func (s *Source) complete() *Source {
 	switch {
 	case s.register.collection.KPI == nil:

@@ -23,7 +23,7 @@ var generalTitle = regexp.MustCompile(`^$|\b(hanh chinh|kinh te xa hoi|dieu hanh
 	`chuyen doi so|tu phap|ho tich|giai quyet ho so|` +
 	`(bao cao|nhanh|cong tac|so lieu) (hang )?(ngay|tuan|thang|quy|nam))\b`)
 
-// listsTopics says whether a heading has the register as one of its topics: "Tiếp công dân, xử lý đơn thư".
+// listsTopics reports whether a heading has the register as one of its topics: "Tiếp công dân, xử lý đơn thư".
 func listsTopics(heading string, r *register) bool {
 	return slices.ContainsFunc(strings.Split(strings.ReplaceAll(strings.ToLower(heading), " và ", ","), ","),
 		func(topic string) bool {

@@ -143,7 +143,7 @@ var explanation = regexp.MustCompile(`(?i)\((gồm|bao gồm|kể cả|ghi|nếu
 
 const longestPhrase = 10 // words
 
-// split cuts a heading into known phrases, and says whether nothing was left over.
+// split cuts a heading into known phrases, and reports whether nothing was left over.
 func (r *register) split(heading string) (found []phrase, whole bool) {
 	words, whole := strings.Fields(form.Plain(explanation.ReplaceAllString(heading, ""))), true
 	for len(words) > 0 {
