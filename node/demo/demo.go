@@ -29,12 +29,12 @@ import (
 
 // Node is one of the demo's nodes.
 type Node struct {
-	Name    string        // as its directory is called
-	Title   string        // as people read it; in its certificate
-	Role    identity.Role //
+	Name    string // name of its directory
+	Title   string // display name, also used in its certificate
+	Role    identity.Role
 	Officer daemon.Officer
-	calls   []string // whom it calls
-	knows   []string // who else may call it
+	calls   []string // nodes that it dials
+	knows   []string // other nodes that may dial it
 }
 
 // Nodes are the demo's nodes, in the order in which they start.
@@ -47,7 +47,7 @@ var Nodes = []Node{
 		Officer: daemon.Officer{ID: "ho-tich", Name: "Cán bộ hộ tịch"}},
 }
 
-// founder is the place among them of the machine on which the office is founded.
+// founder is the index in Nodes of the machine on which the office is founded.
 const founder = 1
 
 // The commune whose code and name the demo borrows from the national list.
@@ -55,12 +55,11 @@ var commune = daemon.Commune{Code: "01290", Name: "Xã Bảo Lâm (dữ liệu m
 
 // Files of a demo's directory.
 const (
-	fileBegun = "demo-begun.json" // written first: what lies here is a demo's
-	fileDone  = "demo.json"       // written last: the demo is whole
+	fileBegun = "demo-begun.json" // written first: marks the directory as a demo's
+	fileDone  = "demo.json"       // written last: the demo is complete
 )
 
-// Ready says whether the directory holds a whole demo. One that was left half
-// made is made again.
+// Ready reports whether dir holds a complete demo. An incomplete one has to be created again.
 func Ready(dir string) (bool, error) {
 	_, err := os.Stat(filepath.Join(dir, fileDone))
 	if errors.Is(err, os.ErrNotExist) {
@@ -69,8 +68,7 @@ func Ready(dir string) (bool, error) {
 	return err == nil, err
 }
 
-// Fits refuses a place for a demo that is somebody's: within a node's directory or a
-// set of backups.
+// Fits returns an error if dir is inside a node's data directory or a set of backups.
 func Fits(dir string) error {
 	at, err := filepath.Abs(dir)
 	if err != nil {
@@ -88,8 +86,8 @@ func Fits(dir string) error {
 	}
 }
 
-// Provision makes the nodes' directories: it founds the office, whose key certifies the
-// laptop, and here the province too. Make has a province with a key of its own.
+// Provision creates the nodes' data directories and founds the office, whose key certifies both the laptop and the
+// province. [Make] instead gives the province its own key.
 func Provision(dir string, rand io.Reader) error { return provision(dir, commune, Nodes, rand) }
 
 // provision makes some of the nodes, among them the founder.
@@ -135,8 +133,7 @@ func provision(dir string, home daemon.Commune, nodes []Node, rand io.Reader) er
 	return nil
 }
 
-// enrol makes a node whose data key lies beside the disk: a demonstration starts
-// without a question, and says what that is worth.
+// enrol creates a node whose data key is stored beside its data, so that a demo starts without a prompt.
 func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []byte, others [][]byte) error {
 	ring, err := keyring.Create(dir, keyring.BesideSecret(), "", rand)
 	if err != nil {
@@ -145,9 +142,8 @@ func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []by
 	return daemon.Enrol(dir, c, k, ring.Keys(), own, others...)
 }
 
-// Certify sees to it that the nodes of a demo are certified by their office's key. Programs
-// before had an authority whose key nobody kept: their nodes get new certificates, and keep
-// their names, keys and records.
+// Certify ensures that a demo's nodes are certified by their office's key. Earlier versions used an authority whose key
+// was discarded. Their nodes get new certificates, and keep their names, keys and records.
 func Certify(dir string, rand io.Reader) error {
 	c, err := daemon.ReadConfig(filepath.Join(dir, Nodes[0].Name))
 	if err != nil || c.Province != nil { // it certifies by itself
@@ -164,7 +160,7 @@ func Certify(dir string, rand io.Reader) error {
 // Scope is the scope of the demo's commune.
 func Scope() crdt.Scope { return crdt.Scope("c/" + commune.Code) }
 
-// Finish marks a demo as whole.
+// Finish marks the demo in dir as complete.
 func Finish(dir string) error { return finish(dir, 1) }
 
 func finish(dir string, communes int) error {
@@ -175,13 +171,13 @@ func finish(dir string, communes int) error {
 	return durable.WriteFile(filepath.Join(dir, fileDone), append(b, '\n'))
 }
 
-// done is what fileDone says.
+// done is the content of fileDone.
 type done struct {
 	Format   int `json:"format"`
 	Communes int `json:"communes,omitempty"`
 }
 
-// Has refuses a whole demo whose province has another number of communes than is wanted; 0: any.
+// Has returns an error if the complete demo in dir has a different number of communes. Zero accepts any number.
 func Has(dir string, communes int) error {
 	b, err := os.ReadFile(filepath.Join(dir, fileDone))
 	d := done{}
@@ -198,8 +194,7 @@ func Has(dir string, communes int) error {
 	return nil
 }
 
-// vacant makes room: what an earlier demo left half made goes, and anything else
-// of these names is somebody's.
+// vacant removes the node directories of an incomplete demo. It fails if directories with these names aren't a demo's.
 func vacant(dir string) error {
 	_, begun := os.Stat(filepath.Join(dir, fileBegun))
 	for _, n := range Nodes {
@@ -216,11 +211,11 @@ func vacant(dir string) error {
 	return durable.WriteFile(filepath.Join(dir, fileBegun), []byte("{\"format\": 0}\n"))
 }
 
-// portsWanted are a page and a line for each node, where offices join the province, and its public side.
+// portsWanted counts an HTTP port and a sync port for each node, and the province's ports for joining and the public.
 var portsWanted = 2*len(Nodes) + 2
 
-// Address gives every node its ports. The pages take those from the one of
-// listen on, the lines between the nodes the next ones; port 0 takes free ones.
+// Address assigns ports to every node. HTTP ports start at the port of listen, and sync ports follow. With port 0, free
+// ports are chosen.
 func Address(dir, listen string) error {
 	host, first, err := split(listen)
 	if err != nil {
@@ -265,7 +260,7 @@ func Address(dir, listen string) error {
 	return nil
 }
 
-// Free says whether the ports that Address would give are free.
+// Free returns an error if a port that Address would assign is in use.
 func Free(listen string) error {
 	host, first, err := split(listen)
 	if err != nil || first == 0 {
@@ -308,7 +303,7 @@ func choose(host string, first, n int) (ports []string, err error) {
 		if err != nil {
 			return nil, fmt.Errorf("find a free port: %w", err)
 		}
-		defer l.Close() // after the last: so that all differ
+		defer l.Close() // kept open until return, so that all ports differ
 		_, port, err := net.SplitHostPort(l.Addr().String())
 		if err != nil {
 			return nil, err

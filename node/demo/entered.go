@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 )
 
-// enter adds what the administrator knows: made-up regions, feeders and lines, a storm and a theft.
+// enter adds the administrator's notes: made-up regions, power feeders and network lines, a storm and a theft.
 func (s *story) enter(all []*neighbour) error {
 	watch, today := s.past.Watch(), midnight(s.now)
 	storm := api.Notice{Kind: "storm", Text: "Mưa lũ làm sạt đường, đổ cột", FromMS: today.AddDate(0, 0, -2).UnixMilli(), UntilMS: today.Add(64 * time.Hour).UnixMilli()}

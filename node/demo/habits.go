@@ -7,21 +7,21 @@ import (
 	"time"
 )
 
-// habit is how an office's machines live, and what is wrong with them.
+// habit is a simulated office's pattern of connectivity, and the faults of its machines.
 type habit struct {
-	of      int     // how many offices of inAll live so
-	least   int     // ... and in a small province, if more than one
-	days    uint8   // on which it has a line, Monday the lowest bit
-	often   float64 // ... on how many of these it is used
+	of      int     // how many of inAll offices have this habit
+	least   int     // the minimum in a small province, if more than one
+	days    uint8   // weekdays with a connection; Monday is the lowest bit
+	often   float64 // share of those days on which it connects
 	always  bool    // its box runs by night too
-	silent  [2]int  // for how many days it has been: the least and the most; zeros: it isn't
-	bye     bool    // ... and had said that it stops
-	valley  bool    // neighbours whose power went away in the same minute
-	newFor  int     // days ago it joined; 0: within the last months
-	fills   int     // percent of the disk in ten days
-	backup  int     // the age of the newest in days; 0: it makes one a week
-	cuts    bool    // its power goes away every evening of the last week
-	version string  // of its program; "": the newest
+	silent  [2]int  // least and most days that it has been silent; zeros if it isn't
+	bye     bool    // it announced its shutdown before falling silent
+	valley  bool    // one of several neighbours that lost power in the same minute
+	newFor  int     // days since it joined; 0 means within the last months
+	fills   int     // percent of the disk that it fills in ten days
+	backup  int     // age of the newest backup in days; 0 means weekly backups
+	cuts    bool    // it lost power every evening of the last week
+	version string  // program version; empty means the newest
 	update  string  // the version that it got on its last day
 	reset   bool    // its clock went back to 1970 a few days ago
 	stolen  bool    // its box was reported lost yesterday, and still calls
@@ -44,10 +44,10 @@ const (
 	versionBad = "v1.5.0"
 )
 
-// usual is the habit of whoever has none in the table: a machine that is switched off at night.
+// usual is the habit of the offices that habits doesn't cover: a machine that is switched off at night.
 var usual = habit{days: workDays, often: 0.95}
 
-// habits are all others, the rarest first: a small province has them too.
+// habits lists the unusual habits, the rarest first, so that a small province has them too.
 var habits = []habit{
 	{of: 1, days: workDays, often: 1, reset: true},
 	{of: 1, days: everyDay, often: 1, always: true, stolen: true},
@@ -66,7 +66,7 @@ var habits = []habit{
 	{of: 34, days: everyDay, often: 1, always: true},
 }
 
-// deal gives so many offices their habits. Those of a valley lie beside each other.
+// deal assigns habits to n offices. Those of a valley are adjacent.
 func deal(n int, draw *rand.Rand) []habit {
 	var valley, others []habit
 	for _, h := range habits {
@@ -85,10 +85,10 @@ func deal(n int, draw *rand.Rand) []habit {
 	return slices.Insert(others, draw.IntN(len(others)+1), valley...)
 }
 
-// on says whether an office has a line on a day.
+// on reports whether the office has a connection on a day.
 func (h habit) on(day time.Time) bool { return h.days>>((int(day.Weekday())+6)%7)&1 == 1 }
 
-// until is when it was in touch last, at the latest; now: it still is.
+// until returns the latest time of the office's last contact, or now if it is still in touch.
 func (h habit) until(now time.Time, draw *rand.Rand) time.Time {
 	if h.valley {
 		return now.Add(-5*time.Hour - time.Duration(draw.IntN(7))*time.Minute)
@@ -103,7 +103,7 @@ func (h habit) until(now time.Time, draw *rand.Rand) time.Time {
 	return day.Add(9*time.Hour + time.Duration(draw.IntN(5*60))*time.Minute)
 }
 
-// runs is how the program is called that it runs.
+// runs returns the program version that the office runs.
 func (h habit) runs() string { return cmp.Or(h.version, versionNow) }
 
 func midnight(t time.Time) time.Time {

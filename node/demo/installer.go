@@ -20,7 +20,7 @@ type installer struct {
 	desk    *reception.Desk
 	keys    []ed25519.PublicKey
 	room    string
-	again   bool // the program has given way
+	again   bool // the program has asked to be restarted
 	waits   bool // for time to pass
 }
 
@@ -45,7 +45,7 @@ func writeProgram(room, version string) (content []byte, err error) {
 	return content, os.WriteFile(programFile(room, version), content, 0o600)
 }
 
-// follow lets the machine do all that it can now. Parts come from the province's shelf; nil: there is no line.
+// follow runs the update as far as it can go now. It downloads from the province's shelf, which is nil when offline.
 func (i *installer) follow(ctx context.Context, province *update.Shelf) (err error) {
 	for more := true; more && err == nil; {
 		switch i.waits, err = i.machine.Step(ctx); {

@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// lead gives the demo's province and office what their leaders would have sent by now: requests for reports, a rule,
+// lead creates what the leaders of the demo's province and office would have sent by now: requests for reports, a rule,
 // a question, and a directive on each side.
 func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts daemon.Options) (err error) {
 	hub, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)

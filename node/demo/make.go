@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/sample"
 )
 
-// Order says what demo to make.
+// Order holds the options for creating a demo.
 type Order struct {
 	Seed     uint64
 	Now      time.Time
@@ -28,8 +28,8 @@ type Order struct {
 	Phases []byte
 }
 
-// Make makes a whole demo in a directory: the nodes, and on the office's box the half year
-// before now, as its officers would have saved it. Other communes of the province only have a past.
+// Make creates a complete demo in dir: the nodes, and half a year of records up to now on the office's box. The
+// province's other communes get only a simulated history, and no runnable nodes.
 func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Logger) error {
 	home, err := homeOf(o.Communes)
 	if err != nil {
@@ -60,8 +60,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	return finish(dir, o.Communes)
 }
 
-// savesTogether is how many generated records make one save: an officer at the
-// end of a morning.
+// savesTogether is the number of generated records per save, about a morning's work for one officer.
 const savesTogether = 20
 
 func fill(ctx context.Context, dir string, scope crdt.Scope, seed uint64, now time.Time, rand io.Reader, log *slog.Logger) (err error) {

@@ -22,8 +22,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// neighbour is another commune of the demo's province. It never runs: the province gets what it
-// would have said and sent until now, by the code of real ones.
+// neighbour is another commune of the demo's province. It has no running node: the province receives the heartbeats and
+// records that it would have sent until now, produced by the real code.
 type neighbour struct {
 	habit
 	office   daemon.Office
@@ -35,11 +35,11 @@ type neighbour struct {
 	sent     map[crdt.LogID]uint64 // how far the province has the first machine's logs
 }
 
-// daysKnown is for how long the first of them have been in the province.
+// daysKnown is how many days ago the first neighbours joined the province.
 const daysKnown = fleet.KeepDays - 1
 
-// homeOf is the commune of the demo's own office, in a province that has so many: the usual one
-// if its own has, else the first of the smallest that does.
+// homeOf picks the demo's own commune for a province of the given size: the default commune if its province is large
+// enough, or else the first commune of the smallest province that is.
 func homeOf(communes int) (daemon.Commune, error) {
 	var best []places.Commune
 	most := 0
@@ -63,7 +63,7 @@ func homeOf(communes int) (daemon.Commune, error) {
 	return daemon.Commune{Code: best[0].Code, Name: best[0].Name + " (dữ liệu mẫu)"}, nil
 }
 
-// provinces are the communes of each.
+// provinces returns all communes, grouped by province.
 func provinces() (all [][]places.Commune) {
 	for c := range places.All() {
 		if len(all) == 0 || all[len(all)-1][0].Province != c.Province {
@@ -74,7 +74,7 @@ func provinces() (all [][]places.Commune) {
 	return all
 }
 
-// settle gives the province in a demo's directory so many offices beside the demo's own.
+// settle adds the simulated neighbouring offices to the province of the demo in dir.
 func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts daemon.Options) (err error) {
 	pack, err := packs.Commune()
 	if err != nil {
@@ -105,7 +105,7 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	return s.populate(ctx, all, home, o.Seed, pack, opts.Rand)
 }
 
-// neighbourStream is the source of chance for them, apart from those of package sample.
+// neighbourStream is the neighbours' random stream, distinct from those of package sample.
 const neighbourStream = 120
 
 // othersOf are the other communes of a province; the first of them become neighbours.
@@ -115,7 +115,7 @@ func othersOf(home daemon.Commune) []places.Commune {
 	return slices.DeleteFunc(communes, func(c places.Commune) bool { return c.Code == home.Code })
 }
 
-// found makes the offices' keys and machines.
+// found creates the neighbouring offices with their keys and machines.
 func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
 	communes := othersOf(home)
 	now := o.Now.In(pack.Zone())
@@ -136,7 +136,7 @@ func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack
 	return all, nil
 }
 
-// equip gives an office its box, and every other one a laptop.
+// equip gives an office its box and, in half of the cases, a laptop.
 func (n *neighbour) equip(draw *rand.Rand, random io.Reader) error {
 	for _, of := range Nodes[founder:][:1+draw.IntN(2)] {
 		keys, err := identity.NewKeys(random)

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/numbering"
 )
 
-// holdSeries lets the box go on with the consecutive numbers after those of the sample documents.
+// holdSeries makes the box continue the consecutive numbering after the sample documents.
 func holdSeries(
 	ctx context.Context, box *daemon.Daemon, dir string, scope crdt.Scope, now time.Time, rand io.Reader,
 ) error {

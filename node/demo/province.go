@@ -12,11 +12,11 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// Passphrase opens the key of a demo's province: there, whoever reads this may certify.
+// Passphrase unlocks the key of a demo's province. It is public, so anyone can issue certificates in a demo.
 const Passphrase = "tỉnh dùng thử"
 
-// joinProvince founds the demo's province, and lets the office join it as any other does that
-// has no line: by a letter's code and a stick.
+// joinProvince founds the demo's province, and joins the office to it as an offline office would: with the code from a
+// letter and a USB drive.
 func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts daemon.Options) (err error) {
 	at, office := filepath.Join(dir, Nodes[0].Name), filepath.Join(dir, Nodes[founder].Name)
 	in, _ := places.Find(home.Code)

@@ -55,7 +55,7 @@ func (r sampleReport) invent(draw *rand.Rand) form.Values {
 	return v
 }
 
-// answerOf is what a neighbour has sent: most of those that were in touch after the period have.
+// answerOf returns a neighbour's answer to the report. Most neighbours that were in touch after the period have one.
 func (r sampleReport) answerOf(n *neighbour, draw *rand.Rand) []sample.Record {
 	if n.lastContact().Before(r.period.Until) || draw.IntN(8) == 0 {
 		return nil

@@ -21,34 +21,34 @@ import (
 	"github.com/vungxa/vungxa/node/waves"
 )
 
-// The releases of the story: offices begin with the first, and the last doesn't start in 1 GiB.
+// The simulated releases. Offices begin with the first, and the last fails to start with 1 GiB of memory.
 const releaseOld, releaseGood, releaseBad = "1.3.0", "1.4.0", "1.5.0"
 
-// system is one that no real machine is, so that none can install the story's releases.
+// system is a platform that no real machine has, so that none can install the simulated releases.
 const system = "sample/none"
 
-// The days of the story on which the administrator begins something; the bad release waits for the good one.
+// The days of the simulation on which the administrator starts a rollout. The bad release waits for the good one.
 const (
 	dayGood  = 22
 	dayBad   = 54
 	dayPhase = 72
 )
 
-// road plays a province's last months day by day, for the roadmap. The province is the real
-// program and decides everything itself; its administrator only gives the orders of [road.steer].
+// road simulates a province's last months day by day, for the roadmap. The province runs the real code and makes all
+// decisions itself; its administrator only issues the requests in [road.steer].
 type road struct {
 	*story
 	offices []*traveller
 	room    string
 }
 
-// travel gives the province its neighbours' past day by day, with releases and a phase in waves.
+// travel simulates the neighbours' history day by day, with releases and a phase rolled out in waves.
 func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *schema.Pack, random io.Reader) (err error) {
 	r, first := &road{story: s}, midnight(s.now).AddDate(0, 0, 1-daysKnown)
 	if r.room, err = os.MkdirTemp("", "vungxa-demo-"); err != nil {
 		return fmt.Errorf("make room for the neighbours' saves: %w", err)
 	}
-	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64)) // that of one office, and here are all
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64)) // the limit suits one office, but all run here
 	defer func() {
 		for _, t := range r.offices {
 			err = errors.Join(err, t.close())
@@ -114,7 +114,7 @@ func (r *road) publish(random io.Reader) error {
 	return nil
 }
 
-// Offices with a line call while they are at work. What has to wait is done in the night.
+// Connected offices sync during working hours. Deferred updates run at night.
 const night, calls = time.Hour, 16 * time.Hour
 
 func (r *road) play(ctx context.Context, n int, day time.Time) error {
@@ -167,7 +167,7 @@ func (r *road) play(ctx context.Context, n int, day time.Time) error {
 	return r.steer(ctx, n)
 }
 
-// steer is the administrator.
+// steer issues the administrator's requests for one day.
 func (r *road) steer(ctx context.Context, day int) (err error) {
 	var orders []roadmap.RoadmapOrder
 	if day == dayGood {
@@ -184,7 +184,7 @@ func (r *road) steer(ctx context.Context, day int) (err error) {
 	return err
 }
 
-// look reads the page, and returns the orders that it calls for.
+// look reads the roadmap, and returns the requests that an administrator would make in response.
 func (r *road) look(ctx context.Context, day int) (orders []roadmap.RoadmapOrder, err error) {
 	page, err := r.past.Roadmap().Read(ctx)
 	sent := map[string]roadmap.RolloutShown{}
@@ -202,7 +202,7 @@ func (r *road) look(ctx context.Context, day int) (orders []roadmap.RoadmapOrder
 	return orders, err
 }
 
-// codes are those of so many offices in eight. The demo's own is in no wave: it has no past.
+// codes returns the codes of inEight out of every eight offices. The demo's own has no history, so it is in no wave.
 func (r *road) codes(inEight int) (some []string) {
 	for i, t := range r.offices {
 		if i%8 < inEight {

@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// machine is one of a neighbour's.
+// machine is a simulated machine of a neighbour.
 type machine struct {
 	keys        identity.Keys
 	certificate []byte
@@ -28,13 +28,13 @@ type machine struct {
 	protected   fleet.Keys
 	saved       []time.Time
 
-	number, starts, cuts uint64 // of its beats, starts and power cuts so far
+	number, starts, cuts uint64 // heartbeats, starts and power cuts so far
 	began, stopped       time.Time
 	reached              int    // how many of its saves had reached the province
-	waiting              uint64 // saves that it told of before it fell silent
+	waiting              uint64 // unsent saves that it reported before it fell silent
 }
 
-// story tells the province what its offices did.
+// story feeds the simulated history of its offices to the province.
 type story struct {
 	past  *daemon.Past
 	clock *time.Time // the province's
@@ -75,8 +75,7 @@ func (s *story) playDays(n *neighbour) error {
 	})
 }
 
-// day is one on which a machine has a line: it says how it is when it comes, and when it is
-// switched off.
+// day simulates a day on which a machine is connected. It sends a heartbeat when it connects and when it shuts down.
 func (s *story) day(n *neighbour, h habit, m *machine, day time.Time) error {
 	from, until := day.Add(7*time.Hour+time.Duration(s.draw.IntN(60))*time.Minute), day.Add(16*time.Hour+time.Duration(30+s.draw.IntN(60))*time.Minute)
 	if h.always {
@@ -127,7 +126,7 @@ func (m *machine) start(at time.Time, cut bool) {
 	m.began = at.Add(-2 * time.Minute)
 }
 
-// say has a machine say how it is.
+// say sends a machine's heartbeat to the province.
 func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	*s.clock = at
 	saved := 0
@@ -160,7 +159,7 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	return s.hand(m, 0, b)
 }
 
-// hand gives the province a machine's next beats, the last of which is some minutes old.
+// hand signs a machine's next heartbeats and delivers them to the province. The last one is agoMin minutes old.
 func (s *story) hand(m *machine, agoMin uint64, beats ...fleet.Beat) error {
 	device, from := m.keys.Device(), m.number+1
 	m.number += uint64(len(beats))
@@ -180,7 +179,7 @@ const diskMiB = 120 << 10
 
 func minutesOf(t time.Time) uint64 { return uint64(t.Unix() / 60) }
 
-// ownPast has the province and the demo's own office in touch since they began.
+// ownPast records regular contact between the province and the demo's own office over the simulated period.
 func (s *story) ownPast(box string) error {
 	device, err := daemon.ReadDevice(box)
 	if err != nil {

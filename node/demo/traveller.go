@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// traveller is an office in the roadmap's story. Its store, saves, beats and answers to phases are real.
+// traveller is an office in the roadmap simulation. Its store, saves, heartbeats and answers to phases are real.
 type traveller struct {
 	*neighbour
 	engine  *engine.Engine
@@ -28,11 +28,11 @@ type traveller struct {
 
 	installer *installer
 	saves     uint64
-	beats     []fleet.Beat // that wait for a line
+	beats     []fleet.Beat // heartbeats that wait for a connection
 	sent, got map[crdt.LogID]uint64
 }
 
-// set opens an office. They differ in how busy they are, and only some keep petitions.
+// set opens a simulated office. Offices differ in how busy they are, and only some keep petitions.
 func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pack, random io.Reader) (t *traveller, err error) {
 	n.machines = n.machines[:1]
 	t = &traveller{neighbour: n, sent: map[crdt.LogID]uint64{}, got: map[crdt.LogID]uint64{}}
@@ -73,7 +73,7 @@ func (t *traveller) work(ctx context.Context) (err error) {
 	return err
 }
 
-// speak is a day with a line, at whose end the province gets the beats that have waited.
+// speak simulates a connected day, at whose end the province receives the queued heartbeats.
 func (t *traveller) speak(s *story, day time.Time) error {
 	m := t.machines[0]
 	for hour := 7 * time.Hour; hour <= calls; hour += time.Hour {
@@ -101,7 +101,7 @@ func (t *traveller) listen(ctx context.Context, province *daemon.Past) error {
 	return errors.Join(t.installer.follow(ctx, province.Roadmap().Releases.Shelf), t.road.Confirm(ctx))
 }
 
-// unsent returns what a device has written in a scope beyond some places, and moves these.
+// unsent returns the segments that a device has written in a scope after the positions in upTo, and advances upTo.
 func unsent(e *engine.Engine, scope crdt.Scope, upTo map[crdt.LogID]uint64, by crdt.Device) (all []*wire.Segment, err error) {
 	heads, err := e.Heads(scope)
 	for log, head := range heads {
