@@ -6,10 +6,10 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Certified copies are taken down some forty times a day; the sample has the last days alone.
+// copyDays limits certified copies to the last working days, since there are about forty a day.
 const copyDays = 10
 
-// paper is what people have copied, and how many pages it has.
+// paper is a kind of document that people have copied, with its number of pages.
 type paper struct {
 	name   string
 	weight float64
@@ -28,7 +28,7 @@ var paperWeights = func() (w []float64) {
 	return w
 }()
 
-// copies draws one line of the register, at the fees that the pack gives.
+// copies generates one entry of the register of certified copies, at the pack's fees.
 func (m *maker) copies(fees map[string]any) Record {
 	received := m.receipt()
 	for m.hours.reached-received > copyDays*dayMinutes {
@@ -43,13 +43,13 @@ func (m *maker) copies(fees map[string]any) Record {
 		"NgayChungThuc": at.UnixMilli(), "NguoiYeuCau": m.person(), "GiayTo": p.name, "SoTrang": int64(p.pages), "SoBan": int64(n),
 		"Phi": int64(n) * (first*int64(min(p.pages, 2)) + more*int64(max(p.pages-2, 0))), "NguoiThu": onDuty(at),
 	}
-	if m.hours.now.Sub(at) > time.Hour { // who signs comes by once an hour
+	if m.hours.now.Sub(at) > time.Hour { // the signer comes by once an hour
 		v["NguoiKy"] = "Hoàng Văn Mẫu, Phó Chủ tịch"
 	}
 	return m.record("copies", v, at)
 }
 
-// feesOf are those of the pack; nil where it has none.
+// feesOf returns the pack's default fees for copies, or nil if it has none.
 func feesOf(pack *schema.Pack) map[string]any {
 	if c, ok := pack.Collection("copy_fees"); ok && len(c.Defaults) > 0 {
 		return c.Defaults[0]

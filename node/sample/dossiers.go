@@ -8,9 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// procedure is how one procedure goes in the sample. term is in working days; 0
-// is the same day, or the next one after 15:00 (Luật Hộ tịch 2014 art. 5.3 for
-// civil status). The other terms are made up.
+// procedure describes an administrative procedure in the sample. term is in working days; 0 means the same day, or the
+// next one after 15:00 (Luật Hộ tịch 2014 art. 5.3 for civil status). The other terms are made up.
 type procedure struct {
 	code   string
 	weight float64
@@ -45,7 +44,7 @@ var procedureWeights = func() (w []float64) {
 	return w
 }()
 
-// reasons of what goes back to the citizen, by status.
+// reasons lists, by status, why a dossier is refused, returned, withdrawn or stopped.
 var reasons = map[string][]string{
 	"3": {"Không thuộc thẩm quyền giải quyết của xã", "Hồ sơ nộp trùng"},
 	"5": {"Thiếu bản chính để đối chiếu", "Tờ khai chưa có chữ ký", "Ảnh chụp giấy tờ không đọc được"},
@@ -53,7 +52,7 @@ var reasons = map[string][]string{
 	"8": {"Chờ kết quả xác minh của nơi cư trú cũ"},
 }
 
-// dossier draws one dossier and follows it up to now.
+// dossier generates one dossier with its progress up to now.
 func (m *maker) dossier(names *schema.CodeList) Record {
 	p := procedures[m.weighted(procedureWeights)]
 	received := m.receipt()
@@ -100,9 +99,8 @@ func (m *maker) handIn(v map[string]any, p procedure, received time.Time) time.T
 	return at
 }
 
-// process follows a dossier from its receipt: its due date, its status, and when
-// it was finished and handed over, as far as that has been. It returns the
-// moments after the receipt.
+// process sets a received dossier's due date and status, and when it was finished and handed over, if that is before
+// now. It returns the times of the events after the receipt.
 func (m *maker) process(v map[string]any, p procedure, received tick) []time.Time {
 	const cutOff = dayMinutes - 2*60 // 15:00
 	term := p.term
@@ -131,8 +129,7 @@ func (m *maker) process(v map[string]any, p procedure, received tick) []time.Tim
 	return m.handOver(v, p, finished)
 }
 
-// finish draws when a dossier is done: mostly before it is due, some of it late,
-// a little of it not at all.
+// finish picks when a dossier is finished: mostly before it is due, sometimes late, and rarely never.
 func (m *maker) finish(received, due tick) (at tick, ends bool) {
 	switch never, late := m.fate(0.015); {
 	case never:
@@ -144,7 +141,7 @@ func (m *maker) finish(received, due tick) (at tick, ends bool) {
 	return received + 5 + tick(u*u*float64(max(due-received-6, 1))), true
 }
 
-// wait leaves a dossier with papers missing that nobody has brought.
+// wait leaves a dossier waiting for missing papers.
 func (m *maker) wait(v map[string]any, received, due tick) []time.Time {
 	asked := received + tick(m.Float64()*float64(min(due, m.hours.reached)-received))
 	at := m.hours.at(asked)
@@ -153,7 +150,7 @@ func (m *maker) wait(v map[string]any, received, due tick) []time.Time {
 	return []time.Time{at}
 }
 
-// open is the status of a dossier that is being worked on.
+// open sets the status of a dossier that is being worked on.
 func (m *maker) open(v map[string]any, received tick) {
 	fresh := m.hours.reached-received < 90
 	switch x := m.Float64(); {
@@ -166,9 +163,8 @@ func (m *maker) open(v map[string]any, received tick) {
 	}
 }
 
-// handOver finishes a dossier: copies are taken along at once, other results are
-// fetched some days later, a few never. Some records are left odd, as people
-// leave them: dated and not marked.
+// handOver finishes a dossier. Copies are collected at once, and other results some days later or never. A few records
+// get a date but not the matching status, as happens in real offices.
 func (m *maker) handOver(v map[string]any, p procedure, finished tick) []time.Time {
 	at := m.hours.at(finished)
 	v["TrangThaiHoSo"], v["NgayKetThucXuLy"] = "9", at.UnixMilli()

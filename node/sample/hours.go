@@ -38,10 +38,9 @@ func newHours(now time.Time) *hours {
 	return h
 }
 
-// working leaves out week-ends and the holidays that have a fixed day in the
-// solar calendar (Labour Code 45/2019/QH14 art. 112; from 2026 the 24th of
-// November, NQ 28/2026/QH16 art. 2). Lunar ones and days exchanged for others
-// are left out: this is a sample, and no term is computed from it.
+// working reports whether a day is neither a weekend nor a holiday with a fixed solar date (Labour Code 45/2019/QH14
+// art. 112; from 2026 also 24 November, NQ 28/2026/QH16 art. 2). It ignores lunar holidays and swapped days, because no
+// real deadline is computed from the sample.
 func working(day time.Time) bool {
 	switch day.Weekday() {
 	case time.Saturday, time.Sunday:
@@ -56,7 +55,7 @@ func working(day time.Time) bool {
 	return true
 }
 
-// at is the moment of a tick.
+// at converts a tick to a time.
 func (h *hours) at(t tick) time.Time {
 	minute := int(t) % dayMinutes
 	opens := 7*60 + 30
@@ -72,8 +71,7 @@ func (h *hours) closing(t tick, n int) (tick, time.Time) {
 	return tick(day*dayMinutes + dayMinutes - 1), h.days[day].Add(17 * time.Hour)
 }
 
-// receipt draws when something came in: on busy days and in the early hours of
-// each half of the day more often.
+// receipt picks a random time of receipt, favouring busy days and the early hours of each half day.
 func (m *maker) receipt() tick {
 	for {
 		day := m.weighted(m.hours.load)
@@ -85,12 +83,11 @@ func (m *maker) receipt() tick {
 	}
 }
 
-// later draws a tick after t, on average mean working minutes later. It may lie
-// after now: then it hasn't been.
+// later picks a random tick after t, on average mean working minutes later. It may be in the future.
 func (m *maker) later(t tick, mean float64) tick {
 	last := tick(len(m.hours.days)*dayMinutes - 1)
 	return min(t+1+tick(m.ExpFloat64()*mean), last)
 }
 
-// been says whether the tick is not after now.
+// been reports whether t is not after now.
 func (m *maker) been(t tick) bool { return t <= m.hours.reached }

@@ -41,16 +41,16 @@ var fieldsOfWork = map[string][]string{
 	Chief: {"Chứng thực", "Hộ tịch"}, "dia-chinh": {"Đất đai"}, "van-hoa": {"Bảo trợ xã hội"},
 }
 
-// office draws the registers beside the counter's.
+// office generates the registers other than those of the counter.
 type office struct {
 	*maker
 	scope   crdt.Scope
 	records []Record
 }
 
-// Office is Generate with everything else that an office keeps: officers, departments, hamlets,
-// and ten weeks of meetings, documents, letters and their tasks. Records that others link to
-// have keys, whose ids depend on the scope.
+// Office is like [Generate], and adds everything else that an office keeps: officers, departments, hamlets, and ten
+// weeks of meetings, documents, letters and their tasks. Records that others link to have keys, whose IDs depend on the
+// scope.
 func Office(seed uint64, now time.Time, pack *schema.Pack, scope crdt.Scope) []Record {
 	const stream = 4
 	o := &office{maker: &maker{Rand: rand.New(rand.NewPCG(seed, stream)), hours: newHours(now.In(pack.Zone()))}, scope: scope}
@@ -128,8 +128,7 @@ func kindOf(petition map[string]any) string {
 	return kinds[strings.Fields(petition["NoiDung"].(string))[0]]
 }
 
-// adopt puts a record of the counter into a hamlet, and a petition into a department. Some
-// open petitions get a task.
+// adopt assigns a generated record to a hamlet, and a petition to a department. Some open petitions get a task.
 func (o *office) adopt(r Record) {
 	v := r.Values
 	if r.Collection == "dossiers" {

@@ -42,7 +42,7 @@ func (m *maker) address() string {
 	return fmt.Sprintf("Số %d, thôn %s (dữ liệu mẫu)", 1+m.IntN(180), among(m, hamlets))
 }
 
-// telephone begins with 0000, as no number does.
+// telephone returns a fake telephone number. It begins with 0000, which no real number does.
 func (m *maker) telephone() string {
 	return fmt.Sprintf("0000 %03d %03d", m.IntN(1000), m.IntN(1000))
 }

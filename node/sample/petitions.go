@@ -2,8 +2,7 @@ package sample
 
 import "time"
 
-// Words of channels and categories. The pack knows no official ones, so these
-// are only words.
+// Channels and categories are free text, because the pack has no official codes for them.
 var (
 	channels       = []string{"Trực tiếp", "Điện thoại", "Trực tuyến"}
 	channelWeights = []float64{30, 40, 30}
@@ -42,7 +41,7 @@ const (
 	publishTerm = 2
 )
 
-// petition draws one petition and follows it up to now.
+// petition generates one petition with its progress up to now.
 func (m *maker) petition() Record {
 	c := categories[m.weighted(categoryWeights)]
 	place := m.address()
@@ -60,7 +59,7 @@ func (m *maker) petition() Record {
 	return m.record("petitions", v, moments...)
 }
 
-// handle refuses, forwards or works on a petition, as far as that has been.
+// handle refuses, forwards or works on a petition, up to now, and returns the times of these events.
 func (m *maker) handle(v map[string]any, received, due tick) []time.Time {
 	switch x := m.Float64(); {
 	case x < 0.04:
@@ -109,7 +108,7 @@ func (m *maker) resolve(v map[string]any, passed, due tick) []time.Time {
 	at := m.hours.at(done)
 	v["TrangThai"], v["NgayGiaiQuyet"], v["TraLoi"] = "resolved", at.UnixMilli(), "Đã kiểm tra và xử lý xong (nội dung mẫu)"
 	v["CongKhai"] = m.chance(0.6)
-	if m.chance(0.015) { // left odd: answered, not marked
+	if m.chance(0.015) { // a deliberate oddity: answered, but the status wasn't changed
 		v["TrangThai"] = "received"
 	}
 	published := min(m.later(done, 0.7*dayMinutes), done+publishTerm*dayMinutes)

@@ -90,7 +90,7 @@ func (o *office) meetings() {
 	}
 }
 
-// task follows a task up to now, and returns when it was last touched.
+// task generates a task with its progress up to now, and returns when it was last changed.
 func (o *office) task(text string, d department, given tick, days int) (v map[string]any, last tick) {
 	dueTick, due := o.hours.closing(given, days)
 	v = map[string]any{"NoiDung": text, "BoPhan": d.name, "NguoiGiao": Chairman, "NgayGiao": o.ms(given), "Han": due.UnixMilli(), "TrangThai": "new"}

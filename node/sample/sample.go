@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// How much is made.
+// The size of the sample.
 const (
 	Dossiers  = 2000
 	Petitions = 300
@@ -33,14 +33,14 @@ const (
 // Record is one generated record, as an officer would have left it.
 type Record struct {
 	Collection string
-	Key        string         // by which it has to be saved; empty: none
+	Key        string         // the natural key to save it under; may be empty
 	Values     map[string]any // Go values by field name
 	Officer    string
 	At         time.Time // when it was last touched; not after now
 }
 
-// Generate makes the office's records in the order of At. pack is the commune's;
-// the collections dossiers, petitions and copies are made of it, where it has them.
+// Generate yields the office's records in the order of At. It generates dossiers, petitions and copies, as far as the
+// commune's pack has these collections.
 func Generate(seed uint64, now time.Time, pack *schema.Pack) iter.Seq[Record] {
 	return func(yield func(Record) bool) {
 		for _, r := range generate(seed, now, pack) {
@@ -52,7 +52,7 @@ func Generate(seed uint64, now time.Time, pack *schema.Pack) iter.Seq[Record] {
 }
 
 func generate(seed uint64, now time.Time, pack *schema.Pack) []Record {
-	// One source for each collection: more of the one leaves the other as it was.
+	// Each collection has its own random stream, so that generating more of one doesn't change the others.
 	const dossierStream, petitionStream, copyStream = 1, 2, 3
 	hours := newHours(now.In(pack.Zone()))
 	var out []Record
@@ -78,7 +78,7 @@ func generate(seed uint64, now time.Time, pack *schema.Pack) []Record {
 	return out
 }
 
-// maker draws records.
+// maker generates random records.
 type maker struct {
 	*rand.Rand
 	hours    *hours
@@ -117,14 +117,13 @@ func (m *maker) weighted(weights []float64) int {
 	return len(weights) - 1
 }
 
-// record finishes a record. At is the latest of the moments, which are those of
-// its values that have been.
+// record builds a record whose At is the latest of the given moments, which are the times of its past events.
 func (m *maker) record(collection string, values map[string]any, moments ...time.Time) Record {
 	at := slices.MaxFunc(moments, time.Time.Compare)
 	return Record{Collection: collection, Values: values, Officer: onDuty(at), At: at}
 }
 
-// onDuty is who enters what comes in: the office has two who take turns by days.
+// onDuty returns the officer who enters records on a day. Two officers alternate daily.
 func onDuty(at time.Time) string {
 	if at.YearDay()%2 == 0 {
 		return "Cán bộ một cửa"
