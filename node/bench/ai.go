@@ -17,12 +17,12 @@ func AI(now func() time.Time, report Report) error {
 	memory := watch(os.Getpid())
 	for _, task := range aiTasks {
 		if err := task(now, report); err != nil {
-			_ = memory.stop() // the task's error is the one to tell
+			_ = memory.stop() // the task's error takes precedence
 			return err
 		}
 	}
 	report(Figure{Name: "ai_model_file", Value: float64(models.Size()) / 1e6, Unit: "MB", Budget: budget(models.MaxBytes / 1e6)})
-	if memory.stop() != nil { // only Linux tells; elsewhere, count what Go has taken from the system
+	if memory.stop() != nil { // only Linux reports it; elsewhere, count what Go has taken from the system
 		var stats runtime.MemStats
 		runtime.ReadMemStats(&stats)
 		memory.peak = float64(stats.Sys) / (1 << 20)

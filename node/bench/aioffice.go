@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/sample"
 )
 
-// generatedAt is when the generated offices are looked at, so that every run prints the same.
+// generatedAt is the fixed current time of the generated offices, so that every run gives the same results.
 var generatedAt = time.Date(2026, 11, 23, 12, 0, 0, 0, due.Vietnam)
 
 func aiPetition(now func() time.Time, report Report) error {
@@ -82,7 +82,7 @@ func timed(name string, now func() time.Time, report Report, f func() error) err
 	return nil
 }
 
-// aiLate reports the trial that each office makes of its own model, for five generated ones.
+// aiLate reports the validation results of the lateness model for five generated offices.
 func aiLate(now func() time.Time, report Report) error {
 	const offices = 5
 	pack, err := packs.Commune()

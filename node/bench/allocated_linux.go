@@ -5,7 +5,7 @@ import (
 	"syscall"
 )
 
-// allocated is what a file takes on the disk, in bytes; its holes take nothing.
+// allocated returns the bytes that a file occupies on disk, excluding holes.
 func allocated(info os.FileInfo) float64 {
 	if s, ok := info.Sys().(*syscall.Stat_t); ok {
 		return float64(s.Blocks) * 512

@@ -20,16 +20,16 @@ type Figure struct {
 	AtLeast bool     `json:"at_least,omitempty"` // more is better
 }
 
-// Report takes figures as they are measured.
+// Report receives each figure as it is measured.
 type Report func(Figure)
 
-// JSON reports one object a line.
+// JSON returns a Report that writes one JSON object per line.
 func JSON(w io.Writer) Report {
 	e := json.NewEncoder(w)
 	return func(f Figure) { _ = e.Encode(f) } // a closed pipe ends the program elsewhere
 }
 
-// Text reports lines for people.
+// Text returns a Report that writes human-readable lines.
 func Text(w io.Writer) Report {
 	return func(f Figure) {
 		budget := ""
@@ -42,7 +42,7 @@ func Text(w io.Writer) Report {
 
 func budget(v float64) *float64 { return &v }
 
-// percentile of durations, in the unit given.
+// percentile returns the p-th percentile of d, in the given unit.
 func percentile(d []time.Duration, p float64, unit time.Duration) float64 {
 	s := slices.Sorted(slices.Values(d))
 	i := int(math.Ceil(p/100*float64(len(s)))) - 1

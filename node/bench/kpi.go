@@ -24,7 +24,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// KPI times one change for all shipped figures, beside 10^3, 10^5 and 10^6 dossiers.
+// KPI times how long one change takes to update all shipped figures, with 10^3, 10^5 and 10^6 dossiers.
 func KPI(now func() time.Time, report Report) error {
 	pack, err := packs.Commune()
 	if err != nil {
@@ -41,7 +41,7 @@ func KPI(now func() time.Time, report Report) error {
 			table.Apply(nil, row(dossiers[i%len(dossiers)]))
 		}
 		report(Figure{Name: fmt.Sprintf("kpi_memory_of_%d", n), Value: heapMiB() - empty, Unit: "MiB"})
-		// Another officer is the worst case: every count leaves its sums and enters others.
+		// Reassigning is the worst case: every count moves from one sum to another.
 		for _, change := range []struct {
 			name, field string
 			value       any
@@ -187,7 +187,8 @@ func (b overviewBench) rowsBehindAll(o *engine.Bare, q figures.Query) error {
 	return nil
 }
 
-// province hands the view up to 8,000 dossiers of each commune without storing them: adding up reads none.
+// province times the overview of a province with up to 8,000 dossiers per commune. They aren't stored, because adding
+// up reads no records.
 func (b overviewBench) province(o *engine.Bare) error {
 	c, _ := b.pack.Collection("dossiers")
 	dossiers := twoYears(b.pack, b.now(), min(b.records, 8000))

@@ -11,9 +11,7 @@ import (
 	"time"
 )
 
-// anonymous is how much memory of its own a process holds, in MiB: what no file
-// stands behind, as the kernel counts it. Where the kernel says nothing of it, it is an
-// error.
+// anonymous returns a process's anonymous (not file-backed) memory in MiB. It fails if the kernel doesn't report it.
 func anonymous(pid int) (float64, error) {
 	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
 	if errors.Is(err, fs.ErrNotExist) {
@@ -30,7 +28,7 @@ func anonymous(pid int) (float64, error) {
 	return kib / 1024, nil
 }
 
-// watcher follows the anonymous memory of a process.
+// watcher tracks the peak anonymous memory of a process.
 type watcher struct {
 	peak float64 // MiB; read it after stop
 	err  error
@@ -69,8 +67,8 @@ func (w *watcher) stop() error {
 	return w.err
 }
 
-// settle waits until a process's memory has not gone down by more than 1 % for ten
-// seconds, at most two minutes, and gives what it holds then.
+// settle waits until a process's memory hasn't dropped by more than 1 % for ten seconds, or for at most two minutes,
+// and returns its memory then.
 func settle(ctx context.Context, pid int, now func() time.Time) (float64, error) {
 	const calm, patience = 10 * time.Second, 2 * time.Minute
 	again := time.NewTicker(200 * time.Millisecond)

@@ -32,9 +32,8 @@ func openOffice(dir string, now func() time.Time) (*engine.Bare, error) {
 	})
 }
 
-// Save times durable saves of one dossier each, beside the same disk's own
-// fsync of 4 KiB at the end of a file: turn by turn, so that both see the same
-// noise.
+// Save times durable saves of one dossier each, and for comparison a 4 KiB append with fsync on the same disk. The two
+// alternate, so that both see the same noise.
 func Save(ctx context.Context, dir string, n int, now func() time.Time, report Report) (err error) {
 	dir, err = os.MkdirTemp(dir, "vungxa-bench-")
 	if err != nil {

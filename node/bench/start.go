@@ -20,9 +20,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// Start times the program itself, a process of its own: from its start to the
-// moment at which it says that it is ready, and to the first page of a list over
-// HTTP, of a box with so many dossiers that was closed cleanly.
+// Start measures the startup of a cleanly closed box with the given number of dossiers, run as a separate process: the
+// time until it reports that it is ready, and until it serves the first page of a list over HTTP.
 func Start(ctx context.Context, dir string, records int, now func() time.Time, report Report) (err error) {
 	dir, err = os.MkdirTemp(dir, "vungxa-bench-")
 	if err != nil {
@@ -86,7 +85,7 @@ func startOnce(ctx context.Context, box string, records int, now func() time.Tim
 	return n.ready, n.answered, errors.Join(err, n.stop())
 }
 
-// browser is as much of one as a measurement needs.
+// browser is a minimal signed-in client of a node's HTTP API.
 type browser struct {
 	client http.Client
 	base   string

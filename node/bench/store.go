@@ -29,11 +29,9 @@ type store struct {
 	report  Report
 }
 
-// Store fills a whole node, a process of its own with figures, search and lines,
-// with so many dossiers of about 500 bytes over its HTTP interface, and measures
-// it from outside: how fast it takes them in and what that costs in memory, what
-// it holds when it rests, how it answers and saves then, what lies on the disk,
-// and how soon it answers after a clean end. The node encrypts what it stores.
+// Store benchmarks a complete, encrypted node in a separate process, with figures, search and sync enabled. It loads
+// dossiers of about 500 bytes over HTTP, and measures load speed, memory while loading and at rest, read and save
+// latency, disk usage, and startup time after a clean shutdown.
 func Store(ctx context.Context, dir string, records int, now func() time.Time, report Report) (err error) {
 	dir, err = os.MkdirTemp(dir, "vungxa-bench-")
 	if err != nil {
@@ -92,8 +90,7 @@ func (s *store) fill(ctx context.Context) (err error) {
 	return err
 }
 
-// answers times single records and pages of 100 over HTTP, at places of a list
-// that are drawn.
+// answers times reading single records and pages of 100 over HTTP, at random positions of a list.
 func (s *store) answers(ctx context.Context, n *nodeProcess) error {
 	const pages, gets = 50, 2000
 	chance := mathrand.New(mathrand.NewPCG(1, 0))
@@ -132,8 +129,7 @@ func (s *store) answers(ctx context.Context, n *nodeProcess) error {
 	return nil
 }
 
-// saves times durable saves of one dossier each over HTTP, beside the same disk's
-// own fsync of 4 KiB at the end of a file: turn by turn.
+// saves times durable saves of one dossier each over HTTP, alternating with a 4 KiB append and fsync on the same disk.
 func (s *store) saves(ctx context.Context, n *nodeProcess) (err error) {
 	f, err := os.Create(filepath.Join(s.dir, "fsync"))
 	if err != nil {
@@ -169,7 +165,7 @@ func fsync(f *os.File, now func() time.Time) (time.Duration, error) {
 	return now().Sub(began), nil
 }
 
-// open weighs the closed store, opens it some times, and lets the last one rest.
+// open measures the closed store's size, starts the node several times, and measures the last one at rest.
 func (s *store) open(ctx context.Context) (err error) {
 	size, err := diskSize(s.box)
 	if err != nil {
@@ -210,7 +206,7 @@ func (s *store) open(ctx context.Context) (err error) {
 	return err
 }
 
-// syncs counts the fsyncs of a save, where strace is there to count them.
+// syncs counts the fsyncs per save, if strace is installed.
 func (s *store) syncs(ctx context.Context) error {
 	const saves = 100
 	n, trace, err := startTraced(ctx, s.box, s.now)
@@ -242,8 +238,7 @@ func diskSize(dir string) (size float64, err error) {
 	return size, err
 }
 
-// load sends all records through the door of the command line, as an import does,
-// and gives the size of their values as JSON.
+// load imports all records through the command line's control API, and returns the size of their values as JSON.
 func (s *store) load(ctx context.Context) (size int, err error) {
 	control, err := daemon.ReadControl(s.box)
 	if err != nil || control == nil {

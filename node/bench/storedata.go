@@ -33,8 +33,7 @@ var (
 
 func of[T any](list []T, i int) T { return list[i%len(list)] }
 
-// fullDossier is the i-th dossier, of a person who doesn't exist: some 500 bytes of
-// values. One in fifty is still open.
+// fullDossier returns the i-th synthetic dossier, with about 500 bytes of values. One in fifty is still open.
 func fullDossier(i int) map[string]any {
 	received, code := receivedAt(i), of(codes, i/3)
 	v := map[string]any{
@@ -56,12 +55,12 @@ func fullDossier(i int) map[string]any {
 	return v
 }
 
-// newAddress is the edit that syncing is measured with, the n-th of a record.
+// newAddress returns the n-th edit of a record in the sync benchmarks.
 func newAddress(n int) map[string]any {
 	return map[string]any{"DiaChi": fmt.Sprintf("Xóm %d, xã mẫu, dữ liệu không có thật", n)}
 }
 
-// presented is values as the HTTP interface takes them: moments in words.
+// presented converts the timestamps in values to the RFC 3339 strings that the HTTP API takes.
 func presented(values map[string]any) map[string]any {
 	for name, v := range values {
 		if ms, ok := v.(int64); ok {

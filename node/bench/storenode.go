@@ -17,12 +17,12 @@ import (
 	"time"
 )
 
-// nodeProcess is a node that runs, with someone signed in.
+// nodeProcess is a running node with a signed-in client.
 type nodeProcess struct {
 	cmd      *exec.Cmd
 	said     opened
 	page     *browser
-	ready    time.Duration // from the start to the moment at which it says so
+	ready    time.Duration // from the start until it reported that it was ready
 	answered time.Duration // from the start to the first page of a list
 	total    int           // dossiers, as that page says
 }
@@ -34,13 +34,13 @@ type opened struct {
 	PID    int    `json:"pid"`
 }
 
-// startNode starts this program on a node's directory and asks for a first page. wrap
-// are the words of another program that runs it.
+// startNode runs this program on a node's directory and requests a first page. wrap is an optional command that runs
+// it.
 func startNode(ctx context.Context, dir string, now func() time.Time, wrap ...string) (*nodeProcess, error) {
 	return startNodeAt(ctx, dir, now, wrap, http.DefaultTransport)
 }
 
-// startNodeAt is startNode where the node's loopback is another one than ours.
+// startNodeAt is like startNode for a node in another network namespace, which it reaches through loopback.
 func startNodeAt(ctx context.Context, dir string, now func() time.Time, wrap []string, loopback http.RoundTripper) (n *nodeProcess, err error) {
 	self, err := os.Executable()
 	if err != nil {
@@ -151,8 +151,8 @@ func (b *browser) untilFigures(ctx context.Context) error {
 	}
 }
 
-// startTraced starts a node under strace, and gives what counts its syncs so far.
-// There is no node where there is no strace.
+// startTraced starts a node under strace, and returns a function that counts its fsyncs so far. The node is nil if
+// strace isn't installed.
 func startTraced(ctx context.Context, dir string, now func() time.Time) (*nodeProcess, func() (int, error), error) {
 	strace, err := exec.LookPath("strace")
 	if err != nil {

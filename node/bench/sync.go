@@ -5,17 +5,17 @@ import (
 	"time"
 )
 
-// SyncOptions say what Sync measures.
+// SyncOptions selects what Sync measures.
 type SyncOptions struct {
 	Dir      string   // on the disk that the nodes use; a temporary directory is made in it
 	Records  int      // of the first exchange
 	Carriers []string // which of bundle, libp2p and thin; none: all
-	Lines    []string // which of SyncLines; none: all
-	Up       string   // file with the trace of the drive's line up; "": no drive
-	Down     string   // and down
+	Lines    []string // which links of SyncLines; none means all
+	Up       string   // file with the uplink trace of a mobile connection; empty skips that link
+	Down     string   // file with its downlink trace
 	Seed     uint64   // of losses and of the records
 	Now      func() time.Time
-	Skipped  func(what, why string) // told of what isn't measured
+	Skipped  func(what, why string) // called for each measurement that is skipped
 }
 
 // Names of the carriers.
@@ -25,8 +25,8 @@ const (
 	carrierBundle = "bundle"
 )
 
-// Names of the lines that Sync measures on. The ruler has a round trip of half a second and
-// no other fault: on it time is told in round trips.
+// Names of the emulated links. The ruler link has a round trip of half a second and no other impairment, so its times
+// are reported in round trips.
 const (
 	lineRuler     = "ruler"
 	lineLAN       = "lan"
@@ -35,7 +35,7 @@ const (
 	lineDrive     = "umts_drive"
 )
 
-// SyncLines are the names of the lines.
+// SyncLines lists the names of the emulated network links that Sync can measure on.
 var SyncLines = []string{lineRuler, lineLAN, lineSlow, lineSatellite, lineDrive}
 
 // Budgets of syncing, in bytes with IP and UDP headers; they are the thin link's.
@@ -47,5 +47,5 @@ const (
 	savesRecords = 100 // that these are spread over
 )
 
-// errNoTrace says why the drive wasn't measured.
+// errNoTrace is the reason for skipping the mobile link.
 var errNoTrace = errors.New("no trace is given (--up FILE --down FILE)")

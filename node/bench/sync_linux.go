@@ -14,14 +14,13 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
 
-// syncCase is one line to measure on.
+// syncCase is one emulated link to measure on.
 type syncCase struct {
 	name string
 	line line.Both
 }
 
-// carriers are ways for two nodes to meet. Each is measured on each line: the program
-// itself runs, twice, at the ends of an emulated line, in real time.
+// carriers are the sync transports. Each is measured on each link, in real time, with the program running at both ends.
 var carriers = []struct {
 	name    string
 	measure func(ctx context.Context, r *syncRun, carrier string, on syncCase) error
@@ -32,18 +31,18 @@ type syncRun struct {
 	SyncOptions
 	report Report
 	dir    string // temporary
-	office string // a box with the records, at rest; a copy is taken for each line
+	office string // a stopped box with the records, which is copied for each link
 }
 
-// Sync measures what meeting costs: bytes on the line with the headers of IP and TCP
-// or UDP, both ways together, and time; on the ruler, round trips. What is measured:
+// Sync measures the cost of syncing over emulated links: the bytes in both directions, with IP and TCP or UDP
+// headers, and the time, which is given in round trips on the ruler link. The cases are:
 //
-//	first_meeting  a box and a province that have nothing and never met, to the end of it
-//	idle_cold      no connection is there, both remember each other, nothing is new
-//	idle_resumed   the connection stands, nothing is new, one minute
-//	one_edit       the connection stands, one field of one record, until the receipt is there
-//	300_saves      no connection is there; 300 edits of 100 records, each its own Save, until the receipt is there
-//	after_cut      the line was away for 20 seconds, in which one edit was made, until its receipt is there
+//	first_meeting  a box and a province that are empty sync for the first time
+//	idle_cold      there is no connection, both remember each other, nothing is new
+//	idle_resumed   the connection is open, nothing is new, one minute
+//	one_edit       the connection is open, one field of one record, until the receipt arrives
+//	300_saves      there is no connection; 300 edits of 100 records, each its own Save, until the receipt arrives
+//	after_cut      the link was down for 20 seconds, in which one edit was made, until its receipt arrives
 //	first_N_records  the first exchange of so many records, each its own Save
 func Sync(ctx context.Context, o SyncOptions, report Report) (err error) {
 	dir, err := os.MkdirTemp(o.Dir, "vungxa-bench-")
@@ -79,12 +78,12 @@ func Sync(ctx context.Context, o SyncOptions, report Report) (err error) {
 	return nil
 }
 
-// over says whether a carrier was asked for.
+// over reports whether a carrier was selected.
 func (r *syncRun) over(carrier string) bool {
 	return len(r.Carriers) == 0 || slices.Contains(r.Carriers, carrier)
 }
 
-// cases are the lines that were asked for.
+// cases returns the selected links.
 func (r *syncRun) cases() (all []syncCase, err error) {
 	ruler := line.Shape{Delay: rulerRoundTrip / 2}
 	lines := map[string]line.Both{lineRuler: {Up: ruler, Down: ruler}, lineLAN: line.LAN, lineSlow: line.Slow, lineSatellite: line.Satellite}
@@ -122,10 +121,10 @@ func readDrive(up, down string) (line.Both, error) {
 	return line.Drive(traces[0], traces[1]), nil
 }
 
-// rulerRoundTrip is what a round trip takes on the ruler.
+// rulerRoundTrip is the round-trip time of the ruler link.
 const rulerRoundTrip = 500 * time.Millisecond
 
-// cost is what something has cost on a line.
+// cost is the traffic and the time that an operation took on a link.
 type cost struct {
 	up, down linetest.Count
 	took     time.Duration

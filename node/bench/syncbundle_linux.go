@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// sticks carries between a box and a province that have no line.
+// sticks carries data by USB drive between a box and a province that have no connection.
 type sticks struct {
 	run      *syncRun
 	dir      string // of both
@@ -24,8 +24,7 @@ type sticks struct {
 	trips    int
 }
 
-// overBundle measures what a stick carries there and back, in the bytes of its files. No
-// line has a part in it.
+// overBundle measures syncing by USB drive, as the bytes of the files carried each way.
 func overBundle(ctx context.Context, r *syncRun) error {
 	s := &sticks{run: r, dir: filepath.Join(r.dir, "sticks")}
 	if err := demo.Provision(s.dir, rand.Reader); err != nil {
@@ -78,7 +77,7 @@ func (s *sticks) name() error {
 	return err
 }
 
-// at opens a node as the command line does for a stick.
+// at opens a node as the command line does for a USB drive, and calls f with it.
 func (s *sticks) at(ctx context.Context, node string, f func(*daemon.Daemon) error) (err error) {
 	d, err := daemon.OpenSticks(filepath.Join(s.dir, node), daemon.Options{Now: s.run.Now, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)})
 	if err != nil {
@@ -88,7 +87,7 @@ func (s *sticks) at(ctx context.Context, node string, f func(*daemon.Daemon) err
 	return f(d)
 }
 
-// trip carries a stick to the province and back with the receipt.
+// trip carries a USB drive to the province, and back with the receipt.
 func (s *sticks) trip(ctx context.Context, what string) error {
 	s.trips++
 	stick := filepath.Join(s.run.dir, fmt.Sprint("stick", s.trips))
@@ -129,7 +128,7 @@ func (s *sticks) trip(ctx context.Context, what string) error {
 	return nil
 }
 
-// files are the sizes of a directory's files.
+// files returns the sizes of a directory's files, by name.
 func files(dir string) (map[string]int64, error) {
 	entries, err := os.ReadDir(dir)
 	sizes := map[string]int64{}

@@ -21,7 +21,7 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
 
-// meeting is a box at one end of an emulated line and a province at the other.
+// meeting is a box and a province at the two ends of an emulated link.
 type meeting struct {
 	run      *syncRun
 	carrier  string
@@ -30,10 +30,10 @@ type meeting struct {
 	dir      string
 	box      *nodeProcess // nil while it doesn't run
 	province *nodeProcess
-	measured uint64 // so far: each measurement has losses of its own
+	measured uint64 // measurements so far; each has its own seed for packet loss
 }
 
-// overProgram measures on one line with the program itself, twice.
+// overProgram runs the measurements on one link, with the program running at both ends.
 func overProgram(ctx context.Context, r *syncRun, carrier string, on syncCase) (err error) {
 	e, err := linetest.New(r.Now)
 	if err != nil {
@@ -45,13 +45,13 @@ func overProgram(ctx context.Context, r *syncRun, carrier string, on syncCase) (
 		return err
 	}
 	if on.name == lineRuler {
-		return nil // many records are no matter of round trips
+		return nil // round trips say nothing about a bulk transfer
 	}
 	m.dir = filepath.Join(r.dir, "large")
 	return m.large(ctx)
 }
 
-// small measures what is small: two nodes that have nothing at first.
+// small runs the small measurements, starting with two empty nodes.
 func (m *meeting) small(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, m.stop()) }()
 	if err := errors.Join(os.RemoveAll(m.dir), demo.Provision(m.dir, rand.Reader)); err != nil {
@@ -81,7 +81,7 @@ func (m *meeting) small(ctx context.Context) (err error) {
 	return nil
 }
 
-// minute measures a minute of a connection on which nothing is to be said.
+// minute measures one minute of an idle connection.
 func (m *meeting) minute(ctx context.Context, _ []*edited) error {
 	began := m.run.Now()
 	up, down := m.line.Counts()
@@ -95,7 +95,7 @@ func (m *meeting) minute(ctx context.Context, _ []*edited) error {
 	return nil
 }
 
-// edit measures one edit while the connection stands.
+// edit measures one edit over an open connection.
 func (m *meeting) edit(ctx context.Context, records []*edited) error {
 	return m.measure(ctx, "one_edit", budget(budgetEdit), func() error { return records[0].change(ctx, m.box.page) })
 }
@@ -113,7 +113,7 @@ func (m *meeting) saves(ctx context.Context, records []*edited) error {
 	return m.meet(ctx, "300_saves", budget(budgetSaves))
 }
 
-// cut measures how a connection goes on after the line was away.
+// cut measures how a connection recovers from an outage.
 func (m *meeting) cut(ctx context.Context, records []*edited) error {
 	m.line.Cut(true)
 	if err := records[0].change(ctx, m.box.page); err != nil {
@@ -144,7 +144,7 @@ func (e *edited) change(ctx context.Context, at *browser) error {
 	return at.ask(ctx, http.MethodPatch, "/collections/dossiers/records/"+e.ID, map[string]any{"version": e.Version, "values": newAddress(e.times)}, e)
 }
 
-// saveSome saves the records that are changed later, over a line that is quick.
+// saveSome creates the records that are edited later, and syncs them over an unimpaired link.
 func (m *meeting) saveSome(ctx context.Context) (all []*edited, err error) {
 	m.line.Shape(line.Both{}, 0)
 	for i := range savesRecords {
@@ -227,8 +227,7 @@ func (r *syncRun) fillOffice(ctx context.Context) (err error) {
 
 const syncPort = "8703"
 
-// address gives the two nodes their places on the line; their pages are at their own
-// loopbacks.
+// address gives the two nodes their addresses on the link. Each serves HTTP on its own loopback.
 func (m *meeting) address() error {
 	province, err := daemon.ReadDevice(filepath.Join(m.dir, "province"))
 	if err != nil {
@@ -276,7 +275,7 @@ func (m *meeting) stop() (err error) {
 	return err
 }
 
-// lineStatus is what a node says of its line and of what it has to send.
+// lineStatus is a node's report of its connections and unsent saves.
 type lineStatus struct {
 	Peers []struct {
 		Device    string `json:"device"`
@@ -303,7 +302,7 @@ func (m *meeting) together(ctx context.Context) error {
 	})
 }
 
-// quiet waits until nothing is said on the line for as long as a lost packet takes.
+// quiet waits until the link has been idle for long enough to retransmit a lost packet.
 func (m *meeting) quiet(ctx context.Context) error {
 	rest := 2*time.Second + 6*m.on.line.Up.Delay
 	return m.until(ctx, func() (bool, error) { return m.line.Quiet() > rest, nil })
@@ -324,7 +323,7 @@ func (m *meeting) until(ctx context.Context, holds func() (bool, error)) error {
 	}
 }
 
-// part ends the connection, and waits until the line is at rest.
+// part disconnects the nodes, and waits until the link is idle.
 func (m *meeting) part(ctx context.Context) error {
 	if err := m.setCut(ctx, true); err != nil {
 		return err
@@ -332,13 +331,13 @@ func (m *meeting) part(ctx context.Context) error {
 	return m.quiet(ctx)
 }
 
-// meet lets two that have parted meet, and measures that.
+// meet reconnects the nodes, and measures the sync.
 func (m *meeting) meet(ctx context.Context, what string, limit *float64) error {
 	m.line.Cut(false)
 	return m.measure(ctx, what, limit, func() error { return m.setCut(ctx, false) })
 }
 
-// setCut lets the box drop its line and call no more, or call at once.
+// setCut makes the box disconnect and stop dialling, or dial again at once.
 func (m *meeting) setCut(ctx context.Context, cut bool) error {
 	s, err := m.status(ctx)
 	if err != nil {
@@ -347,8 +346,7 @@ func (m *meeting) setCut(ctx context.Context, cut bool) error {
 	return m.box.page.post(ctx, "/demo/lines/"+s.Peers[0].Device, map[string]any{"cut": cut}, nil)
 }
 
-// measure tells what it costs from when something is done until the two are together
-// and nothing more is said.
+// measure calls do, and reports the cost until the nodes are in sync and the link is idle.
 func (m *meeting) measure(ctx context.Context, what string, limit *float64, do func() error) error {
 	if err := m.quiet(ctx); err != nil {
 		return err
@@ -373,7 +371,7 @@ func (m *meeting) measure(ctx context.Context, what string, limit *float64, do f
 	return nil
 }
 
-// since is what was sent since a count.
+// since returns the traffic since the given counts.
 func (m *meeting) since(up, down linetest.Count) cost {
 	upNow, downNow := m.line.Counts()
 	return cost{up: upNow.Sub(up), down: downNow.Sub(down)}
