@@ -52,7 +52,7 @@ var Shipped = sync.OnceValues(func() (*Model, error) {
 	return Open(all)
 })
 
-// Open uses the model in the sections that package train has made.
+// Open loads the model from the sections that package train has built.
 func Open(all models.Sections) (*Model, error) {
 	m := &Model{spellings: map[string][]int{}}
 	if err := json.Unmarshal([]byte(all[HeadSection]), &m.head); err != nil {
@@ -91,7 +91,7 @@ func (r Restored) Marked() string {
 	return out.String() + string(letters[done:])
 }
 
-// Doubt is a syllable that a person should look at.
+// Doubt is a syllable whose accents are uncertain, and that a person should check.
 type Doubt struct {
 	At      int      `json:"at" doc:"Where it begins in the text, in Unicode code points."`
 	Word    string   `json:"word" doc:"As it stands there."`
@@ -99,7 +99,7 @@ type Doubt struct {
 	Choices []string `json:"choices" nullable:"false" doc:"Its other spellings, the likeliest first."`
 }
 
-// sure is the chance below which a syllable is marked.
+// sure is the probability below which a syllable is marked as a doubt.
 const sure = 0.9
 
 // Restore suggests the accents of a text. The score is the share of syllables expected to be right.
@@ -233,7 +233,8 @@ func (m *Model) Likeliest(decodings ...string) (best int) {
 	return best
 }
 
-// logChance charges for each byte of an unknown word, or garbage would be cheaper than rare words.
+// logChance returns a text's log probability. Each byte of an unknown word is penalised, or garbage would score better
+// than rare words.
 func (m *Model) logChance(text string) (sum float64) {
 	for sentence := range Sentences(text) {
 		all := make([][]reading, len(sentence))

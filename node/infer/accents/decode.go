@@ -8,14 +8,14 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// beam is how many readings of the last two words are followed up.
+// beam is the width of the beam search, in readings of the last two words.
 const beam = 16
 
-// reading is one word that a token may be.
+// reading is one candidate word for a token.
 type reading struct {
 	word   int
 	fit    float64 // how well it goes with the way the token was typed
-	chance float64 // given the whole sentence; set by weigh
+	chance float64 // probability given the whole sentence; set by weigh
 }
 
 // byStyle has a probability for each of the styles.

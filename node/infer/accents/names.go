@@ -32,7 +32,7 @@ type Name struct {
 	Phrase   string // bare and with its title, as Public would list it
 }
 
-// In returns the names of a sentence. read has the likeliest Key of each token.
+// In returns the personal names in a sentence. read holds the likeliest Key of each token.
 func (n *Names) In(sentence []Token, read []string) (names []Name) {
 	for i := 0; i < len(sentence); i++ {
 		bare := Strip(read[i])

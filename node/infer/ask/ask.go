@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Office is what questions are about.
+// Office is the context in which questions are interpreted: an office's pack, time and procedures.
 type Office struct {
 	Pack *schema.Pack
 	Now  time.Time
@@ -27,7 +27,7 @@ type Office struct {
 	Procedure func(words string) (code, name string)
 }
 
-// Reading is a list of a collection, or with Figure set, a figure.
+// Reading is one interpretation of a question: a filtered list of a collection, or a figure if Figure is set.
 type Reading struct {
 	Collection    string
 	Equal         map[string]any // by field
@@ -49,8 +49,8 @@ const (
 	maxReadings = 5
 )
 
-// Read returns the readings of a question, each with how it was understood as its reason. It
-// returns none for words that are no question, such as a name.
+// Read returns the interpretations of a question, each explained in its Why. It returns none for a text that isn't a
+// question, such as a name.
 func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
 	q := o.parse(words.Split(text, maxWords))
 	if !q.isQuestion() {
@@ -66,7 +66,7 @@ func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
 			all = together
 		}
 	}
-	// Those that leave nothing out make the others needless.
+	// Only the readings with the best score are kept.
 	best := slices.MaxFunc(append(all, infer.Suggestion[Reading]{}), func(a, b infer.Suggestion[Reading]) int { return cmp.Compare(a.Score, b.Score) })
 	all = slices.DeleteFunc(all, func(s infer.Suggestion[Reading]) bool { return s.Score < best.Score })
 	for i := range all {

@@ -15,7 +15,7 @@ type mention struct {
 	meanings []meaning
 }
 
-// question is a text taken apart.
+// question is a parsed question.
 type question struct {
 	register, state, figure, by string
 	mine                        string // the words that say so
@@ -74,7 +74,7 @@ func (o Office) parse(all []words.Word) (q question) {
 	return q
 }
 
-// settle decides what depends on the whole question.
+// settle resolves the ambiguities that depend on the whole question.
 func (q *question) settle(today tally.Day) {
 	if q.state == expires && q.period == nil {
 		q.state = overdue
@@ -164,7 +164,7 @@ func (q *question) take(meanings []meaning, typed string) bool {
 	return true
 }
 
-// together is what two states in one question mean: "đã xong" and "trễ" is "xong trễ".
+// together combines two states in one question: "đã xong" and "trễ" make "xong trễ".
 func together(a, b string) string {
 	if min(a, b) == overdue && max(a, b) == resolved {
 		return doneLate

@@ -42,7 +42,7 @@ type Found struct {
 	From, To int
 }
 
-// Paper is what a text says.
+// Paper is a document's text with the fields that were extracted from it.
 type Paper struct {
 	Text   []rune // in NFC
 	Fields map[string]Found
@@ -133,7 +133,7 @@ func (r *reader) end(labels []label, i int) int {
 	return len(r.plain)
 }
 
-// unlabelled takes what is known by its form alone.
+// unlabelled extracts the values that can be recognised by their format alone.
 func (r *reader) unlabelled() {
 	byForm := node.Text{VI: "theo dạng của nó", EN: "by its form"}
 	if v := r.number(0, len(r.plain)); len(v.text) == 12 {

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// value is what the characters from..to-1 say; empty if they say nothing of the kind.
+// value is a field's value, read from the characters from..to-1. It is empty if none was found.
 type value struct {
 	text     string
 	from, to int
@@ -128,7 +128,7 @@ func (r *reader) phone(from, to int) value {
 	return value{schema.Number(r.plain[from+at[0] : from+at[1]]), from + at[0], from + at[1]}
 }
 
-// date reads a whole day. Of a year alone it makes nothing.
+// date reads a complete date. It ignores a year alone.
 func (r *reader) date(from, to int) value {
 	text := r.plain[from:to]
 	at, said := dates.FindStringIndex(text), dates.FindStringSubmatch(text)

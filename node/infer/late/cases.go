@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Past is an office's work as it stands at one moment.
+// Past is a snapshot of an office's records with deadlines, from which the model is trained.
 type Past struct {
 	now   time.Time
 	zone  *time.Location
@@ -34,7 +34,7 @@ type job struct {
 
 const never = math.MaxInt
 
-// NewPast begins to gather the last two years' work.
+// NewPast returns an empty training set that covers the last two years.
 func NewPast(calendar *due.Calendar, now time.Time) *Past {
 	return &Past{
 		now: now, zone: calendar.Zone, ruler: calendar.Ruler(now.AddDate(-2, 0, 0), now.AddDate(1, 0, 0)),
@@ -42,7 +42,7 @@ func NewPast(calendar *due.Calendar, now time.Time) *Past {
 	}
 }
 
-// Add notes a record. What counts is its first deadline: putting it off is being late.
+// Add adds a record. It is judged by its first deadline, so an extension counts as late.
 func (p *Past) Add(c *schema.Collection, values map[string]any) {
 	_, resolved, deadline := c.Fact(values)
 	if deadline == nil || resolved == nil && c.Closed(values) {

@@ -9,10 +9,10 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// looks is how often in its term a record is looked at.
+// looks is the number of times that a record is sampled during its term.
 const looks = 8
 
-// looks yields the moments at which a record was looked at while it was open.
+// looks yields the sampling times at which a record was still open.
 func (j job) looks(yield func(t int) bool) {
 	for i := range looks {
 		t := j.received + (j.due-j.received)*(2*i+1)/(2*looks)
@@ -22,7 +22,7 @@ func (j job) looks(yield func(t int) bool) {
 	}
 }
 
-// cause is something that may make a record late; each has a weight.
+// cause is a feature of the regression: something that may make a record late.
 type cause struct {
 	by             int
 	register, what string
@@ -40,7 +40,7 @@ const (
 	byLately
 )
 
-// weighed is a cause and how much of it there is.
+// weighed is a feature with its value.
 type weighed struct {
 	cause
 	amount float64
@@ -72,8 +72,7 @@ func (p *Past) causes(j job, t int, f *fit) []weighed {
 	return causes
 }
 
-// why names the cause that raises the chance most, or lowers it most. Only one that the
-// office's own numbers bear out is named.
+// why names the feature that raises or lowers the probability most, among those that the office's own counts support.
 func (m *Model) why(j job, t int, causes []weighed, raises bool) node.Text {
 	var pushes [byLately + 1]float64
 	var of [len(pushes)]tally

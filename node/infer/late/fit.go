@@ -40,11 +40,11 @@ func logistic(x float64) float64 { return 1 / (1 + math.Exp(-x)) }
 
 const (
 	rounds = 30
-	// caution pulls weights to zero. It is strong because the looks at one record share its outcome.
+	// caution is the regularisation strength. It is high because the samples of one record share its outcome.
 	caution = 25
 )
 
-// learn fits the weights by coordinate descent, which needs no chance and no step size.
+// learn fits the weights by coordinate descent, which needs no randomness and no step size.
 func (p *Past) learn(cases []job) *fit {
 	f := p.counted(cases)
 	type use struct {

@@ -16,32 +16,32 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// What a trial needs to count.
+// The minimum data and improvement that the model needs to make predictions.
 const (
 	minCases = 100 // past their deadline
 	minLate  = 20  // and as many in time
 	minGain  = 0.02
 )
 
-// Trial is how the model did on records that it hadn't learned from. Errors are Brier scores:
-// the mean square of chance minus outcome.
+// Trial is the model's validation result on records that it wasn't trained on. Errors are Brier scores: the mean square
+// of probability minus outcome.
 type Trial struct {
 	Cases        int // past their deadline, in all
 	Tried        int
 	Error, Plain float64
 }
 
-// Model gives chances for one office. It is safe for concurrent use.
+// Model predicts which of one office's records will be late. It is safe for concurrent use.
 type Model struct {
 	Trial
-	// Silent says why it gives no chances; nil if it does.
+	// Silent explains why the model makes no predictions. It is nil if the model does.
 	Silent *node.Text
 
 	past *Past
 	fit  *fit
 }
 
-// Learn makes a model of the past, to which nothing may be added afterwards.
+// Learn trains a model on p. Nothing may be added to p afterwards.
 func Learn(p *Past) *Model {
 	p.sort()
 	m := &Model{Trial: Trial{Cases: len(p.cases)}, past: p}
@@ -63,9 +63,8 @@ func Learn(p *Past) *Model {
 	return m
 }
 
-// try learns from what was due before a moment, and is tested on what was still open then or
-// came later. The plain share is taken at the same moments as the model's lessons, so it knows
-// as well that what is still open is late more often.
+// try validates the model: it trains on what was due before a cutoff, and tests on what was still open then or came
+// later. The baseline uses the same sampling times, so it too knows that open records are late more often.
 func (m *Model) try() {
 	cases := m.past.cases
 	split := cases[len(cases)*3/4].due
@@ -100,7 +99,7 @@ func dues(cases []job) (all []int) {
 	return all
 }
 
-// Level is a chance in a word.
+// Level is a coarse rating of the probability that a record will be late.
 type Level string
 
 // The levels.
@@ -110,8 +109,8 @@ const (
 	Likely   Level = "likely"   // from 1 in 2
 )
 
-// Chance returns a record's chance of being late as the score, with the main reason. It
-// returns nil if the model is silent, or the record is done, overdue or without a deadline.
+// Chance returns the probability that a record will be late as the score, with the main reason. It returns nil if the
+// model is silent, or the record is done, overdue or without a deadline.
 func (m *Model) Chance(c *schema.Collection, values map[string]any, now time.Time) *infer.Suggestion[Level] {
 	_, resolved, deadline := c.Fact(values)
 	if m.fit == nil || deadline == nil || resolved != nil || c.Closed(values) || *deadline < now.UnixMilli() || m.fit.seen[cause{byRegister, c.ID, ""}].all < minOfRegister {

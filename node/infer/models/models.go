@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// MaxBytes is the most that the file may weigh.
+// MaxBytes is the size limit of the model file.
 const MaxBytes = 15_000_000
 
 const (

@@ -40,7 +40,7 @@ func Spelling(phrase []words.Word) string {
 	return strings.Join(parts, " ")
 }
 
-// Feature is something that a text has.
+// Feature is an input of the classifier that was found in a text, such as a word or a notion.
 type Feature struct {
 	Key   string
 	Count float64 // 1, or more if different phrases stand for it

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// Case is a petition of the office, as its officers have sorted it. Anything but the text may be missing.
+// Case is one of the office's petitions, as its officers classified it. Anything but the text may be missing.
 type Case struct {
 	Text, Hamlet string
 	Topic, Unit  string
@@ -29,9 +29,8 @@ func (c Case) answer(question int) string {
 	return strconv.FormatBool(*c.Urgent)
 }
 
-// Office is what an office has done so far. Nothing is trained or stored: its petitions are
-// the model, so a correction counts at once, on every machine that has the record, and a
-// deleted one no longer does.
+// Office holds an office's classified petitions, which vote as nearest neighbours. Nothing is trained or stored, so a
+// correction counts at once on every machine that has the record, and a deleted petition no longer does.
 type Office struct {
 	Cases []Case            // the newest first
 	Names map[string]string // the office's own name for a class, where it differs
@@ -62,7 +61,7 @@ type neighbour struct {
 	likeness float64
 }
 
-// SuggestIn sorts a petition as an office would, in that office's names. It also returns
+// SuggestIn classifies a petition by both the model and an office's cases, using that office's names. It also returns
 // the indexes of the cases that report the same matter, the newest first.
 func (m *Model) SuggestIn(o Office, p Case) (s Sorted, same []int) {
 	r := m.read(p.Text)

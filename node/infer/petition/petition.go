@@ -40,7 +40,7 @@ func Code(topic string) string {
 	return cmp.Or(map[string]string{"street_order": "order", "health_education": "health", "officers": "conduct", "food_safety": "food"}[topic], topic)
 }
 
-// Elsewhere is the unit of what a commune isn't competent for.
+// Elsewhere is the unit for petitions outside a commune's authority.
 const Elsewhere = "ngoài thẩm quyền"
 
 // The three questions, as indexes of Classes.
@@ -50,8 +50,7 @@ const (
 	urgency
 )
 
-// urgentFrom is the chance from which a petition is called urgent. Missing one costs more than
-// a false alarm.
+// urgentFrom is the probability from which a petition is called urgent. Missing one costs more than a false alarm.
 const urgentFrom = 0.3
 
 // Head is the small part of the model, which is read into memory.
@@ -62,7 +61,7 @@ type Head struct {
 	Lexicon Lexicon
 }
 
-// Model sorts petitions. It is safe for concurrent use.
+// Model classifies petitions. It is safe for concurrent use.
 type Model struct {
 	head     Head
 	features models.Table
@@ -77,7 +76,7 @@ var Shipped = sync.OnceValues(func() (*Model, error) {
 	return Open(all)
 })
 
-// Open uses the model in the sections that package train has made.
+// Open loads the model from the sections that package train has built.
 func Open(all models.Sections) (*Model, error) {
 	m := &Model{features: models.Table(all[FeaturesSection])}
 	if err := json.Unmarshal([]byte(all[HeadSection]), &m.head); err != nil {
@@ -86,13 +85,13 @@ func Open(all models.Sections) (*Model, error) {
 	return m, nil
 }
 
-// Sorted is how a petition is sorted.
+// Sorted is a petition's suggested topic, handling unit and urgency.
 type Sorted struct {
 	Topic, Unit infer.Suggestion[string]
 	Urgent      infer.Suggestion[bool]
 }
 
-// Suggest sorts a petition by the shipped model alone.
+// Suggest classifies a petition by the shipped model alone.
 func (m *Model) Suggest(text string) Sorted {
 	return sorted(m.read(text).ballot)
 }
@@ -114,7 +113,7 @@ type term struct {
 	weights string // empty if training never saw it
 }
 
-// reading is a text as the model has read it.
+// reading holds a text's features and its probabilities for each class.
 type reading struct {
 	terms   []term // in the order of their keys
 	chances [len(Classes)][]float64

@@ -14,7 +14,7 @@ const Sure = 0.8
 // sounds nearest. These numbers also tell how much of the text that procedure leaves unexplained.
 type Evidence []float64
 
-// Chance returns the logistic of the evidence's weighted sum.
+// Chance returns the probability that the best procedure is right: the logistic of the evidence's weighted sum.
 func (e Evidence) Chance(weights []float64) float64 {
 	var sum float64
 	for i, x := range e {

@@ -29,7 +29,7 @@ const (
 	KindNotions  = "m" // two notions anywhere in the text
 )
 
-// Feature is something that the words From..To-1 of a text have.
+// Feature is an input of the classifier that was found in the words From..To-1 of a text.
 type Feature struct {
 	Key      string
 	From, To int

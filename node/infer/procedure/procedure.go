@@ -59,7 +59,7 @@ var Shipped = sync.OnceValues(func() (*Model, error) {
 	return Open(all)
 })
 
-// Open uses the model in the sections that package train has made.
+// Open loads the model from the sections that package train has built.
 func Open(all models.Sections) (*Model, error) {
 	m := &Model{features: models.Table(all[FeaturesSection])}
 	if err := json.Unmarshal([]byte(all[HeadSection]), &m.head); err != nil {

@@ -54,7 +54,7 @@ func whiten(g *image.Gray) {
 	}
 }
 
-// paperOf has the paper's brightness in each square of a side.
+// paperOf estimates the paper's brightness in each square tile of the given side.
 func paperOf(g *image.Gray, side int) *image.Gray {
 	paper := image.NewGray(image.Rect(0, 0, (g.Rect.Dx()+side-1)/side, (g.Rect.Dy()+side-1)/side))
 	for i := range paper.Pix {

@@ -51,7 +51,7 @@ var ErrTooLarge = node.Errorf(node.TooLarge, "Ảnh lớn quá 12 MB hoặc 13 t
 // turn lets one picture be read at a time, which bounds the memory.
 var turn = make(chan struct{}, 1)
 
-// Read reads a JPEG or PNG file.
+// Read returns the text of a JPEG or PNG picture, from an identity card's QR code or by OCR.
 func Read(ctx context.Context, file []byte) (*Page, error) {
 	select {
 	case turn <- struct{}{}:

@@ -27,7 +27,7 @@ const (
 	maxOutput = 1 << 20
 )
 
-// ErrNoReader says that tesseract or its Vietnamese is missing.
+// ErrNoReader reports that tesseract or its Vietnamese language data isn't installed.
 var ErrNoReader = node.Errorf(node.Conflict,
 	"Máy này chưa cài tesseract tiếng Việt (gói tesseract-ocr và tesseract-ocr-vie) nên chỉ đọc được mã QR của thẻ căn cước và chữ dán vào.",
 	"tesseract with Vietnamese (the packages tesseract-ocr and tesseract-ocr-vie) isn't installed, so this machine reads only an identity card's QR code and pasted text")
@@ -71,7 +71,7 @@ func recognize(ctx context.Context, g *image.Gray) (*Page, error) {
 	return parse(string(table), g), nil
 }
 
-// run limits a child before it gets its input.
+// run starts a child process, applies its resource limits, and only then writes its input.
 func run(cmd *exec.Cmd, input io.Reader) error {
 	pipe, err := cmd.StdinPipe()
 	if err != nil {

@@ -25,7 +25,7 @@ var spellings = map[string]string{
 	"sanh": "sinh", "qui": "quy", "j": "gi",
 }
 
-// Split returns about the first so many words of a text, with common abbreviations written out.
+// Split returns the words of a text, up to about most of them, with common abbreviations written out.
 func Split(text string, most int) (words []Word) {
 	apart := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
 	for typed := range strings.FieldsFuncSeq(strings.ToLower(norm.NFC.String(text)), apart) {

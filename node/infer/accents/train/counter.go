@@ -65,7 +65,7 @@ func (c *counter) add(source int, text string) {
 // syllable matches the bare letters of a Vietnamese syllable.
 var syllable = regexp.MustCompile(`^([bcdghklmnpqrstvx]|[cgknpt]h|ngh?|tr|kr)?[aeiouy]{1,3}([ckmnpt]|ch|n[gh])?$`)
 
-// known leaves out foreign words and slips of the pen.
+// known reports whether a word belongs in the vocabulary, which excludes foreign words and typing mistakes.
 func (w word) known() bool {
 	bare := accents.Strip(w.key)
 	switch {
