@@ -268,7 +268,7 @@ office-files: ## validate each kind of Word and Excel file that we write with th
 
 .PHONY: stock-templates
 stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
-	@go test ./node/internal/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
+	@go test ./node/internal/office/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
 
 .PHONY: fleet comeback monitoring
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
@@ -355,7 +355,7 @@ windows-powercut: ## under Wine, trace the system calls of a save and cut the po
 	@deploy/packages/windows/powercut.sh $(N) $(SEED)
 
 .PHONY: compat compat-renew
-COMPAT := -run ^TestReleased ./node/internal/compat $(MAIN)
+COMPAT := -run ^TestReleased ./node/internal/testkit/compat $(MAIN)
 compat: bin/testsum ## the Go names, commands, flags, routes, keys and pack fields of the latest release are kept
 	$(call step,compat,$(gotest) $(COMPAT) | bin/testsum -o bin/test/compat)
 

@@ -11,5 +11,5 @@ plain all
 inlined std
 plain net/... text/... html/... go/... debug/... archive/... mime/... database/... encoding/{gob,asn1} crypto/{tls,x509}
 inlined $own/{crdt,kpi,internal}/... $own/sync/{identity,reconcile,replica,hub} \
-  $own/node/{store,engine,ledger,schema,internal/collation} $own/node/{views,infer}/... \
+  $own/node/{store,engine,ledger,schema,internal/base/collation} $own/node/{views,infer}/... \
   github.com/{dgraph-io,klauspost,cespare,fxamacker,flynn}/... golang.org/x/{crypto,text,sys}/... lukechampine.com/...

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/idempotency"
+	"github.com/vungxa/vungxa/node/internal/base/idempotency"
 )
 
 const (

@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 func TestAChangeToASignedDossierAsksOnlyTheCallerThatWantsIt(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 func TestImportedTasksWithoutADateAreOpenAndOverdue(t *testing.T) {

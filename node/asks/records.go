@@ -1,6 +1,6 @@
 package asks
 
-import "github.com/vungxa/vungxa/node/internal/downlink"
+import "github.com/vungxa/vungxa/node/internal/feature/downlink"
 
 // Collection is the ID of the collection that holds the province's requests.
 const Collection = "province_asks"

@@ -3,7 +3,7 @@ package asks
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/rescue"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/personal/rescue"
 )
 
 // get sends a request in the browser's session, or with a token, and leaves the answer unread.

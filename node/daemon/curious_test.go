@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 // gets sends a request whose answer may be a refusal, and checks its status. A token replaces the session.

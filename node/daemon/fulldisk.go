@@ -1,7 +1,7 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/readonly"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
 )
 
 // orLater makes a write that belongs to the start, but that nobody needs in order to read records. If the disk is

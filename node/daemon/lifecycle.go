@@ -2,8 +2,8 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/loop"
-	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 )

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/addresses"
-	"github.com/vungxa/vungxa/node/internal/enginetest"
-	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/internal/peers/addresses"
+	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 // `make one-port` does the same with real firewalls and proxies.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/mergers"
+	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/rules"

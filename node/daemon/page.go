@@ -6,8 +6,8 @@ import (
 	"net"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/ports"
-	"github.com/vungxa/vungxa/node/internal/submissions"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/server/submissions"
 )
 
 func (d *Daemon) listenHTTP() (err error) {

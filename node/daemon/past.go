@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/sync/join"

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/carrier"
+	"github.com/vungxa/vungxa/node/internal/peers/carrier"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/authority"
-	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
+	"github.com/vungxa/vungxa/node/internal/server/cluster"
 )
 
 // MemberOrder asks for a change of a province's members.

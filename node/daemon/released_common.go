@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/auditlog"
-	"github.com/vungxa/vungxa/node/internal/remotepage"
-	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
 )
 
 type (

@@ -4,9 +4,9 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/officejoin"
-	"github.com/vungxa/vungxa/node/internal/ports"
-	"github.com/vungxa/vungxa/node/internal/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 )
 
 // JoinOrder is a request of `vungxa join`.

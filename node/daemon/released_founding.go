@@ -6,9 +6,9 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/downlink"
-	"github.com/vungxa/vungxa/node/internal/founding"
-	"github.com/vungxa/vungxa/node/internal/ports"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
 )
 
 // The requests and results of founding.

@@ -3,8 +3,8 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/integrations"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/integrations"
 	"github.com/vungxa/vungxa/node/postgres"
 )
 

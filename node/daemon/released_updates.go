@@ -2,7 +2,7 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/internal/updater"
+	"github.com/vungxa/vungxa/node/internal/machine/updater"
 )
 
 type (

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 )
 
 // StickOrder is what the command line asks a node to do with a USB drive.

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/carrier"
-	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/peers/carrier"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 )

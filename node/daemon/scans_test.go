@@ -12,9 +12,9 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/enginetest"
-	"github.com/vungxa/vungxa/node/internal/s3/s3test"
-	"github.com/vungxa/vungxa/node/internal/scanstore"
+	"github.com/vungxa/vungxa/node/internal/base/s3/s3test"
+	"github.com/vungxa/vungxa/node/internal/server/scanstore"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 	"github.com/vungxa/vungxa/node/schema"
 )
 

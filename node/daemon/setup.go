@@ -6,10 +6,10 @@ import (
 	"net"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/ports"
-	"github.com/vungxa/vungxa/node/internal/protection"
-	"github.com/vungxa/vungxa/node/internal/route"
-	"github.com/vungxa/vungxa/node/internal/setup"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/setup"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 )
 
 // Setup serves the wizard of the first start, and then opens the new node at the same address.

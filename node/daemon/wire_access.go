@@ -5,9 +5,9 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/node/internal/access"
-	"github.com/vungxa/vungxa/node/internal/accesslog"
-	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 )
 
 // accessLog returns the access log. A running node makes it with its parts, and a command when it first needs it.

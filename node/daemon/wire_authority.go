@@ -2,10 +2,10 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/authority"
-	"github.com/vungxa/vungxa/node/internal/cluster"
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
+	"github.com/vungxa/vungxa/node/internal/server/cluster"
 )
 
 // makeDesk constructs the desk of a province or of the centre, which several parts use.

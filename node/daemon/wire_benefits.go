@@ -1,8 +1,8 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/benefits"
-	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/people/benefits"
 	"github.com/vungxa/vungxa/node/places"
 )
 

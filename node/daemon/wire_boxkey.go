@@ -3,8 +3,8 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/boxkey"
-	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )

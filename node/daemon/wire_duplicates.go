@@ -2,9 +2,9 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/duplicates"
-	"github.com/vungxa/vungxa/node/internal/duplicates/review"
-	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/people/duplicates"
+	"github.com/vungxa/vungxa/node/internal/people/duplicates/review"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 

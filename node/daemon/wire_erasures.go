@@ -10,7 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
-	"github.com/vungxa/vungxa/node/internal/erasures"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 

@@ -1,8 +1,8 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/households/lists"
-	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/people/households/lists"
 )
 
 func (d *Daemon) householdListsPart() part.Part {

@@ -3,8 +3,8 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/cluster"
-	"github.com/vungxa/vungxa/node/internal/integrations"
+	"github.com/vungxa/vungxa/node/internal/machine/integrations"
+	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/tokens"
 )

@@ -6,10 +6,10 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/blocklist"
-	"github.com/vungxa/vungxa/node/internal/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/rescue"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/personal/rescue"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 

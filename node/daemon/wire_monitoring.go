@@ -1,7 +1,7 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/monitoring"
+	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/watch"
 )

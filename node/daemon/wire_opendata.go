@@ -2,9 +2,9 @@ package daemon
 
 import (
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/lookup"
-	"github.com/vungxa/vungxa/node/internal/opendata"
-	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
+	"github.com/vungxa/vungxa/node/internal/citizens/opendata"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"

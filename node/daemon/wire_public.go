@@ -3,13 +3,13 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/lookup"
-	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
-	"github.com/vungxa/vungxa/node/internal/loop"
-	"github.com/vungxa/vungxa/node/internal/opendata"
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/ports"
-	"github.com/vungxa/vungxa/node/internal/public"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/citizens/opendata"
+	"github.com/vungxa/vungxa/node/internal/citizens/public"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 )
 
 // This file wires the side of a province that citizens see.

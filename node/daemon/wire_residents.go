@@ -1,8 +1,8 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/residents"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/people/residents"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 

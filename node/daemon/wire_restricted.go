@@ -3,8 +3,8 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/node/internal/notices"
-	"github.com/vungxa/vungxa/node/internal/restricted"
+	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 )
 
 // openVault gives the engine its keys to restricted records. Commands need them as much as a running node does.

@@ -5,7 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
-	"github.com/vungxa/vungxa/node/internal/scanstore"
+	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 )
 
 // newScanStore connects a server's attachments to its object store. The cluster and the replica are opened later.

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/notices"
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/protection"
-	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/tokens"
 )

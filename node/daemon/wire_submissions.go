@@ -1,8 +1,8 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/submissions"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/server/submissions"
 	"github.com/vungxa/vungxa/node/submit"
 )
 

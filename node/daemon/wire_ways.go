@@ -8,11 +8,11 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/addresses"
-	"github.com/vungxa/vungxa/node/internal/authority"
-	"github.com/vungxa/vungxa/node/internal/loop"
-	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/peers/addresses"
+	"github.com/vungxa/vungxa/node/internal/peers/ways"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
 )
 
 // This file wires how a node reaches the server above it, and how a server tells where it is.

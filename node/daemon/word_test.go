@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {

@@ -6,8 +6,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/households"
-	"github.com/vungxa/vungxa/node/internal/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
 	"github.com/vungxa/vungxa/node/sample"
 )
 

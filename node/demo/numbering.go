@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/numbering"
+	"github.com/vungxa/vungxa/node/internal/office/numbering"
 )
 
 // holdSeries makes the box continue the consecutive numbering after the sample documents.

@@ -1,6 +1,6 @@
 package directives
 
-import "github.com/vungxa/vungxa/node/internal/downlink"
+import "github.com/vungxa/vungxa/node/internal/feature/downlink"
 
 // The collections of directives.
 const (

@@ -3,7 +3,7 @@ package directives
 import (
 	"slices"
 
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
 

@@ -16,8 +16,8 @@ import (
 
 // This file encrypts the text of restricted records when it is saved, and decrypts it when a record is shown. To the
 // log and to merging, an encrypted value is a value like any other. Views never get the decrypted text, so the search
-// index, the figures and the change feed are the same on every machine. node/internal/restricted has the keys, and its
-// DESIGN.md the reasons.
+// index, the figures and the change feed are the same on every machine. node/internal/personal/restricted has the keys,
+// and its DESIGN.md the reasons.
 
 // Cipher encrypts for the machines that may read restricted records. Only Prepare may use the engine.
 type Cipher interface {

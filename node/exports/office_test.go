@@ -7,8 +7,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/internal/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testbook"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 

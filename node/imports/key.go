@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/rowmark"
+	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 	"github.com/vungxa/vungxa/node/schema"
 )
 

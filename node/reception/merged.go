@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 )
 
 // This file makes one person of those whom an officer has merged. What it returns comes only from records that the

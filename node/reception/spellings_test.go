@@ -3,7 +3,7 @@ package reception_test
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 func TestVisitorIsOnePersonHoweverHerNameIsDivided(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 )
 
 const birth, death, extract, parentage = "1.001193", "1.000656", "2.000635", "1.001022"

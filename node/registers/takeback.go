@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/steplog"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
 )
 
 // MayTakeBack reports whether this officer may take back a step of the named one: her own, or any if she leads.

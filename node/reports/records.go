@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
 

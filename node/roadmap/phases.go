@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // CommunePhase is a commune's phase on the roadmap, with the checks that keep it from the next.

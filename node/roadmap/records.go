@@ -2,7 +2,7 @@ package roadmap
 
 import (
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // The collections that offices get.

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // edition returns a rule's version stamp, which changes whenever the province sends it again or ends it.

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // Letter is a validated rule that can be stored, and sent to communes in waves.

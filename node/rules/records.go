@@ -1,6 +1,6 @@
 package rules
 
-import "github.com/vungxa/vungxa/node/internal/downlink"
+import "github.com/vungxa/vungxa/node/internal/feature/downlink"
 
 // Collection has the province's rules at an office, and Keeper alone writes it.
 const (

@@ -6,8 +6,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/downlink"
-	"github.com/vungxa/vungxa/node/internal/holidays"
+	"github.com/vungxa/vungxa/node/internal/base/holidays"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 const (

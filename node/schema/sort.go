@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/internal/collation"
+	"github.com/vungxa/vungxa/node/internal/base/collation"
 )
 
 // The first byte of a sort key. Missing values stand after all others in

@@ -1,6 +1,6 @@
 package schema
 
-import "github.com/vungxa/vungxa/node/internal/succession"
+import "github.com/vungxa/vungxa/node/internal/base/succession"
 
 // HamletList is the code list of an office's hamlets.
 const HamletList = "Thon"

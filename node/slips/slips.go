@@ -44,7 +44,7 @@ import (
 	qr "github.com/piglig/go-qr"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 )
 
 // Form is a kind of slip, such as a receipt or an apology.

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/listing"
+	"github.com/vungxa/vungxa/node/internal/base/listing"
 )
 
 // A store of an older format is converted when it is opened, one format after the other:

@@ -14,7 +14,7 @@ import (
 	"github.com/dgraph-io/badger/v4/y"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/listing"
+	"github.com/vungxa/vungxa/node/internal/base/listing"
 )
 
 // Salvaged is what could be read of a damaged store. Badger gives up a whole store for

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // Adapter implements the protocol of one kind of authority that accepts dossiers. What it sends never changes under its

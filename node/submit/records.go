@@ -1,6 +1,6 @@
 package submit
 
-import "github.com/vungxa/vungxa/node/internal/downlink"
+import "github.com/vungxa/vungxa/node/internal/feature/downlink"
 
 // Names in the pack.
 const (

@@ -11,8 +11,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/households/lists"
-	"github.com/vungxa/vungxa/node/internal/samplecommune"
+	"github.com/vungxa/vungxa/node/internal/people/households/lists"
+	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
 	"github.com/vungxa/vungxa/sync/linetest"
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
-	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 )
 
 // TestAStoppedProtectedOfficeJoinsByDrive gives each command the password once. The office never runs, so its drive has

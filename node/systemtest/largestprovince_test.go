@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/definitions"
-	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 	"github.com/vungxa/vungxa/node/places"
 )
 

@@ -476,7 +476,7 @@ func TestMembersUpdate(t *testing.T) {
 // withoutTokens builds this program as it would be if members didn't know that kind of item yet.
 func withoutTokens(t *testing.T) string {
 	c, dir := &cluster{T: t}, t.TempDir()
-	kinds, err := filepath.Abs("../internal/cluster/items.go")
+	kinds, err := filepath.Abs("../internal/server/cluster/items.go")
 	c.must(err)
 	source, err := os.ReadFile(kinds)
 	c.must(err)

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/s3/s3test"
+	"github.com/vungxa/vungxa/node/internal/base/s3/s3test"
 )
 
 // watchedBucket is an object store behind a proxy that notes the keys of the objects which are put.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 )
 
 // A machine that was unlocked on its page goes through a trial that fails, a good one, and another that fails. Nobody

@@ -19,7 +19,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 	"github.com/vungxa/vungxa/node/updates"
 )
 

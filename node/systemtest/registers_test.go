@@ -12,8 +12,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/definitions"
-	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 	"github.com/vungxa/vungxa/node/overview"
 )
 

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 )
 
 // Each testdata/protected/VERSION.tar.gz is a protected province as a released program left it: a server, an office

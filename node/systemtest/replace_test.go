@@ -18,7 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
 

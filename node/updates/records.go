@@ -1,6 +1,6 @@
 package updates
 
-import "github.com/vungxa/vungxa/node/internal/downlink"
+import "github.com/vungxa/vungxa/node/internal/feature/downlink"
 
 // The IDs of the collections of offers and of the machines' reports.
 const (

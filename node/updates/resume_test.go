@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 	"github.com/vungxa/vungxa/node/updates"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/alarms"
-	"github.com/vungxa/vungxa/node/internal/loop"
-	"github.com/vungxa/vungxa/node/internal/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 

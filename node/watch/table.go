@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/officestatus"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/sheet"
 )

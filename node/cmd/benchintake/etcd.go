@@ -16,7 +16,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
 
 // etcdRate has each writer put so many dossiers into an etcd cluster, one after the other. etcd only stores their

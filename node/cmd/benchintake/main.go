@@ -19,7 +19,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
 
 // writers is how many offices save at once when a rate is measured, each one save after the other.

@@ -13,7 +13,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
 
 // measure returns the processor time that the servers use for some work, including what they put off until after it.

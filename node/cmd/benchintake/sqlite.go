@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 	"github.com/vungxa/vungxa/node/schema"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/views/figures"
 )

@@ -12,7 +12,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
 
 const (

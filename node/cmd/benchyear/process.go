@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 )
 
 // settle waits until a process has finished its background work, so that the next measurement doesn't include it.

@@ -14,7 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/loadgen"
+	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store"
 )

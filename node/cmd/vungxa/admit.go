@@ -14,8 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/shell"
+	"github.com/vungxa/vungxa/node/internal/base/shell"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 )
 
 // This file gets a command past the guard of a protected node. Other nodes ask for nothing.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/shell"
+	"github.com/vungxa/vungxa/node/internal/base/shell"
 )
 
 // typist runs commands in this process, on a stopped node whose path needs quotes.

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/accesslog"
+	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 )
 
 // runAccess lists the access log, and verifies that nobody has changed it.

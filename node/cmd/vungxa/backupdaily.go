@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 )
 
 // runDaily sets daily backups up and makes the first one, or stops them.

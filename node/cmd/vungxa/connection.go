@@ -9,9 +9,9 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/addresses"
-	"github.com/vungxa/vungxa/node/internal/level"
-	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/peers/addresses"
+	"github.com/vungxa/vungxa/node/internal/peers/ways"
 )
 
 type connectionCmd struct {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/internal/peers/ways"
 )
 
 func TestAddressThatMembersShareIsListedOnce(t *testing.T) {

@@ -12,8 +12,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
-	"github.com/vungxa/vungxa/node/internal/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/level"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 )
 
 // console is where a command speaks to people.

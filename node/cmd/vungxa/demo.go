@@ -21,8 +21,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
-	"github.com/vungxa/vungxa/node/internal/ports"
-	"github.com/vungxa/vungxa/node/internal/shell"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/base/shell"
 )
 
 type demoCmd struct {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/firewall"
+	"github.com/vungxa/vungxa/node/internal/base/firewall"
 )
 
 type firewallCmd struct {

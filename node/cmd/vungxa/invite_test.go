@@ -13,8 +13,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/nodetest"
-	"github.com/vungxa/vungxa/node/internal/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 )
 
 func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
-	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/signin"
 )
 
 type machinesCmd struct{ inspectFlags }

@@ -18,8 +18,8 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/level"
-	"github.com/vungxa/vungxa/node/internal/logthrottle"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/base/logthrottle"
 	"github.com/vungxa/vungxa/node/store"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/internal/rescue"
+	"github.com/vungxa/vungxa/node/internal/personal/rescue"
 )
 
 type rescueCmd struct {

@@ -5,8 +5,8 @@ import (
 	"encoding/json"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/s3"
-	"github.com/vungxa/vungxa/node/internal/scanstore"
+	"github.com/vungxa/vungxa/node/internal/base/s3"
+	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 )
 
 type scansCmd struct {

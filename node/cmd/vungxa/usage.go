@@ -10,7 +10,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/level"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 )
 
 // newParser reads the command line; its help is in the console's language.

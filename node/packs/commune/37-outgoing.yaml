@@ -1,5 +1,5 @@
 # Outgoing documents (văn bản đi). A draft is submitted, signed, and then issued, which gives it its consecutive number
-# and its date. Package node/internal/numbering gives the numbers, and keeps the last two collections of this file.
+# and its date. Package node/internal/office/numbering gives the numbers, and keeps the last two collections of this file.
 
 code_lists:
   # A code is the kind's abbreviation in a symbol. An official letter has none there, so CV is only its code.

@@ -1,4 +1,4 @@
-# The social pension: its rules, and the counts that an office sends to its province. Package node/internal/benefits
+# The social pension: its rules, and the counts that an office sends to its province. Package node/internal/people/benefits
 # reads and writes both.
 
 code_lists:

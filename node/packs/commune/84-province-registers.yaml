@@ -1,4 +1,4 @@
-# The registers that a province defines. Package node/internal/definitions alone writes these collections. NoiDung is a
+# The registers that a province defines. Package node/internal/office/definitions alone writes these collections. NoiDung is a
 # definition as compressed JSON in Base64, cut into pieces.
 
 collections:

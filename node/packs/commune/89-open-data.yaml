@@ -1,4 +1,4 @@
-# What a province has published as open data. Package node/internal/opendata writes both collections, in the province's
+# What a province has published as open data. Package node/internal/citizens/opendata writes both collections, in the province's
 # own scope, so every member of its cluster has them and no office does.
 
 collections:

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testbook"
+	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 )
 
 // allocated returns the megabytes that a function allocates, freed ones included.

@@ -1,6 +1,6 @@
 package trial
 
-import "github.com/vungxa/vungxa/node/internal/downlink"
+import "github.com/vungxa/vungxa/node/internal/feature/downlink"
 
 // The fields of a draft that the examples depend on, by the draft's kind.
 var (

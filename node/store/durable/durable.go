@@ -15,7 +15,7 @@ import (
 	"syscall"
 
 	"github.com/vungxa/vungxa/internal/osfile"
-	"github.com/vungxa/vungxa/node/internal/listing"
+	"github.com/vungxa/vungxa/node/internal/base/listing"
 )
 
 const beside = ".new-"

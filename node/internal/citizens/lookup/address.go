@@ -1,0 +1,211 @@
+package lookup
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"net/netip"
+	"regexp"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/citizens/public"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var addresses = slipcode.Addresses
+
+// addressKey names the one record of each scope.
+const addressKey = "address"
+
+// Province keeps the address of the public side. It is a record, so all members of a province have the same.
+type Province struct {
+	Records downlink.Records
+	Scope   crdt.Scope // the province's own
+	Joined  func() ([]places.Commune, error)
+	SaveIn  downlink.SaveIn
+	Audit   func(context.Context, acts.Act) error
+	Port    func() public.PortStatus
+}
+
+// PublicAddressRequest sets the address that slips name.
+type PublicAddressRequest struct {
+	Address string `json:"address" maxLength:"200" doc:"https://host or https://host/path. Empty: slips name none."`
+}
+
+// PublicSide is the state of a province's public side.
+type PublicSide struct {
+	Port     public.PortStatus `json:"port"`
+	Address  string            `json:"address" doc:"What slips name; empty if they name none."`
+	Communes []PublicLearner   `json:"communes" nullable:"false" doc:"Empty until an address has been set."`
+}
+
+// PublicLearner is a commune, with whether its slips follow the setting yet.
+type PublicLearner struct {
+	Code  string          `json:"code"`
+	Name  string          `json:"name"`
+	State downlink.Status `json:"state" enum:"queued,arrived,answered" doc:"An older program never answers."`
+}
+
+// Part returns what the address adds to a province. The loop reaches the communes that join later.
+func (p *Province) Part() part.Part {
+	return part.Part{Name: "lookup", Routes: Routes(p), Loops: []loop.Loop{
+		{Name: "lookup.publish", Run: p.Publish, Every: time.Minute, LeaderOnly: true},
+	}}
+}
+
+// Routes returns the feature's routes. p may be nil if they are only described.
+func Routes(p *Province) []route.Route {
+	return []route.Route{
+		route.New(route.Operation{
+			Method: http.MethodGet, Path: "/province/public", Right: schema.Manage,
+			ID: "public-side", Summary: "Whether the public side is on, its address, and which communes know that.",
+		}, func(context.Context, route.Caller, *struct{}) (PublicSide, error) { return p.Status() }),
+		route.New(route.Operation{
+			Method: http.MethodPut, Path: "/province/public", Right: schema.Manage,
+			ID: "set-public-address", Summary: "Set the address for citizens' look-ups, and tell the communes.",
+		}, func(ctx context.Context, caller route.Caller, in *struct{ Body PublicAddressRequest }) (PublicSide, error) {
+			if err := p.Set(ctx, caller.Officer.Name, in.Body.Address); err != nil {
+				return PublicSide{}, err
+			}
+			return p.Status()
+		}),
+	}
+}
+
+// maxAddress keeps a slip's QR code coarse enough for a cheap camera.
+const maxAddress = 60
+
+var addressForm = regexp.MustCompile(`^https://[a-z0-9-]+(\.[a-z0-9-]+)+(:[0-9]{1,5})?(/[a-zA-Z0-9_-]+)*$`)
+
+// parseAddress completes what an administrator has typed. It allows plain HTTP only on loopback, for trials.
+func parseAddress(typed string) (string, error) {
+	address := strings.TrimRight(strings.TrimSpace(typed), "/")
+	trial, err := netip.ParseAddrPort(strings.TrimPrefix(address, "http://"))
+	if address == "" || err == nil && trial.Addr().IsLoopback() && strings.HasPrefix(address, "http://") {
+		return address, nil
+	}
+	host, path, _ := strings.Cut(strings.TrimPrefix(address, "https://"), "/")
+	address = strings.TrimSuffix("https://"+strings.ToLower(host)+"/"+path, "/")
+	if len(address) > maxAddress || !addressForm.MatchString(address) {
+		return "", node.Errorf(node.Invalid,
+			"Địa chỉ phải có dạng https://tracuu.example.org, không dấu, dài tối đa %d ký tự.",
+			"give an address such as https://tracuu.example.org, of at most %d characters", maxAddress)
+	}
+	return address, nil
+}
+
+// Set stores an address and sends it to the communes. An empty one takes the look-up off their slips.
+func (p *Province) Set(ctx context.Context, by, typed string) error {
+	address, err := parseAddress(typed)
+	if err != nil {
+		return err
+	}
+	records, err := p.records()
+	if err != nil || addresses.Address.Get(records[p.Scope].Values) == address {
+		return err
+	}
+	about := "Tra cứu hồ sơ: " + cmp.Or(address, "ngừng")
+	if err := p.Audit(ctx, acts.Act{Kind: acts.Connection, By: by, About: about}); err != nil {
+		return err
+	}
+	out := addresses.Outbox(by)
+	out.Add(p.Scope, addresses.Put(addressKey, addresses.Address.Set(address)))
+	if err := out.Send(ctx, p.SaveIn); err != nil {
+		return err
+	}
+	return p.Publish(ctx)
+}
+
+// Publish writes the address for each commune whose copy says something else.
+func (p *Province) Publish(ctx context.Context) error {
+	records, communes, err := p.recipients()
+	if err != nil {
+		return err
+	}
+	address, out := addresses.Address.Get(records[p.Scope].Values), addresses.Outbox("")
+	for _, commune := range communes {
+		if scope := downlink.ScopeOf(commune.Code); addresses.Address.Get(records[scope].Values) != address {
+			out.Add(scope, addresses.Put(addressKey, addresses.Address.Set(address)))
+		}
+	}
+	if out.Empty() {
+		return nil
+	}
+	return out.Send(ctx, p.SaveIn)
+}
+
+// Status returns the state of the public side.
+func (p *Province) Status() (PublicSide, error) {
+	records, communes, err := p.recipients()
+	side := PublicSide{
+		Port: p.Port(), Address: addresses.Address.Get(records[p.Scope].Values), Communes: []PublicLearner{},
+	}
+	for _, commune := range communes {
+		record := records[downlink.ScopeOf(commune.Code)]
+		state := downlink.StatusOf(record, addresses.Confirmed.Get(record.Values) == side.Address)
+		if addresses.Address.Get(record.Values) != side.Address {
+			state = downlink.Queued
+		}
+		side.Communes = append(side.Communes, PublicLearner{commune.Code, commune.Name, state})
+	}
+	return side, err
+}
+
+func (p *Province) records() (map[crdt.Scope]engine.Placed, error) {
+	all, err := addresses.List(p.Records)
+	byScope := map[crdt.Scope]engine.Placed{}
+	for _, record := range all {
+		byScope[record.Scope] = record
+	}
+	return byScope, err
+}
+
+// recipients returns the records by scope, and the communes to tell: none, if no address was ever set.
+func (p *Province) recipients() (map[crdt.Scope]engine.Placed, []places.Commune, error) {
+	records, err := p.records()
+	if _, isSet := records[p.Scope]; err != nil || !isSet {
+		return nil, nil, err
+	}
+	communes, err := p.Joined()
+	return records, communes, err
+}
+
+// OfficeEngine is what an office confirms the address with.
+type OfficeEngine interface {
+	downlink.Records
+	downlink.Saver
+}
+
+// OfficePart returns what the address adds to an office.
+func OfficePart(office OfficeEngine) part.Part {
+	return part.Part{Name: "lookup", Loops: []loop.Loop{{
+		Name: "lookup.confirm", Watch: []string{slipcode.AddressCollection},
+		Run: func(ctx context.Context) error { return Confirm(ctx, office) },
+	}}}
+}
+
+// Confirm tells the province which address this office prints.
+func Confirm(ctx context.Context, office OfficeEngine) error {
+	records, err := addresses.List(office)
+	var changes []engine.Change
+	for _, record := range records {
+		if address := addresses.Address.Get(record.Values); addresses.Confirmed.Get(record.Values) != address {
+			changes = append(changes, addresses.Update(record.ID, addresses.Confirmed.Set(address)))
+		}
+	}
+	if err != nil {
+		return err
+	}
+	return addresses.Save(ctx, office, "", changes...)
+}

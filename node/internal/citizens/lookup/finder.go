@@ -1,0 +1,106 @@
+package lookup
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// newsFor is how long the times of the last news are reused. An answer is thus dated too early, and never too late.
+const newsFor = 20 * time.Second
+
+// Records is the part of a province's engine that a [Finder] reads.
+type Records interface {
+	downlink.Getter
+	downlink.Records
+	Revision(collection string) uint64
+}
+
+// Finder answers from a province's records.
+type Finder struct {
+	Records  Records
+	Pack     func() *schema.Pack
+	Scopes   []crdt.Scope
+	Machines func() ([]overview.Machine, error)
+	Now      func() time.Time
+
+	mu        sync.Mutex // guards the caches below
+	offices   map[crdt.Scope]Office
+	officesOf settingsVersion
+	news      map[crdt.Scope]time.Time
+	newsAt    time.Time
+}
+
+// states translates the national list of statuses. Any other status is [InProgress].
+var states = map[any]State{
+	"3": Stopped, "5": NeedsPapers, "6": NeedsPayment, "7": Stopped, "8": Stopped, "9": Ready, "10": HandedOver,
+}
+
+// Find is a [Find].
+func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) {
+	pack := f.Pack()
+	dossier, err := slipcode.Find(ctx, f.Records, pack, f.Scopes, code)
+	if dossier == nil {
+		return nil, err
+	}
+	now := f.Now().In(pack.Zone())
+	c, _ := pack.Collection(slipcode.Dossiers)
+	answer := progressOf(c, dossier, now)
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if answer.Office, err = f.office(pack, dossier.Scope, now); err != nil {
+		return nil, err
+	}
+	if now.Sub(f.newsAt).Abs() > newsFor {
+		machines, err := f.Machines()
+		if err != nil {
+			return nil, err
+		}
+		f.news, f.newsAt = lastNews(machines), now
+	}
+	answer.AsOf = f.news[dossier.Scope].In(pack.Zone())
+	answer.Stale = now.Sub(answer.AsOf) > 24*time.Hour
+	return &answer, nil
+}
+
+// progressOf leaves out a status or a date about which two machines disagree, so that nobody walks for it in vain.
+func progressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answer Answer) {
+	if !slices.Contains(dossier.Conflicts, c.StatusField) {
+		answer.State = states[dossier.Values[c.StatusField]]
+	}
+	_, _, dueMS := c.Fact(dossier.Values)
+	isOpen := answer.State == InProgress || answer.State == NeedsPayment
+	if dueMS != nil && isOpen && !slices.Contains(dossier.Conflicts, c.KPI.Due) {
+		answer.Due = time.UnixMilli(*dueMS).In(now.Location())
+		answer.AllDay = dossier.Values[c.KPI.Due] != *dueMS // Fact has moved it to the day's end.
+		answer.Overdue = now.After(answer.Due)
+	}
+	return answer
+}
+
+// lastNews returns, for each commune, up to when the province has all that its box knew. A laptop counts only in an
+// office without a box, because one that connects from town knows nothing of what was done at the office since it left.
+func lastNews(machines []overview.Machine) map[crdt.Scope]time.Time {
+	hasBox := map[string]bool{}
+	for _, m := range machines {
+		hasBox[m.Commune] = hasBox[m.Commune] || !m.Laptop
+	}
+	news := map[crdt.Scope]time.Time{}
+	for _, m := range machines {
+		if m.CompleteMS == 0 || m.Laptop && hasBox[m.Commune] {
+			continue
+		}
+		if scope, at := downlink.ScopeOf(m.Commune), time.UnixMilli(m.CompleteMS); at.After(news[scope]) {
+			news[scope] = at
+		}
+	}
+	return news
+}

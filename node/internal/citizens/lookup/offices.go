@@ -1,0 +1,127 @@
+package lookup
+
+import (
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/office/mergers"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// settingsCollections are those from which an [Office] follows.
+var settingsCollections = []string{"office", "office_hours", "office_days", rules.Collection, "commune_successors"}
+
+// settingsVersion changes whenever an [Office] may have changed.
+type settingsVersion struct {
+	day      string
+	revision uint64
+}
+
+// office returns a commune's office. It reads the settings only after they have changed. The caller holds f.mu.
+func (f *Finder) office(pack *schema.Pack, scope crdt.Scope, now time.Time) (Office, error) {
+	version := settingsVersion{day: now.Format(time.DateOnly)}
+	for _, collection := range settingsCollections {
+		version.revision += f.Records.Revision(collection)
+	}
+	if version != f.officesOf {
+		offices, err := readOffices(f.Records, pack, f.Scopes, now)
+		if err != nil {
+			return Office{}, err
+		}
+		f.offices, f.officesOf = offices, version
+	}
+	return f.offices[scope], nil
+}
+
+func readOffices(
+	records downlink.Records, pack *schema.Pack, scopes []crdt.Scope, now time.Time,
+) (map[crdt.Scope]Office, error) {
+	all := map[crdt.Scope]officeSettings{}
+	for _, collection := range settingsCollections {
+		err := records.EachPlaced(collection, func(record engine.Placed) error {
+			if all[record.Scope].records == nil {
+				all[record.Scope] = officeSettings{records: map[string][]engine.Placed{}}
+			}
+			if own := all[record.Scope].records; !record.Forged {
+				own[collection] = append(own[collection], record)
+			}
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	offices := map[crdt.Scope]Office{}
+	for _, scope := range scopes {
+		office, err := all[scope].office(pack, downlink.CommuneOf(scope), now)
+		if err != nil {
+			return nil, err
+		}
+		offices[scope] = office
+	}
+	return offices, nil
+}
+
+// officeSettings presents one commune's settings as its own machines see them, so that the public page and the slip
+// get the office's name and hours from the same code.
+type officeSettings struct {
+	reception.Engine // nil: reading the settings needs no search
+	records          map[string][]engine.Placed
+}
+
+func (s officeSettings) EachPlaced(collection string, f func(engine.Placed) error) error {
+	for _, record := range s.records[collection] {
+		if err := f(record); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (s officeSettings) EachRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {
+	return s.EachPlaced(collection, func(r engine.Placed) error { return f(r.ID, r.MadeMS, r.Values) })
+}
+
+func (s officeSettings) office(pack *schema.Pack, commune string, now time.Time) (Office, error) {
+	today := now.Format(time.DateOnly)
+	name := pack.Successors.Communes.Name(commune, overview.CommuneName(commune))
+	own, err := mergers.AddTo(pack, s, today, false)
+	if err != nil {
+		return Office{}, err
+	}
+	desk := reception.Desk{Engine: s, Pack: func() *schema.Pack { return own }, Commune: name}
+	letterhead, err := desk.Office()
+	if err != nil {
+		return Office{}, err
+	}
+	calendar, err := desk.Calendar()
+	if err != nil {
+		return Office{}, err
+	}
+	office := Office{Name: letterhead["name"], Address: letterhead["address"], Phone: letterhead["phone"]}
+	for _, week := range calendar.Weeks {
+		if week.Since <= today {
+			office.Hours = week.Open
+		}
+	}
+	office.DaysOff = daysOff(calendar, office.Hours, now)
+	return office, nil
+}
+
+// daysOff returns the days of the coming week on which an office is closed against its usual hours.
+func daysOff(calendar *due.Calendar, hours map[time.Weekday][]due.Span, now time.Time) (days []time.Time) {
+	for ahead := range 8 {
+		day := now.AddDate(0, 0, ahead)
+		works, listed := calendar.Exception(day)
+		if listed && !works && len(hours[day.Weekday()]) > 0 {
+			days = append(days, day)
+		}
+	}
+	return days
+}

@@ -1,0 +1,111 @@
+package founding
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"encoding/hex"
+	"errors"
+	"io"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+const (
+	defaultProvinceMachine = "Máy chủ tỉnh"
+	defaultCentreMachine   = "Máy chủ trung ương"
+)
+
+// ProvinceRequest says which province's first server to found.
+type ProvinceRequest struct {
+	Province   string // its code in the national list; the code of places.Country founds the centre
+	Machine    string // the name of this machine; empty for a default
+	Officer    string // the name of the first administrator
+	Password   string // hers; without one, she signs in by the links that the console prints
+	Passphrase string // seals the province's key
+	HTTP       string // host:port of the page; empty for the first free port from 8700 up
+	Listen     string // host:port for offices, which join at the next port; empty for port 8740 on all networks
+
+	// Sheet is the secret of a recovery sheet, which makes the server a protected one. It may be empty.
+	Sheet keyring.Secret
+}
+
+// Province founds a province or the centre, and returns the handle of its first administrator. The sealed key lies in
+// the data directory until somebody moves it.
+func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer string, err error) {
+	p, communes, ok := places.Members(r.Province)
+	if !ok {
+		return "", node.Errorf(node.Invalid, "Không có tỉnh nào mang mã %q. Hãy chọn trong danh sách tỉnh của cả nước.",
+			"no province has the code %q; choose one of the national list", r.Province)
+	}
+	ownScope, machine := crdt.Scope("p/"+p.Code), cmp.Or(r.Machine, defaultProvinceMachine)
+	if p == places.Country {
+		ownScope, machine = "n", cmp.Or(r.Machine, defaultCentreMachine)
+	}
+	admin, err := firstOfficer(r.Officer)
+	if err := errors.Join(err, CheckMachineName(machine)); err != nil {
+		return "", err
+	}
+	sync, join, err := ports.ProvinceAddresses(r.Listen)
+	if err != nil {
+		return "", err
+	}
+	config := &home.Config{
+		Scopes: []crdt.Scope{ownScope}, Province: &home.Commune{Code: p.Code, Name: p.Name},
+		HTTP: r.HTTP, Sync: sync, Thin: sync, Join: join, MDNSOff: true, Officers: []home.Officer{admin},
+	}
+	for _, commune := range communes {
+		config.Scopes = append(config.Scopes, downlink.ScopeOf(commune.Code))
+	}
+	key, n, err := newProvince(config, machine, cfg.Rand)
+	if err != nil {
+		return "", err
+	}
+	n.secret, n.password = r.Sheet, r.Password
+	err = Create(cfg.Dir, func() error {
+		if err := province.PutKey(cfg.Dir, key, r.Passphrase, cfg.Rand); err != nil {
+			return err
+		}
+		return cfg.write(ctx, n)
+	})
+	if err != nil {
+		return "", err
+	}
+	return admin.ID, nil
+}
+
+// newProvince generates a province's key and the keys of its first server. It certifies the server for all scopes, and
+// as the only member of the group that signs their checkpoints.
+func newProvince(config *home.Config, machine string, rand io.Reader) (key ed25519.PrivateKey, n firstNode, err error) {
+	if key, err = identity.NewKey(rand); err != nil {
+		return nil, n, err
+	}
+	config.Authority = hex.EncodeToString(identity.Public(key))
+	n.config = config
+	if n.keys, err = identity.NewKeys(rand); err != nil {
+		return nil, n, err
+	}
+	name, scopes := config.Province.Name, slices.Sorted(slices.Values(config.Scopes))
+	claims := identity.Claims{Issuer: name, Name: machine, Scopes: scopes, Role: identity.RoleHub}
+	n.keys.Certify(&claims)
+	group := identity.Group{
+		Issuer: name, Name: name, Epoch: 1, Scopes: scopes, Members: []ed25519.PublicKey{identity.Public(n.keys.Seal)},
+	}
+	if err := errors.Join(drawID(claims.ID[:], rand), drawID(group.ID[:], rand)); err != nil {
+		return nil, n, err
+	}
+	if n.certificate, err = identity.Issue(key, claims); err != nil {
+		return nil, n, err
+	}
+	n.authority, err = identity.IssueGroup(key, group)
+	return key, n, err
+}

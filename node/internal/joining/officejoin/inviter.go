@@ -1,0 +1,297 @@
+package officejoin
+
+import (
+	"context"
+	"io"
+	"log/slog"
+	"net"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/join"
+)
+
+// InviterConfig is what an Inviter needs.
+type InviterConfig struct {
+	Dir     string // the data directory
+	Self    *home.Self
+	Records Records
+	Digits  Digits
+	Audit   func(context.Context, acts.Act) error
+	Revoked func(crdt.Device) bool
+
+	Network     string        // this machine's address on the office's network; empty for all of its addresses
+	SyncAddress func() string // where the node listens for its peers
+	// Reopen closes the node, lets change write to its directory, and opens it again.
+	Reopen func(ctx context.Context, change func(dir string) error) error
+	// Export writes the office's records to a USB drive.
+	Export func(context.Context, usbdrive.Request) (api.StickSwapped, error)
+
+	ConsoleUser string // who invites from the command line, for the audit log
+	Now         func() time.Time
+	Rand        io.Reader
+	Log         *slog.Logger
+}
+
+// Records is what this package needs of the engine.
+type Records interface {
+	Devices() ([]engine.Device, error)
+	StoreCertificate(cert []byte) error
+	Changed() <-chan struct{}
+}
+
+// Digits assigns the digit that keeps one machine's dossier numbers apart from another's.
+type Digits interface {
+	Digits() (byDevice map[string]int, err error)
+	Give(ctx context.Context, officer, device string, digit int) error
+}
+
+// The states of an api.Invitation.
+const (
+	stateNone    = "none"
+	stateOpening = "opening"
+	stateWaiting = "waiting"
+	stateWords   = "words"
+	stateJoined  = "joined"
+	stateFailed  = "failed"
+)
+
+// Inviter lets machines into an office, one at a time. It implements api.Inviting.
+type Inviter struct {
+	cfg InviterConfig
+
+	mu      sync.Mutex  // guards current
+	current *invitation // the latest invitation, also after it has ended; nil if there is none
+}
+
+// NewInviter returns an Inviter.
+func NewInviter(cfg InviterConfig) *Inviter { return &Inviter{cfg: cfg} }
+
+// WordsRequest is the command line's verdict on the four words.
+type WordsRequest struct {
+	Same bool `json:"same"`
+}
+
+// Part returns what inviting adds to a node. On a machine without an office's key, its routes and jobs say so.
+func (v *Inviter) Part() part.Part {
+	return part.Part{
+		Name: "officejoin.invite",
+		API:  func(cfg *api.Config) { cfg.Inviting = v },
+		Jobs: []part.Job{
+			part.NewStreamingJob("invite", v.inviteFromConsole),
+			part.NewJob("invite-words", func(_ context.Context, r WordsRequest) (struct{}, error) {
+				return struct{}{}, v.AgreeWords(r.Same)
+			}),
+		},
+		Close: func() error {
+			v.Uninvite()
+			return nil
+		},
+	}
+}
+
+// Invite starts an invitation, or returns the one that is still open.
+func (v *Inviter) Invite(ctx context.Context, officer string) (api.Invitation, error) {
+	if state, ready, err := v.prepare(ctx); !ready {
+		return state, err
+	}
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	if v.current != nil {
+		if state, _ := v.current.snapshot(); isOpen(state) {
+			return state, nil
+		}
+		v.current.close()
+	}
+	if err := v.cfg.Audit(ctx, acts.Act{Kind: acts.InviteMachine, By: officer}); err != nil {
+		return api.Invitation{}, err
+	}
+	started, err := v.startInvitation(officer)
+	if err != nil {
+		return api.Invitation{}, err
+	}
+	v.current = started
+	state, _ := started.snapshot()
+	return state, nil
+}
+
+// OpenPort reopens a node that listens only on loopback, on a port that the office's other machines can reach.
+func (v *Inviter) OpenPort(ctx context.Context) error {
+	_, _, err := v.prepare(ctx)
+	return err
+}
+
+// prepare reports whether this machine is ready to invite. An office's only machine listens on loopback, so before its
+// first invitation the node is reopened on a port that others can reach. The caller then has to ask again.
+func (v *Inviter) prepare(ctx context.Context) (state api.Invitation, ready bool, err error) {
+	self := v.cfg.Self
+	if self.Keys.Office == nil || self.Config.Commune == nil {
+		return state, false, errNoOfficeKey
+	}
+	if self.Config.Sync != ports.LocalOnly {
+		return state, true, nil
+	}
+	state.State = stateOpening
+	address, err := ports.OfficeAddress(v.cfg.Network)
+	if err != nil {
+		return state, false, err
+	}
+	return state, false, v.cfg.Reopen(ctx, func(dir string) error {
+		config, err := home.ReadConfig(dir)
+		if err != nil {
+			return err
+		}
+		config.Sync = address
+		return config.Write(dir)
+	})
+}
+
+// listen opens the port after the one for syncing or, if that is taken, any free port.
+func (v *Inviter) listen() (net.Listener, error) {
+	address := v.cfg.SyncAddress()
+	host, _, err := net.SplitHostPort(address)
+	if err != nil {
+		return nil, err
+	}
+	l, err := net.Listen("tcp", net.JoinHostPort(host, strconv.Itoa(ports.Number(address)+1)))
+	if err != nil {
+		return net.Listen("tcp", net.JoinHostPort(host, "0"))
+	}
+	return l, nil
+}
+
+// Invited returns the state of the latest invitation.
+func (v *Inviter) Invited() api.Invitation {
+	i := v.latest()
+	if i == nil {
+		return api.Invitation{State: stateNone}
+	}
+	state, _ := i.snapshot()
+	return state
+}
+
+// AgreeWords takes the verdict of the person at this machine on the four words.
+func (v *Inviter) AgreeWords(same bool) error {
+	if i := v.latest(); i != nil && i.giveVerdict(same) {
+		return nil
+	}
+	return ErrNoWords
+}
+
+// Uninvite ends the invitation, and waits until its port is closed.
+func (v *Inviter) Uninvite() { v.replace(nil) }
+
+func (v *Inviter) replace(next *invitation) {
+	v.mu.Lock()
+	previous := v.current
+	v.current = next
+	v.mu.Unlock()
+	if previous != nil {
+		previous.close()
+	}
+}
+
+func (v *Inviter) latest() *invitation {
+	v.mu.Lock()
+	defer v.mu.Unlock()
+	return v.current
+}
+
+// inviteFromConsole invites a machine, sends each state to the command, and returns the last one. The invitation ends
+// if the command goes away.
+func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(any) error) (api.Invitation, error) {
+	state, err := v.Invite(ctx, v.cfg.ConsoleUser)
+	i := v.latest()
+	if err != nil || i == nil {
+		return state, err
+	}
+	for {
+		state, changed := i.snapshot()
+		if !isOpen(state) {
+			return state, nil
+		}
+		if err := send(state); err != nil {
+			v.Uninvite()
+			return state, err
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+			v.Uninvite()
+			return state, ctx.Err()
+		}
+	}
+}
+
+// describeOffice returns what a newcomer is told about the office.
+func (v *Inviter) describeOffice() join.Office {
+	self, format := v.cfg.Self, uint64(join.MachineFormat)
+	if self.Config.Protected {
+		format = join.ProtectedFormat
+	}
+	return join.Office{
+		Format: format, NowMS: v.cfg.Now().UnixMilli(), Authority: self.Authority,
+		Commune: self.Config.Commune.Code, Name: self.Config.Commune.Name,
+	}
+}
+
+// admit certifies a machine, and returns what it needs to become a node. From here on it belongs to the office, even
+// if the answer never reaches it.
+func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Claims) (*join.MachineAnswer, error) {
+	if v.cfg.Revoked(claims.Device) {
+		return nil, errRevoked
+	}
+	self := v.cfg.Self
+	claims.Role = identity.RoleLaptop
+	cert, err := founding.OfficeKey{Key: self.Keys.Office, Commune: *self.Config.Commune}.Issue(claims, v.cfg.Rand)
+	if err != nil {
+		return nil, err
+	}
+	event := acts.Act{Kind: acts.CertifyMachine, By: officer, About: claims.Name, Device: claims.Device.String()}
+	if err := v.cfg.Audit(ctx, event); err != nil {
+		return nil, err
+	}
+	if err := v.cfg.Records.StoreCertificate(cert); err != nil {
+		return nil, err
+	}
+	if err := self.Directory.Learn(cert); err != nil {
+		return nil, err
+	}
+	if err := v.assignDigit(ctx, officer, claims.Device.String()); err != nil {
+		return nil, err
+	}
+	entries, err := countEntries(v.cfg.Records)
+	return &join.MachineAnswer{
+		Office: v.describeOffice(), Certificate: cert, Others: [][]byte{self.Certificate},
+		Port: uint64(ports.Number(v.cfg.SyncAddress())), Entries: entries,
+	}, err
+}
+
+// assignDigit gives a device the lowest free digit, unless it has one.
+func (v *Inviter) assignDigit(ctx context.Context, officer, device string) error {
+	digits, err := v.cfg.Digits.Digits()
+	if err != nil || digits[device] != 0 {
+		return err
+	}
+	taken := map[int]bool{}
+	for _, digit := range digits {
+		taken[digit] = true
+	}
+	for digit := 1; digit <= 9; digit++ {
+		if !taken[digit] {
+			return v.cfg.Digits.Give(ctx, officer, device, digit)
+		}
+	}
+	return nil // All nine are taken. An administrator can move one from a machine that doesn't need it.
+}

@@ -1,0 +1,235 @@
+// Package setup is the wizard that the program shows at its first start, when its data directory has no node yet.
+//
+// The wizard offers three ways to make a node: to found an office, to found a province, or to join an existing office.
+// Packages founding and officejoin do the work. This package lets only one of them run at a time and only one succeed,
+// and keeps the state that the page polls while a machine joins. Nothing is written until a person has chosen a way.
+package setup
+
+import (
+	"context"
+	"errors"
+	"log/slog"
+	"sync"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// Config is what a Wizard needs.
+type Config struct {
+	Page     string // host:port of the wizard's page, which the new node keeps
+	Founding founding.Config
+	Newcomer *officejoin.Newcomer
+	Log      *slog.Logger
+}
+
+// Wizard backs the routes of the first start. It implements api.Newcomer.
+type Wizard struct {
+	cfg  Config
+	done chan struct{}
+
+	// busy is held while a node is being made, and is never released after one has been. It guards cfg.Newcomer.
+	busy    sync.Mutex
+	joining sync.WaitGroup // the attempt to join over the network
+
+	mu      sync.Mutex // guards the rest
+	state   api.Entering
+	verdict chan bool          // takes the verdict on the words that are shown; nil while none are
+	cancel  context.CancelFunc // ends the attempt to join over the network
+	drive   string
+	sheet   keyring.Secret // of the latest request that had one
+}
+
+var errBusy = node.Errorf(node.Conflict, "Máy đang lập văn phòng hoặc đang vào một văn phòng. Hãy chờ một lát.",
+	"this machine is founding an office, or joining one; wait a moment")
+
+// New returns a Wizard.
+func New(cfg Config) *Wizard {
+	w := &Wizard{cfg: cfg, done: make(chan struct{}), cancel: func() {}}
+	w.state = api.Entering{State: "none"}
+	if code := officejoin.DriveCode(cfg.Newcomer); code != "" { // A request was written before this start.
+		w.state = api.Entering{State: "stick", Code: code}
+	}
+	return w
+}
+
+// API returns the wizard as package api serves it. Only a caller who knows the secret may use it.
+func (w *Wizard) API(secret string) *api.Setup {
+	return &api.Setup{Secret: secret, Found: w.foundOffice, FoundProvince: w.foundProvince, Newcomer: w}
+}
+
+// Done is closed when the directory has become a node.
+func (w *Wizard) Done() <-chan struct{} { return w.done }
+
+// Drive returns the USB drive that has brought an office's answer and records, or "".
+func (w *Wizard) Drive() string {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.drive
+}
+
+// Secrets returns what opens the node that has been made, if it is a protected one.
+func (w *Wizard) Secrets() []keyring.Secret {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.sheet.Kind != keyring.Sheet {
+		return nil
+	}
+	return []keyring.Secret{w.sheet}
+}
+
+// begin locks busy, and returns the secret of the request's recovery sheet. That is empty if there is none.
+func (w *Wizard) begin(sheet *api.RecoverySheet) (secret keyring.Secret, err error) {
+	if sheet != nil {
+		if secret, err = protection.SheetSecret(*sheet); err != nil {
+			return secret, err
+		}
+	}
+	if !w.busy.TryLock() {
+		return secret, errBusy
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.sheet = secret
+	return secret, nil
+}
+
+// Close ends an attempt to join, and waits for it.
+func (w *Wizard) Close() {
+	w.mu.Lock()
+	cancel := w.cancel
+	w.mu.Unlock()
+	cancel()
+	w.joining.Wait()
+}
+
+// finish ends the work for which busy was locked.
+func (w *Wizard) finish(madeNode bool) {
+	if madeNode {
+		close(w.done)
+	} else {
+		w.busy.Unlock()
+	}
+}
+
+// foundOffice goes on even if the browser disconnects.
+func (w *Wizard) foundOffice(ctx context.Context, f api.Founding) (officer string, err error) {
+	sheet, err := w.begin(f.Sheet)
+	if err != nil {
+		return "", err
+	}
+	result, err := founding.Office(context.WithoutCancel(ctx), w.cfg.Founding, founding.OfficeRequest{
+		Commune: f.Commune, Machine: f.Machine, Officer: f.Officer.Name, Password: f.Officer.Password, HTTP: w.cfg.Page,
+		Sheet: sheet,
+	})
+	w.finish(err == nil)
+	return result.Officer, err
+}
+
+// foundProvince goes on even if the browser disconnects.
+func (w *Wizard) foundProvince(ctx context.Context, f api.ProvinceFounding) (officer string, err error) {
+	sheet, err := w.begin(f.Sheet)
+	if err != nil {
+		return "", err
+	}
+	officer, err = founding.Province(context.WithoutCancel(ctx), w.cfg.Founding, founding.ProvinceRequest{
+		Province: f.Province, Officer: f.Officer.Name, Password: f.Officer.Password, Passphrase: f.Passphrase,
+		HTTP: w.cfg.Page, Sheet: sheet,
+	})
+	w.finish(err == nil)
+	return officer, err
+}
+
+// Enter starts to join an office over the network. Entering reports the progress.
+func (w *Wizard) Enter(r api.EnterOrder) error {
+	sheet, err := w.begin(r.Sheet)
+	if err != nil {
+		return err
+	}
+	w.cfg.Newcomer.UseSheet(sheet)
+	ctx, cancel := context.WithCancel(context.Background())
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.cancel, w.state = cancel, api.Entering{State: "looking"}
+	w.joining.Go(func() {
+		defer cancel()
+		request := officejoin.Request{Code: r.Code, Address: r.Address, Machine: r.Machine}
+		result := api.Entering{State: "joined"}
+		_, err := w.cfg.Newcomer.Join(ctx, request, w.compare)
+		if err != nil {
+			w.cfg.Log.Warn("the machine has not joined an office", "error", err)
+			result = api.Entering{State: "failed", Problem: api.Trouble(err)}
+			result.NeedsSheet = errors.Is(err, officejoin.ErrNeedsSheet)
+		}
+		w.mu.Lock() // Held across finish, so whoever sees the failure can try again at once.
+		defer w.mu.Unlock()
+		w.state, w.verdict = result, nil
+		w.finish(err == nil)
+	})
+	return nil
+}
+
+// compare shows the words, and waits for SameWords.
+func (w *Wizard) compare(ctx context.Context, c officejoin.Comparison) (same bool, err error) {
+	verdict := make(chan bool, 1)
+	w.mu.Lock()
+	w.verdict, w.state = verdict, api.Entering{State: "words", Office: c.Office, Words: c.Words[:]}
+	w.mu.Unlock()
+	select {
+	case same = <-verdict:
+		return same, nil
+	case <-ctx.Done():
+		return false, ctx.Err()
+	}
+}
+
+// SameWords takes the verdict of the person at this machine on the four words.
+func (w *Wizard) SameWords(same bool) error {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.verdict == nil {
+		return officejoin.ErrNoWords
+	}
+	w.verdict <- same
+	w.verdict, w.state.State = nil, "waiting"
+	return nil
+}
+
+// Entering returns how far joining has come.
+func (w *Wizard) Entering() api.Entering {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	return w.state
+}
+
+// Sticks returns the USB drives that are plugged in.
+func (w *Wizard) Sticks() []api.StickPlace { return usbdrive.Mounted() }
+
+// EnterByStick joins an office if its answer is on a USB drive, and otherwise writes the request there.
+func (w *Wizard) EnterByStick(ctx context.Context, r api.EnterByStick) (api.Entering, error) {
+	sheet, err := w.begin(r.Sheet)
+	if err != nil {
+		return api.Entering{}, err
+	}
+	w.cfg.Newcomer.UseSheet(sheet)
+	code, joined, err := w.cfg.Newcomer.ByStick(ctx, r.Path, r.Machine)
+	defer w.finish(joined && err == nil)
+	if errors.Is(err, officejoin.ErrNeedsSheet) {
+		return api.Entering{State: "stick", Code: officejoin.DriveCode(w.cfg.Newcomer), NeedsSheet: true}, nil
+	}
+	if err != nil {
+		return api.Entering{}, err
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.state = api.Entering{State: "stick", Code: code}
+	if joined {
+		w.state, w.drive = api.Entering{State: "joined"}, r.Path
+	}
+	return w.state, nil
+}

@@ -1,0 +1,77 @@
+package accesslog
+
+import (
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var kindWords = map[access.Kind]node.Text{
+	access.SignIn:       {VI: "Đăng nhập", EN: "Signed in"},
+	access.SignInFailed: {VI: "Đăng nhập không thành", EN: "Failed to sign in"},
+	access.Open:         {VI: "Mở hồ sơ", EN: "Opened a record"},
+	access.Search:       {VI: "Tìm hoặc xem danh sách", EN: "Searched or read a list"},
+	access.Listed:       {VI: "Thấy trong danh sách", EN: "Saw it in a list"},
+	access.Export:       {VI: "Xuất dữ liệu", EN: "Exported data"},
+	access.Download:     {VI: "Tải tệp hoặc in", EN: "Downloaded or printed"},
+	access.Refused:      {VI: "Bị từ chối", EN: "Was refused"},
+	access.Lost:         {VI: "Không ghi được vì đĩa đầy", EN: "Not logged, because the disk was full"},
+}
+
+var reasonWords = map[string]node.Text{
+	access.ReasonRestricted:     {VI: "mở hồ sơ hạn chế", EN: "opening a restricted record"},
+	access.ReasonField:          {VI: "mở hồ sơ ngoài lĩnh vực", EN: "opening a record of another field"},
+	access.ReasonEnded:          {VI: "dùng phiên hoặc mã đã hết hiệu lực", EN: "using a session or token that has ended"},
+	string(schema.Read):         {VI: "xem hồ sơ", EN: "reading records"},
+	string(schema.Write):        {VI: "sửa hồ sơ", EN: "changing records"},
+	string(schema.Figures):      {VI: "xem số liệu", EN: "reading figures"},
+	string(schema.Export):       {VI: "xuất dữ liệu", EN: "exporting data"},
+	string(schema.Delete):       {VI: "xóa hoặc khôi phục hồ sơ", EN: "deleting or restoring a record"},
+	string(schema.SeeDeleted):   {VI: "xem hồ sơ đã xóa", EN: "seeing deleted records"},
+	string(schema.ChangeFee):    {VI: "sửa phí", EN: "changing a fee"},
+	string(schema.SeeResidents): {VI: "xem hộ dân", EN: "seeing households"},
+	string(schema.Manage):       {VI: "làm việc quản trị", EN: "administering"},
+}
+
+var (
+	backupWords = node.Text{VI: "Bản sao lưu", EN: "A backup"}
+	findWords   = node.Text{VI: "Ô tìm kiếm", EN: "The search bar"}
+	peopleWords = node.Text{VI: "Người dân", EN: "People"}
+)
+
+// operationWords say what an event is about if it names no register.
+var operationWords = map[string]node.Text{
+	"back-up": backupWords, "add-daily-backup": backupWords,
+	"vungxa backup": backupWords, "vungxa backup-daily": backupWords,
+	"find": findWords, "find-by-body": findWords,
+	"people": peopleWords, "people-by-body": peopleWords, "person": peopleWords, "person-by-body": peopleWords,
+
+	"vungxa dump":     {VI: "Mọi sổ", EN: "All registers"},
+	"today":           {VI: "Hôm nay", EN: "Today"},
+	"reminders":       {VI: "Nhắc việc", EN: "Reminders"},
+	"approvals":       {VI: "Chờ duyệt", EN: "Approvals"},
+	"figure-rows":     {VI: "Hồ sơ sau một số liệu", EN: "The records behind a figure"},
+	"report-workbook": {VI: "Báo cáo", EN: "A report"},
+	"changes":         {VI: "Các thay đổi", EN: "The change feed"},
+}
+
+// AccessLine is an event as the page and the command line show it.
+type AccessLine struct {
+	access.Event
+	What    node.Text `json:"what"`
+	About   node.Text `json:"about" doc:"The register, or what else it is about; may be empty."`
+	Machine string    `json:"machine,omitempty" doc:"Of an event from a digest: its machine and office."`
+}
+
+func describe(pack *schema.Pack, event access.Event) AccessLine {
+	out := AccessLine{Event: event, What: kindWords[event.Kind]}
+	if reason, known := reasonWords[event.Reason]; known {
+		out.What = node.Text{VI: out.What.VI + ": " + reason.VI, EN: out.What.EN + ": " + reason.EN}
+	}
+	if c, known := pack.Collection(event.Collection); known {
+		out.About = c.Label
+	} else {
+		out.About = operationWords[event.Operation]
+	}
+	return out
+}

@@ -1,0 +1,178 @@
+// Package backups is the part that makes backups, daily and on request, and remembers the newest one.
+//
+// Package care writes a backup and reads it back. [Service] makes one for the page or the command line: it proposes
+// folders on USB drives, makes a recovery key for the first backup in a folder, and lists the keys that open the store.
+//
+// [Scheduler] makes one every day on each destination that an administrator has chosen, as soon as that destination is
+// connected. It removes old backups only after a complete new one has been read back, or, when a drive is full, after
+// the last good one has been.
+package backups
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"filippo.io/age"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// The local item that describes the newest backup.
+const itemKind, itemName = "backup", "last"
+
+// Service implements api.Care.
+type Service struct {
+	Node    *care.Node
+	Version string // of the program, which a backup names
+	// Drives lists the USB drives that are plugged in.
+	Drives func() []api.StickPlace
+}
+
+// Part returns what backups add to a node.
+func (s Service) Part() part.Part {
+	verify := func(ctx context.Context, _ struct{}, send func(any) error) (care.Verified, error) {
+		return s.Node.Verify(ctx, func(f care.Finding) error { return send(f) })
+	}
+	return part.Part{
+		Name: "backups",
+		API:  func(cfg *api.Config) { cfg.Care = s },
+		Jobs: []part.Job{part.NewJob("backup", s.Make), part.NewStreamingJob("verify", verify)},
+	}
+}
+
+// Make makes a backup and remembers it.
+func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.BackupReport, error) {
+	if err := boxkey.At(s.Node.Dir).CheckBackupPlace(request.To); err != nil {
+		return care.BackupReport{}, err
+	}
+	report, err := s.Node.Backup(ctx, request)
+	if err != nil {
+		return report, err
+	}
+	s.Node.Log.Info("a backup was made and read back", "number", report.Number, "left_out", len(report.LeftOut))
+	note, err := json.Marshal(s.noteOf(report))
+	if err != nil {
+		return report, err
+	}
+	err = s.Node.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(itemKind, itemName, note) })
+	return report, readonly.Ignore(err)
+}
+
+func (s Service) noteOf(r care.BackupReport) api.BackupNote {
+	return api.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
+}
+
+// Last returns the note of the newest backup, or nil if there is none.
+func (s Service) Last() (*api.BackupNote, error) {
+	var last *api.BackupNote
+	if err := s.read(itemName, &last); err != nil {
+		return nil, err
+	}
+	return last, nil
+}
+
+// LastTime returns when the newest backup was made, or false if that isn't known.
+func (s Service) LastTime() (time.Time, bool) {
+	last, _ := s.Last() // The page reports a note that can't be read.
+	if last == nil {
+		return time.Time{}, false
+	}
+	return time.UnixMilli(last.MadeMS), true
+}
+
+// Backups returns the newest backup, and a folder for the next one on each USB drive.
+func (s Service) Backups() (api.Backups, error) {
+	last, err := s.Last()
+	if err != nil {
+		return api.Backups{}, err
+	}
+	answer := api.Backups{Last: api.Noted(last)}
+	for _, drive := range s.Drives() {
+		drive.Path = s.FolderOn(drive.Path)
+		answer.Places = append(answer.Places, drive)
+	}
+	return answer, nil
+}
+
+// FolderOn returns this node's folder on a drive, which may hold other nodes' backups too. After a restore or a change
+// of the data key, the node can't add to its former set of backups and begins another beside it.
+func (s Service) FolderOn(drive string) string {
+	claims := s.Node.Self.Claims
+	first := filepath.Join(drive, "vungxa-"+strings.Join(schema.Words(claims.Name), "-")+"-"+claims.Device.String()[:4])
+	for n, folder := 2, first; ; n, folder = n+1, fmt.Sprint(first, "-", n) {
+		set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
+		if !backup.Exists(folder) || err == nil && set.Close() == nil {
+			return folder
+		}
+	}
+}
+
+// BackUp makes a backup for the page. With the first one in a folder, it returns a new recovery key, unless
+// the machine has a recovery sheet.
+func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.BackupMade, err error) {
+	if made.SameDisk, err = care.BackupPlace(s.Node.Dir, o.To); err != nil {
+		return made, err
+	}
+	request := care.BackupOrder{To: o.To, Program: s.Version}
+	var key *age.X25519Identity
+	if o.NewKey || !s.sheetOpens() && !s.HasRecoveryKey(o.To) {
+		if key, err = age.GenerateX25519Identity(); err != nil {
+			return made, fmt.Errorf("make a recovery key: %w", err)
+		}
+		request.Recipients = []string{key.Recipient().String()}
+	}
+	report, err := s.Make(ctx, request)
+	if err != nil {
+		return made, err
+	}
+	made.BackupNote, made.Bytes = s.noteOf(report), report.BytesNew
+	if key != nil {
+		made.RecoveryKey = key.String()
+	}
+	for _, finding := range report.LeftOut {
+		made.LeftOut = append(made.LeftOut, api.NewLabel(finding.What))
+	}
+	return made, nil
+}
+
+// HasRecoveryKey reports whether a folder has a finished backup of this node with a recovery key. The key of an
+// unfinished backup was never shown to anyone.
+func (s Service) HasRecoveryKey(folder string) bool {
+	set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
+	if err != nil {
+		return false // Make reports what is wrong with the folder.
+	}
+	_, err = set.Manifests()
+	return errors.Join(err, set.Close()) == nil && (len(set.Recipients()) > 0 || s.sheetOpens())
+}
+
+// sheetOpens reports whether the backups are those of a protected machine, which its recovery sheet opens.
+func (s Service) sheetOpens() bool {
+	slots, err := keyring.Read(s.Node.Dir)
+	return err == nil && s.Node.Self.Config.Protected && slots.Has(keyring.Sheet) && !slots.Has(keyring.Beside)
+}
+
+// KeySlots returns the keys that open the store.
+func (s Service) KeySlots() (slots []api.KeySlot, err error) {
+	protection, err := keyring.Read(s.Node.Dir)
+	for _, slot := range protection.Slots {
+		if strings.HasPrefix(slot.Kind, "unknown") { // A later release wrote it.
+			slot.Kind = "unknown"
+		}
+		slots = append(slots, api.KeySlot{Number: slot.Number, Kind: slot.Kind, Label: slot.Label})
+	}
+	return slots, err
+}

@@ -1,0 +1,290 @@
+package backups
+
+import (
+	"context"
+	"crypto/rand"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"filippo.io/age"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+const day = 24 * time.Hour
+
+var check, equal = enginetest.Check, enginetest.Equal
+
+func must[T any](v T, err error) T { return enginetest.Must(v, err) }
+
+// pc is a real data directory. Its clock and its list of drives belong to the test.
+type pc struct {
+	*Scheduler
+	t       *testing.T
+	now     time.Time
+	drives  []api.StickPlace
+	others  time.Time
+	audited []string
+}
+
+func newPC(t *testing.T) *pc {
+	p, dir := &pc{t: t, now: enginetest.Start}, filepath.Join(t.TempDir(), "node")
+	must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
+		founding.OfficeRequest{Commune: nodetest.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
+	ring := must(keyring.Open(dir, rand.Reader))
+	kept := must(store.Open(filepath.Join(dir, home.DirStore), store.Options{
+		Keys: ring.Keys(), Log: nodetest.Log, Ballast: -1,
+	}))
+	t.Cleanup(func() { check(t, kept.Close()) })
+	p.Scheduler = NewScheduler(SchedulerConfig{
+		Service: Service{Drives: func() []api.StickPlace { return p.drives }, Node: &care.Node{
+			Options: care.Options{Now: func() time.Time { return p.now }, Rand: rand.Reader, Log: nodetest.Log},
+			Dir:     dir, Ring: ring, Self: must(home.ReadSelf(dir, ring.Keys())), Store: kept,
+			Attached: must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})),
+		}},
+		Zone: due.Vietnam, Colleagues: func() time.Time { return p.others },
+		SameDisk: func(_, path string) bool { return strings.HasSuffix(path, "same-disk") },
+		Audit: func(_ context.Context, _, about string) error {
+			p.audited = append(p.audited, about)
+			return nil
+		},
+	})
+	return p
+}
+
+func (p *pc) choose(path string) (DailyBackupAdded, error) {
+	return p.addPlace(p.t.Context(), route.Caller{}, &addRequest{NewDailyBackup{Path: path}})
+}
+
+// after lets time pass, and makes the loop's pass.
+func (p *pc) after(d time.Duration) {
+	p.now = p.now.Add(d)
+	check(p.t, p.RunDue(p.t.Context()))
+}
+
+func (p *pc) folder(drive string) string { return p.cfg.FolderOn(filepath.Join(drive, dailyFolder)) }
+
+func (p *pc) wantBackups(drive, numbers string) {
+	p.t.Helper()
+	set := must(backup.Open(p.folder(drive), backup.Own(p.cfg.Node.Ring.Keys())))
+	defer func() { check(p.t, set.Close()) }()
+	equal(p.t, "the backups", must(set.Manifests()), numbers)
+}
+
+func (p *pc) destination() BackupDestination {
+	return must(p.status(p.t.Context(), route.Caller{}, nil)).Destinations[0]
+}
+
+func (p *pc) warning() string { return must(p.age(p.t.Context(), route.Caller{}, nil)).Warning }
+
+func TestOneBackupADayWhichTheRecoveryKeyRestores(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	key := must(age.ParseX25519Identity(must(p.choose(drive)).RecoveryKey))
+	p.after(0)
+	p.after(16 * time.Hour) // 01:30
+	p.wantBackups(drive, "[1]")
+	p.after(31 * time.Minute)
+	p.wantBackups(drive, "[1 2]")
+
+	p.Scheduler = NewScheduler(p.cfg) // A restart makes no second backup of the day.
+	p.after(time.Hour)
+	p.wantBackups(drive, "[1 2]")
+	p.after(9 * day) // The PC was off.
+	p.after(time.Minute)
+	p.wantBackups(drive, "[1 2 3]")
+	p.after(-400 * day) // Its clock has lost its battery.
+	p.wantBackups(drive, "[1 2 3 4]")
+
+	restored := must(care.Restore(t.Context(), filepath.Join(t.TempDir(), "new"), care.RestoreOrder{
+		From: p.folder(drive), Who: []age.Identity{key}, Secret: keyring.BesideSecret(),
+	}, p.cfg.Node.Options))
+	equal(t, "the restored machine", restored.Device, p.cfg.Node.Self.Claims.Device)
+	equal(t, "the audit log", p.audited, []string{"+ " + drive})
+}
+
+func TestAKnownDriveIsFoundUnderAnotherNameAndAStrangerIsLeftAlone(t *testing.T) {
+	p, media := newPC(t), t.TempDir()
+	first, later := filepath.Join(media, "E"), filepath.Join(media, "F")
+	check(t, os.Mkdir(first, 0o700))
+	must(p.choose(first))
+	p.after(0)
+
+	check(t, os.Rename(first, later))
+	check(t, os.Mkdir(first, 0o700)) // Another drive, or the empty mount point.
+	p.drives = []api.StickPlace{{Path: first}}
+	p.after(2 * day)
+	if len(must(os.ReadDir(first))) > 0 || p.destination().Connected {
+		t.Fatal("an unknown drive was taken for the known one")
+	}
+	p.drives = append(p.drives, api.StickPlace{Path: later})
+	p.after(time.Minute)
+	p.wantBackups(later, "[1 2]")
+	equal(t, "a second drive's key", must(p.choose(first)).RecoveryKey, "")
+	must(p.removePlace(t.Context(), route.Caller{}, &removeRequest{p.destination().ID}))
+	p.after(day)
+	p.wantBackups(first, "[1]")
+	p.wantBackups(later, "[1 2]")
+}
+
+func TestPlacesThatWouldBeLostWithTheDataAreRefused(t *testing.T) {
+	p, same := newPC(t), filepath.Join(t.TempDir(), "same-disk")
+	check(t, os.Mkdir(same, 0o700))
+	for path, code := range map[string]node.Code{
+		same: node.Invalid, "relative": node.Invalid, filepath.Join(p.cfg.Node.Dir, home.DirStore): node.Invalid,
+		filepath.Join(t.TempDir(), "absent"): node.NotFound,
+	} {
+		_, err := p.choose(path)
+		enginetest.Refused(t, path, err, code)
+	}
+	_, err := p.Configure(t.Context(), DailyRequest{To: t.TempDir()})
+	enginetest.Refused(t, "no recovery key", err, node.Invalid)
+	equal(t, "the destinations", must(p.load()).Destinations, "[]")
+}
+
+func (p *pc) configure(drive string, keep int) {
+	recipient := must(age.GenerateX25519Identity()).Recipient().String()
+	must(p.Configure(p.t.Context(), DailyRequest{To: drive, Keep: keep, Recipients: []string{recipient}}))
+}
+
+func TestRotationWaitsForAGoodBackup(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	p.configure(drive, 2)
+	p.after(day)
+	p.after(day)
+	p.wantBackups(drive, "[2 3]")
+
+	good := p.destination().GoodMS
+	p.make = func(ctx context.Context, request care.BackupOrder) (care.BackupReport, error) {
+		report, err := p.cfg.Make(ctx, request)
+		report.LeftOut = []care.Finding{{}} // as when an attachment has rotted on this machine
+		return report, err
+	}
+	for _, pause := range []time.Duration{day, time.Minute, retryAfter, day} {
+		p.after(pause)
+	}
+	p.wantBackups(drive, "[2 3 4 5]")
+	if d := p.destination(); d.GoodMS != good || d.Problem == nil {
+		t.Errorf("incomplete backups are shown as %+v", d)
+	}
+	p.make = p.cfg.Make
+	p.after(day)
+	p.wantBackups(drive, "[5 6]")
+}
+
+func TestAFullDriveLosesOldBackupsButNeverTheLastGoodOne(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	p.configure(drive, 0)
+	for range 3 {
+		p.after(day)
+	}
+	p.make = func(context.Context, care.BackupOrder) (care.BackupReport, error) {
+		return care.BackupReport{}, node.Errorf(node.Unavailable, "đầy: %w", "full: %w", syscall.ENOSPC)
+	}
+	p.after(day)
+	p.wantBackups(drive, "[3 4]")
+	for range 3 {
+		p.after(retryAfter)
+	}
+	p.wantBackups(drive, "[4]")
+	check(t, p.withSet(p.folder(drive), func(set *backup.Set) error { return care.ReadBack(t.Context(), set, 4) }))
+}
+
+// rotting is a context that damages the drive as soon as a backup's manifest is there, and so before it is read back.
+type rotting struct {
+	context.Context
+	folder string
+	number int
+}
+
+func (r rotting) Err() error {
+	if _, err := os.Stat(filepath.Join(r.folder, fmt.Sprintf("%06d.backup", r.number))); err == nil {
+		for _, part := range must(filepath.Glob(filepath.Join(r.folder, "parts", "*", "*"))) {
+			if err := os.WriteFile(part, []byte("rot"), 0o600); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func TestABackupThatCannotBeReadBackDoesNotCount(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	p.configure(drive, 1)
+	p.now = p.now.Add(5 * day)
+	check(t, p.RunDue(rotting{t.Context(), p.folder(drive), 2}))
+	if d := p.destination(); d.Problem == nil || !strings.Contains(d.Problem.EN, "can't be read back") {
+		t.Errorf("the destination is shown as %+v", d)
+	}
+	p.wantBackups(drive, "[1 2]")
+	equal(t, "the warning", p.warning(), "old")
+}
+
+func TestTheWarningCountsEveryMachineOfTheOffice(t *testing.T) {
+	p := newPC(t)
+	equal(t, "at first", p.warning(), "none")
+	made := must(p.cfg.BackUp(t.Context(), api.BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
+	if made.RecoveryKey == "" || must(p.cfg.BackUp(t.Context(), api.BackupOrder{To: made.To})).RecoveryKey != "" {
+		t.Error("a recovery key should come with the first backup by hand, and only with that")
+	}
+	p.now = p.now.Add(3 * day)
+	equal(t, "after a weekend", p.warning(), "")
+	p.now = p.now.Add(day)
+	equal(t, "after four days", p.warning(), "old")
+	p.others = p.now.Add(-day)
+	equal(t, "with a colleague's backup", p.warning(), "")
+}
+
+func TestTheChecklistIsDoneOnlyWhileBackupsAreRecent(t *testing.T) {
+	p := newPC(t)
+	want := func(done bool, title string) {
+		t.Helper()
+		item := must(p.Checklist(t.Context()))[0]
+		equal(t, "the item", []any{item.Done, item.Title.EN}, []any{done, title})
+	}
+	want(false, "Set up daily backups")
+	p.others = p.now
+	want(true, "Another machine is backed up")
+	must(p.choose(t.TempDir()))
+	want(false, "Check the drive for backups")
+	p.after(0)
+	want(true, "Backups are made daily")
+	p.now = p.now.Add(4 * day)
+	want(false, "Check the drive for backups")
+}
+
+func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
+	p, keyDrive, other := newPC(t), t.TempDir(), t.TempDir()
+	box := boxkey.Box{Dir: p.cfg.Node.Dir, Drives: func() []string { return []string{keyDrive} }, Rand: rand.Reader}
+	check(t, must(box.WriteToDrive(keyDrive)).AddTo(p.cfg.Node.Ring))
+
+	_, daily := p.choose(keyDrive)
+	_, once := p.cfg.BackUp(t.Context(), api.BackupOrder{To: p.cfg.FolderOn(keyDrive)})
+	for _, err := range []error{daily, once} {
+		if err == nil || !strings.Contains(node.Reason(err).EN, "holds this machine's key") {
+			t.Errorf("a backup to the key's drive answered %v", err)
+		}
+	}
+	equal(t, "the files on the key's drive", len(must(os.ReadDir(keyDrive))), "1")
+
+	must(p.choose(other))
+	p.after(0)
+	p.wantBackups(other, "[1]")
+}

@@ -1,0 +1,41 @@
+package backups
+
+import (
+	"context"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+)
+
+// Checklist returns the item about backups. A machine without daily backups of its own may rely on a colleague's, since
+// both hold the same records.
+func (s *Scheduler) Checklist(context.Context) ([]protection.ChecklistItem, error) {
+	plan, err := s.load()
+	var own time.Time
+	for _, d := range plan.Destinations {
+		if made := time.UnixMilli(d.GoodMS); d.GoodMS != 0 && made.After(own) {
+			own = made
+		}
+	}
+	isRecent := func(made time.Time) bool { return s.cfg.Node.Now().Sub(made) < officestatus.BackupOldAfter }
+	item, colleagues := protection.ChecklistItem{ID: "backup", Page: "backup"}, s.cfg.Colleagues()
+	switch {
+	case isRecent(own):
+		at := own.In(s.cfg.Zone).Format("15:04 02/01")
+		item.Done, item.Title = true, node.Text{VI: "Đã tự sao lưu", EN: "Backups are made daily"}
+		item.Detail = node.Text{VI: "lúc " + at + "; đã đọc lại để kiểm tra", EN: "last at " + at + ", and read back"}
+	case len(plan.Destinations) > 0:
+		item.Title = node.Text{VI: "Kiểm tra ổ sao lưu", EN: "Check the drive for backups"}
+		item.Detail = node.Text{VI: "chưa có bản tự sao lưu nào gần đây", EN: "it has no recent daily backup"}
+	case isRecent(colleagues):
+		day := colleagues.In(s.cfg.Zone).Format("02/01")
+		item.Done, item.Title = true, node.Text{VI: "Máy khác đã sao lưu", EN: "Another machine is backed up"}
+		item.Detail = node.Text{VI: "ngày " + day + "; máy này không tự sao lưu", EN: "on " + day + "; this one isn't"}
+	default:
+		item.Title = node.Text{VI: "Bật tự sao lưu hằng ngày", EN: "Set up daily backups"}
+		item.Detail = node.Text{VI: "phòng khi máy hỏng hoặc mất", EN: "in case this machine breaks or is lost"}
+	}
+	return []protection.ChecklistItem{item}, err
+}

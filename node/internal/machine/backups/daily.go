@@ -1,0 +1,142 @@
+package backups
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"syscall"
+	"time"
+
+	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
+	"github.com/vungxa/vungxa/node/store/backup"
+)
+
+const (
+	dayBegins  = 2 * time.Hour // A machine that is always on makes its backup at 02:00.
+	retryAfter = time.Hour
+)
+
+// RunDue makes a backup on each connected destination that has none of today. So a PC that was off, or a drive that
+// was away, catches up within a minute. A destination's failure is shown on the page, and doesn't stop the others.
+func (s *Scheduler) RunDue(ctx context.Context) error {
+	s.working.Lock()
+	defer s.working.Unlock()
+	plan, err := s.load()
+	for _, d := range plan.Destinations {
+		if !s.isDue(d) {
+			continue
+		}
+		if root, connected := s.locate(d); connected {
+			if _, err := s.backUp(ctx, d, root); err != nil && ctx.Err() == nil {
+				s.cfg.Node.Log.Warn("a daily backup has failed", "destination", d.ID, "error", err)
+			}
+		}
+	}
+	return err
+}
+
+// isDue compares days for equality, so that a clock that was set back doesn't stop the backups.
+func (s *Scheduler) isDue(d destination) bool {
+	s.mu.Lock()
+	last, tried := s.attempts[d.ID]
+	s.mu.Unlock()
+	now := s.cfg.Node.Now()
+	switch {
+	case tried && !last.written && last.err != nil:
+		return now.Sub(last.at).Abs() >= retryAfter
+	case tried: // The stored time may be older, if this machine's own disk is full.
+		return s.dayOf(last.at) != s.dayOf(now)
+	}
+	return d.GoodMS == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now)
+}
+
+func (s *Scheduler) dayOf(t time.Time) string {
+	return t.Add(-dayBegins).In(s.cfg.Zone).Format(time.DateOnly)
+}
+
+// backUp makes one backup on a destination, and remembers how it went. s.working is held.
+func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (report care.BackupReport, err error) {
+	written := false
+	s.mu.Lock()
+	s.running = d.ID
+	s.mu.Unlock()
+	defer func() {
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		s.running, s.attempts[d.ID] = "", attempt{s.cfg.Node.Now(), err, written}
+	}()
+	plan, err := s.load()
+	if err != nil {
+		return report, err
+	}
+	folder := s.cfg.FolderOn(filepath.Join(root, dailyFolder))
+	request := care.BackupOrder{To: folder, Recipients: plan.Recipients, Program: s.cfg.Version}
+	report, err = s.make(ctx, request)
+	if oserr.Is(err, syscall.ENOSPC) && filepath.Base(folder) == d.Folder && s.makeRoom(ctx, folder, d.Number) {
+		report, err = s.make(ctx, request)
+	}
+	if err != nil {
+		return report, err
+	}
+	written = true
+	if len(report.LeftOut) > 0 { // An older backup may be the only one that still has what is damaged.
+		return report, node.Errorf(node.Damaged,
+			"Đã sao lưu, nhưng thiếu %d tệp bị hỏng trên máy này, nên các bản cũ đều được giữ. Hãy chạy `vungxa verify`.",
+			"the backup lacks %d files that are damaged on this machine, so all older ones are kept; run `vungxa verify`",
+			len(report.LeftOut))
+	}
+	if err := s.rememberGood(d.ID, root, report); err != nil {
+		return report, err
+	}
+	return report, s.withSet(folder, func(set *backup.Set) (err error) {
+		report.Expired, err = set.Expire(plan.Keep)
+		return err
+	})
+}
+
+func (s *Scheduler) rememberGood(id, root string, report care.BackupReport) error {
+	return readonly.Ignore(s.edit(func(plan *schedule) error {
+		if i := slices.IndexFunc(plan.Destinations, func(d destination) bool { return d.ID == id }); i >= 0 {
+			plan.Destinations[i] = destination{id, root, filepath.Base(report.To), report.Number, report.MadeMS}
+		}
+		return nil
+	}))
+}
+
+// makeRoom removes the older half of a full drive's backups, and reports whether it did. It never removes the last good
+// one, and removes nothing unless that one can still be read.
+func (s *Scheduler) makeRoom(ctx context.Context, folder string, good uint64) (removed bool) {
+	err := s.withSet(folder, func(set *backup.Set) error {
+		numbers, err := set.Manifests()
+		if err != nil {
+			return err
+		}
+		older := min(slices.Index(numbers, good), len(numbers)/2)
+		if older <= 0 {
+			return nil
+		}
+		if err := care.ReadBack(ctx, set, good); err != nil {
+			return err
+		}
+		_, err = set.Expire(len(numbers) - older)
+		removed = err == nil
+		return err
+	})
+	return removed && err == nil // The caller reports that the drive is full.
+}
+
+func (s *Scheduler) withSet(folder string, use func(*backup.Set) error) error {
+	set, err := backup.Writable(folder, s.cfg.Node.Ring.Keys(), nil, s.cfg.Node.Rand)
+	if err == nil {
+		err = errors.Join(use(set), set.Close())
+	}
+	if err != nil {
+		return fmt.Errorf("remove old backups: %w", err)
+	}
+	return nil
+}

@@ -1,0 +1,183 @@
+package backups
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+
+	"filippo.io/age"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Routes returns the routes of daily backups. s may be nil if they are only described.
+func Routes(s *Scheduler) []route.Route {
+	const daily = "/office/backup/daily"
+	manage := func(method, path, id, summary string) route.Operation {
+		return route.Operation{Method: method, Path: path, Right: schema.Manage, ID: id, Summary: summary}
+	}
+	return []route.Route{
+		route.New(route.Operation{
+			Method: http.MethodGet, Path: "/office/backup/age", ID: "backup-age",
+			Summary: "Whether any machine of this office, or any server of this province, has a recent backup.",
+		}, s.age),
+		route.New(manage(http.MethodGet, daily, "daily-backups", "Where this machine makes daily backups."), s.status),
+		route.New(manage(http.MethodPost, daily, "add-daily-backup",
+			"Make daily backups on a USB drive or another disk. The first one begins at once."), s.addPlace),
+		route.New(manage(http.MethodDelete, daily+"/{id}", "stop-daily-backup",
+			"Stop the daily backups on one destination. Those that are there stay."), s.removePlace),
+		route.New(manage(http.MethodPost, daily+"/run", "run-daily-backups",
+			"Begin a backup on every connected destination."), s.runNow),
+	}
+}
+
+// BackupAge says how recent the newest backup is.
+type BackupAge struct {
+	Warning string `json:"warning" enum:",none,old" doc:"Empty: it is recent."`
+	LastMS  int64  `json:"last_ms,omitempty"`
+}
+
+func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (BackupAge, error) {
+	newest := s.cfg.Colleagues()
+	if own, ok := s.cfg.LastTime(); ok && own.After(newest) {
+		newest = own
+	}
+	if newest.IsZero() {
+		return BackupAge{Warning: officestatus.BackupNone}, nil
+	}
+	answer := BackupAge{LastMS: newest.UnixMilli()}
+	if s.cfg.Node.Now().Sub(newest) >= officestatus.BackupOldAfter {
+		answer.Warning = officestatus.BackupOld
+	}
+	return answer, nil
+}
+
+// DailyBackups is the state of a machine's daily backups.
+type DailyBackups struct {
+	Destinations jsontype.List[BackupDestination] `json:"destinations"`
+	Drives       jsontype.List[BackupDrive]       `json:"drives" doc:"Connected drives that could become destinations."`
+	Keep         int                              `json:"keep" doc:"How many backups stay on each destination."`
+}
+
+// BackupDestination is a disk or a USB drive that gets a backup every day.
+type BackupDestination struct {
+	ID        string     `json:"id"`
+	Path      string     `json:"path" doc:"Where it is, or where it was last seen."`
+	Connected bool       `json:"connected"`
+	Running   bool       `json:"running" doc:"A backup is being written or read back."`
+	GoodMS    int64      `json:"good_ms,omitempty" doc:"The newest complete backup that was read back."`
+	Problem   *node.Text `json:"problem,omitempty" doc:"Why the latest attempt failed."`
+}
+
+// BackupDrive is a connected drive.
+type BackupDrive struct {
+	Path  string `json:"path"`
+	Label string `json:"label"`
+}
+
+func (s *Scheduler) status(context.Context, route.Caller, *struct{}) (DailyBackups, error) {
+	return s.Status()
+}
+
+// Status returns the destinations, each with its newest backup and its latest failure.
+func (s *Scheduler) Status() (DailyBackups, error) {
+	plan, err := s.load()
+	answer, taken := DailyBackups{Keep: plan.Keep}, map[string]bool{}
+	for _, d := range plan.Destinations {
+		one := BackupDestination{ID: d.ID, Path: d.Path, GoodMS: d.GoodMS}
+		if root, connected := s.locate(d); connected {
+			one.Path, one.Connected, taken[root] = root, true, true
+		}
+		s.mu.Lock()
+		one.Running = s.running == d.ID
+		if failure := s.attempts[d.ID].err; failure != nil {
+			one.Problem = new(node.Reason(failure))
+		}
+		s.mu.Unlock()
+		answer.Destinations = append(answer.Destinations, one)
+	}
+	for _, drive := range s.cfg.Drives() {
+		if !taken[drive.Path] {
+			answer.Drives = append(answer.Drives, BackupDrive{drive.Path, drive.Label})
+		}
+	}
+	return answer, err
+}
+
+// NewDailyBackup asks for daily backups on a destination.
+type NewDailyBackup struct {
+	Path   string `json:"path" minLength:"1" maxLength:"4096" doc:"A drive, or an existing directory on another disk."`
+	NewKey bool   `json:"new_key,omitempty" doc:"Hand out another recovery key, because the first one is lost."`
+}
+
+// DailyBackupAdded is the answer to [NewDailyBackup].
+type DailyBackupAdded struct {
+	RecoveryKey string `json:"recovery_key" doc:"Shown this once. Empty: the earlier key opens these backups too."`
+}
+
+type addRequest struct{ Body NewDailyBackup }
+
+func (s *Scheduler) addPlace(ctx context.Context, caller route.Caller, in *addRequest) (DailyBackupAdded, error) {
+	var answer DailyBackupAdded
+	if err := s.checkPlace(in.Body.Path); err != nil {
+		return answer, err
+	}
+	if err := s.cfg.Audit(ctx, caller.Officer.Name, "+ "+in.Body.Path); err != nil {
+		return answer, err
+	}
+	if s.cfg.Announce != nil {
+		if err := s.cfg.Announce(ctx, caller.Officer.Name); err != nil {
+			return answer, err
+		}
+	}
+	err := s.edit(func(plan *schedule) error {
+		recoverable := len(plan.Recipients) > 0 || s.cfg.sheetOpens()
+		if _, err := s.add(plan, in.Body.Path); err != nil || recoverable && !in.Body.NewKey {
+			return err
+		}
+		key, err := age.GenerateX25519Identity()
+		if err != nil {
+			return fmt.Errorf("make a recovery key: %w", err)
+		}
+		answer.RecoveryKey = key.String()
+		return plan.addRecipients([]string{key.Recipient().String()})
+	})
+	if err == nil {
+		_, err = s.runNow(ctx, caller, nil) // A new key opens the backups only after the next one.
+	}
+	return answer, err
+}
+
+type removeRequest struct {
+	ID string `path:"id" maxLength:"64"`
+}
+
+func (s *Scheduler) removePlace(ctx context.Context, caller route.Caller, in *removeRequest) (DailyBackups, error) {
+	path, err := s.remove(func(d destination) bool { return d.ID == in.ID })
+	if err == nil {
+		err = s.cfg.Audit(ctx, caller.Officer.Name, "− "+path)
+	}
+	if err != nil {
+		return DailyBackups{}, err
+	}
+	return s.status(ctx, caller, nil)
+}
+
+// runNow makes every destination due, by letting it look as if its latest attempt was long ago.
+func (s *Scheduler) runNow(ctx context.Context, caller route.Caller, _ *struct{}) (DailyBackups, error) {
+	plan, err := s.load()
+	if err != nil {
+		return DailyBackups{}, err
+	}
+	s.mu.Lock()
+	for _, d := range plan.Destinations {
+		s.attempts[d.ID] = attempt{}
+	}
+	s.mu.Unlock()
+	s.wake.Notify()
+	return s.status(ctx, caller, nil)
+}

@@ -1,0 +1,122 @@
+package boxkey
+
+import (
+	"context"
+	"crypto/rand"
+	"os"
+	"path/filepath"
+	"sync/atomic"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+// newBox returns a box that only its recovery sheet opens, and that has neither a TPM nor a drive.
+func newBox(t *testing.T) (b Box, sheet keyring.Secret) {
+	b = Box{Dir: t.TempDir(), TPM: filepath.Join(t.TempDir(), "none"), Drives: drives(), Rand: rand.Reader}
+	code, err := keyring.NewSheet(rand.Reader)
+	must(t, err)
+	sheet, err = keyring.SheetSecret(code)
+	must(t, err)
+	_, err = keyring.Create(b.Dir, sheet, "2026-12-26", rand.Reader)
+	must(t, err)
+	return b, sheet
+}
+
+func drives(paths ...string) func() []string { return func() []string { return paths } }
+
+// give opens the box with its sheet, and adds the key that store makes.
+func give(t *testing.T, b Box, sheet keyring.Secret, store func() (Key, error)) {
+	t.Helper()
+	key, err := store()
+	must(t, err)
+	ring, err := keyring.Open(b.Dir, rand.Reader, sheet)
+	must(t, err)
+	must(t, key.AddTo(ring))
+}
+
+func startsAlone(b Box) bool {
+	secrets, _ := b.Secrets()
+	_, err := keyring.Open(b.Dir, rand.Reader, secrets...)
+	return err == nil
+}
+
+func item(t *testing.T, b Box) protection.ChecklistItem {
+	t.Helper()
+	items, err := b.Checklist(true)
+	if err != nil || len(items) != 1 {
+		t.Fatalf("the checklist has %+v, %v", items, err)
+	}
+	return items[0]
+}
+
+func TestDriveOpensTheBoxUntilAnotherReplacesIt(t *testing.T) {
+	b, sheet := newBox(t)
+	if startsAlone(b) || item(t, b).Done {
+		t.Fatal("a box without a key starts, or its checklist is content")
+	}
+	first, second := t.TempDir(), t.TempDir()
+	for _, drive := range []string{first, second} {
+		b.Drives = drives(drive)
+		give(t, b, sheet, func() (Key, error) { return b.WriteToDrive(drive) })
+		if !startsAlone(b) || !item(t, b).Done {
+			t.Error("the box doesn't start with its drive")
+		}
+	}
+	for name, plugged := range map[string]func() []string{"no drive": drives(), "the replaced drive": drives(first)} {
+		if b.Drives = plugged; startsAlone(b) {
+			t.Errorf("the box starts with %s", name)
+		}
+	}
+	if b.Drives = drives(first, second); !startsAlone(b) {
+		t.Error("the replaced drive hides the right one")
+	}
+}
+
+func TestKeyGoesOnlyWhereTheBoxCanFindIt(t *testing.T) {
+	b, _ := newBox(t)
+	if _, err := b.WriteToDrive(t.TempDir()); node.CodeOf(err) != node.Invalid {
+		t.Errorf("a folder that is no drive: %v", err)
+	}
+	if _, err := b.SealToTPM(); node.CodeOf(err) != node.Unavailable {
+		t.Errorf("without a TPM: %v", err)
+	}
+	must(t, os.WriteFile(b.TPM, []byte("a file"), 0o600))
+	if _, err := b.SealToTPM(); node.CodeOf(err) != node.Unavailable {
+		t.Errorf("with a file in place of the TPM: %v", err)
+	}
+	if items, err := b.Checklist(false); items != nil || err != nil {
+		t.Errorf("a PC's checklist has %+v, %v", items, err)
+	}
+}
+
+func TestLockedBoxOpensWhenItsDriveIsPluggedIn(t *testing.T) {
+	b, sheet := newBox(t)
+	drive := t.TempDir()
+	b.Drives = drives(drive)
+	give(t, b, sheet, func() (Key, error) { return b.WriteToDrive(drive) })
+	synctest.Test(t, func(t *testing.T) {
+		var plugged atomic.Bool
+		b.Drives = func() []string { return map[bool][]string{true: {drive}}[plugged.Load()] }
+		ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+		defer cancel()
+		if secrets := b.Await(ctx); secrets != nil {
+			t.Error("it has found a key without the drive")
+		}
+		time.AfterFunc(time.Minute, func() { plugged.Store(true) })
+		if secrets := b.Await(t.Context()); len(secrets) != 1 {
+			t.Errorf("it has found %v", secrets)
+		}
+	})
+}

@@ -1,0 +1,136 @@
+// Package heartbeat is the part that measures this machine's state and sends it to its peers.
+//
+// A heartbeat says how many saves are unsent, how full the disk is, how old the backup is and which program runs.
+// Package health stores and relays heartbeats, and package watch judges them at the province.
+package heartbeat
+
+import (
+	"context"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+const (
+	contactsEvery = 20 * time.Minute // A server records contacts by the hour.
+	pruneEvery    = 24 * time.Hour
+)
+
+// Config is what heartbeats are made from.
+type Config struct {
+	Device  crdt.Device
+	Version string // of the program
+	Dir     string // the data directory, which has the key file
+	// Protected is set on a protected machine.
+	Protected bool
+	Engine    *engine.Engine
+	Store     *store.Store
+	Keeper    *health.Keeper
+	// LastBackup returns when the newest backup was made, or false if there is none.
+	LastBackup func() (time.Time, bool)
+	Peers      func() []replica.State
+	// Announce tells the open sync sessions that there is a new heartbeat.
+	Announce func()
+	Now      func() time.Time
+	Log      *slog.Logger
+}
+
+// Sender sends one machine's heartbeats.
+type Sender struct{ cfg Config }
+
+// New returns a Sender that does nothing until its loops run.
+func New(cfg Config) *Sender { return &Sender{cfg} }
+
+// OfficePart returns what heartbeats add to an office's machine. That may be switched off every evening, so it prunes
+// old heartbeats with each new one, and not by a daily timer.
+func (s *Sender) OfficePart() part.Part {
+	return part.Part{Name: "heartbeats", Loops: []loop.Loop{s.sendLoop(s.cfg.Keeper.Tend)}}
+}
+
+// ServerPart returns what heartbeats add to a server, which also records who is connected. The argument returns the
+// machines that are connected to any member of its cluster, itself included.
+func (s *Sender) ServerPart(connected func() []crdt.Device) part.Part {
+	keeper := s.cfg.Keeper
+	return part.Part{Name: "heartbeats", Loops: []loop.Loop{
+		s.sendLoop(func() error { return nil }),
+		{
+			Name: "heartbeats.contacts", Every: contactsEvery, Backoff: loop.Backoff{Min: contactsEvery},
+			Run: func(context.Context) error {
+				keeper.Touch(connected()...)
+				return keeper.Flush()
+			},
+		},
+		{
+			Name: "heartbeats.prune", Delay: pruneEvery, Every: pruneEvery, Backoff: loop.Backoff{Min: time.Hour},
+			Run: func(context.Context) error { return keeper.Tend() },
+		},
+	}}
+}
+
+func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
+	return loop.Loop{
+		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every,
+		Backoff: loop.Backoff{Min: health.Every},
+		Run: func(context.Context) error {
+			if err := s.send(false); err != nil {
+				return err
+			}
+			return afterwards()
+		},
+	}
+}
+
+// send measures the machine, and announces the heartbeat if it says something new.
+func (s *Sender) send(stopping bool) error {
+	beat, err := s.Measure()
+	if err != nil {
+		return err
+	}
+	if stopping {
+		beat.Bye = 1
+	}
+	isNew, err := s.cfg.Keeper.Beat(beat)
+	if isNew {
+		s.cfg.Announce()
+	}
+	return err
+}
+
+// UntilGoodbye returns a context that ends shortly after ctx does: when a last heartbeat has told the province that
+// this machine is stopping, or at once if the province isn't connected. Call the function before closing the store.
+func (s *Sender) UntilGoodbye(ctx context.Context) (context.Context, context.CancelFunc) {
+	running, stop := context.WithCancel(context.WithoutCancel(ctx))
+	done := make(chan struct{})
+	unhook := context.AfterFunc(ctx, func() {
+		defer close(done)
+		defer stop()
+		sent := s.cfg.Keeper.Said()
+		if err := s.send(true); err != nil {
+			s.cfg.Log.Warn("this machine stops without a last heartbeat", "error", err)
+			return
+		}
+		if sent == nil {
+			return
+		}
+		waiting, cancel := context.WithTimeout(running, health.Farewell)
+		defer cancel()
+		select {
+		case <-sent:
+		case <-waiting.Done():
+		}
+	})
+	return running, sync.OnceFunc(func() {
+		stop()
+		if !unhook() {
+			<-done
+		}
+	})
+}

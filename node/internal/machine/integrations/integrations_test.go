@@ -1,0 +1,82 @@
+package integrations
+
+import (
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/postgres"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/sync/hub"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+func newService(t *testing.T) *Service {
+	e := nodetest.Engine(t, nodetest.NewAuthority(t).Certify("Box", identity.RoleBox, nodetest.CommuneScope))
+	pack := nodetest.Pack(t)
+	return &Service{
+		Tokens: &tokens.Book{
+			Store: e.Store, Pack: pack, Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
+		},
+		Records: postgres.Records{Source: string(nodetest.CommuneScope), Pack: pack, Changes: e.Changes},
+		Console: "console:lan", Serves: func() error { return nil },
+	}
+}
+
+func TestTokenWorksFromCreationUntilRevocation(t *testing.T) {
+	s := newService(t)
+	scope := tokens.Scope{Name: "portal", Rights: []schema.Right{schema.Read}, Collections: []string{"dossiers"}}
+	created, err := nodetest.Run[TokenList](t, s.Part(), "tokens", TokenRequest{Make: &scope})
+	nodetest.Must(t, err)
+	if token, err := s.Tokens.Check(created.Secret); err != nil || token.By != "console:lan" {
+		t.Fatalf("the new token is %+v, %v", token, err)
+	}
+	revoked, err := nodetest.Run[TokenList](t, s.Part(), "tokens", TokenRequest{Revoke: &scope.Name})
+	if err != nil || revoked.Secret != "" || len(revoked.Tokens) != 1 || revoked.Tokens[0].RevokedMS == 0 {
+		t.Fatalf("after the revocation: %+v, %v", revoked, err)
+	}
+	if _, err := s.Tokens.Check(created.Secret); err == nil {
+		t.Error("the revoked token still works")
+	}
+}
+
+func TestSingleServerReplaysOnlyRevocations(t *testing.T) {
+	type cluster struct{ tokens.Group }
+	for _, c := range []struct {
+		group     tokens.Group
+		revokedMS int64
+		stored    bool
+	}{{nil, 0, false}, {nil, 1, true}, {cluster{}, 0, true}, {cluster{}, 1, true}} {
+		value, err := json.Marshal(tokens.Token{RevokedMS: c.revokedMS})
+		nodetest.Must(t, err)
+		s, stored := &Service{Tokens: &tokens.Book{Group: c.group}}, false
+		err = s.Part().Items[0].Apply(hub.Item{Value: value}, func() error { stored = true; return nil })
+		if err != nil || stored != c.stored {
+			t.Errorf("%+v: stored is %v, %v", c, stored, err)
+		}
+	}
+}
+
+func TestOnlyAFullLoadOfADatabaseIsAudited(t *testing.T) {
+	s := newService(t)
+	first, err := s.DatabaseRows(t.Context(), postgres.Order{Database: "reports"})
+	nodetest.Must(t, err)
+	_, err = s.DatabaseRows(t.Context(), postgres.Order{Database: "reports", Since: first.Position})
+	nodetest.Must(t, err)
+	events, err := s.Tokens.Acts.List()
+	if err != nil || len(events) != 1 || events[0].About != "PostgreSQL reports" {
+		t.Errorf("the audit log has %+v, %v", events, err)
+	}
+}
+
+func TestMemberThatMayLagFeedsNoDatabase(t *testing.T) {
+	s, lagging := newService(t), errors.New("lagging")
+	s.Serves = func() error { return lagging }
+	if _, err := s.DatabaseRows(t.Context(), postgres.Order{}); !errors.Is(err, lagging) {
+		t.Errorf("got %v", err)
+	}
+}

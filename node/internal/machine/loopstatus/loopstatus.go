@@ -1,0 +1,68 @@
+// Package loopstatus tells an administrator when each background loop last ran, and how it last failed.
+//
+// It is the smallest part of a node, and a good one to copy for a new feature.
+package loopstatus
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Service answers from a node's runner.
+type Service struct {
+	Statuses func() []loop.Status
+}
+
+// LoopStatus is the state of one background loop.
+type LoopStatus struct {
+	Name        string `json:"name"`
+	Running     bool   `json:"running" doc:"A pass is under way. A loop that serves connections is always running."`
+	LastRunMS   int64  `json:"last_run_ms,omitempty" doc:"When the latest pass began."`
+	Failures    int    `json:"failures" doc:"Consecutive failed passes; 0 while the loop is healthy."`
+	LastError   string `json:"last_error,omitempty" doc:"The latest failure, also after a recovery."`
+	LastErrorMS int64  `json:"last_error_ms,omitempty"`
+}
+
+// LoopStatuses lists a node's background loops.
+type LoopStatuses struct {
+	Loops []LoopStatus `json:"loops" nullable:"false"`
+}
+
+// Part returns what the feature adds to a node.
+func (s *Service) Part() part.Part { return part.Part{Name: "loop status", Routes: Routes(s)} }
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	return []route.Route{route.New(route.Operation{
+		Method: http.MethodGet, Path: "/node/loops", Right: schema.Manage,
+		ID: "loops", Summary: "When each background loop last ran, and its last error.",
+	}, s.list)}
+}
+
+func (s *Service) list(context.Context, route.Caller, *struct{}) (LoopStatuses, error) {
+	answer := LoopStatuses{Loops: []LoopStatus{}}
+	for _, status := range s.Statuses() {
+		one := LoopStatus{
+			Name: status.Name, Running: status.Running, Failures: status.Failures,
+			LastRunMS: unixMilli(status.LastRun), LastErrorMS: unixMilli(status.LastErrorAt),
+		}
+		if status.LastError != nil {
+			one.LastError = status.LastError.Error()
+		}
+		answer.Loops = append(answer.Loops, one)
+	}
+	return answer, nil
+}
+
+func unixMilli(t time.Time) int64 {
+	if t.IsZero() {
+		return 0
+	}
+	return t.UnixMilli()
+}

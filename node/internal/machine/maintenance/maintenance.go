@@ -1,0 +1,172 @@
+// Package maintenance is the part that looks after a node's store in the background.
+//
+// Once a day, and after each start, it removes attachments that nothing refers to and compacts old entries. Once a
+// week it first scrubs the store, which means reading all of it to find damage. All the time it watches the free disk
+// space, and on an office's machine it returns unused memory to the system.
+package maintenance
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/durable"
+)
+
+const (
+	// A scrub is weekly because each start checks the files' digests anyway, and reading every value of a large office
+	// takes half a minute of processor time.
+	scrubEvery   = 7 * 24 * time.Hour
+	cleanUpEvery = 24 * time.Hour
+	// The wall clock is checked hourly, because a timer stands still while a laptop sleeps.
+	checkEvery = time.Hour
+
+	// These pauses between pieces of work let the officers' requests go first.
+	scrubPause   = 200 * time.Millisecond
+	compactPause = 20 * time.Millisecond
+
+	lastScrubFile = "store.read" // holds the time of the latest scrub
+)
+
+// Config is what maintenance works with.
+type Config struct {
+	Dir         string // the data directory
+	Store       *store.Store
+	Engine      *engine.Engine
+	Attachments *attach.Store
+	// ServerScopes are the scopes of a server, which has too many attachments to look at all of them every day. They
+	// are nil in an office.
+	ServerScopes []crdt.Scope
+	// RetentionDays is how long acknowledged entries are kept. Zero means [engine.Retention].
+	RetentionDays int
+	// ReturnMemory gives unused memory back to the system whenever the node is idle.
+	ReturnMemory bool
+	// Writable is called whenever the disk is found to have room, to repeat writes that a full disk had refused.
+	Writable func()
+	Now      func() time.Time
+	Log      *slog.Logger
+}
+
+// Service maintains one node. Each field after cfg belongs to one loop.
+type Service struct {
+	cfg         Config
+	lastCleanUp time.Time
+	idle        idleness
+}
+
+// New returns a Service that does nothing until its loops run.
+func New(cfg Config) *Service { return &Service{cfg: cfg} }
+
+// Part returns what maintenance adds to a node.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "maintenance", Loops: []loop.Loop{
+		{
+			Name: "maintenance.daily", Run: s.daily, Every: checkEvery,
+			Backoff: loop.Backoff{Min: checkEvery, Max: cleanUpEvery},
+		},
+		s.diskLoop(),
+	}}
+}
+
+// daily does what is due. One step's failure doesn't keep the others from running.
+func (s *Service) daily(ctx context.Context) error {
+	now := s.cfg.Now()
+	if !isDue(s.lastCleanUp, now, cleanUpEvery) {
+		return nil
+	}
+	var err error
+	if isDue(s.lastScrub(), now, scrubEvery) || len(s.cfg.Store.Damage()) > 0 {
+		err = s.scrub(ctx)
+	}
+	if ctx.Err() != nil {
+		return err
+	}
+	if err = errors.Join(err, s.CollectAttachments(ctx), s.Compact(ctx)); err == nil {
+		s.lastCleanUp = now
+	}
+	return err
+}
+
+// isDue reports whether an interval has passed, on a clock that may have been set back.
+func isDue(last, now time.Time, every time.Duration) bool { return now.Sub(last).Abs() >= every }
+
+// scrub reads the whole store. Damage that it finds goes on the store's list, which the page shows, and is then
+// repaired from local data or requested from peers.
+func (s *Service) scrub(ctx context.Context) error {
+	done, err := s.cfg.Store.Scrub(ctx, func(uint64) { loop.Sleep(ctx, scrubPause) })
+	if err != nil {
+		return fmt.Errorf("check the whole store: %w", err)
+	}
+	s.cfg.Log.Info("the whole store was checked",
+		"keys", done.Keys, "entries", done.Entries, "damaged", len(done.Damage))
+	if err = s.cfg.Engine.Mend(); err != nil {
+		err = fmt.Errorf("repair what is damaged: %w", err)
+	}
+	if err == nil && s.cfg.ServerScopes != nil {
+		err = s.cfg.Engine.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, compactPause) })
+	}
+	stamp := s.cfg.Now().UTC().Format(time.RFC3339) + "\n"
+	return errors.Join(err, durable.WriteFile(filepath.Join(s.cfg.Dir, lastScrubFile), []byte(stamp)))
+}
+
+// lastScrub returns the zero time if the file is missing or unreadable, so that a scrub is due.
+func (s *Service) lastScrub() time.Time {
+	b, _ := os.ReadFile(filepath.Join(s.cfg.Dir, lastScrubFile))
+	at, _ := time.Parse(time.RFC3339, strings.TrimSpace(string(b)))
+	return at
+}
+
+// CollectAttachments finishes pending erasures, and removes attachments that no record refers to.
+func (s *Service) CollectAttachments(ctx context.Context) error {
+	erasing := s.cfg.Engine.Obey()
+	if errors.Is(erasing, store.ErrPurgeLater) {
+		erasing = nil // Package erasures tries again at night, and reports what fails.
+	}
+	if erasing != nil {
+		erasing = fmt.Errorf("finish an erasure: %w", erasing)
+	}
+	done, err := s.collect(ctx)
+	if err != nil {
+		return errors.Join(erasing, fmt.Errorf("remove unused attachments: %w", err))
+	}
+	if done.Removed > 0 {
+		s.cfg.Log.Info("attachments that nothing points to were removed",
+			"kept", done.Kept, "removed", done.Removed, "bytes", done.Bytes)
+	}
+	return erasing
+}
+
+func (s *Service) collect(ctx context.Context) (attach.Collected, error) {
+	if s.cfg.ServerScopes != nil {
+		return s.cfg.Engine.CollectUnclaimed(ctx, s.cfg.Attachments, s.cfg.ServerScopes)
+	}
+	return s.cfg.Engine.CollectAttachments(ctx, s.cfg.Attachments)
+}
+
+// Compact drops entries that every device has acknowledged and that are older than the retention. The engine compacts
+// only a store without known damage, and a province keeps everything.
+func (s *Service) Compact(ctx context.Context) error {
+	retention := engine.Retention
+	if s.cfg.RetentionDays > 0 {
+		retention = time.Duration(s.cfg.RetentionDays) * 24 * time.Hour
+	}
+	dropped, err := s.cfg.Engine.Compact(ctx, retention, func(ctx context.Context) { loop.Sleep(ctx, compactPause) })
+	if err != nil {
+		return fmt.Errorf("compact old entries: %w", err)
+	}
+	if dropped > 0 {
+		s.cfg.Log.Info("old entries were compacted", "entries", dropped)
+	}
+	return nil
+}

@@ -1,0 +1,106 @@
+package protection
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// ChecklistItem is one thing that a machine needs before it holds real data.
+type ChecklistItem struct {
+	ID     string    `json:"id"`
+	Done   bool      `json:"done"`
+	Title  node.Text `json:"title" doc:"What has been done, or what is to do, in a few words."`
+	Detail node.Text `json:"detail" doc:"How things stand, or why it matters, in one short sentence."`
+	Page   string    `json:"page,omitempty" doc:"The page of the settings where it is done, such as backup."`
+}
+
+// Check returns a feature's items of the checklist. It returns none if they don't apply to this machine.
+type Check func(context.Context) ([]ChecklistItem, error)
+
+// Checklist says what is still open before a machine is fit for real data.
+type Checklist struct {
+	Items []ChecklistItem `json:"items" nullable:"false"`
+}
+
+const settingsPage = "keys"
+
+func (s *Service) checklist(ctx context.Context, _ route.Caller, _ *struct{}) (list Checklist, err error) {
+	for _, check := range slices.Concat([]Check{s.checkKeys}, s.cfg.Checks) {
+		items, err := check(ctx)
+		if err != nil {
+			return list, err
+		}
+		list.Items = append(list.Items, items...)
+	}
+	return list, nil
+}
+
+func (s *Service) checkKeys(context.Context) ([]ChecklistItem, error) {
+	slots, err := keyring.Read(s.cfg.Dir)
+	if err != nil {
+		return nil, err
+	}
+	protected := Holds(s.cfg.Self.Config, slots)
+	items := []ChecklistItem{lockItem(protected, slots), sheetItem(slots)}
+	if protected && s.cfg.Self.Claims.Role == identity.RoleHub {
+		items = append(items, serverItem(slots))
+	}
+	return items, nil
+}
+
+func lockItem(protected bool, slots keyring.Protection) ChecklistItem {
+	item := ChecklistItem{ID: "lock", Done: protected, Page: settingsPage}
+	if !protected {
+		item.Title = node.Text{VI: "Bật bảo vệ dữ liệu", EN: "Protect the data"}
+		item.Detail = node.Text{VI: "phòng khi máy bị mất hoặc bị chép", EN: "in case this machine is stolen or copied"}
+		return item
+	}
+	n := len(officerSlots(slots))
+	item.Title = node.Text{VI: "Đã khóa dữ liệu", EN: "The data are locked"}
+	item.Detail = node.Text{
+		VI: fmt.Sprintf("%d cán bộ mở được máy này bằng mật khẩu của mình", n),
+		EN: fmt.Sprintf("officers whose password unlocks this machine: %d", n),
+	}
+	return item
+}
+
+func sheetItem(slots keyring.Protection) ChecklistItem {
+	item := ChecklistItem{ID: "sheet", Page: settingsPage}
+	day, err := time.Parse(time.DateOnly, sheetDay(slots))
+	if item.Done = err == nil; !item.Done {
+		item.Title = node.Text{VI: "In tờ khôi phục", EN: "Print the recovery sheet"}
+		item.Detail = node.Text{VI: "dùng khi quên hết mật khẩu", EN: "for when all passwords are forgotten"}
+		return item
+	}
+	item.Title = node.Text{VI: "Đã in tờ khôi phục", EN: "The recovery sheet is printed"}
+	item.Detail = node.Text{
+		VI: "ngày " + day.Format("02/01/2006") + "; dùng khi quên hết mật khẩu",
+		EN: "on " + day.Format("02/01/2006") + "; for when all passwords are forgotten",
+	}
+	return item
+}
+
+func serverItem(slots keyring.Protection) ChecklistItem {
+	item := ChecklistItem{ID: "credential", Done: slots.Has(keyring.Environment) || slots.Has(keyring.KeyFile)}
+	if !item.Done {
+		item.Title = node.Text{VI: "Cấp khóa cho systemd", EN: "Give systemd a key"}
+		item.Detail = node.Text{
+			VI: "nếu không, máy chủ chờ mật khẩu sau mỗi lần bật; chạy vungxa keys add environment",
+			EN: "or the server waits for a password at each start; run vungxa keys add environment",
+		}
+		return item
+	}
+	item.Title = node.Text{VI: "Đã tạo khóa cho systemd", EN: "There is a key for systemd"}
+	item.Detail = node.Text{
+		VI: "hãy thử khởi động lại để chắc máy chủ tự mở được",
+		EN: "restart once to see that the server unlocks itself",
+	}
+	return item
+}

@@ -1,0 +1,266 @@
+package protection
+
+import (
+	"context"
+	"crypto/ed25519"
+	"io"
+	"log/slog"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// Config is what a Service needs.
+type Config struct {
+	Dir     string
+	Self    *home.Self
+	Key     keyring.Secret // opens the key file
+	Pack    *schema.Pack
+	Records downlink.Records
+	Changed func() <-chan struct{} // fires when records change
+	Audit   *acts.Log
+	// Auth is first called when the part is opened.
+	Auth func() *auth.Auth
+	// Administrator returns the administrator with a handle, or the first one for "".
+	Administrator func(ctx context.Context, handle string) (auth.Officer, error)
+	// Convert has the node close, be converted, and open again. It returns when that begins.
+	Convert func(context.Context, Conversion) error
+	// ConvertError is why that has failed, if the node has just opened again.
+	ConvertError error
+	// Checks are other features' items of the checklist, in the order in which they are shown.
+	Checks []Check
+	// Province is nil except on a province's server.
+	Province *Province
+
+	Now  func() time.Time
+	Rand io.Reader
+	Log  *slog.Logger
+}
+
+// Service is the part of a running node.
+type Service struct {
+	cfg    Config
+	keeper *Keeper
+}
+
+// New returns a Service.
+func New(cfg Config) *Service {
+	return &Service{cfg: cfg, keeper: NewKeeper(KeeperConfig{
+		Dir: cfg.Dir, Key: cfg.Key, Machine: SubjectOf(cfg.Self.Claims.Device), Rand: cfg.Rand, Log: cfg.Log,
+		Stamps: func() map[string]string { return unlockingStamps(cfg.Auth(), cfg.Pack, cfg.Self.Claims.Role) },
+		Province: func() ed25519.PublicKey {
+			above := cfg.Self.Directory.Above(identity.AuthorityProvince)
+			if len(above) == 0 || cfg.Self.Claims.Role == identity.RoleHub {
+				return nil
+			}
+			return above[0].Key
+		},
+	})}
+}
+
+// unlockingStamps returns the stamps of the passwords that may unlock a machine, by handle. A server of a province or
+// the centre holds many offices' data, so there only administrators' passwords do.
+func unlockingStamps(accounts *auth.Auth, pack *schema.Pack, machine identity.Role) map[string]string {
+	stamps := accounts.PasswordStamps()
+	if machine != identity.RoleHub {
+		return stamps
+	}
+	administrators := map[string]string{}
+	for _, officer := range accounts.Officers() {
+		if stamp, ok := stamps[officer.ID]; ok && slices.Contains(pack.Rights(officer.Roles), schema.Manage) {
+			administrators[officer.ID] = stamp
+		}
+	}
+	return administrators
+}
+
+// Part returns what protection adds to a node. It must follow the part that signs officers in.
+func (s *Service) Part() part.Part {
+	p := part.Part{Name: "protection", Routes: Routes(s)}
+	if slots, _ := keyring.Read(s.cfg.Dir); Holds(s.cfg.Self.Config, slots) { // The node has just opened that file.
+		p.Open = func() error {
+			s.cfg.Auth().Observer = s.keeper
+			return nil
+		}
+		p.Loops = append(s.keeper.Loops(s.cfg.Changed), loop.Loop{Name: "protection.announce", Run: s.announce})
+	}
+	return p
+}
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	if s == nil {
+		s = &Service{}
+	}
+	manage := func(method, path, id, summary string) route.Operation {
+		return route.Operation{Method: method, Path: path, Right: schema.Manage, ID: id, Summary: summary}
+	}
+	return []route.Route{
+		route.New(route.Operation{
+			Method: http.MethodGet, Path: "/protection",
+			ID: "protection", Summary: "Whether this machine is protected, and who asks for that.",
+		}, s.status),
+		route.New(manage(http.MethodPost, "/protection", "protect",
+			"Protect this machine. It encrypts its data again, and other requests wait meanwhile."), s.protect),
+		route.New(manage(http.MethodGet, "/protection/checklist", "protection-checklist",
+			"What is still open before this machine is fit for real data."), s.checklist),
+		route.New(manage(http.MethodGet, "/protection/keys", "protection-keys",
+			"Who and what can unlock this machine."), s.holders),
+		route.New(manage(http.MethodPut, "/protection/sheet", "renew-recovery-sheet",
+			"Replace the recovery sheet."), s.renewSheet),
+		route.New(manage(http.MethodPut, "/province/protection", "require-protection",
+			"Require protection of the province's offices, or stop requiring it."), s.setPolicy),
+		route.New(manage(http.MethodPost, "/province/recovery", "answer-recovery",
+			"Make the recovery code for an office's machine, with the province's key."), s.answer),
+		route.New(route.Operation{
+			Method: http.MethodPost, Path: "/recovery", Public: true, Local: true,
+			ID: "recover", Summary: "Exchange a recovery code for an administrator's one-time sign-in code.",
+		}, s.recover),
+		unlockRoute(func(UnlockRequest) error { return nil }),
+		requestRoute(s.cfg.Dir),
+		SheetRoute(s.cfg.Rand),
+	}
+}
+
+// Acknowledged answers a request that has no result.
+type Acknowledged struct{}
+
+// ProtectionStatus says whether a machine may hold real data.
+type ProtectionStatus struct {
+	Protected bool       `json:"protected"`
+	Demo      bool       `json:"demo" doc:"The demo can't be protected."`
+	AskedBy   string     `json:"asked_by,omitempty" enum:"province,office" doc:"Who wants it protected, while it isn't."`
+	Failure   *node.Text `json:"failure,omitempty" doc:"Why the last attempt to protect it has failed."`
+}
+
+func (s *Service) status(context.Context, route.Caller, *struct{}) (ProtectionStatus, error) {
+	slots, err := keyring.Read(s.cfg.Dir)
+	status := ProtectionStatus{Protected: Holds(s.cfg.Self.Config, slots), Demo: s.cfg.Self.Config.Demo}
+	if err != nil || status.Protected || status.Demo {
+		return status, err
+	}
+	if s.cfg.ConvertError != nil {
+		status.Failure = new(node.Reason(s.cfg.ConvertError))
+	}
+	if required, err := s.provinceRequires(); required || err != nil {
+		status.AskedBy = "province"
+		return status, err
+	}
+	others, err := s.announced()
+	if len(others) > 0 {
+		status.AskedBy = "office"
+	}
+	return status, err
+}
+
+// announced returns the machines of this office, or of this province's cluster, that have said they are protected.
+func (s *Service) announced() (devices []string, err error) {
+	events, err := s.cfg.Audit.List()
+	for _, event := range events {
+		if event.Kind == acts.Protect && event.Scope == s.cfg.Self.Config.Scopes[0] {
+			devices = append(devices, event.Device)
+		}
+	}
+	return devices, err
+}
+
+// announce notes in the audit log, once, that this machine is protected. The office's other machines read it there.
+func (s *Service) announce(ctx context.Context) error {
+	own := s.cfg.Self.Claims
+	if devices, err := s.announced(); err != nil || slices.Contains(devices, own.Device.String()) {
+		return err
+	}
+	return s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Protect, About: own.Name, Device: own.Device.String()})
+}
+
+// ProtectionChange is a new recovery sheet, with the password of the administrator who has printed it.
+type ProtectionChange struct {
+	Password string            `json:"password" maxLength:"256"`
+	Sheet    api.RecoverySheet `json:"sheet"`
+}
+
+var errUnprotected = node.Errorf(node.Conflict, "Máy này chưa được bảo vệ. Hãy bật bảo vệ trước.",
+	"this machine isn't protected; protect it first")
+
+// confirm checks the sheet and the caller's password, and records what she is about to do.
+func (s *Service) confirm(ctx context.Context, caller route.Caller, c ProtectionChange, what string) (
+	keyring.Secret, error,
+) {
+	sheet, err := SheetSecret(c.Sheet)
+	if err != nil {
+		return sheet, err
+	}
+	if err := caller.Confirm(ctx, c.Password); err != nil {
+		return sheet, err
+	}
+	return sheet, s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: caller.Officer.Name, About: what})
+}
+
+func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionChange }) (
+	begun Acknowledged, err error,
+) {
+	if err := CheckConvertible(s.cfg.Dir); err != nil {
+		return begun, err
+	}
+	sheet, err := s.confirm(ctx, caller, in.Body, "bật bảo vệ")
+	if err != nil {
+		return begun, err
+	}
+	stamp := s.cfg.Auth().PasswordStamps()[caller.Officer.ID]
+	return begun, s.cfg.Convert(ctx, Conversion{Sheet: sheet, Password: in.Body.Password, Stamp: stamp})
+}
+
+// KeyHolders says who and what can unlock a machine.
+type KeyHolders struct {
+	Officers    []KeyHolder `json:"officers" nullable:"false" doc:"Who has a password here and may unlock."`
+	MaxOfficers int         `json:"max_officers" doc:"How many of them can unlock it."`
+	SheetDay    string      `json:"sheet_day,omitempty" doc:"When the recovery sheet was printed."`
+	Province    bool        `json:"province" doc:"The province's key can recover the store."`
+	Others      []int       `json:"others" nullable:"false" doc:"The numbers of the key file's other slots."`
+	Required    bool        `json:"required" doc:"The province requires protection of its offices."`
+}
+
+// KeyHolder is an officer who has a password on a machine.
+type KeyHolder struct {
+	ID      string `json:"id"`
+	Name    string `json:"name"`
+	Unlocks bool   `json:"unlocks"`
+}
+
+func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders, error) {
+	slots, err := keyring.Read(s.cfg.Dir)
+	if err != nil {
+		return KeyHolders{}, err
+	}
+	holders := KeyHolders{
+		Officers: []KeyHolder{}, MaxOfficers: MaxOfficers, SheetDay: sheetDay(slots),
+		Province: slots.Has(keyring.Escrow), Others: []int{},
+	}
+	stamps, unlocking := s.keeper.cfg.Stamps(), officerSlots(slots)
+	for _, officer := range s.cfg.Auth().Officers() {
+		if stamp, ok := stamps[officer.ID]; ok {
+			holder := KeyHolder{officer.ID, officer.Name, slices.Contains(unlocking, stamp)}
+			holders.Officers = append(holders.Officers, holder)
+		}
+	}
+	for _, slot := range slots.Slots {
+		if !isOfficer(slot) && !isSheet(slot) && !slot.Is(keyring.Escrow) {
+			holders.Others = append(holders.Others, slot.Number)
+		}
+	}
+	holders.Required, err = s.provinceRequires()
+	return holders, err
+}

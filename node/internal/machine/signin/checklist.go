@@ -1,0 +1,67 @@
+package signin
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const settingsPage = "signin"
+
+// Checklist returns the items about signing in for the checklist for real data.
+func (s *Service) Checklist(context.Context) ([]protection.ChecklistItem, error) {
+	state, err := s.State()
+	items := []protection.ChecklistItem{s.passwordsItem(state)}
+	if s.Office.Province {
+		items = append(items, secondFactorItem(state))
+	}
+	return items, err
+}
+
+// passwordsItem doesn't wait for every officer, since few work at each machine. It wants an administrator's password,
+// without which commands need the recovery sheet.
+func (s *Service) passwordsItem(state SignInState) protection.ChecklistItem {
+	item := protection.ChecklistItem{ID: "passwords", Page: settingsPage}
+	all := s.Auth.Officers()
+	canRunCommands := func(o auth.Officer) bool {
+		return o.PasswordSet && slices.Contains(s.cfg.Pack().Rights(o.Roles), schema.Manage)
+	}
+	switch {
+	case !state.Enforced:
+		item.Title = node.Text{VI: "Bắt buộc mật khẩu", EN: "Require passwords"}
+		item.Detail = node.Text{VI: "tự có khi máy được bảo vệ", EN: "this comes with protecting the machine"}
+	case !slices.ContainsFunc(all, canRunCommands):
+		item.Title = node.Text{VI: "Đặt mật khẩu quản trị ở máy này", EN: "Set an administrator's password here"}
+		item.Detail = node.Text{VI: "chưa có thì các lệnh cần tờ khôi phục", EN: "until then, commands need the sheet"}
+	default:
+		item.Done = true
+		item.Title = node.Text{VI: "Đã bắt buộc mật khẩu", EN: "Passwords are required"}
+		item.Detail = sentence("%d trên %d cán bộ đã đặt ở máy này; tự khóa sau %d phút",
+			"%d of %d officers have one here; locks after %d minutes",
+			len(all)-len(state.WithoutPassword), len(all), state.IdleMinutes)
+	}
+	return item
+}
+
+func secondFactorItem(state SignInState) protection.ChecklistItem {
+	item := protection.ChecklistItem{
+		ID: "second-factor", Page: settingsPage,
+		Title: node.Text{VI: "Bật xác thực hai bước", EN: "Set up the second factor"},
+	}
+	switch missing := len(state.WithoutSecondFactor); {
+	case !state.Enforced:
+		item.Detail = node.Text{VI: "sau khi máy được bảo vệ", EN: "once the machine is protected"}
+	case missing > 0:
+		item.Detail = sentence("còn %d người quản trị chưa bật ở máy chủ này",
+			"administrators without one on this server: %d", missing)
+	default:
+		item.Done = true
+		item.Title = node.Text{VI: "Đã bật xác thực hai bước", EN: "The second factor is set up"}
+		item.Detail = node.Text{VI: "cho mọi người quản trị", EN: "for every administrator"}
+	}
+	return item
+}

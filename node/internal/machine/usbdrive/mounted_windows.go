@@ -1,0 +1,17 @@
+package usbdrive
+
+import (
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/volumes"
+)
+
+// Mounted returns the drives that are plugged in.
+func Mounted() (drives []api.StickPlace) {
+	for _, root := range volumes.External() {
+		if drive, ok := describe(root); ok {
+			drive.Label = root
+			drives = append(drives, drive)
+		}
+	}
+	return drives
+}

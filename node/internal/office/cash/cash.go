@@ -1,0 +1,197 @@
+// Package cash adds up the fees that an office has taken, by day and officer, so that each can count her cash.
+//
+// It reads every register that has the key fee in the pack, such as dossiers and certified copies. It stores nothing:
+// a payment is the amount, the time and the officer in a record's own fields. It prints no receipt either, because
+// official receipts are electronic and come from another system.
+package cash
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// maxDays is the longest period that is added up at once.
+const maxDays = 31
+
+// Service answers from the records that the caller may see.
+type Service struct {
+	Pack func() *schema.Pack
+}
+
+// Payment is one fee that was taken. It doesn't name the citizen.
+type Payment struct {
+	Collection string `json:"collection"`
+	ID         string `json:"id"`
+	Code       string `json:"code" doc:"The record's number."`
+	PaidMS     int64  `json:"paid_ms"`
+	Officer    string `json:"officer" doc:"Empty if the record doesn't say."`
+	Amount     int64  `json:"amount" doc:"In đồng."`
+	Receipt    string `json:"receipt" doc:"The number of the electronic receipt; may be empty."`
+
+	// Both kinds of doubt leave the payment in the sums, because only an officer can tell what was really taken.
+	Repeats  string `json:"repeats,omitempty" doc:"The number of an entry in a book that may be the same payment."`
+	Conflict bool   `json:"conflict,omitempty" doc:"Machines recorded it differently. Only one version is counted."`
+
+	day    string
+	payer  string // the citizen's name, folded
+	inBook bool   // it is an entry in a book of certification
+}
+
+// Takings is what one officer took on one day.
+type Takings struct {
+	Day          string           `json:"day"`
+	Officer      string           `json:"officer"`
+	ByCollection map[string]int64 `json:"by_collection"`
+	Amount       int64            `json:"amount"`
+}
+
+// Cash is what the office took in a period.
+type Cash struct {
+	Total    int64     `json:"total"`
+	Takings  []Takings `json:"takings" nullable:"false" doc:"By day, then by officer."`
+	Payments []Payment `json:"payments" nullable:"false" doc:"Oldest first."`
+	Damaged  int       `json:"damaged" doc:"Records of the period that can't be read, and are missing from the sums."`
+}
+
+// Period is some days of the office's calendar.
+type Period struct {
+	From string `query:"from" required:"true" doc:"The first day, as 2026-11-23."`
+	To   string `query:"to" doc:"The last day; absent: the first. At most 31 days are added up."`
+}
+
+// Part returns what the feature adds to a node.
+func (s *Service) Part() part.Part { return part.Part{Name: "cash", Routes: Routes(s)} }
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	return []route.Route{route.New(route.Operation{
+		Method: http.MethodGet, Path: "/cash", Right: schema.Read,
+		ID: "cash", Summary: "The fees that were taken in all registers, by day and officer.",
+	}, s.Count)}
+}
+
+// Count adds up a period's payments.
+func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period) (Cash, error) {
+	pack := s.Pack()
+	from, to, err := period.span(pack.Zone())
+	if err != nil {
+		return Cash{}, err
+	}
+	cash := Cash{Takings: []Takings{}, Payments: []Payment{}}
+	for _, c := range pack.Collections {
+		if c.Fee == nil {
+			continue
+		}
+		if err := cash.read(ctx, caller.Records, c, from, to); err != nil {
+			return Cash{}, err
+		}
+	}
+	order.Stable(cash.Payments, func(a, b Payment) int { return cmp.Compare(a.PaidMS, b.PaidMS) })
+	for _, payment := range cash.Payments {
+		cash.add(payment)
+	}
+	markRepeats(cash.Payments)
+	order.Sort(cash.Takings, func(a, b Takings) int {
+		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Officer, b.Officer))
+	})
+	return cash, nil
+}
+
+// span returns the period's first and last millisecond.
+func (p *Period) span(zone *time.Location) (from, to int64, err error) {
+	first, errFirst := time.ParseInLocation(time.DateOnly, p.From, zone)
+	last, errLast := time.ParseInLocation(time.DateOnly, cmp.Or(p.To, p.From), zone)
+	if errFirst != nil || errLast != nil || last.Before(first) || !last.Before(first.AddDate(0, 0, maxDays)) {
+		return 0, 0, node.Errorf(node.Invalid, "Hãy chọn một khoảng từ 1 đến %d ngày.",
+			"choose a period of 1 to %d days, written as 2026-11-23", maxDays)
+	}
+	return first.UnixMilli(), last.AddDate(0, 0, 1).UnixMilli() - 1, nil
+}
+
+// read collects the payments of one register.
+func (cash *Cash) read(ctx context.Context, records route.Records, c *schema.Collection, from, to int64) error {
+	query := engine.Query{Collection: c.ID, SortField: c.Fee.Paid, Limit: engine.MaxPage, Filters: []engine.Filter{
+		{Field: c.Fee.Paid, Op: engine.From, Value: from}, {Field: c.Fee.Paid, Op: engine.To, Value: to},
+	}}
+	for {
+		page, err := records.Search(ctx, query)
+		if err != nil {
+			return err
+		}
+		for _, record := range page.Items {
+			if record.Damaged {
+				cash.Damaged++
+			} else if payment := paymentOf(c, record); payment.Amount != 0 {
+				cash.Payments = append(cash.Payments, payment)
+			}
+		}
+		if query.Cursor = page.Next; page.Next == "" {
+			return nil
+		}
+	}
+}
+
+func paymentOf(c *schema.Collection, record *engine.View) Payment {
+	p := Payment{Collection: c.ID, ID: record.ID.String()}
+	p.Code, _ = record.Values[c.CodeField].(string)
+	p.PaidMS, _ = record.Values[c.Fee.Paid].(int64)
+	p.Officer, _ = record.Values[c.Fee.Officer].(string)
+	p.Amount, _ = record.Values[c.Fee.Amount].(int64)
+	p.Receipt, _ = record.Values[c.Fee.Receipt].(string)
+	p.Conflict = slices.ContainsFunc(record.Conflicts, func(field string) bool {
+		return slices.Contains([]string{c.Fee.Amount, c.Fee.Paid, c.Fee.Officer}, field)
+	})
+	p.day = time.UnixMilli(p.PaidMS).In(c.Zone()).Format(time.DateOnly)
+	var payer string
+	if p.inBook = c.Copies != nil; p.inBook {
+		payer, _ = record.Values[c.Copies.Name].(string)
+	} else if c.Person != nil {
+		payer, _ = record.Values[c.Person.Name].(string)
+	}
+	p.payer = names.Key(payer)
+	return p
+}
+
+// markRepeats marks each dossier's payment for which a book has an entry of the same citizen, day and amount. That is
+// what an officer leaves who records one fee in both places.
+func markRepeats(payments []Payment) {
+	type key struct {
+		day, payer string
+		amount     int64
+	}
+	entries := map[key]string{}
+	for _, p := range payments {
+		if p.inBook && p.payer != "" {
+			entries[key{p.day, p.payer, p.Amount}] = p.Code
+		}
+	}
+	for i, p := range payments {
+		if !p.inBook {
+			payments[i].Repeats = entries[key{p.day, p.payer, p.Amount}]
+		}
+	}
+}
+
+func (cash *Cash) add(payment Payment) {
+	day := payment.day
+	i := slices.IndexFunc(cash.Takings, func(t Takings) bool { return t.Day == day && t.Officer == payment.Officer })
+	if i < 0 {
+		i = len(cash.Takings)
+		first := Takings{Day: day, Officer: payment.Officer, ByCollection: map[string]int64{}}
+		cash.Takings = append(cash.Takings, first)
+	}
+	cash.Takings[i].ByCollection[payment.Collection] += payment.Amount
+	cash.Takings[i].Amount += payment.Amount
+	cash.Total += payment.Amount
+}

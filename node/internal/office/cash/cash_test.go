@@ -1,0 +1,101 @@
+package cash
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
+	pack, box := enginetest.Pack(t), enginetest.New(t).Box("00001")
+	midnight := time.Date(2026, 11, 24, 0, 0, 0, 0, pack.Zone()).UnixMilli()
+	dossier := func(amount int64, paid any, officer string) {
+		box.Create("dossiers", map[string]any{
+			"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": amount, "NgayThuPhi": paid, "NguoiThuPhi": officer,
+		})
+	}
+	dossier(8000, midnight-1, "Hoa")
+	dossier(16000, midnight-2, "Sơn")
+	dossier(24000, midnight, "Hoa")
+	dossier(50000, nil, "Hoa") // not paid yet
+	dossier(0, midnight-1, "Lan")
+	box.Create("copies", map[string]any{
+		"NguoiYeuCau": "Lò Thị Mai", "GiayTo": "Học bạ", "SoBan": int64(1),
+		"Phi": int64(4000), "NgayChungThuc": midnight - 3, "NguoiThu": "Hoa",
+	})
+	service := &Service{Pack: func() *schema.Pack { return pack }}
+	count := func(from, to string) (Cash, error) {
+		return service.Count(t.Context(), route.Caller{Records: box}, &Period{from, to})
+	}
+
+	day := enginetest.Must(count("2026-11-23", ""))
+	enginetest.Equal(t, "the day's takings", day.Takings, []Takings{
+		{"2026-11-23", "Hoa", map[string]int64{"dossiers": 8000, "copies": 4000}, 12000},
+		{"2026-11-23", "Sơn", map[string]int64{"dossiers": 16000}, 16000},
+	})
+	enginetest.Equal(t, "the day's total", day.Total, int64(28000))
+	enginetest.Equal(t, "the first payment's register", day.Payments[0].Collection, "copies")
+
+	month := enginetest.Must(count("2026-11-01", "2026-12-01"))
+	enginetest.Equal(t, "the month's total", month.Total, int64(52000))
+	enginetest.Equal(t, "the last day", month.Takings[2].Day, "2026-11-24")
+
+	for _, bad := range []Period{{"2026-02-31", ""}, {"2026-11-23", "2026-11-22"}, {"2026-11-01", "2026-12-02"}} {
+		_, err := count(bad.From, bad.To)
+		enginetest.Refused(t, "a bad period", err, node.Invalid)
+	}
+}
+
+func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
+	pack, world := enginetest.Pack(t), enginetest.New(t)
+	box, laptop := world.Box("00001"), world.Laptop("00001")
+	now := enginetest.Start.UnixMilli()
+	dossier := func(name string, paid any) map[string]any {
+		return map[string]any{"MaTTHC": "2.000815", "ChuHoSo": name, "Phi": int64(4000), "NgayThuPhi": paid}
+	}
+	box.Create("copies", map[string]any{
+		"NguoiYeuCau": "lo thi mai", "GiayTo": "Học bạ", "SoBan": int64(1), "Phi": int64(4000), "NgayChungThuc": now,
+	})
+	box.Create("dossiers", dossier("Lò Thị Mai", now+1))
+	paidTwice := box.Create("dossiers", dossier("Lò Văn Sơn", nil))
+	world.Sync(box, laptop)
+	box.Edit("dossiers", paidTwice, map[string]any{"NgayThuPhi": now + 2, "NguoiThuPhi": "Hoa"})
+	laptop.Edit("dossiers", paidTwice, map[string]any{"NgayThuPhi": now + 3, "NguoiThuPhi": "Lan"})
+	world.Sync(box, laptop)
+
+	service := &Service{Pack: func() *schema.Pack { return pack }}
+	cash := enginetest.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+	enginetest.Equal(t, "the total", cash.Total, int64(12000))
+	entry := cash.Payments[0].Code
+	enginetest.Equal(t, "the entry has a number", entry != "", true)
+	var repeats []string
+	var conflicts []bool
+	for _, payment := range cash.Payments {
+		repeats, conflicts = append(repeats, payment.Repeats), append(conflicts, payment.Conflict)
+	}
+	enginetest.Equal(t, "repeats", repeats, []string{"", entry, ""})
+	enginetest.Equal(t, "conflicts", conflicts, []bool{false, false, true})
+}
+
+func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
+	pack, world := enginetest.Pack(t), enginetest.New(t)
+	box, laptop := world.Box("00001"), world.Laptop("00001")
+	id := box.Create("dossiers", map[string]any{"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": int64(8000)})
+	world.Sync(box, laptop)
+	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000), "NgayThuPhi": enginetest.Start.UnixMilli()})
+	laptop.Edit("dossiers", id, map[string]any{"Phi": int64(16000)})
+	world.Sync(box, laptop)
+
+	service := &Service{Pack: func() *schema.Pack { return pack }}
+	conflicts := func() bool {
+		cash := enginetest.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+		return cash.Payments[0].Conflict
+	}
+	enginetest.Equal(t, "a conflict", conflicts(), true)
+	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000)})
+	enginetest.Equal(t, "a conflict after an officer has chosen", conflicts(), false)
+}

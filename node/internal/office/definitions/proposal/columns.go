@@ -1,0 +1,176 @@
+package proposal
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// column is what becomes one field: a column of the list, or several that hold one value between them.
+type column struct {
+	heading string // as the file has it
+	label   string // without its unit
+	unit    string // what stood in brackets after the heading, if that is a unit
+	words   string // the whole heading, folded, with single spaces between its words
+	cells   []sheet.Cell
+	options []string // the headings of ticked columns, which are the choices
+}
+
+var (
+	lastBrackets = regexp.MustCompile(`\s*\((?i:(?:đvt|đơn vị tính):? *)?([^()]{1,20})\)$`)
+	moneyUnit    = regexp.MustCompile(`(?i)^(?:(?:nghìn|ngàn|triệu|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
+		`(?:đồng|vn[dđ]|đ)(?:/.+)?$`)
+	measureUnit = regexp.MustCompile(`(?i)^(?:ha|m|m2|m²|m3|m³|km|km2|km²|cm|kg|tấn|tạ|lít|sào|%|(?:tạ|tấn)/ha)$`)
+	countUnit   = regexp.MustCompile(`(?i)^(?:con|người|hộ|khẩu|cái|chiếc|cây|nhà|căn|ngày|tháng|suất|em|lượt|liều)$`)
+
+	// These match a heading's folded words.
+	familyName    = regexp.MustCompile(`(?:^| )ho(?: va)?(?:(?: ten| chu)? (?:dem|lot))?$`)
+	communeColumn = regexp.MustCompile(`^(?:ten |thuoc )?(?:xa|phuong|xa phuong|xa phuong dac khu|xa thi tran)$`)
+	signature     = regexp.MustCompile(`^(?:ky|chu ky|ky ten|ky nhan|ky xac nhan)$`)
+)
+
+func wordsOf(text string) string { return strings.Join(schema.Words(text), " ") }
+
+// columnsOf returns the columns that become fields, and the headings of those that are left out.
+func columnsOf(list *imports.List) (columns []column, dropped []string) {
+	for rest := list.Columns; len(rest) > 0; {
+		first, n := rest[0], 1
+		heading := strings.Join(first.Headings, " ")
+		switch words := wordsOf(heading); {
+		case heading == "":
+			if len(first.Cells) > 0 {
+				dropped = append(dropped, first.Letter)
+			}
+		case first.Serial, communeColumn.MatchString(words), signature.MatchString(words):
+			dropped = append(dropped, heading)
+		default:
+			var joined column
+			joined, n = join(rest)
+			columns = append(columns, joined)
+		}
+		rest = rest[n:]
+	}
+	return columns, dropped
+}
+
+// join makes one column of the first of some, and of those after it that an import reads into the same field. It
+// returns how many it has used.
+func join(all []imports.ListColumn) (column, int) {
+	first := all[0]
+	group := first.Headings[:len(first.Headings)-1]
+	siblings := 1
+	for siblings < len(all) && len(all[siblings].Headings) == len(first.Headings) &&
+		slices.Equal(all[siblings].Headings[:len(group)], group) {
+		siblings++
+	}
+	leaves := leavesOf(all[:siblings])
+	switch parts := wordsOf(strings.Join(leaves, " ")); {
+	case len(all) > 1 && all[1].Joined && !slices.ContainsFunc(first.Cells, isNumber):
+		return newColumn(first.Headings, joinCells(all[:2], " ")), 2
+	case siblings > 1 && familyName.MatchString(wordsOf(leaves[0])) && wordsOf(leaves[1]) == "ten":
+		if len(group) == 0 {
+			group = []string{"Họ và tên"}
+		}
+		return newColumn(group, joinCells(all[:2], " ")), 2
+	case len(group) == 0 || siblings == 1:
+	case parts == "ngay thang nam":
+		return newColumn(group, joinCells(all[:siblings], "/")), siblings
+	case parts == "nam nu" && strings.Contains(wordsOf(strings.Join(group, " ")), "sinh"):
+		return newColumn(group, joinCells(all[:siblings], " ")), siblings
+	default:
+		if cells, ok := ticked(all[:siblings], leaves); ok {
+			choice := newColumn(group, cells)
+			choice.options = leaves
+			return choice, siblings
+		}
+	}
+	return newColumn(first.Headings, first.Cells), 1
+}
+
+func leavesOf(columns []imports.ListColumn) (leaves []string) {
+	for _, c := range columns {
+		leaves = append(leaves, c.Headings[len(c.Headings)-1])
+	}
+	return leaves
+}
+
+func joinCells(columns []imports.ListColumn, between string) []sheet.Cell {
+	cells := slices.Clone(columns[0].Cells)
+	for _, next := range columns[1:] {
+		for i, cell := range next.Cells {
+			if cells[i].Text == "" {
+				cells[i] = cell
+			} else if cell.Text != "" {
+				cells[i] = sheet.Cell{Text: cells[i].Text + between + cell.Text}
+			}
+		}
+	}
+	return cells
+}
+
+// ticked reads columns of which each row has at most one ticked, and returns the heading of that one for each row.
+func ticked(columns []imports.ListColumn, headings []string) (cells []sheet.Cell, ok bool) {
+	cells = make([]sheet.Cell, len(columns[0].Cells))
+	for c, column := range columns {
+		for i, cell := range column.Cells {
+			if isBlank(cell) {
+				continue
+			}
+			// Columns of ones are more likely counts.
+			if yes, _ := imports.Answer(cell.Text); !yes || cell.Text == "1" || cells[i].Text != "" {
+				return nil, false
+			}
+			cells[i].Text, ok = headings[c], true
+		}
+	}
+	return cells, ok
+}
+
+func newColumn(headings []string, cells []sheet.Cell) column {
+	c := column{cells: cells, heading: shorten(strings.Join(headings, " "), definitions.MaxAlsoLength)}
+	c.words = wordsOf(c.heading)
+	var parts []string
+	for _, heading := range headings {
+		m := lastBrackets.FindStringSubmatch(heading)
+		if m != nil && (moneyUnit.MatchString(m[1]) || isUnit(m[1])) {
+			heading, c.unit = cmp.Or(strings.TrimSuffix(heading, m[0]), heading), strings.ToLower(m[1])
+		}
+		parts = append(parts, sentenceCase(heading))
+	}
+	c.label = strings.Join(parts, ": ")
+	return c
+}
+
+// sentenceCase capitalises the first letter, and lowers a text in capitals unless it could be an abbreviation.
+func sentenceCase(text string) string {
+	hasVowelMark := schema.Fold(text) != strings.ToLower(strings.NewReplacer("Đ", "D").Replace(text))
+	if text == strings.ToUpper(text) && (hasVowelMark || strings.Count(text, " ") > 1) {
+		words := strings.Fields(text)
+		for i, word := range words {
+			if strings.ContainsAny(schema.Fold(word), "aeiouy") && word != "UBND" && strings.Trim(word, "IVX") != "" {
+				words[i] = strings.ToLower(word)
+			}
+		}
+		text = strings.Join(words, " ")
+	}
+	first, size := utf8.DecodeRuneInString(text)
+	if size == 0 {
+		return text
+	}
+	return string(unicode.ToUpper(first)) + text[size:]
+}
+
+func isBlank(c sheet.Cell) bool {
+	return strings.Trim(c.Text, "-–—") == "" || c.Kind == sheet.Failed
+}
+
+// filled returns the cells that have a value.
+func (c column) filled() []sheet.Cell { return slices.DeleteFunc(slices.Clone(c.cells), isBlank) }

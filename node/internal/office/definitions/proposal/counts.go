@@ -1,0 +1,72 @@
+package proposal
+
+import (
+	"regexp"
+	"strings"
+	"unicode"
+
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
+)
+
+// At most so many counts of each kind are proposed. A person adds the others.
+const (
+	maxShares = 2
+	maxSums   = 3
+)
+
+var (
+	nouns = regexp.MustCompile(`(?:^| )(hộ|học sinh|trẻ|cơ sở|công trình|trường|tuyến)(?: |$)`)
+	// notAdded matches the folded labels of numbers whose sum means nothing.
+	notAdded = regexp.MustCompile(`^(?:tuoi|lop|don gia|muc|khoang cach|nang suat|do|diem|thang)\b|` +
+		`^so(?: den| di)?$|\b(?:binh quan|ty le|id|code|key)\b`)
+)
+
+// countsOf proposes the number of records, split by the first choice, the shares of what was ticked, and sums.
+func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
+	noun := "mục"
+	if m := nouns.FindStringSubmatch(strings.ToLower(fields[0].Label)); m != nil {
+		noun = m[1]
+	} else if kinds[0] == kindName {
+		noun = "người"
+	}
+	counts := []definitions.Count{{ID: 1, Label: "Số " + noun, Kind: definitions.CountRecords}}
+	add := func(count definitions.Count) {
+		count.ID, count.Label = len(counts)+1, shorten(count.Label, definitions.MaxLabel)
+		counts = append(counts, count)
+	}
+	shares, sums := 0, 0
+	for i, f := range fields {
+		switch k := kinds[i]; {
+		case f.Personal, f.Type == definitions.Text, f.Type == definitions.Multiline:
+		case (f.Type == definitions.OneChoice || f.Type == definitions.Status) && counts[0].By == 0:
+			counts[0].By = f.ID
+		case k == kindYesNo && shares < maxShares:
+			shares++
+			add(definitions.Count{
+				Label: "Tỷ lệ " + noun + " " + lowerFirst(f.Label), Kind: definitions.CountShare,
+				Where: []definitions.Condition{{Field: f.ID, Is: definitions.IsYes}},
+			})
+		case k >= kindInteger && sums < maxSums && f.Unit != "%" && !notAdded.MatchString(wordsOf(f.Label)):
+			sums++
+			add(definitions.Count{Label: sumLabel(f), Kind: definitions.CountSum, Field: f.ID})
+		}
+	}
+	return counts
+}
+
+func sumLabel(f definitions.Field) string {
+	label := "Tổng " + strings.TrimPrefix(lowerFirst(f.Label), "tổng ")
+	if f.Unit != "" {
+		label += " (" + f.Unit + ")"
+	}
+	return label
+}
+
+// lowerFirst leaves an abbreviation as it is.
+func lowerFirst(label string) string {
+	runes := []rune(label)
+	if len(runes) > 1 && !unicode.IsUpper(runes[1]) {
+		runes[0] = unicode.ToLower(runes[0])
+	}
+	return string(runes)
+}

@@ -1,0 +1,67 @@
+package proposal
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// Config is what the routes work with.
+type Config struct {
+	// Check is [definitions.Book.Check].
+	Check func(definitions.Definition) (definitions.Definition, []definitions.Problem, *schema.Pack, error)
+	Now   func() time.Time
+}
+
+// Routes returns the routes, which a province serves beside those of package definitions.
+// cfg may be empty if they are only described.
+func Routes(cfg Config) []route.Route {
+	op := func(path, id, summary string) route.Operation {
+		return route.Operation{
+			Method: http.MethodPost, Path: "/definitions/" + path, Right: schema.Manage, ID: id, Summary: summary,
+			MaxBodyBytes: maxBytes*4/3 + 1<<20, // the file in base64, and a definition
+		}
+	}
+	return []route.Route{
+		route.New(op("propose", "propose-definition", "Propose a register from a list. Nothing is stored."),
+			cfg.propose),
+		route.New(op("try", "try-definition", "Import a list in memory, and count it. Nothing is stored."), cfg.try),
+	}
+}
+
+// List is a file that a person has dropped.
+type List struct {
+	Name    string `json:"name" maxLength:"300"`
+	Content []byte `json:"content" doc:"A workbook or CSV of at most 4 MiB and 5,000 rows."`
+	Sheet   string `json:"sheet,omitempty" maxLength:"100" doc:"Absent: the fullest."`
+}
+
+// TrialRequest is a definition with the list to try it on.
+type TrialRequest struct {
+	Definition definitions.Definition `json:"definition"`
+	List       List                   `json:"list"`
+}
+
+func (cfg Config) propose(ctx context.Context, _ route.Caller, in *struct{ Body List }) (Proposal, error) {
+	return cfg.Propose(ctx, sheet.Bytes(in.Body.Content), in.Body.Name, in.Body.Sheet)
+}
+
+func (cfg Config) try(ctx context.Context, _ route.Caller, in *struct{ Body TrialRequest }) (Trial, error) {
+	d, _, pack, err := cfg.Check(in.Body.Definition)
+	if err != nil {
+		return Trial{}, err
+	}
+	if pack == nil {
+		return Trial{}, node.Errorf(node.Invalid, "Sổ còn chỗ cần sửa.", "the register has to be corrected")
+	}
+	list := in.Body.List
+	job := imports.Job{File: sheet.Bytes(list.Content), Now: cfg.Now(), Choices: imports.Choices{Sheet: list.Sheet}}
+	return Try(ctx, d, pack, job)
+}

@@ -1,0 +1,148 @@
+// Package errands is the part of a node through which a province sends questions and rules to its offices.
+// Packages asks and rules define those records. This package serves them, and does the work that needs no person.
+//
+// An errand is such work: an office's machine confirms that a rule or a phase of the roadmap has arrived, reports its
+// state and its journal, or repeats its last backup. Errands run whenever a record arrives, and before a USB drive is
+// written, so that the drive that brought a request takes the reply back.
+package errands
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const partName = "errands"
+
+// interval is how often the journal is stored, and the longest wait before an errand is tried again.
+const interval = 10 * time.Minute
+
+// Config is what both sides need.
+type Config struct {
+	Engine *engine.Engine
+	Pack   *schema.Pack // as it ships, without anybody's code items
+	Now    func() time.Time
+	Rand   io.Reader
+	Log    *slog.Logger
+}
+
+func (c Config) reader() asks.Reader { return asks.Reader{Records: c.Engine, Pack: c.Pack, Now: c.Now} }
+
+// Rules returns the rules of a node that can't send any.
+func (c Config) Rules() *rules.Book { return &rules.Book{Pack: c.Pack, Engine: c.Engine} }
+
+// RulesOnly returns the part of a node that neither sends nor receives requests. Its page still shows the rules.
+func RulesOnly(cfg Config) part.Part {
+	return part.Part{Name: partName, API: func(api *api.Config) { api.Rules = cfg.Rules() }}
+}
+
+// Province sends questions and rules to a province's communes.
+type Province struct {
+	Asks  *asks.Province
+	Rules *rules.Book
+}
+
+// NewProvince returns a province's side. saveIn saves records in the scopes of communes.
+func NewProvince(
+	cfg Config, communes []places.Commune, saveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error),
+) Province {
+	p := Province{Asks: &asks.Province{Reader: cfg.reader(), SaveIn: saveIn, Rand: cfg.Rand}, Rules: cfg.Rules()}
+	p.Rules.Communes, p.Rules.SaveIn = communes, saveIn
+	return p
+}
+
+// Part returns what questions and rules add to a province's server.
+func (p Province) Part() part.Part {
+	return part.Part{
+		Name: partName, Routes: Routes(p.Rules),
+		API: func(cfg *api.Config) { cfg.Asking, cfg.Rules = p.Asks, p.Rules },
+	}
+}
+
+// Office runs the errands of one machine in a commune's office.
+type Office struct {
+	Asks *asks.Office
+
+	cfg     Config
+	machine Machine
+	roadmap *roadmap.Office
+
+	mu       sync.Mutex // held while errands run; guards the next two fields
+	settled  bool       // whether the last run left nothing to do
+	revision uint64     // of the records that the last run saw
+}
+
+// NewOffice returns an office's side.
+func NewOffice(cfg Config, m Machine, road *roadmap.Office) *Office {
+	return &Office{cfg: cfg, machine: m, roadmap: road, Asks: &asks.Office{
+		Reader: cfg.reader(), Engine: cfg.Engine, Machine: machine{m, cfg}, Device: m.Device.String(), Name: m.Name,
+	}}
+}
+
+// Part returns what questions and rules add to an office's machine.
+func (o *Office) Part() part.Part {
+	return part.Part{
+		Name: partName,
+		API:  func(cfg *api.Config) { cfg.Asked, cfg.Rules, cfg.OnRoad = o.Asks, o.cfg.Rules(), o.roadmap },
+		Loops: []loop.Loop{
+			{
+				// Any change counts, because a backup that a person makes settles an errand too.
+				Name: "errands.run", Run: o.run, Every: interval,
+				Changed: []func() <-chan struct{}{o.cfg.Engine.Changed},
+				Backoff: loop.Backoff{Min: time.Minute, Max: interval},
+			},
+			{
+				Name: "errands.journal", Run: func(context.Context) error { return o.storeJournal() },
+				Delay: interval, Every: interval, Backoff: loop.Backoff{Min: interval},
+			},
+		},
+		Close: func() error {
+			if err := o.storeJournal(); err != nil { // That is no reason for the shutdown to fail.
+				o.cfg.Log.Warn("the journal can't be stored", "error", err)
+			}
+			return nil
+		},
+	}
+}
+
+func (o *Office) storeJournal() error { return readonly.Ignore(o.machine.Journal.Flush(o.cfg.Engine)) }
+
+// RunNow runs the errands that are due. It only logs a failure, which must not hold up the caller's own work.
+func (o *Office) RunNow(ctx context.Context) {
+	if err := o.run(ctx); err != nil && ctx.Err() == nil {
+		o.cfg.Log.Warn("what the province has asked for is tried again later", "error", err)
+	}
+}
+
+// run runs every errand, even if an earlier one fails.
+func (o *Office) run(ctx context.Context) error {
+	o.mu.Lock()
+	defer o.mu.Unlock()
+	var revision uint64
+	for _, collection := range []string{asks.Collection, rules.Collection, roadmap.Phases, roadmap.News} {
+		revision += o.cfg.Engine.Revision(collection)
+	}
+	if o.settled && o.revision == revision {
+		return nil
+	}
+	errConfirm := errors.Join(o.cfg.Rules().Confirm(ctx), o.roadmap.Confirm(ctx))
+	waitsForPerson, err := o.Asks.Work(ctx)
+	err = errors.Join(errConfirm, err)
+	o.settled, o.revision = err == nil && !waitsForPerson, revision
+	return err
+}

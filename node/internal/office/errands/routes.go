@@ -1,0 +1,31 @@
+package errands
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// YearCalendar is a year's days off as the government has announced them.
+type YearCalendar struct {
+	Days  []rules.YearDay `json:"days" maxItems:"60" nullable:"false"`
+	Basis string          `json:"basis" maxLength:"300" doc:"The number, date and issuer of the announcement."`
+}
+
+type confirmYearInput struct {
+	Year int `path:"year" minimum:"1900" maximum:"9999"`
+	Body YearCalendar
+}
+
+// Routes returns a province's routes. book may be nil if they are only described.
+func Routes(book *rules.Book) []route.Route {
+	return []route.Route{route.New(route.Operation{
+		Method: http.MethodPut, Path: "/province/calendar/{year}", Right: schema.Manage,
+		ID: "confirm-year", Summary: "Confirm a year's days off for all communes, in place of the proposed ones.",
+	}, func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
+		return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
+	})}
+}

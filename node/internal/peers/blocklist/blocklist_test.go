@@ -1,0 +1,155 @@
+package blocklist
+
+import (
+	"crypto/ed25519"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+var (
+	must  = nodetest.Must
+	admin = auth.Officer{ID: "lan", Name: "Lò Thị Mẫu"}
+)
+
+type machine struct {
+	*List
+	t            *testing.T
+	id           crdt.Device
+	disconnected []crdt.Device
+}
+
+func newMachine(t *testing.T, self *home.Self) *machine {
+	e := nodetest.Engine(t, self).Engine
+	m := &machine{t: t, id: self.Claims.Device}
+	var err error
+	m.List, err = Open(Config{
+		Self: self, Engine: e, Audit: (&acts.Log{Engine: e}).Note, Province: func() string { return "" },
+		Disconnect: func(c identity.Claims) { m.disconnected = append(m.disconnected, c.Device) }, Now: nodetest.Now,
+	})
+	must(t, err)
+	return m
+}
+
+// newOffice returns an office's key, the main machine that holds it, and two laptops.
+func newOffice(t *testing.T) (key *nodetest.Authority, main, other, lost *machine) {
+	key = nodetest.NewAuthority(t)
+	add := func(name string) *machine {
+		return newMachine(t, key.Certify(name, identity.RoleLaptop, nodetest.CommuneScope))
+	}
+	main, other, lost = add("Main"), add("Other"), add("Lost")
+	main.cfg.Self.Keys.Office = key.Key
+	return key, main, other, lost
+}
+
+// pull gives a machine all entries of another, and lets it follow the blocks among them.
+func (m *machine) pull(from *machine) {
+	m.t.Helper()
+	heads, err := from.cfg.Engine.Heads(nodetest.CommuneScope)
+	must(m.t, err)
+	for log, head := range heads {
+		segment, err := from.cfg.Engine.Segment(log, 0, head.Seq)
+		must(m.t, err)
+		must(m.t, m.cfg.Engine.Ingest(m.t.Context(), []*wire.Segment{segment}))
+	}
+	must(m.t, m.Follow(m.t.Context()))
+}
+
+func (m *machine) block(other *machine) error {
+	_, err := m.Block(m.t.Context(), admin, other.id.String(), "mất ở bến xe")
+	return err
+}
+
+func TestBlockReachesTheOtherMachinesAndSurvivesARestart(t *testing.T) {
+	_, main, other, lost := newOffice(t)
+	must(t, main.block(lost))
+	other.pull(main)
+	for _, m := range []*machine{main, other} {
+		restarted, err := Open(m.cfg)
+		must(t, err)
+		if !restarted.IsBlocked(lost.id) || restarted.IsBlocked(other.id) || len(m.disconnected) != 1 {
+			t.Errorf("%s blocks %v, and has disconnected %v", m.cfg.Self.Claims.Name, *m.blocks.Load(), m.disconnected)
+		}
+	}
+	events, err := (&acts.Log{Engine: other.cfg.Engine}).List()
+	if err != nil || len(events) != 1 || events[0].Kind != acts.Block || events[0].By != admin.Name {
+		t.Errorf("the audit log has %+v, %v", events, err)
+	}
+}
+
+func TestDeletingTheRecordLiftsNoBlock(t *testing.T) {
+	key, main, _, lost := newOffice(t)
+	must(t, main.block(lost))
+	lost.pull(main) // as if a machine with an older program had passed the record on
+	var record crdt.RecordID
+	must(t, lost.cfg.Engine.EachPlaced(Collection, func(p engine.Placed) error { record = p.ID; return nil }))
+	_, err := lost.cfg.Engine.Save(t.Context(), engine.Save{
+		Officer: "x", Class: crdt.ClassRecords, Keeper: Collection,
+		Changes: []engine.Change{{Collection: Collection, Record: &record, Delete: true}},
+	})
+	must(t, err)
+	main.pull(lost)
+	newcomer := newMachine(t, key.Certify("New", identity.RoleLaptop, nodetest.CommuneScope))
+	newcomer.pull(main)
+	if !main.IsBlocked(lost.id) || !newcomer.IsBlocked(lost.id) {
+		t.Errorf("blocked at the main machine: %v; at a new one: %v",
+			main.IsBlocked(lost.id), newcomer.IsBlocked(lost.id))
+	}
+}
+
+func TestLostLaptopCannotBlockTheOthers(t *testing.T) {
+	_, main, other, lost := newOffice(t)
+	if err := lost.block(main); node.CodeOf(err) != node.Conflict {
+		t.Errorf("without the office's key: %v", err)
+	}
+	for _, key := range []ed25519.PrivateKey{lost.cfg.Self.Keys.Seal, nodetest.NewAuthority(t).Key} {
+		signed, err := identity.IssueBlock(key, identity.Block{Scope: nodetest.CommuneScope, Device: main.id, AtMS: 1})
+		must(t, err)
+		must(t, lost.save(t.Context(), "x", signed))
+	}
+	if other.pull(lost); other.IsBlocked(main.id) {
+		t.Error("a block that the office's key didn't sign is obeyed")
+	}
+}
+
+func TestBlockRefusesWhatCannotBeBlocked(t *testing.T) {
+	key, main, other, lost := newOffice(t)
+	must(t, main.block(lost))
+	server := key.Certify("Server", identity.RoleHub, nodetest.CommuneScope).Claims.Device
+	neighbour := key.Certify("Neighbour", identity.RoleBox, "c/99999").Claims.Device
+	for device, want := range map[string]node.Code{
+		main.id.String(): node.Conflict, lost.id.String(): node.Conflict, server.String(): node.Conflict,
+		neighbour.String(): node.Conflict, crdt.Device{1}.String(): node.NotFound, "x": node.NotFound,
+	} {
+		if _, err := main.Block(t.Context(), admin, device, "mất"); node.CodeOf(err) != want {
+			t.Errorf("%s: got %v, want %s", device, err, want)
+		}
+	}
+	if _, err := main.Block(t.Context(), admin, other.id.String(), " "); node.CodeOf(err) != node.Invalid {
+		t.Errorf("without a reason: %v", err)
+	}
+	main.cfg.Province = func() string { return "Tỉnh Cao Bằng" }
+	if err := main.block(other); node.CodeOf(err) != node.Conflict || len(*main.blocks.Load()) != 1 {
+		t.Errorf("in a province: %v", err)
+	}
+}
+
+// The province finds who blocked a machine, and why, by the device in the audit event.
+func TestAuditEventHasTheDeviceInItsUsualSpelling(t *testing.T) {
+	_, main, _, lost := newOffice(t)
+	_, err := main.Block(t.Context(), admin, strings.ToUpper(lost.id.String()), "mất")
+	must(t, err)
+	events, err := (&acts.Log{Engine: main.cfg.Engine}).List()
+	if err != nil || len(events) != 1 || events[0].Device != lost.id.String() {
+		t.Errorf("got %+v, %v", events, err)
+	}
+}

@@ -1,0 +1,94 @@
+package checkpoints_test
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// alone returns the follower of a machine that has never heard of its province's servers.
+func alone(t *testing.T, machine *home.Self) *checkpoints.Follower {
+	self := *machine
+	var err error
+	self.Directory, err = identity.New(self.Authority)
+	must(t, err)
+	return &checkpoints.Follower{Self: &self, Engine: nodetest.Engine(t, &self).Engine}
+}
+
+func notices(t *testing.T, f *checkpoints.Follower) *checkpoints.Notices {
+	n, err := checkpoints.NewNotices(f)
+	must(t, err)
+	return n
+}
+
+// laptopsNotice revokes the laptop, and returns what the box tells it.
+func (o office) laptopsNotice(t *testing.T) []byte {
+	o.Disconnect = func(identity.Claims) {}
+	o.Self.Directory.ObeyCuts(o.IsRevoked)
+	box := notices(t, o.Follower)
+	if box.Has(o.laptop.Claims.PeerKey) {
+		t.Fatal("there is a notice before the revocation")
+	}
+	must(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
+	if !box.Has(o.laptop.Claims.PeerKey) || box.Has(o.server.Claims.PeerKey) {
+		t.Fatal("the notice is not for the laptop alone")
+	}
+	notice, err := box.For(o.laptop.Claims.PeerKey)
+	must(t, err)
+	return notice
+}
+
+func TestNoticeRevokesItsMachineAlsoAfterARestart(t *testing.T) {
+	o := newOffice(t)
+	laptop := alone(t, o.laptop)
+	n := notices(t, laptop)
+	must(t, n.Accept(o.laptopsNotice(t)))
+	for _, n := range []*checkpoints.Notices{n, notices(t, laptop)} {
+		if !errors.Is(context.Cause(n.Revoked()), checkpoints.ErrRevoked) || n.RevokedAtMS() != 1234 {
+			t.Errorf("revoked at %d: %v", n.RevokedAtMS(), context.Cause(n.Revoked()))
+		}
+	}
+	if laptop.IsRevoked(o.laptop.Claims.Device) {
+		t.Error("the checkpoint was applied, which hides the unsent work")
+	}
+}
+
+func TestNoticeThatProvesNothingRevokesNothing(t *testing.T) {
+	o, foreign := newOffice(t), newOffice(t)
+	genuine := o.laptopsNotice(t)
+	altered := append([]byte(nil), genuine...)
+	altered[len(altered)-1] ^= 1
+	foreign.laptop = o.laptop // Another province's servers sign the laptop's revocation.
+	foreign.Disconnect = func(identity.Claims) {}
+	revocation := foreign.revocation(t, crdt.Hash{})
+
+	for name, c := range map[string]struct {
+		to     *home.Self
+		notice []byte
+	}{
+		"another machine's":  {o.Self, genuine},
+		"altered":            {o.laptop, altered},
+		"empty":              {o.laptop, nil},
+		"another province's": {o.laptop, noticeOf(t, foreign, revocation.Chain)},
+	} {
+		n := notices(t, alone(t, c.to))
+		if err := n.Accept(c.notice); err == nil || n.Revoked().Err() != nil {
+			t.Errorf("%s: got %v, revoked at %d", name, err, n.RevokedAtMS())
+		}
+	}
+}
+
+func noticeOf(t *testing.T, o office, chain *identity.Chain) []byte {
+	encoded, err := chain.Encode()
+	must(t, err)
+	notice, err := wire.Marshal([]any{[][]byte{o.Self.Directory.GroupCertificate(nodetest.CommuneScope)}, encoded})
+	must(t, err)
+	return notice
+}

@@ -1,0 +1,64 @@
+package discovery
+
+import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+func certifyKey(t *testing.T, by, key ed25519.PrivateKey, role identity.AuthorityRole) []byte {
+	cert, err := identity.IssueAuthority(by, identity.Authority{
+		Issuer: "A", Name: "B", ID: [16]byte{1}, Key: identity.Public(key), Role: role,
+		Scopes: []crdt.Scope{nodetest.CommuneScope},
+	})
+	nodetest.Must(t, err)
+	return cert
+}
+
+func TestPCTrustsOnlyASuccessorThatTheProvinceHasCertified(t *testing.T) {
+	province, former, next := nodetest.NewAuthority(t), nodetest.NewAuthority(t), nodetest.NewAuthority(t)
+	machine := func(office *nodetest.Authority, role identity.Role) *home.Self {
+		self := office.Certify("Máy", role, nodetest.CommuneScope)
+		nodetest.Must(t, self.Directory.Learn(certifyKey(t, office.Key, province.Key, identity.AuthorityProvince)))
+		return self
+	}
+	pc, box := machine(former, identity.RoleLaptop), machine(next, identity.RoleBox)
+	box.Keys.Office = next.Key
+	introduce := func(office []byte) []byte {
+		note, err := Succession{
+			Self: box, Rand: rand.Reader, OfficeCertificate: func() ([]byte, error) { return office, nil },
+		}.Introduction()
+		nodetest.Must(t, err)
+		return note
+	}
+	accept := Succession{Self: pc, Trust: pc.Directory.Learn}.Accept
+	certified := certifyKey(t, province.Key, next.Key, identity.AuthorityOffice)
+	if introduce(certified) != nil {
+		t.Error("a main machine without earlier PCs introduces itself")
+	}
+	nodetest.Must(t, box.Directory.Learn(certifyKey(t, province.Key, former.Key, identity.AuthorityOffice)))
+	nodetest.Must(t, box.Directory.Learn(pc.Certificate))
+
+	for name, note := range map[string][]byte{
+		"certified by the former key": introduce(certifyKey(t, former.Key, next.Key, identity.AuthorityOffice)),
+		"cut short":                   introduce(certified)[:40],
+		"too short for a nonce":       {1},
+	} {
+		if isNew, _ := accept(note); isNew || pc.Directory.Allows(box.Claims.PeerKey) {
+			t.Fatalf("an introduction that is %s was accepted", name)
+		}
+	}
+	for _, want := range []bool{true, false} {
+		if isNew, err := accept(introduce(certified)); err != nil || isNew != want {
+			t.Errorf("new: %v, %v; want %v", isNew, err, want)
+		}
+	}
+	if !pc.Directory.Allows(box.Claims.PeerKey) {
+		t.Error("the PC refuses the successor")
+	}
+}

@@ -1,0 +1,112 @@
+package benefits
+
+import (
+	"cmp"
+	"fmt"
+	"strconv"
+
+	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+)
+
+// entitled is a resident who is old enough for the social pension, or will be soon, and isn't known to be served.
+type entitled struct {
+	*person
+	pension.Entitlement
+	today string
+	class households.Class
+	round int
+
+	smaller []households.Payment // hers, and too small to exclude her
+	maybe   []households.Payment // that would exclude her if they were hers
+}
+
+// entitled returns those people, with who reached the age first at the top.
+func (c *commune) entitled() (all []entitled) {
+	possible := map[*person][]*row{}
+	for _, r := range c.rows {
+		for _, p := range r.candidates {
+			possible[p] = append(possible[p], r)
+		}
+	}
+	for _, p := range c.people {
+		review := c.reviews[p.Household]
+		e := entitled{person: p, today: c.summary.Today, class: review.Class, round: review.Year}
+		var ok bool
+		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() {
+			continue
+		}
+		var excluding []households.Payment
+		if excluding, e.smaller = e.weigh(c.owned[p]); len(excluding) == 0 {
+			e.maybe, _ = e.weigh(possible[p])
+			all = append(all, e)
+		}
+	}
+	order.Stable(all, func(a, b entitled) int { return cmp.Compare(a.Birthday, b.Birthday) })
+	return all
+}
+
+func birthOf(born households.Born) pension.Birth {
+	if born.IsDay() {
+		return pension.Birth{Day: string(born)}
+	}
+	year, _ := strconv.Atoi(born.Year()) // 0 if it is unknown
+	return pension.Birth{Year: year}
+}
+
+// weigh sorts the rows that run when she is entitled into those that stand for the social pension, and those that are
+// known to be smaller. An allowance for merit, and the like, is neither.
+func (e entitled) weigh(rows []*row) (excluding, smaller []households.Payment) {
+	for _, r := range rows {
+		switch {
+		case !r.runsIn(monthOf(e.From)) || r.Kind == households.Merit || r.Kind == households.OtherPayment:
+		case r.Kind != households.SocialPension && r.Amount > 0 && r.Amount < e.Rule.Amount:
+			smaller = append(smaller, r.Payment)
+		default:
+			excluding = append(excluding, r.Payment)
+		}
+	}
+	return excluding, smaller
+}
+
+// ground is what "not eligible" rests on: her age band, her class, and the parts of the rule that say who is eligible.
+func (e entitled) ground() string {
+	r := e.Rule
+	return fmt.Sprint(e.Age, ",", e.class, ",", r.Age, ",", r.LowerAge, ",", r.Classes, ",", r.Amount, ",", r.YearOnly)
+}
+
+// hasLapsed reports whether she was found not eligible under other circumstances than today's.
+func (e entitled) hasLapsed() bool {
+	return Kind(e.decision.kind) == Ineligible && e.decision.ground != e.ground()
+}
+
+// findings returns how her case stands. That is one finding, except that each row which may be hers is a question.
+func (e entitled) findings(requests []request, summary *Findings) (all []Finding) {
+	f := Finding{
+		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
+		Head: e.head, Note: e.Note, Reason: e.ageReason(),
+	}
+	hers := requestsOf(e.person, requests)
+	switch decided := Kind(e.decision.kind); {
+	case len(hers.open) > 1:
+		f.Kind, f.Detail, f.Dossiers = DoubleRequest, openReason(hers.open), dossiersOf(hers.open)
+	case len(hers.open) == 1:
+		f.Kind, f.Detail, f.Dossiers = InHand, openReason(hers.open), dossiersOf(hers.open)
+	case len(hers.finished) > 0 && !hers.finished[0].isMissedBy(summary.PaymentLatest):
+		f.Kind, f.Dossiers = Granted, dossiersOf(hers.finished[:1])
+		f.Detail = grantedReason(hers.finished[0], summary.HasPayments)
+	case decided == Declined || decided == Ineligible && !e.hasLapsed():
+		f.Kind, f.Detail = decided, e.decision.reason()
+	case len(e.maybe) > 0:
+		for _, payment := range e.maybe {
+			f.Kind, f.Payment, f.Detail = MaybePaid, payment.ID.String(), maybePaidReason(payment)
+			all = append(all, f)
+		}
+		return all
+	default:
+		f.Detail = e.dueReason(hers, summary.HasPayments)
+		f.Dossiers = dossiersOf(append(hers.finished, hers.namesakes...))
+	}
+	return []Finding{f}
+}

@@ -1,0 +1,99 @@
+package lists
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// This file reads what a list remarks about a person: her note, and that she has died or left.
+
+// maxNote is how many letters of a note the registers hold.
+const maxNote = 500
+
+var (
+	// moved matches a note about the person herself, and not "vợ đã chuyển đi".
+	moved         = regexp.MustCompile(`(?i)^(?:đã )?(?:chuyển đi|cắt khẩu)`)
+	trailingDeath = regexp.MustCompile(`(?i)(?:\s*[,–-]\s*(?:đã )?|\sđã )(?:chết|mất|qua đời|từ trần)(?:\s.*)?$`)
+	lostWord      = regexp.MustCompile(`\bmat\b`)
+)
+
+// splitRemark divides a name or a relation from what is added to it, as in "Vợ (đã chết)" or "Vi Thị Lả - đã mất".
+func splitRemark(text string) (rest, remark string) {
+	remark = cmp.Or(brackets.FindString(text), trailingDeath.FindString(text))
+	return tidy(strings.Replace(text, remark, " ", 1)), strings.Trim(remark, "(),–- ")
+}
+
+// strayDeath returns a cell that tells of a death although its column is meant for something else, or "". There
+// "đã mất" may be a lost card, so it doesn't count.
+func strayDeath(row sheet.Row, columns []int) string {
+	for _, i := range columns {
+		text := row.At(i).Text
+		if died, _ := households.DeathIn(text); died && !lostWord.MatchString(folded(text)) {
+			return tidy(text)
+		}
+	}
+	return ""
+}
+
+// deathByColumn words what a column of deaths holds: a date, a tick or a remark. It returns "" for the living.
+func (rd *reader) deathByColumn(c sheet.Cell) string {
+	if died, _ := households.DeathIn(c.Text); died {
+		return c.Text
+	}
+	switch day, isDay, _ := rd.days.Read(c, rd.today.Year()); {
+	case isTick(c.Text):
+		return "Đã chết"
+	case !strings.ContainsAny(c.Text, "123456789"):
+		return ""
+	case isDay && !yearAlone.MatchString(c.Text) && day.Year() > 1905:
+		return "Đã chết " + day.Format("02/01/2006")
+	}
+	return "Đã chết " + short(c.Text)
+}
+
+// readNotes gives a row its note, and finds out whether the list says that she has died or left. The remarks are those
+// beside her name and her relation.
+func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
+	notes := t.texts(raw, roleNote)
+	r.isNotedAsHead = slices.ContainsFunc(slices.Concat(remarks, notes), namesTheHead)
+	r.note = cut(strings.Join(slices.DeleteFunc(slices.Clone(notes), namesTheHead), "; "), maxNote)
+	var deaths []string
+	for i, role := range t.roles {
+		if role == roleDied {
+			deaths = append(deaths, rd.deathByColumn(raw.cells[i]))
+		}
+	}
+	said := slices.Concat(notes, deaths, t.texts(raw, roleStatus), remarks, []string{raw.strayDeath})
+	for _, text := range said {
+		r.noteDeath(text)
+	}
+	switch left := slices.IndexFunc(said, moved.MatchString); {
+	case r.death != "": // Such a row is often struck through as well.
+	case raw.kind == imports.StruckRow:
+		r.crossedOut = true
+		r.refuse(new(say("Dòng này bị gạch.", "The row is struck through.")))
+	case left >= 0:
+		r.crossedOut = true
+		r.refuse(new(say("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(said[left]))))
+	}
+}
+
+func namesTheHead(note string) bool { return folded(note) == "chu ho" }
+
+// noteDeath takes a text as the row's death if it tells of one, and more exactly than any before. The row's note then
+// has it too.
+func (r *row) noteDeath(text string) {
+	died, when := households.DeathIn(text)
+	if !died || r.death != "" && len(when) <= len(r.diedOn) {
+		return
+	}
+	if r.death, r.diedOn = cut(text, maxNote), when; !strings.Contains(r.note, r.death) {
+		r.note = cut(strings.TrimSuffix(text+"; "+r.note, "; "), maxNote)
+	}
+}

@@ -1,0 +1,200 @@
+package lists
+
+import (
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// maxText is how many letters a name, a code or a hamlet may have.
+const maxText = 60
+
+// tidy normalises a text's letters and spaces.
+func tidy(text string) string {
+	isGap := func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }
+	return strings.Join(strings.FieldsFunc(norm.NFC.String(text), isGap), " ")
+}
+
+// short cuts a text to what a code may hold, or a message should show.
+func short(text string) string { return cut(text, maxText) }
+
+func cut(text string, most int) string {
+	if letters := []rune(text); len(letters) > most {
+		return strings.TrimSpace(string(letters[:most]))
+	}
+	return text
+}
+
+// capitalised gives each word a capital, if a text is all in capitals or has none.
+func capitalised(text string) string {
+	if text != strings.ToUpper(text) && text != strings.ToLower(text) {
+		return text
+	}
+	previous := ' '
+	return strings.Map(func(r rune) rune {
+		starts := !unicode.IsLetter(previous)
+		if previous = r; starts {
+			return unicode.ToUpper(r)
+		}
+		return unicode.ToLower(r)
+	}, text)
+}
+
+// nameLetters allows the apostrophes and hyphens of names such as H'Bia Niê and Y-Blok.
+var nameLetters = regexp.MustCompile(`^[\p{L}\p{M} '’‘‛′＇\x60´.,\p{Pd}]+$`)
+
+// readName returns a name without the dash before a member and the remarks in brackets.
+func readName(text string) (name string, fault *node.Text) {
+	name = capitalised(strings.Trim(tidy(brackets.ReplaceAllString(text, " ")), "-–+*.' "))
+	switch {
+	case name == "":
+		return "", new(say("Không có họ tên.", "There is no name."))
+	case strings.Contains(name, "?") || imports.HasLostLetters(name):
+		return short(name), new(say("Họ tên bị mất chữ có dấu. Hãy lưu tệp gốc ở dạng .xlsx rồi chọn lại.",
+			"The name has lost letters. Save the original as .xlsx, and choose that."))
+	case !nameLetters.MatchString(name) || utf8.RuneCountInString(name) > maxText:
+		return short(name), new(say("Ô họ tên không giống một họ tên.", "This doesn't look like a name."))
+	}
+	return name, nil
+}
+
+var (
+	// yearAlone also takes a month, or zeros and dots in place of the day and the month.
+	yearAlone = regexp.MustCompile(`^(?:sn |năm |(?:0+|[.…_x?-]*)/(?:\d\d?|[.…_x?-]*)/|\d\d?[/-])?` +
+		`(1[.,]?9\d\d|2[.,]?0\d\d)(?:[.,]0+)?$`)
+	monthAlone = regexp.MustCompile(`^(?:tháng |t)?(\d\d?)[/.-](\d{4})$`)
+	noValue    = regexp.MustCompile(`^(?:[-–—_.…?/0 ]*|không( có| rõ)?|chưa( có| cấp| làm)?|n/?a|null)$`)
+	grouping   = strings.NewReplacer(".", "", ",", "", " ", "", "-", "", "'", "", "’", "")
+)
+
+func isEmpty(text string) bool { return noValue.MatchString(strings.ToLower(text)) }
+
+func isTick(text string) bool {
+	yes, _ := imports.Answer(text)
+	return yes
+}
+
+// readBorn reads a date or a year of birth. An empty cell is no fault.
+func readBorn(c sheet.Cell, days *imports.Days, today time.Time) (households.Born, *node.Text) {
+	if isEmpty(c.Text) {
+		return "", nil
+	}
+	var born string
+	if m := yearAlone.FindStringSubmatch(strings.ToLower(c.Text)); m != nil {
+		born = grouping.Replace(m[1])
+	} else {
+		day, ok, eitherWay := days.Read(c, today.Year())
+		switch {
+		case eitherWay:
+			return "", new(say("Không rõ “%s” viết ngày trước hay tháng trước. Hãy chọn thứ tự ngày tháng.",
+				"“%s” may have the day or the month first. Choose the order of dates.", short(c.Text)))
+		case !ok:
+			return "", new(say("Không đọc được ngày sinh “%s”.", "The birth “%s” can't be read.", short(c.Text)))
+		case day.Year() == 1905: // Excel shows a year that is typed into a column of dates as a day of 1905.
+			born = strconv.Itoa(int(day.Sub(sheet.FromSerial(1900)).Hours()/24) + 1900)
+		default:
+			born = day.Format(time.DateOnly)
+		}
+	}
+	if born < "1900" || born > today.Format(time.DateOnly) {
+		return "", new(say("Ngày sinh “%s” không thể đúng.", "The birth “%s” can't be right.", short(c.Text)))
+	}
+	return households.Born(born), nil
+}
+
+// readNumber reads an identity number of 12 digits, or an old one of 9. It puts back the zeros that Excel drops, if
+// the year of birth that the number contains agrees.
+func readNumber(text string, born households.Born) (string, *node.Text) {
+	if isEmpty(text) {
+		return "", nil
+	}
+	digits := grouping.Replace(strings.TrimSuffix(strings.TrimSuffix(text, ".0"), ",0"))
+	if strings.Trim(digits, "0123456789") == "" && households.WithoutFiller(digits) != "" {
+		switch padded := strings.Repeat("0", max(0, 12-len(digits))) + digits; len(digits) {
+		case 9, 12:
+			return digits, nil
+		case 8:
+			return "0" + digits, nil
+		case 10, 11:
+			if born != "" && strings.HasSuffix(born.Year(), padded[4:6]) {
+				return padded, nil
+			}
+		}
+	}
+	return "", new(say("“%s” không phải số định danh đầy đủ, nên không được nhập.",
+		"“%s” is no complete identity number, and is left out.", short(text)))
+}
+
+// readSex takes 1 and 2 as the official forms do, unless the list also has 0, which leaves their meaning open.
+func readSex(text string, hasZero bool) string {
+	switch word := folded(text); {
+	case word == "nam", word == "m", word == "male", word == "1" && !hasZero:
+		return households.Male
+	case word == "nu", word == "f", word == "female", word == "2" && !hasZero:
+		return households.Female
+	}
+	return ""
+}
+
+// readRelation returns a code of the pack's list, or else the text. Of the official forms' numbers it knows those that
+// stand for one relation.
+func readRelation(text string, list *schema.CodeList) string {
+	word := folded(text)
+	switch word {
+	case "1", "ch", "chu ho", "chu", "ban than", "la chu ho":
+		return households.RelationHead
+	case "3":
+		return "Con"
+	}
+	for _, item := range list.Items {
+		if folded(item.Code) == word {
+			return item.Code
+		}
+	}
+	if strings.Trim(word, "0123456789 ") == "" {
+		return ""
+	}
+	return short(text)
+}
+
+// readMonth returns a day of the month that a cell names, or "".
+func readMonth(c sheet.Cell, days *imports.Days, today time.Time) (string, *node.Text) {
+	if isEmpty(c.Text) {
+		return "", nil
+	}
+	if m := monthAlone.FindStringSubmatch(strings.ToLower(c.Text)); m != nil {
+		c = sheet.Cell{Text: m[2] + "-" + m[1] + "-1"}
+	}
+	if day, ok, _ := days.Read(c, today.Year()+10); ok && day.Year() > 1944 && day.Year() < 2100 {
+		return day.Format(time.DateOnly), nil
+	}
+	return "", new(say("Không đọc được tháng “%s”, nên ô này không được nhập.",
+		"The month “%s” can't be read, and is left out.", short(c.Text)))
+}
+
+var amountInDong = regexp.MustCompile(`^(\d{1,3}(?:[.,' ]\d{3})+|\d{5,9})(?:[.,]0{1,2})? ?(?:đ|đồng|vnđ|vnd)?$`)
+
+// readAmount reads đồng. A small amount may be meant in thousands, so it is left out.
+func readAmount(text string) (int64, *node.Text) {
+	if isEmpty(text) {
+		return 0, nil
+	}
+	if m := amountInDong.FindStringSubmatch(strings.ToLower(text)); m != nil {
+		if amount, err := strconv.ParseInt(grouping.Replace(m[1]), 10, 32); err == nil && amount >= 10_000 {
+			return amount, nil
+		}
+	}
+	return 0, new(say("“%s” không phải số tiền tính bằng đồng, nên không được nhập.",
+		"“%s” is no amount in đồng, and is left out.", short(text)))
+}

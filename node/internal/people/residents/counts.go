@@ -1,0 +1,133 @@
+package residents
+
+import (
+	"cmp"
+	"context"
+	"time"
+	"unique"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+)
+
+const (
+	hamlets         = "hamlets"
+	fieldHouseholds = "SoHo"
+	fieldPeople     = "SoKhau"
+
+	// countAuthor is the officer's name in the history of a count.
+	countAuthor = engine.CopyAuthor
+
+	// quietTime is how long the residents must stay unchanged before they are counted, so that an import is counted once.
+	quietTime = 2 * time.Second
+)
+
+// counted is what the counts need of one resident.
+type counted struct {
+	household households.ID
+	hamlet    unique.Handle[string]
+	present   bool
+	listed    bool // she came from an imported list
+}
+
+// census holds every resident in about 50 bytes, so that a save doesn't have all of them read again.
+type census struct {
+	people   map[households.ID]counted // nil until they were read
+	revision uint64
+}
+
+func (c *census) add(p households.Resident) {
+	if p.Name != "" {
+		c.people[p.ID] = counted{
+			household: p.Household, hamlet: unique.Make(p.Hamlet),
+			present: p.Status == households.Present, listed: p.Copy != households.ID{},
+		}
+	}
+}
+
+// update reads the residents that have changed. After an error, the next call reads them all.
+func (c *census) update(ctx context.Context, e *engine.Engine) (err error) {
+	defer func() {
+		if err != nil {
+			c.people = nil
+		}
+	}()
+	changed, now, known := e.ChangedSince(households.Residents, c.revision)
+	c.revision = now
+	if c.people == nil || !known {
+		c.people = map[households.ID]counted{}
+		return households.EachResident(e, c.add)
+	}
+	for _, id := range changed {
+		delete(c.people, id)
+		switch v, err := e.Get(ctx, households.Residents, id); {
+		case err == nil && !v.Edited:
+			c.add(households.ResidentOf(id, v.Values))
+		case err != nil && node.CodeOf(err) != node.NotFound:
+			return err
+		}
+	}
+	return nil
+}
+
+func (s *Service) countWhenQuiet(ctx context.Context) error {
+	e := s.cfg.Engine
+	for seen := s.census.revision; seen != e.Revision(households.Residents) && ctx.Err() == nil; {
+		seen = e.Revision(households.Residents)
+		loop.Sleep(ctx, quietTime)
+	}
+	if ctx.Err() != nil {
+		return nil
+	}
+	return s.Count(ctx)
+}
+
+// Count writes the numbers of households and people into the register of hamlets. A hamlet that no imported list
+// covers keeps what officers have typed. Each resident counts under the code in her own record, because reports add a
+// merged hamlet to its successor themselves.
+func (s *Service) Count(ctx context.Context) error {
+	if err := s.census.update(ctx, s.cfg.Engine); err != nil || len(s.census.people) == 0 {
+		return err
+	}
+	merges, err := s.cfg.Merges.Groups()
+	if err != nil {
+		return err
+	}
+	successors := s.cfg.Pack().Successors.Hamlets
+	covered, hamletOf := map[string]bool{}, map[households.ID]string{}
+	homes, people := map[string]int64{}, map[string]int64{}
+	for id, p := range s.census.people {
+		hamlet := p.hamlet.Value()
+		if p.listed {
+			covered[successors.Successor(hamlet)] = true
+		}
+		if !p.present || merges.Whereabouts(id) != id {
+			continue
+		}
+		people[hamlet]++
+		// A household whose members disagree counts in the same hamlet every time.
+		hamletOf[p.household] = max(hamletOf[p.household], hamlet)
+	}
+	delete(hamletOf, households.ID{})
+	for _, hamlet := range hamletOf {
+		homes[hamlet]++
+	}
+	var changes []engine.Change
+	err = s.cfg.Engine.EachRecord(hamlets, func(id households.ID, _ int64, values map[string]any) error {
+		code := cmp.Or(text(values, "Ma"), text(values, "Ten"))
+		differs := values[fieldHouseholds] != homes[code] || values[fieldPeople] != people[code]
+		if covered[successors.Successor(code)] && differs {
+			changes = append(changes, engine.Change{
+				Collection: hamlets, Record: &id,
+				Values: map[string]any{fieldHouseholds: homes[code], fieldPeople: people[code]},
+			})
+		}
+		return nil
+	})
+	if err == nil {
+		_, err = households.Save(ctx, s.cfg.Engine, s.cfg.Pack(), countAuthor, changes...)
+	}
+	return err
+}

@@ -1,0 +1,94 @@
+package privacy
+
+import (
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file follows the references within the copy of the households. A household has only its head's name, and many
+// payment rows have no identity number, so by their own fields they could be any namesake's.
+
+// withHouseholds makes a head's household, a payment row that an officer has confirmed, and a dossier that was prepared
+// for her, as surely hers as her record among the residents. It drops those that are known to be a namesake's.
+func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
+	matches := map[households.ID]string{} // of residents and of the households that they head
+	for _, h := range hits {
+		if h.c.ID == households.Residents {
+			matches[h.ID] = h.match
+		}
+	}
+	if !slices.ContainsFunc(hits, func(h hit) bool { return h.c.Confidential }) {
+		return hits, nil
+	}
+	namesakesHomes := map[households.ID]bool{}
+	err := s.each(s.cfg.Scope, only(households.Residents), func(r record) {
+		resident := households.ResidentOf(r.ID, r.Values)
+		if resident.Relation != households.RelationHead || r.person(r.c.People()[0]).name != p.name {
+			return
+		}
+		if match := matches[r.ID]; match != "" {
+			matches[resident.Household] = match
+		} else {
+			namesakesHomes[resident.Household] = true
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	var followed []hit
+	for _, h := range hits {
+		switch {
+		case h.c.ID == households.Households && matches[h.ID] != "":
+			h.match = matches[h.ID]
+		case h.c.ID == households.Households && namesakesHomes[h.ID]:
+			continue
+		case h.match == matchNamesake && h.isSubject() && h.text(residentFields[h.c.ID]) != "":
+			continue // It comes back below if it is hers.
+		}
+		followed = append(followed, h)
+	}
+	refersToResident := func(c *schema.Collection) bool { return residentFields[c.ID] != "" }
+	err = s.each(s.cfg.Scope, refersToResident, func(r record) {
+		resident, notAnID := crdt.ParseRecordID(r.text(residentFields[r.c.ID]))
+		if notAnID != nil || matches[resident] == "" || r.restricted() {
+			return
+		}
+		if !slices.ContainsFunc(followed, func(h hit) bool { return h.ID == r.ID }) {
+			followed = append(followed, hit{record: r, match: matches[resident], as: r.c.People()[0]})
+		}
+	})
+	return followed, err
+}
+
+// residentFields name, for each collection, the field that says which resident a record is about.
+var residentFields = map[string]string{households.Payments: households.FieldResident, "dossiers": "SoanCho"}
+
+// povertyClasses returns the class of a resident's household in each year, which is said of her too.
+func (s *Service) povertyClasses(r record) (facts []DisclosedFact, err error) {
+	home := households.ResidentOf(r.ID, r.Values).Household
+	reviews, known := s.cfg.Pack().Collection(households.Reviews)
+	if r.c.ID != households.Residents || home == (households.ID{}) || !known {
+		return nil, nil
+	}
+	class, _ := reviews.Field("PhanLoai")
+	byYear := map[int]households.Class{}
+	err = households.EachReview(s.cfg.Engine, func(review households.Review) {
+		if review.Household == home {
+			byYear[review.Year] = review.Class
+		}
+	})
+	for _, year := range slices.Sorted(maps.Keys(byYear)) {
+		result := strconv.Itoa(year) + ": " + s.writeOut(class, string(byYear[year]))
+		facts = append(facts, DisclosedFact{reviews.Label, result})
+	}
+	return facts, err
+}
+
+func only(collection string) func(*schema.Collection) bool {
+	return func(c *schema.Collection) bool { return c.ID == collection }
+}

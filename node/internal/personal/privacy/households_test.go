@@ -1,0 +1,142 @@
+package privacy
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func (o *office) copied(collection string, r households.Record) (ref string, id households.ID) {
+	id = enginetest.Must(households.Save(o.t.Context(), o.box, o.cfg.Pack(), "nhung", households.Create("", r)))[0]
+	return collection + "/" + id.String(), id
+}
+
+// head saves a household with its head, whose name all heads share.
+func (o *office) head(number string) (household, resident string, home, id households.ID) {
+	household, home = o.copied(households.Households, households.Household{Head: name})
+	resident, id = o.copied(households.Residents, households.Resident{
+		Name: name, Number: number, Household: home, Relation: households.RelationHead,
+	})
+	return household, resident, home, id
+}
+
+func TestAResidentsFileAndErasureCoverHerAndNobodyElse(t *testing.T) {
+	o := newOffice(t)
+	household, resident, home, her := o.head(number)
+	_, _, _, namesake := o.head("004190000002")
+	son, _ := o.copied(households.Residents, households.Resident{Name: "Lò Văn Con", Household: home})
+	o.copied(households.Reviews, households.Review{Household: home, Year: 2026, Class: households.NearPoor})
+	row := func(name string, confirmed households.ID) string {
+		ref, _ := o.copied(households.Payments, households.Payment{Name: name, Kind: households.Pension, Resident: confirmed})
+		return ref
+	}
+	confirmed, unconfirmed := row("Lò Mẫu", her), row(name, households.ID{})
+	row(name, namesake)
+
+	matches := map[string]string{}
+	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+		matches[c.Ref] = c.Match
+	}
+	equal(t, "her records", matches, map[string]string{
+		resident: matchSame, household: matchSame, confirmed: matchSame, unconfirmed: matchNamesake,
+	})
+	file := asJSON(enginetest.Must(o.Extract(resident, []string{resident, household}, seesAll)))
+	equal(t, "her file has the class", strings.Contains(file, "2026: Hộ cận nghèo"), true)
+	equal(t, "her file names her son", strings.Contains(file, "Văn Con"), false)
+
+	sure, _, err := o.findAll([]string{number})
+	check(t, err)
+	check(t, o.erase("theo đơn", sure...))
+	for _, ref := range []string{resident, household, confirmed} {
+		equal(t, "her name in "+ref, strings.Contains(asJSON(o.record(ref).Values), "Mẫu"), false)
+	}
+	equal(t, "her son", o.record(son).text("HoTen"), "Lò Văn Con")
+}
+
+func TestAResidentWithoutANumberIsSureOfHerOwnHousehold(t *testing.T) {
+	o := newOffice(t)
+	household, resident, _, _ := o.head("")
+	o.head("")
+	var sure []string
+	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+		if c.Sure {
+			sure = append(sure, c.Ref)
+		}
+	}
+	slices.Sort(sure)
+	equal(t, "the sure records", sure, []string{household, resident})
+}
+
+func TestAnOfficerWithoutTheRightGivesNoIncompleteFile(t *testing.T) {
+	o := newOffice(t)
+	o.head(number)
+	_, err := o.Holdings(o.dossier(name, "MaDoiTuong", number), func(r record) bool { return !r.c.Confidential })
+	refused(t, "the request", err, node.Forbidden)
+	equal(t, "it names the right", strings.Contains(node.Reason(err).VI, "xem hộ dân"), true)
+}
+
+func TestAProvinceCountsTheResidentsThatALostMachineHeld(t *testing.T) {
+	o := newOffice(t)
+	o.head(number)
+	pack := o.cfg.Pack().ForProvince()
+	o.Pack = pack
+	province := o.Province("00001")
+	o.Sync(o.box, province)
+	cfg := o.cfg
+	cfg.Engine, cfg.Scope, cfg.Pack = province.Engine, "", func() *schema.Pack { return pack }
+	report := enginetest.Must(New(cfg).Report(o.box.ID.String()))
+	equal(t, "registers", len(report.Registers), 2)
+	equal(t, "people", report.People, 1)
+	equal(t, "the report names her", strings.Contains(asJSON(report), name), false)
+}
+
+func TestAProvinceErasesInItsSafeCopyAndGivesTheRestToANewBox(t *testing.T) {
+	o := newOffice(t)
+	_, resident, home, her := o.head(number)
+	o.copied(households.Residents, households.Resident{Name: "Lò Văn Con", Household: home})
+	replacement := o.Box("00001")
+	o.Pack = o.cfg.Pack().ForProvince()
+	province := o.Province("00001")
+	o.Sync(o.box, province)
+	check(t, o.erase("theo đơn", resident))
+	o.Sync(o.box, province)
+	orders := erasures.New(erasures.Config{Engine: province.Engine, Pack: o.Pack, Now: o.Now})
+	for _, rule := range enginetest.Must(orders.Orders())[0].Rules {
+		check(t, province.EraseFields(rule))
+	}
+	register, _ := o.cfg.Pack().Collection(households.Residents)
+	equal(t, "her name at the province", enginetest.Must(province.GetHeld(register, her)).Values["HoTen"], nil)
+
+	o.Sync(province, replacement)
+	var names []string
+	check(t, households.EachResident(replacement, func(r households.Resident) { names = append(names, r.Name) }))
+	equal(t, "the new box's residents", names, []string{"Lò Văn Con"})
+}
+
+func TestAPreparedDossierIsAsSurelyHersAsItsResident(t *testing.T) {
+	o := newOffice(t)
+	_, resident, _, her := o.head("")
+	_, _, _, namesake := o.head("004190000002")
+	prepared := func(resident households.ID) string {
+		values := map[string]any{
+			"ChuHoSo": name, "MaTTHC": "1.014027", "TrangThaiHoSo": "1", "SoanCho": resident.String(),
+		}
+		save := engine.Save{
+			Officer: "nhung", Keeper: "benefits", Changes: []engine.Change{{Collection: "dossiers", Values: values}},
+		}
+		return "dossiers/" + enginetest.Must(o.box.Save(t.Context(), save))[0].String()
+	}
+	hers, other := prepared(her), prepared(namesake)
+	matches := map[string]string{}
+	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+		matches[c.Ref] = c.Match
+	}
+	equal(t, "hers and her namesake's", []string{matches[hers], matches[other]}, []string{matchSame, matchNamesake})
+}

@@ -1,0 +1,248 @@
+package privacy
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/names"
+	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const (
+	maxRecords = 200 // that are chosen for one plan
+	maxReason  = 300 // characters
+)
+
+// ErasurePlan is exactly what an order would erase.
+type ErasurePlan struct {
+	Records []PlannedRecord `json:"records" nullable:"false"`
+	Refused []RefusedRecord `json:"refused" nullable:"false" doc:"Chosen records that stay as they are."`
+	Mark    string          `json:"mark" doc:"The order must repeat it. It changes when one of the records does."`
+
+	records []record // of Records
+}
+
+// PlannedRecord is what would be erased of one record.
+type PlannedRecord struct {
+	RecordSummary
+	Fields  []node.Text `json:"fields" nullable:"false" doc:"The personal fields with a value, now or in the history."`
+	Files   int         `json:"files" doc:"Including those that were removed from the record."`
+	Open    bool        `json:"open" doc:"The office hasn't finished it."`
+	Derived bool        `json:"derived" doc:"It was created from a chosen record, and may quote it."`
+}
+
+// RefusedRecord is a record that can't be erased.
+type RefusedRecord struct {
+	RecordSummary
+	Reason node.Text `json:"reason"`
+}
+
+// refusal returns why a record can't be erased, or nil.
+func (r record) refusal() *node.Text {
+	switch keep := r.c.Privacy.Keep; {
+	case keep == schema.KeepForever:
+		return &node.Text{
+			VI: "Sổ này phải lưu vĩnh viễn (" + r.c.Privacy.Source + ").",
+			EN: "This book must be kept for ever (" + r.c.Privacy.Source + ").",
+		}
+	case keep == schema.KeepWhileOpen && r.unfinished():
+		return &node.Text{VI: "Chưa giải quyết xong nên chưa xóa được.", EN: "It is still open, so it can't be erased yet."}
+	case len(r.c.PersonalFields()) == 0:
+		return &node.Text{VI: "Sổ này không có ô dữ liệu cá nhân.", EN: "This register has no personal fields."}
+	case r.erased():
+		return &node.Text{VI: "Đã xóa rồi.", EN: "It is erased already."}
+	}
+	return nil
+}
+
+// Plan returns what an order for some records would erase. It includes the records that were created from them.
+func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
+	if err := s.atOffice(); err != nil {
+		return plan, err
+	}
+	if len(refs) == 0 || len(refs) > maxRecords {
+		return plan, node.Errorf(node.Invalid, "Hãy chọn từ 1 đến %d hồ sơ.", "choose 1 to %d records", maxRecords)
+	}
+	var queue []record
+	for _, ref := range refs {
+		r, err := s.get(ref)
+		if err != nil {
+			return plan, err
+		}
+		queue = append(queue, r)
+	}
+	derived, err := s.derivedRecords()
+	if err != nil {
+		return plan, err
+	}
+	plan.Records, plan.Refused = []PlannedRecord{}, []RefusedRecord{}
+	seen, mark := map[string]bool{}, sha256.New()
+	for i := 0; i < len(queue); i++ {
+		r := queue[i]
+		if seen[r.ref()] {
+			continue
+		}
+		seen[r.ref()] = true
+		if reason := r.refusal(); reason != nil {
+			plan.Refused = append(plan.Refused, RefusedRecord{s.summary(r), *reason})
+			continue
+		}
+		planned, err := s.planRecord(r)
+		if err != nil {
+			return plan, err
+		}
+		planned.Derived = i >= len(refs)
+		plan.Records, plan.records = append(plan.Records, planned), append(plan.records, r)
+		queue = append(queue, derived[r.ref()]...)
+		fmt.Fprintln(mark, r.ref(), r.Version)
+	}
+	plan.Mark = hex.EncodeToString(mark.Sum(nil)[:16])
+	return plan, nil
+}
+
+// derivedRecords returns the records that were created from another, by the reference of that one.
+func (s *Service) derivedRecords() (map[string][]record, error) {
+	isLink := func(f *schema.Field) bool {
+		if f.Link == nil {
+			return false
+		}
+		origin, known := s.cfg.Pack().Collection(f.Link.To)
+		return known && !origin.Privacy.Reusable // A household's members aren't erased with its head.
+	}
+	derived := map[string][]record{}
+	err := s.each(s.cfg.Scope, func(c *schema.Collection) bool { return slices.ContainsFunc(c.Fields, isLink) },
+		func(r record) {
+			for _, f := range r.c.Fields {
+				if isLink(f) && r.text(f.Name) != "" {
+					origin := f.Link.To + "/" + r.text(f.Name)
+					derived[origin] = append(derived[origin], r)
+				}
+			}
+		})
+	return derived, err
+}
+
+func (s *Service) planRecord(r record) (PlannedRecord, error) {
+	planned := PlannedRecord{RecordSummary: s.summary(r), Fields: []node.Text{}, Open: r.unfinished() && !r.Deleted}
+	written, err := s.cfg.Engine.EverWritten(r.c.ID, r.ID)
+	for _, f := range r.c.PersonalFields() {
+		switch {
+		case f.Type == schema.Files:
+			planned.Files += len(written[f.ID])
+		case len(written[f.ID]) > 0 || r.Values[f.Name] != nil:
+			planned.Fields = append(planned.Fields, f.Label)
+		}
+	}
+	return planned, err
+}
+
+// ErasureOrdered is the answer to an order.
+type ErasureOrdered struct {
+	Records int      `json:"records" doc:"How many were erased."`
+	Orders  []string `json:"orders" nullable:"false" doc:"The orders' numbers; many records take several."`
+}
+
+// Order erases what a plan has shown. The caller has checked the administrator's password.
+func (s *Service) Order(
+	ctx context.Context, by auth.Officer, refs []string, mark, reason string,
+) (done ErasureOrdered, err error) {
+	s.ordering.Lock()
+	defer s.ordering.Unlock()
+	plan, err := s.Plan(refs)
+	switch {
+	case err != nil:
+		return done, err
+	case len(plan.records) == 0:
+		return done, &node.Error{Code: node.Conflict, Message: plan.Refused[0].Reason}
+	case plan.Mark != mark:
+		return done, node.Errorf(node.Conflict, "Có hồ sơ vừa thay đổi. Chưa xóa gì; hãy xem lại những gì sẽ bị xóa.",
+			"a record has just changed; nothing was erased, so look again at what would go")
+	}
+	if reason, err = checkReason(reason, plan.records); err != nil {
+		return done, err
+	}
+	if err := s.announce(ctx, by, reason, plan); err != nil {
+		return done, err
+	}
+	request := erasures.Request{Officer: by.ID, By: by.Name, Reason: reason}
+	for _, r := range plan.records {
+		request.Targets = append(request.Targets, r.target())
+	}
+	orders, err := s.cfg.Erasures.Order(ctx, request)
+	done.Records = len(plan.records)
+	for _, id := range orders {
+		done.Orders = append(done.Orders, erasures.Number(id))
+	}
+	return done, err
+}
+
+// target names all personal fields, including the empty ones, which an edit on its way may fill.
+func (r record) target() erasures.Target {
+	t := erasures.Target{Collection: r.c.ID, Record: r.ID}
+	if r.c.Privacy.Reusable {
+		t.Through = r.Version
+	}
+	counter, counts := r.c.Kept(schema.KeeperErasures)
+	for _, f := range r.c.PersonalFields() {
+		t.Fields = append(t.Fields, f.Name)
+		if files, _ := r.Values[f.Name].([]string); f.Type == schema.Files && counts && len(files) > 0 && !r.Deleted {
+			t.Note = map[string]any{counter.Name: int64(len(files))}
+		}
+	}
+	return t
+}
+
+// longNumber finds what may be an identity number or a telephone.
+var longNumber = regexp.MustCompile(`(\d[ .]?){9}`)
+
+// checkReason refuses a reason that would put personal data into the audit log, which can't be erased. It doesn't
+// compare with restricted records, since its answer would let the administrator guess a complainant's name.
+func checkReason(reason string, records []record) (string, error) {
+	reason = strings.Join(strings.Fields(reason), " ")
+	if reason == "" || utf8.RuneCountInString(reason) > maxReason {
+		return "", node.Errorf(node.Invalid, "Hãy ghi lý do, tối đa %d ký tự, ví dụ: theo đơn đề nghị ngày 3/12.",
+			"give a reason of at most %d characters, such as: as requested on 3 December", maxReason)
+	}
+	personal := longNumber.MatchString(reason)
+	for _, r := range records {
+		for _, fields := range r.c.People() {
+			name := r.person(fields).written
+			personal = personal || !r.restricted() && len(schema.Words(name)) > 1 && names.Mentions(reason, name)
+		}
+	}
+	if personal {
+		return "", node.Errorf(node.Invalid,
+			"Lý do được lưu mãi trong nhật ký, nên đừng ghi họ tên, số định danh hay số điện thoại của người dân.",
+			"the reason stays in the log for ever, so leave out the citizen's name, identity number and telephone")
+	}
+	return reason, nil
+}
+
+// announce writes the audit event and tells the leaders. It comes first, so that nothing is erased untold.
+func (s *Service) announce(ctx context.Context, by auth.Officer, reason string, plan ErasurePlan) error {
+	var numbers []string
+	for _, r := range plan.Records {
+		numbers = append(numbers, strings.TrimSpace(r.Register.VI+" "+r.Number))
+	}
+	about := fmt.Sprintf("%d hồ sơ: %.270s", len(numbers), strings.Join(numbers, ", "))
+	if err := s.cfg.Audit(ctx, acts.Act{Kind: acts.Erase, By: by.Name, About: about, Why: reason}); err != nil {
+		return err
+	}
+	return s.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
+		VI: fmt.Sprintf("%.100s đã ra lệnh xóa vĩnh viễn dữ liệu cá nhân của %d hồ sơ (%.120s). Lý do: %s",
+			by.Name, len(numbers), strings.Join(numbers, ", "), reason),
+		EN: fmt.Sprintf("%.100s ordered personal data erased for good. Records: %d (%.120s). Reason: %s",
+			by.Name, len(numbers), strings.Join(numbers, ", "), reason),
+	}})
+}

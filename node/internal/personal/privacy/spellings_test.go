@@ -1,0 +1,28 @@
+package privacy
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+)
+
+func TestARequestFindsOtherSpellingsAndARowWithoutAHousehold(t *testing.T) {
+	o := newOffice(t)
+	const number = "049053004444"
+	resident, _ := o.copied(households.Residents, households.Resident{Name: "Cơlâu Nâm", Number: number})
+	payment, _ := o.copied(households.Payments,
+		households.Payment{Name: "Cơ-lâu Nâm", Number: number, Kind: households.Pension})
+	row, _ := o.copied(households.Reviews, households.Review{Name: "Cơ Lâu Nâm", Year: 2026, Class: households.Poor})
+
+	her := o.record(resident)
+	matches := map[string]string{}
+	for _, h := range enginetest.Must(o.recordsOf(her.person(her.c.People()[0]))) {
+		matches[h.ref()] = h.match
+	}
+	enginetest.Equal(t, "matches", matches,
+		map[string]string{resident: matchSame, payment: matchSame, row: matchNamesake})
+
+	enginetest.Check(t, o.erase("theo đơn đề nghị", row))
+	enginetest.Equal(t, "the row's name", o.record(row).text("HoTen"), "")
+}

@@ -1,0 +1,216 @@
+// Package rescue takes the unsent work out of a machine that can't sync any more, because it is revoked or blocked.
+//
+// The work is every record with a save that no other machine has confirmed. It goes into one ZIP archive, with a
+// workbook for each register and the records' attachments. An officer looks through the workbooks and imports them on
+// another machine. So the work comes back under her name, and nothing counts only because the lost machine wrote it.
+package rescue
+
+import (
+	"archive/zip"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"path"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/base/upload"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// Request says how the archive is written.
+type Request struct {
+	English    bool `json:"english"`
+	Restricted bool `json:"restricted"` // includes restricted records, such as denunciations
+	// All takes every record, for an office that has lost its key and has no province to get its records back from.
+	All bool `json:"all,omitempty"`
+}
+
+// Result counts what the archive holds, and what it lacks.
+type Result struct {
+	Records     int `json:"records"`
+	Attachments int `json:"attachments"`
+	Restricted  int `json:"restricted"` // records that were left out because the request didn't ask for them
+	Damaged     int `json:"damaged"`    // records and attachments that can't be read
+}
+
+// Source is the node whose work is rescued.
+type Source struct {
+	Pack        *schema.Pack
+	Engine      *engine.Engine
+	Attachments *attach.Store
+	// Main is set on an office's main machine. Its saves count as being at the office from the start, so there only the
+	// province confirms them.
+	Main bool
+	// Decrypt, unless nil, opens an encrypted attachment.
+	Decrypt func(schema.File) (schema.File, io.ReadCloser, error)
+}
+
+// unconfirmed returns the delivery status of a save that no other machine is known to have.
+func (s Source) unconfirmed() engine.Tick {
+	if s.Main {
+		return engine.Office
+	}
+	return engine.Here
+}
+
+// Send writes the archive as the pieces of a job.
+func (s Source) Send(ctx context.Context, r Request, send func(any) error) (Result, error) {
+	if err := s.Engine.AwaitIndex(ctx); err != nil {
+		return Result{}, err
+	}
+	pieces := exports.Pieces(send)
+	w := &writer{Source: s, request: r, archive: zip.NewWriter(pieces)}
+	for _, c := range s.Pack.Collections {
+		if c.KeptBy != "" {
+			continue // Nobody can import what the program keeps.
+		}
+		if err := w.addRegister(ctx, c); err != nil {
+			return w.result, err
+		}
+	}
+	return w.result, errors.Join(w.archive.Close(), pieces.Flush())
+}
+
+type writer struct {
+	Source
+	request Request
+	archive *zip.Writer
+	result  Result
+	listed  []*engine.View // the records of the workbook that is being written
+}
+
+// Search implements exports.Records, and remembers the records for their attachments.
+func (w *writer) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
+	page, err := w.Engine.Search(ctx, q)
+	w.listed = append(w.listed, page.Items...)
+	return page, err
+}
+
+func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
+	unconfirmed := w.unconfirmed()
+	query := engine.Query{Collection: c.ID, Tick: &unconfirmed, Limit: 1}
+	if w.request.All {
+		query.Tick = nil
+	}
+	if page, err := w.Engine.Search(ctx, query); err != nil || page.Total == 0 {
+		return err
+	}
+	file, err := w.archive.Create(c.ID + ".xlsx")
+	if err != nil {
+		return err
+	}
+	list := exports.List{
+		Pack: w.Pack, Collection: c, Query: query, Format: sheet.XLSX,
+		English: w.request.English, SkipSecret: !w.request.Restricted,
+		Baseline: func(record *engine.View) (map[string]any, error) { return w.confirmed(ctx, c, record) },
+	}
+	w.listed = nil
+	written, err := list.Write(ctx, w, file, func(int, int) error { return nil })
+	if err != nil {
+		return err
+	}
+	w.result.Records += written.Rows
+	w.result.Restricted += written.Secret
+	w.result.Damaged += written.Damaged
+	row := 1 // The headings are in the first row.
+	for _, record := range w.listed {
+		if record.Damaged || list.SkipSecret && c.IsSecret(record.Values) {
+			continue
+		}
+		row++
+		if err := w.addAttachments(ctx, c, record, fmt.Sprintf("%s/%d", c.ID, row)); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// confirmed returns a record's values as they were before its unsent saves. An import then applies just those saves,
+// and holds a row back if someone has changed the same fields in the meantime.
+func (w *writer) confirmed(ctx context.Context, c *schema.Collection, record *engine.View) (map[string]any, error) {
+	if w.request.All {
+		return map[string]any{c.CodeField: record.Values[c.CodeField]}, nil // The new office has none of it.
+	}
+	values, unsent := maps.Clone(record.Values), map[string]bool{}
+	for cursor := ""; ; {
+		history, err := w.Engine.History(ctx, c.ID, record.ID, cursor, engine.MaxPage)
+		if err != nil {
+			return nil, err
+		}
+		for _, save := range history.Saves { // newest first
+			for _, wrote := range save.Wrote {
+				field, known := c.Field(wrote.Field)
+				switch {
+				case !known || field.Name == c.CodeField: // The number names the record.
+				case save.Tick <= w.unconfirmed() && wrote.Stands:
+					unsent[field.Name] = true
+					delete(values, field.Name)
+				case save.Tick > w.unconfirmed() && unsent[field.Name] && field.Kind != schema.KindSet:
+					values[field.Name] = wrote.Value
+					delete(unsent, field.Name)
+				}
+			}
+		}
+		if cursor = history.Next; cursor == "" {
+			return values, nil
+		}
+	}
+}
+
+// addAttachments puts a record's files into a folder that is named after its row in the workbook.
+func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, listed *engine.View, folder string) error {
+	field, has := c.Kept(schema.KeeperFiles)
+	if !has {
+		return nil
+	}
+	record, err := w.Engine.Get(ctx, c.ID, listed.ID)
+	if err != nil {
+		return err
+	}
+	items, _ := record.Values[field.Name].([]string)
+	for i, item := range items {
+		file, err := schema.ParseFile(item)
+		if err != nil {
+			w.result.Damaged++
+			continue
+		}
+		file, content, err := w.open(file)
+		switch {
+		case node.CodeOf(err) == node.NotFound, errors.Is(err, engine.ErrLocked):
+			continue // It was attached on another machine, which has it, or only a marked machine can read it.
+		case node.CodeOf(err) == node.Damaged:
+			w.result.Damaged++
+			continue
+		case err != nil:
+			return err
+		}
+		name := upload.SafeName(file.Name)
+		if err := w.addFile(content, path.Join(folder, fmt.Sprintf("%d-%s", i+1, name))); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (w *writer) open(file schema.File) (schema.File, io.ReadCloser, error) {
+	if file.Type == schema.EncryptedType && w.Decrypt != nil {
+		return w.Decrypt(file)
+	}
+	content, err := w.Attachments.Open(file.Hash)
+	return file, content, err
+}
+
+func (w *writer) addFile(content io.ReadCloser, name string) error {
+	file, err := w.archive.Create(name)
+	if err == nil {
+		_, err = io.Copy(file, content)
+		w.result.Attachments++
+	}
+	return errors.Join(err, content.Close())
+}

@@ -1,0 +1,115 @@
+package rescue_test
+
+import (
+	"archive/zip"
+	"bytes"
+	"crypto/rand"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/personal/rescue"
+	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+var check = enginetest.Check
+
+func TestUnsentWorkComesBackByImport(t *testing.T) {
+	world, pack := enginetest.New(t), enginetest.Pack(t)
+	box, laptop := world.Box("01290"), world.Laptop("01290")
+	laptop.Create("petitions", map[string]any{"NoiDung": "đã gửi"})
+	edited := laptop.Create("petitions", map[string]any{"NoiDung": "bản cũ"})
+	contested := laptop.Create("petitions", map[string]any{"NoiDung": "bản đầu"})
+	world.Sync(box, laptop)
+	laptop.Edit("petitions", contested, map[string]any{"NoiDung": "ở máy mất"})
+	box.Edit("petitions", contested, map[string]any{"NoiDung": "ở hộp"})
+	laptop.Edit("petitions", edited, map[string]any{"NoiDung": "bản nháp"})
+	laptop.Edit("petitions", edited, map[string]any{"NoiDung": "bản sửa"})
+	added := laptop.Create("petitions", map[string]any{"NoiDung": "chưa gửi"})
+
+	keys := keyring.Keys{}
+	rand.Read(keys.Data[:])
+	rand.Read(keys.StoreID[:])
+	files := enginetest.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keys}))
+	hash, size, err := files.Put(t.Context(), strings.NewReader("%PDF-1.7"))
+	check(t, err)
+	scan := schema.File{Hash: hash, Size: size, Type: "application/pdf", Name: "../don.pdf"}
+	_, err = laptop.Save(t.Context(), engine.Save{
+		Officer: "lan", Class: crdt.ClassRecords, Keeper: schema.KeeperFiles, Changes: []engine.Change{{
+			Collection: "petitions", Record: &added, Values: map[string]any{"TepDinhKem": []string{scan.Item()}},
+		}},
+	})
+	check(t, err)
+
+	var written bytes.Buffer
+	source := rescue.Source{Pack: pack, Engine: laptop.Engine, Attachments: files}
+	result, err := source.Send(t.Context(), rescue.Request{}, func(line any) error {
+		written.Write(line.(exports.Piece).Data)
+		return nil
+	})
+	check(t, err)
+	enginetest.Equal(t, "the result", result, rescue.Result{Records: 3, Attachments: 1})
+	archive := enginetest.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
+	scans := enginetest.Must(fs.Glob(archive, "petitions/[234]/1-*don.pdf"))
+	if len(scans) != 1 || string(enginetest.Must(fs.ReadFile(archive, scans[0]))) != "%PDF-1.7" {
+		t.Errorf("the archive has the attachments %q", scans)
+	}
+
+	workbook := filepath.Join(t.TempDir(), "petitions.xlsx")
+	check(t, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
+	petitions, _ := pack.Collection("petitions")
+	job := imports.Job{
+		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists,
+		Now: world.Now().In(pack.Zone()),
+	}
+	report, err := job.Run(t.Context(), imports.EngineSink{Engine: box.Engine, Officer: "lan", Collection: "petitions"})
+	check(t, err)
+	texts := map[any]int{}
+	for _, record := range box.All("petitions") {
+		texts[record.Values["NoiDung"]]++
+	}
+	enginetest.Equal(t, "the rows that are held back", report.Held, 1)
+	enginetest.Equal(t, "the box's petitions", texts, map[any]int{"đã gửi": 1, "bản sửa": 1, "chưa gửi": 1, "ở hộp": 1})
+}
+
+func TestAllRecordsMoveIntoANewOffice(t *testing.T) {
+	world, pack := enginetest.New(t), enginetest.Pack(t)
+	lost, survivor := world.Box("01290"), world.Laptop("01290")
+	lost.Create("petitions", map[string]any{"NoiDung": "ở máy chính"})
+	survivor.Create("petitions", map[string]any{"NoiDung": "ở máy hai"})
+	world.Sync(lost, survivor)
+
+	var written bytes.Buffer
+	source := rescue.Source{Pack: pack, Engine: survivor.Engine}
+	_, err := source.Send(t.Context(), rescue.Request{All: true}, func(line any) error {
+		written.Write(line.(exports.Piece).Data)
+		return nil
+	})
+	check(t, err)
+	archive := enginetest.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
+	workbook := filepath.Join(t.TempDir(), "petitions.xlsx")
+	check(t, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
+
+	founded := enginetest.New(t).Box("01290")
+	petitions, _ := pack.Collection("petitions")
+	job := imports.Job{
+		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists,
+		Now: world.Now().In(pack.Zone()),
+	}
+	_, err = job.Run(t.Context(), imports.EngineSink{Engine: founded.Engine, Officer: "lan", Collection: "petitions"})
+	check(t, err)
+	texts := map[any]int{}
+	for _, record := range founded.All("petitions") {
+		texts[record.Values["NoiDung"]]++
+	}
+	enginetest.Equal(t, "the new office's petitions", texts, map[any]int{"ở máy chính": 1, "ở máy hai": 1})
+}

@@ -1,0 +1,132 @@
+package restricted
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/personal/erasures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// sweepReason is the reason of the orders that erase the old values. It also tells them from people's orders.
+const sweepReason = "Đã chép sang dạng mã hóa"
+
+// targetsPerOrder is few enough for one order, which is then either saved or not.
+const targetsPerOrder = 20
+
+// How often the loops look for what no record announces: certificates, revocations and attachments.
+const (
+	lookEvery        = 5 * time.Second
+	serverLooksEvery = time.Minute
+)
+
+// sweep remembers how far the search for readable values has got.
+type sweep struct {
+	mu      sync.Mutex
+	clean   map[string]uint64 // by register, the revision at which it had nothing exposed
+	ordered map[string]bool   // what was ordered erased since the start, so that a failing erasure isn't ordered again
+}
+
+// Part returns the routes, and the loops that follow the lists, share the keys and encrypt what is still readable.
+func (v *Vault) Part() part.Part {
+	access := []string{officeCollection, provinceCollection}
+	watched := []string{officeCollection, provinceCollection}
+	for _, c := range v.registers() {
+		watched = append(watched, c.ID)
+	}
+	loops := []loop.Loop{
+		{Name: "restricted.share", Watch: access, Every: lookEvery, Run: v.Share},
+		{Name: "restricted.sweep", Watch: watched, Every: lookEvery, Run: v.Sweep},
+	}
+	if v.isServer() { // Every server reads, and only their leader writes.
+		loops = []loop.Loop{
+			{Name: "restricted.follow", Watch: access, Every: serverLooksEvery, Run: v.Follow},
+			{Name: "restricted.share", Watch: access, Every: serverLooksEvery, LeaderOnly: true, Run: v.Share},
+		}
+	}
+	return part.Part{Name: "restricted", Routes: Routes(v), Loops: loops}
+}
+
+// registers returns the collections that can have restricted records.
+func (v *Vault) registers() (all []*schema.Collection) {
+	for _, c := range v.cfg.Pack.Collections {
+		if c.Secret != nil {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+// Sweep makes encrypted copies of all that restricted records hold readable, and then orders the readable values
+// erased everywhere. Only a marked machine does so, since it can read the copies back. The order follows the copies in
+// this machine's log, so no machine obeys it without having them.
+func (v *Vault) Sweep(ctx context.Context) (err error) {
+	v.mu.Lock()
+	err = v.refresh()
+	marked := v.own().Marks.has(v.self()) && !v.isLost(v.cfg.Self.Claims.Device) // A lost one's copies don't count.
+	v.mu.Unlock()
+	if err != nil || !marked {
+		return err
+	}
+	v.sweep.mu.Lock()
+	defer v.sweep.mu.Unlock()
+	if v.sweep.clean == nil {
+		v.sweep.clean, v.sweep.ordered = map[string]uint64{}, map[string]bool{}
+	}
+	for _, c := range v.registers() {
+		err = errors.Join(err, v.sweepRegister(ctx, c))
+	}
+	return err
+}
+
+func (v *Vault) sweepRegister(ctx context.Context, c *schema.Collection) error {
+	revision := v.cfg.Engine.Revision(c.ID)
+	if clean, known := v.sweep.clean[c.ID]; known && clean == revision {
+		return nil
+	}
+	exposed, failed := v.cfg.Engine.ExposedIn(c)
+	if failed == nil && len(exposed) == 0 {
+		v.sweep.clean[c.ID] = revision
+	}
+	var targets []erasures.Target
+	for _, record := range exposed {
+		target, err := v.copyRecord(ctx, c, record)
+		failed = errors.Join(failed, err)
+		if err == nil && len(target.Fields) > 0 && !v.sweep.ordered[nameOf(target)] {
+			targets = append(targets, target)
+		}
+	}
+	for some := range slices.Chunk(targets, targetsPerOrder) {
+		request := erasures.Request{Officer: engine.CopyAuthor, Reason: sweepReason, Targets: some}
+		saved, err := v.cfg.Erasures().Order(ctx, request)
+		for _, target := range some {
+			v.sweep.ordered[nameOf(target)] = len(saved) > 0
+		}
+		failed = errors.Join(failed, err)
+	}
+	return failed
+}
+
+func nameOf(t erasures.Target) string { return fmt.Sprint(t.Record, t.Fields, t.Through) }
+
+// copyRecord makes the copies of one record, and returns what can be erased of it.
+func (v *Vault) copyRecord(
+	ctx context.Context, c *schema.Collection, record engine.Exposed,
+) (target erasures.Target, err error) {
+	target = erasures.Target{Collection: c.ID, Record: record.ID}
+	if record.Locked {
+		return target, nil // Its key is still on the way.
+	}
+	files, err := v.copyFiles(ctx, record.Files)
+	if err == nil {
+		target.Fields, target.Through, err = v.cfg.Engine.EncryptExposed(ctx, c, record.ID, files)
+	}
+	return target, err
+}

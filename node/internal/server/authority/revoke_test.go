@@ -1,0 +1,70 @@
+package authority
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+)
+
+func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T) {
+	s := newServer(t)
+	segments := nodetest.Petition(t, s.laptop)
+	must(t, s.Cluster.Commit(t.Context(), segments))
+	request := api.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
+	_, err := s.Revoke(t.Context(), "admin", request)
+	must(t, err)
+	if seq, revoked := s.Engine.Authority(commune).Cut(segments[0].Log); !revoked || seq != segments[0].Last() {
+		t.Errorf("the log ends at %d (%v), want %d", seq, revoked, segments[0].Last())
+	}
+	if s.Checkpoints.IsRevoked(s.box.Claims.Device) {
+		t.Error("the office's box is revoked too")
+	}
+	events, err := s.Audit.List()
+	must(t, err)
+	if event := checkpoints.RevocationEvent(events, s.laptop.Claims.Device); event.Why != "mất ở bến xe" {
+		t.Errorf("the audit log has %+v", event)
+	}
+	heard, waiting, err := s.whoHasHeard(s.laptop.Claims)
+	if err != nil || heard != nil || !slices.Equal(waiting, []string{s.box.Claims.Name}) {
+		t.Errorf("heard %q, waiting %q, %v", heard, waiting, err)
+	}
+	must(t, s.Health().NoteCheckpoint(s.box.Claims.Device, commune, s.Engine.Authority(commune).Newest))
+	if heard, _, err := s.whoHasHeard(s.laptop.Claims); err != nil || len(heard) != 1 {
+		t.Errorf("the box has heard it from another member, but got %q, %v", heard, err)
+	}
+	if _, err := s.Revoke(t.Context(), "admin", request); node.CodeOf(err) != node.Conflict {
+		t.Errorf("revoking it again: %v", err)
+	}
+}
+
+func TestRevokeRefusesUnclearRequestsAndCurrentMembers(t *testing.T) {
+	s := newServer(t)
+	for request, want := range map[api.RevokeOrder]node.Code{
+		{Machine: "Máy xách tay", Reason: " "}: node.Invalid,
+		{Machine: "Test", Reason: "mất"}:       node.Invalid, // the office of both machines
+		{Machine: "Máy lạ", Reason: "mất"}:     node.NotFound,
+		{Machine: "Server", Reason: "mất"}:     node.NotFound,
+	} {
+		if _, err := s.Revoke(t.Context(), "admin", request); node.CodeOf(err) != want {
+			t.Errorf("%+v: %v", request, err)
+		}
+	}
+	if events, err := s.Audit.List(); err != nil || len(events) != 0 || s.Engine.Authority(commune) != nil {
+		t.Errorf("a refusal left traces: %+v, %v", events, err)
+	}
+}
+
+func TestOfficeIsToldToCallTheProvinceThatItHasJoinedSince(t *testing.T) {
+	name := ""
+	p := NoRevoker(func() string { return name })
+	name = "Tỉnh Cao Bằng"
+	_, err := nodetest.Run[api.Revoked](t, p, jobRevoke, api.RevokeOrder{})
+	if node.CodeOf(err) != node.Conflict || !strings.Contains(node.Reason(err).VI, name) {
+		t.Errorf("got %v", err)
+	}
+}
