@@ -9,9 +9,9 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -157,7 +157,7 @@ func (n *Node) files() (files []backup.File, err error) {
 		}
 		files = append(files, backup.Bytes(strings.TrimSuffix(file, ".sealed"), der))
 	}
-	names, err := listing.Match(filepath.Join(n.Dir, home.DirCertificates), home.AllCertificates)
+	names, err := osfile.Match(filepath.Join(n.Dir, home.DirCertificates), home.AllCertificates)
 	if err != nil {
 		return nil, err
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -221,7 +220,7 @@ func wholeStore(s *store.Store) error {
 // nothingAside refuses a rotation while stores that were set aside (store.was-N) exist. The new key wouldn't open them,
 // and anyone with the old key could still read them.
 func (n *Node) nothingAside() error {
-	aside, err := listing.Match(n.Dir, home.DirStore+".was-*")
+	aside, err := osfile.Match(n.Dir, home.DirStore+".was-*")
 	if err != nil || len(aside) == 0 {
 		return err
 	}

@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/server/submissions"
 )
 
 func (d *Daemon) listenHTTP() (err error) {
@@ -47,7 +46,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Scopes:         d.self.Config.Scopes,
 		Control:        api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Proxy:          d.self.Config.ProxyHost(),
-		Adapters:       submissions.Adapters(),
+		Adapters:       authorityAdapters(),
 		Now:            d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	if d.self.Config.Demo {

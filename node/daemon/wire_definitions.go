@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
-	"github.com/vungxa/vungxa/node/internal/server/rollout"
+	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -91,7 +91,7 @@ func (d *Daemon) definitionsPart() part.Part {
 	book := &definitions.Book{
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
 		CatchUp: d.cluster.CatchUp, Program: d.opts.Program, Audit: d.acts(),
-		Communes: func() ([]roadmap.Commune, error) { return rollout.Communes(d.monitoring) },
+		Communes: func() ([]roadmap.Commune, error) { return monitoring.RoadmapCommunes(d.monitoring) },
 		MachineName: func(device crdt.Device) string {
 			claims, _ := d.self.Directory.ByDevice(device)
 			return claims.Name

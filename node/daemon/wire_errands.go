@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/errands"
-	"github.com/vungxa/vungxa/node/internal/server/rollout"
+	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/roadmap"
 )
@@ -39,7 +39,7 @@ func (d *Daemon) officeErrandsPart() part.Part {
 			_, err := d.Backup(ctx, BackupOrder{To: dir, Program: d.opts.Program})
 			return err
 		},
-	}, &roadmap.Office{Engine: d.engine, Pack: d.pack, Map: rollout.Shipped(d.opts.Roadmap, d.pack), Now: d.opts.Now})
+	}, &roadmap.Office{Engine: d.engine, Pack: d.pack, Map: monitoring.ShippedRoadmap(d.opts.Roadmap, d.pack), Now: d.opts.Now})
 	return d.errands.Part()
 }
 
@@ -55,11 +55,11 @@ func (d *Daemon) rolloutPart() part.Part {
 	}
 	d.roadmap = &roadmap.Province{
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
-		Map:      rollout.Current(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
-		Communes: func() ([]roadmap.Commune, error) { return rollout.Communes(d.monitoring) },
+		Map:      monitoring.CurrentRoadmap(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
+		Communes: func() ([]roadmap.Commune, error) { return monitoring.RoadmapCommunes(d.monitoring) },
 		Rules:    d.provinceErrands().Rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
-	return rollout.Part(d.roadmap)
+	return monitoring.RoadmapPart(d.roadmap)
 }
 
 // Roadmap returns the province's roadmap. It is nil on other nodes.

@@ -1,19 +1,33 @@
 package daemon
 
 import (
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/server/submissions"
 	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/submit/dvcqg"
+	"github.com/vungxa/vungxa/sync/hub"
 )
 
 func (d *Daemon) submissionsPart() part.Part {
 	d.sender = submit.NewSender(submit.Config{
 		Engine: d.engine, SaveIn: d.SaveIn, Share: d.Share, Others: d.contactsElsewhere,
 		Scopes:   d.self.Config.Scopes[1:], // The first is the province's own.
-		Adapters: submissions.Adapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Adapters: authorityAdapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
-	return submissions.Part(d.sender)
+	return part.Part{
+		Name:  "submissions",
+		API:   func(cfg *api.Config) { cfg.Sender = d.sender },
+		Loops: []loop.Loop{d.sender.Loop()},
+		Items: []part.Item{{Kind: submit.Kind, Apply: func(_ hub.Item, store func() error) error {
+			defer d.sender.Reconfigured()
+			return store()
+		}}},
+	}
 }
+
+// authorityAdapters returns the authorities that this program can submit to.
+func authorityAdapters() submit.Adapters { return submit.Adapters{dvcqg.Adapter()} }
 
 // contactsElsewhere are the other members' last dealings with the authority.
 func (d *Daemon) contactsElsewhere() (all []submit.Contact) {

@@ -11,8 +11,8 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -158,7 +158,7 @@ func IsThere(dir, name string) bool {
 
 // nodesIn are the nodes' directories that lie in one.
 func nodesIn(dir string) (nodes []string) {
-	names, err := listing.Match(dir, "*")
+	names, err := osfile.Match(dir, "*")
 	if err != nil {
 		return nil // the list is only a hint in another error
 	}
@@ -223,7 +223,7 @@ func CertificateFile(i int) string {
 
 // Introduce adds other machines' certificates to the data directory of a node that isn't running.
 func Introduce(dir string, certs ...[]byte) error {
-	known, err := listing.Match(filepath.Join(dir, DirCertificates), AllCertificates)
+	known, err := osfile.Match(filepath.Join(dir, DirCertificates), AllCertificates)
 	for i, cert := range certs {
 		if err == nil {
 			err = durable.WriteFile(filepath.Join(dir, CertificateFile(len(known)+i)), cert)

@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -70,7 +70,7 @@ func ReadPublic(dir string) (*Self, error) {
 // readCertificates reads other devices' certificates in name order, which puts an authority before those it signed, and
 // then the node's own. A bad one of another device is added to s.Bad; a bad own one is an error.
 func (s *Self) readCertificates(dir string) (err error) {
-	names, err := listing.Match(filepath.Join(dir, DirCertificates), AllCertificates)
+	names, err := osfile.Match(filepath.Join(dir, DirCertificates), AllCertificates)
 	if err != nil {
 		return err
 	}

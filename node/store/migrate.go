@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 )
 
 // A store of an older format is converted when it is opened, one format after the other:
@@ -64,7 +64,7 @@ func migrateOne(dir string, from uint32, opts Options) error {
 
 // removeOlder removes the old-format copies that a conversion has left.
 func removeOlder(dir string) error {
-	older, err := listing.WithPrefix(filepath.Clean(dir) + olderSuffix)
+	older, err := osfile.WithPrefix(filepath.Clean(dir) + olderSuffix)
 	for _, name := range older {
 		err = errors.Join(err, os.RemoveAll(name))
 	}

@@ -21,7 +21,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -220,7 +219,7 @@ func (s *Store) ours() bool {
 
 // restoreCurrent names the only generation there is.
 func (s *Store) restoreCurrent() error {
-	gens, err := listing.Match(s.dir, "g*")
+	gens, err := osfile.Match(s.dir, "g*")
 	if err != nil {
 		return err
 	}

@@ -12,8 +12,8 @@ import (
 
 	"github.com/dgraph-io/badger/v4"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -241,7 +241,7 @@ func (s *Store) closeBadger() error {
 func Aside(dir string) (names []string, err error) {
 	dir = filepath.Clean(dir)
 	for _, suffix := range []string{wasSuffix, olderSuffix, scratchSuffix, nextSuffix} {
-		found, err := listing.WithPrefix(dir + suffix)
+		found, err := osfile.WithPrefix(dir + suffix)
 		if err != nil {
 			return nil, err
 		}

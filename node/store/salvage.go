@@ -13,8 +13,8 @@ import (
 	"github.com/dgraph-io/badger/v4/pb"
 	"github.com/dgraph-io/badger/v4/y"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 )
 
 // Salvaged is what could be read of a damaged store. Badger gives up a whole store for
@@ -78,7 +78,7 @@ var (
 // pass reads all files for items of some kinds.
 func (s *Salvaged) pass(ctx context.Context, kinds []byte) error {
 	s.kinds, s.Tables, s.TablesBad, s.batch = kinds, 0, 0, s.db.NewManagedWriteBatch()
-	gens, err := listing.Match(s.dir, "g*")
+	gens, err := osfile.Match(s.dir, "g*")
 	if err != nil {
 		return err
 	}

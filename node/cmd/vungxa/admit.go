@@ -11,10 +11,10 @@ import (
 	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 )
 
@@ -37,7 +37,7 @@ func requireRunning(dir string) (*daemon.Control, error) {
 	if err == nil && running == nil {
 		err = node.Errorf(node.Unavailable,
 			"Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(dir))
+			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", osfile.Quote(dir))
 	}
 	return running, err
 }

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 )
 
 // typist runs commands in this process, on a stopped node whose path needs quotes.
@@ -79,14 +79,14 @@ func TestAuditLogShowsFailuresAndNoQuestions(t *testing.T) {
 
 func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
 	p := newTypist(t)
-	if said := p.foundProvince(); strings.Count(said, "--dir "+shell.Quote(p.dir)) != 4 {
+	if said := p.foundProvince(); strings.Count(said, "--dir "+osfile.Quote(p.dir)) != 4 {
 		t.Errorf("province new doesn't quote the path:\n%s", said)
 	}
 	to, key, dir := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "key"), p.dir+" 2"
 	p.output(backupCmd{Dir: p.dir, To: to, NewRecovery: key}.Run(t.Context(), p.console))
 	said := p.output(restoreCmd{From: to, Identity: key, Dir: dir}.Run(t.Context(), p.console))
 	if !strings.Contains(said, "Revocations since the backup come back") || strings.Contains(said, "ask the province") ||
-		strings.Count(said, "--dir "+shell.Quote(dir)) != 2 {
+		strings.Count(said, "--dir "+osfile.Quote(dir)) != 2 {
 		t.Errorf("restore said:\n%s", said)
 	}
 
@@ -98,7 +98,7 @@ func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
 	encoded, err := json.Marshal(config)
 	p.output(errors.Join(err, os.WriteFile(filepath.Join(dir, "node.json"), encoded, 0o600)))
 	adviseAfterRestore(p.console, dir)
-	if said := p.output(nil); !strings.Contains(said, "vungxa keys add environment --dir "+shell.Quote(dir)) {
+	if said := p.output(nil); !strings.Contains(said, "vungxa keys add environment --dir "+osfile.Quote(dir)) {
 		t.Errorf("a protected server isn't told how to unlock itself:\n%s", said)
 	}
 }
@@ -117,7 +117,7 @@ func TestRestoreAndVerifyNameTheBackupsBelowAFolder(t *testing.T) {
 			restoreCmd{From: from, Dir: p.dir + " 2"}.Run(t.Context(), p.console),
 			verifyCmd{Backup: from}.Run(t.Context(), p.console),
 		} {
-			if err == nil || !strings.Contains(explain(p.console, err), shell.Quote(to)) {
+			if err == nil || !strings.Contains(explain(p.console, err), osfile.Quote(to)) {
 				t.Errorf("from %s: got %v, want an error that names %s", from, err, to)
 			}
 		}

@@ -9,12 +9,12 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -141,5 +141,5 @@ func (p provinceSend) print(c *console, list centre.List, code string) {
 		c.say("Không có hồ sơ nào đang chờ.", "No record waits.")
 		return
 	}
-	c.say("\nGửi %d hồ sơ trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, shell.Quote(p.Dir))
+	c.say("\nGửi %d hồ sơ trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, osfile.Quote(p.Dir))
 }

@@ -11,9 +11,9 @@ import (
 	"path/filepath"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -117,7 +117,7 @@ func (k keysFlags) besideStays(c *console, slots []keyring.Slot) {
 	}
 	c.say("Cách mở số %[1]d vẫn mở kho mà không hỏi gì, nên các cách khác chưa bảo vệ được. Khi đã thử cách mới, hãy bỏ nó: vungxa keys remove %[1]d --dir %[2]s",
 		"Slot %[1]d still opens the store without asking, so the others protect nothing yet. When you have tried the new one, remove it: vungxa keys remove %[1]d --dir %[2]s",
-		slots[beside].Number, shell.Quote(k.Dir))
+		slots[beside].Number, osfile.Quote(k.Dir))
 }
 
 var slotNames = map[string]node.Text{

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/province"
 )
 
@@ -165,7 +165,7 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 		})
 	}
 	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các xã.", "This machine is being added to %s. When it runs it fills itself, and then serves offices.", config.Province.Name)
-	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", shell.Quote(m.Dir))
+	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", osfile.Quote(m.Dir))
 	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
 	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
 		m.explainReverseProxy(c, ports.Number(config.Sync))
@@ -185,7 +185,7 @@ func (m memberJoin) explainReverseProxy(c *console, syncPort int) {
 	c.say("Nếu dùng proxy ngược, chỉ cần mở tcp/443, và tcp/%s giữa các máy chủ. Khi máy đã chạy, hãy báo cho các xã:",
 		"Behind a reverse proxy, open only tcp/443, and tcp/%s between the members. Once it runs, tell the offices:",
 		strconv.Itoa(syncPort)) // As a number, its digits would be grouped.
-	command := "    vungxa province address --dir " + shell.Quote(m.Dir) + " " + address
+	command := "    vungxa province address --dir " + osfile.Quote(m.Dir) + " " + address
 	c.say("%s", "%s", command)
 }
 

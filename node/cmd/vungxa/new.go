@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/places"
@@ -60,11 +60,11 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]string{"dir": n.Dir, "commune": commune.Code, "officer": founded.Officer})
 	}
 	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", founded.Office.Commune.Name, commune.Province.Name, n.Dir)
-	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", shell.Quote(n.Dir))
+	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
 	c.say("Để dùng thật:       vungxa protect --dir %s", "Before real data:    vungxa protect --dir %s",
-		shell.Quote(n.Dir))
-	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", shell.Quote(n.Dir))
+		osfile.Quote(n.Dir))
+	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", osfile.Quote(n.Dir))
 	return nil
 }
 
@@ -149,6 +149,6 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		c.say("Cho tới khi có cán bộ đặt mật khẩu ở đây, máy chỉ mở bằng tờ khôi phục.",
 			"Until an officer has set a password here, only the recovery sheet unlocks it.")
 	}
-	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s", "Run it to get the records:   vungxa run --dir %s", shell.Quote(n.Dir))
+	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s", "Run it to get the records:   vungxa run --dir %s", osfile.Quote(n.Dir))
 	return nil
 }

@@ -10,11 +10,11 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/base/level"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -93,15 +93,15 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports})
 	}
 	c.say("Đã lập máy chủ của %s trong %s.", "Founded the server of %s in %s.", p.Name, n.Dir)
-	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", shell.Quote(n.Dir))
+	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
 	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(ports, ", "))
 	c.say("Đặt địa chỉ:              vungxa {province} address --dir %s https://TÊN-MIỀN",
-		"Set its address:           vungxa {province} address --dir %s https://DNS-NAME", shell.Quote(n.Dir))
+		"Set its address:           vungxa {province} address --dir %s https://DNS-NAME", osfile.Quote(n.Dir))
 	c.say("In khóa để cất trong két: vungxa {province} key print --dir %s --to TỆP.html",
-		"Print the key for the safe: vungxa {province} key print --dir %s --to FILE.html", shell.Quote(n.Dir))
+		"Print the key for the safe: vungxa {province} key print --dir %s --to FILE.html", osfile.Quote(n.Dir))
 	c.say("Mời các {xã}:               vungxa {province} invite --dir %s --all --to THƯ.html",
-		"Invite the {communes}:       vungxa {province} invite --dir %s --all --to LETTERS.html", shell.Quote(n.Dir))
+		"Invite the {communes}:       vungxa {province} invite --dir %s --all --to LETTERS.html", osfile.Quote(n.Dir))
 	recommendName(c)
 	c.say("Địa chỉ https:// cần một reverse proxy như nginx; khi đó tường lửa chỉ cần mở tcp/443.",
 		"An https:// address needs a reverse proxy such as nginx. The firewall then needs only tcp/443.")

@@ -18,8 +18,8 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -98,7 +98,7 @@ func (s updateSign) Run(ctx context.Context, c *console) error {
 	if err := os.WriteFile(filepath.Join(s.Out, update.ManifestFile), signed, 0o644); err != nil {
 		return err
 	}
-	c.say("Đã ký bản %s. Ở máy chủ tỉnh: vungxa update add %s --dir THƯ_MỤC", "Signed %s. At a province's server: vungxa update add %s --dir DIRECTORY", s.Version, shell.Quote(s.Out))
+	c.say("Đã ký bản %s. Ở máy chủ tỉnh: vungxa update add %s --dir THƯ_MỤC", "Signed %s. At a province's server: vungxa update add %s --dir DIRECTORY", s.Version, osfile.Quote(s.Out))
 	return nil
 }
 

@@ -13,10 +13,10 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/base/shell"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -83,12 +83,12 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	c.say("Khóa cơ quan cấp: %s", "Authority: %s", done.Authority)
 	if r.ForRescue {
 		c.say("Lấy những việc chưa gửi: vungxa rescue viec.zip --dir %s",
-			"Take the unsent work out: vungxa rescue work.zip --dir %s", shell.Quote(done.Dir))
+			"Take the unsent work out: vungxa rescue work.zip --dir %s", osfile.Quote(done.Dir))
 		return nil
 	}
 	adviseAfterRestore(c, done.Dir)
 	if !r.NewPassword && !protected {
-		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), shell.Quote(done.Dir))
+		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), osfile.Quote(done.Dir))
 	}
 	return nil
 }
@@ -104,7 +104,7 @@ func refuseFolderAbove(dir string) error {
 		names, _ := fs.Glob(os.DirFS(dir), pattern) // Only a malformed pattern is an error.
 		for _, name := range names {
 			if below := filepath.Join(dir, name); backup.Exists(below) {
-				found = append(found, shell.Quote(below))
+				found = append(found, osfile.Quote(below))
 			}
 		}
 	}
@@ -121,7 +121,7 @@ func refuseFolderAbove(dir string) error {
 func adviseAfterRestore(c *console, dir string) {
 	c.say("Máy này thay cho máy cũ. Đừng bao giờ chạy lại máy cũ.",
 		"This machine replaces the old one. Never start the old machine again.")
-	c.say("Chạy nó: vungxa run --dir %s", "Run it: vungxa run --dir %s", shell.Quote(dir))
+	c.say("Chạy nó: vungxa run --dir %s", "Run it: vungxa run --dir %s", osfile.Quote(dir))
 	if !protection.MayBeLocked(dir) {
 		c.say("Từ nay hãy sao lưu vào một thư mục mới, với khóa khôi phục mới.",
 			"From now on, back up into a new directory, with a new recovery key.")
@@ -129,7 +129,7 @@ func adviseAfterRestore(c *console, dir string) {
 		c.say("Máy chủ sẽ khởi động ở trạng thái khóa, và chưa nhận gì từ các xã. Để nó tự mở, hãy tạo khóa mới: "+
 			"vungxa keys add environment --dir %s",
 			"The server will start locked, and take nothing from the offices. To let it unlock itself, make a new "+
-				"key: vungxa keys add environment --dir %s", shell.Quote(dir))
+				"key: vungxa keys add environment --dir %s", osfile.Quote(dir))
 	}
 	if serverIn(dir) != "" {
 		c.say("Máy chủ này phải dùng địa chỉ cũ. Các lệnh cắt máy sau bản sao lưu tự về khi từng xã kết nối lại; "+

@@ -15,7 +15,6 @@ import (
 	"syscall"
 
 	"github.com/vungxa/vungxa/internal/osfile"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 )
 
 const beside = ".new-"
@@ -87,7 +86,7 @@ func Unfinished(name string) bool { return strings.Contains(filepath.Base(name),
 
 // Sweep removes the temporary files that crashes left beside a file. Nobody may be writing the file.
 func Sweep(name string) error {
-	left, err := listing.WithPrefix(name + beside)
+	left, err := osfile.WithPrefix(name + beside)
 	if err != nil {
 		return err
 	}

@@ -20,10 +20,10 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/base/listing"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/officers"
@@ -79,7 +79,7 @@ func CheckMachineName(name string) error {
 // AddCertificates writes certificates beside node.json, so that a node knows its peers even without its store. It skips
 // those that are there already.
 func AddCertificates(dir string, certs [][]byte) error {
-	names, err := listing.Match(filepath.Join(dir, home.DirCertificates), home.AllCertificates)
+	names, err := osfile.Match(filepath.Join(dir, home.DirCertificates), home.AllCertificates)
 	if err != nil {
 		return err
 	}

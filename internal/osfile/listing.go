@@ -1,8 +1,4 @@
-// Package listing finds files by name in a directory.
-//
-// It replaces filepath.Glob, which reads the whole path as a pattern and so finds nothing in a directory such as
-// "Dữ liệu [xã]", and which takes a directory that can't be read for an empty one.
-package listing
+package osfile
 
 import (
 	"errors"
@@ -14,6 +10,9 @@ import (
 
 // Match returns the sorted paths of the entries of dir whose names match a pattern of [filepath.Match].
 // A directory that doesn't exist has none.
+//
+// It replaces filepath.Glob, which reads the whole path as a pattern and so finds nothing in a directory such as
+// "Dữ liệu [xã]", and which takes a directory that can't be read for an empty one.
 func Match(dir, pattern string) ([]string, error) {
 	if _, err := filepath.Match(pattern, ""); err != nil {
 		return nil, err

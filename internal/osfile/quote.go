@@ -1,9 +1,4 @@
-// Package shell writes the arguments of commands that the program prints for people to paste.
-//
-// A path of letters, digits and harmless punctuation stays as it is. Any other path gets single quotes, as POSIX
-// shells read them: /mnt/Dữ liệu becomes '/mnt/Dữ liệu'. On Windows it gets double quotes, which both cmd.exe and
-// PowerShell accept, although they still expand variables inside them.
-package shell
+package osfile
 
 import (
 	"regexp"
@@ -13,7 +8,11 @@ import (
 
 var plain = regexp.MustCompile(`^[\pL\pM\pN_./:+-]+$`)
 
-// Quote returns a path as one argument for this system's shell. A path that needs no quotes gets none.
+// Quote returns a path as one argument for this system's shell, for a command that people paste.
+//
+// A path of letters, digits and harmless punctuation stays as it is. Any other path gets single quotes, as POSIX
+// shells read them: /mnt/Dữ liệu becomes '/mnt/Dữ liệu'. On Windows it gets double quotes, which both cmd.exe and
+// PowerShell accept, although they still expand variables inside them.
 func Quote(path string) string { return quote(path, runtime.GOOS == "windows") }
 
 func quote(path string, windows bool) string {

@@ -1,4 +1,4 @@
-package rollout_test
+package monitoring_test
 
 import (
 	"errors"
@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
-	"github.com/vungxa/vungxa/node/internal/server/rollout"
+	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/watch"
@@ -18,7 +18,7 @@ func TestOwnRoadmapReplacesTheShippedOneWithoutARestart(t *testing.T) {
 	nodetest.Must(t, err)
 	var own roadmap.Override
 	var errOwn error
-	current := rollout.Current(file, nodetest.Pack(t), func() (roadmap.Override, bool, error) {
+	current := monitoring.CurrentRoadmap(file, nodetest.Pack(t), func() (roadmap.Override, bool, error) {
 		return own, false, errOwn
 	})
 	shipped, err := current()
@@ -61,7 +61,7 @@ func TestCommunesHaveTheirOfficesFactsAndNoRevokedMachines(t *testing.T) {
 	office := &o.offices.Offices[0]
 	office.Code, office.LastMS, office.BackupMS, office.Site.Region = "joined", &heardMS, &backupMS, 2
 
-	all, err := rollout.Communes(o)
+	all, err := monitoring.RoadmapCommunes(o)
 	if err != nil || len(all) != 2 || all[0].Joined {
 		t.Fatalf("got %+v, %v", all, err)
 	}

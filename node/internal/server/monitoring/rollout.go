@@ -1,8 +1,4 @@
-// Package rollout is the part of a province that runs the roadmap. Package roadmap has the rules for phases and waves.
-//
-// This package gathers the facts about each commune, and makes a round every few minutes on the cluster's leader.
-// An office's side, which confirms its phase and shows it, is in package errands.
-package rollout
+package monitoring
 
 import (
 	"errors"
@@ -23,8 +19,9 @@ import (
 // roundEvery is the time between rounds. The first round waits too, so that offices can reconnect after a start.
 const roundEvery = 5 * time.Minute
 
-// Part returns what the roadmap adds to a province's server.
-func Part(province *roadmap.Province) part.Part {
+// RoadmapPart returns what the roadmap adds to a province's server: a round every few minutes, on the cluster's leader.
+// Package roadmap has the rules for phases and waves, and package errands an office's side.
+func RoadmapPart(province *roadmap.Province) part.Part {
 	return part.Part{
 		Name: "rollout",
 		API:  func(cfg *api.Config) { cfg.Roadmap = province },
@@ -35,15 +32,15 @@ func Part(province *roadmap.Province) part.Part {
 	}
 }
 
-// Shipped returns a function that parses the built-in roadmap, once, when it is first needed.
-func Shipped(file []byte, pack *schema.Pack) func() (*roadmap.Map, error) {
+// ShippedRoadmap returns a function that parses the built-in roadmap, once, when it is first needed.
+func ShippedRoadmap(file []byte, pack *schema.Pack) func() (*roadmap.Map, error) {
 	return sync.OnceValues(func() (*roadmap.Map, error) { return roadmap.Read(file, pack) })
 }
 
-// Current returns a function that gives the province's own roadmap, or the built-in file if it has none. It calls
+// CurrentRoadmap returns a function that gives the province's own roadmap, or the built-in file if it has none. It calls
 // own each time, so that a change needs no restart.
-func Current(file []byte, pack *schema.Pack, own func() (roadmap.Override, bool, error)) func() (*roadmap.Map, error) {
-	shipped := Shipped(file, pack)
+func CurrentRoadmap(file []byte, pack *schema.Pack, own func() (roadmap.Override, bool, error)) func() (*roadmap.Map, error) {
+	shipped := ShippedRoadmap(file, pack)
 	return func() (*roadmap.Map, error) {
 		override, _, err := own()
 		switch {
@@ -64,8 +61,8 @@ type Monitor interface {
 	Offices() (officestatus.ProvinceOffices, error)
 }
 
-// Communes returns what the roadmap needs to know of each commune. Revoked machines are left out.
-func Communes(monitor Monitor) (all []roadmap.Commune, err error) {
+// RoadmapCommunes returns what the roadmap needs to know of each commune. Revoked machines are left out.
+func RoadmapCommunes(monitor Monitor) (all []roadmap.Commune, err error) {
 	facts, errFacts := monitor.Facts()
 	table, errTable := monitor.Offices()
 	joined := map[string]int{}
