@@ -1,50 +1,47 @@
 package tidy
 
 import (
-	"bytes"
+	"maps"
 	"regexp"
 	"slices"
+	"strings"
 )
 
-const (
-	architecturePage = "docs/architecture.md"
-	packagesHeading  = "## Packages"
-)
+const architecturePage = "docs/architecture.md"
 
-// packageRow matches a table row that names a folder and says something about it.
-var packageRow = regexp.MustCompile("^\\| `([^`]+)` \\| *[^ |]")
+// groupRow matches a row of the table of groups: its name, its purpose, and the public packages that belong to it.
+var groupRow = regexp.MustCompile("(?m)^\\| (?:`(\\w+)`|the core|the program) \\|[^|]+\\|([^|]*)\\|$")
 
-// PackageTable finds Go packages that have no row in the section "Packages" of the architecture page, and rows there
-// that name no package or repeat one.
-func PackageTable(t *Tree) []Finding {
-	var page []byte
-	if i := slices.IndexFunc(t.Files, func(f *File) bool { return f.Path == architecturePage }); i >= 0 {
-		page = t.Files[i].Data
+// GroupTable checks that the architecture page lists the groups in their order, and assigns each public folder of node
+// to exactly one row.
+func GroupTable(t *Tree) []Finding {
+	public := map[string]int{}
+	for dir := range t.packages() {
+		if parts := strings.Split(dir, "/"); len(parts) > 1 && parts[0] == "node" && parts[1] != "internal" {
+			public[parts[1]] = 0
+		}
 	}
 	var found []Finding
-	packages, listed, inSection := t.packages(), map[string]bool{}, false
-	for n, line := range prose(page) {
-		if bytes.HasPrefix(line, []byte("## ")) {
-			inSection = string(bytes.TrimSpace(line)) == packagesHeading
+	add := func(what, do string) { found = append(found, Finding{architecturePage, 0, what, do}) }
+	var listed []string
+	for _, row := range groupRow.FindAllStringSubmatch(string(t.data(architecturePage)), -1) {
+		if row[1] != "" {
+			listed = append(listed, row[1])
 		}
-		row := packageRow.FindSubmatch(line)
-		if !inSection || row == nil {
-			continue
+		for name := range strings.FieldsFuncSeq(row[2], func(r rune) bool { return strings.ContainsRune("`, ", r) }) {
+			if _, exists := public[name]; exists {
+				public[name]++
+			} else {
+				add("there is no package node/"+name, "remove it from the table of groups")
+			}
 		}
-		dir := string(row[1])
-		switch {
-		case packages[dir] == nil:
-			found = append(found, Finding{architecturePage, n, "there is no package " + dir,
-				"correct or remove the row"})
-		case listed[dir]:
-			found = append(found, Finding{architecturePage, n, dir + " is listed twice", "remove one of the rows"})
-		}
-		listed[dir] = true
 	}
-	for dir := range packages {
-		if !listed[dir] {
-			found = append(found, Finding{dir, 0, "the package is missing from " + architecturePage,
-				"add a row under " + packagesHeading + " that says what it does"})
+	if !slices.Equal(listed, groups) {
+		add("the table of groups lists others, or in another order", "list "+strings.Join(groups, ", "))
+	}
+	for _, name := range slices.Sorted(maps.Keys(public)) {
+		if public[name] != 1 {
+			add("node/"+name+" isn't in exactly one row of the table of groups", "assign it to one")
 		}
 	}
 	return found

@@ -39,6 +39,8 @@ func Rules(std []string) []Rule {
 	return []Rule{
 		{"layers", Layers},
 		{"floors of a node", Floors},
+		{"groups of a node", Groups},
+		{"new public packages", PublicPackages},
 		{"purity", Purity},
 		{"package comments", PackageComments},
 		{"wording of package comments", PackageWording},
@@ -63,7 +65,7 @@ func Rules(std []string) []Rule {
 		{"long functions", Functions},
 		{"long files", Lengths},
 		{"links", Links},
-		{"table of packages", PackageTable},
+		{"table of groups", GroupTable},
 		{"width of prose", func(t *Tree) []Finding { return unwrappedPages.apply(ProseWidth(t)) }},
 	}
 }

@@ -5,32 +5,6 @@ import (
 	"testing"
 )
 
-func TestPackageTableFindsMissingStaleAndRepeatedRows(t *testing.T) {
-	planted(t, PackageTable, map[string]string{
-		"kpi/a.go":               "package kpi",
-		"kpi/tally/a.go":         "package tally",
-		"kpi/formula/a.go":       "package formula",
-		"kpi/testdata/a.go":      "package ignored",
-		"deploy/tried/a_test.go": "package tried",
-		architecturePage: strings.Join([]string{
-			"## How to",
-			"| `kpi/tally` | A row outside the section doesn't count. |",
-			"## Packages",
-			"### Figures",
-			"| `kpi` | Counts. |",
-			"| `gone` | Was removed. |",
-			"| `kpi` | Counts again. |",
-			"| `kpi/formula` | |",
-			"## After",
-			"| `a.ts` | Is no package. |",
-		}, "\n"),
-	}, architecturePage+":6", architecturePage+":7", "kpi/tally", "kpi/formula", "deploy/tried")
-}
-
-func TestPackageTableFindsEveryPackageWithoutThePage(t *testing.T) {
-	planted(t, PackageTable, map[string]string{"kpi/a.go": "package kpi"}, "kpi")
-}
-
 func TestProseWidthFindsOnlyLinesThatCanBeWrapped(t *testing.T) {
 	long := strings.Repeat("word ", 24) + "x"
 	address := "https://example.org/" + strings.Repeat("a", proseColumns)

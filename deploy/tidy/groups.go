@@ -1,0 +1,77 @@
+package tidy
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+)
+
+const (
+	groupsDir = "node/internal/"
+	// releasedPackages has a header for each public package of the latest release.
+	releasedPackages = "node/internal/testkit/compat/testdata/go.txt"
+)
+
+// groups are the folders of node/internal, from the lowest up.
+var groups = []string{
+	"base", "feature", "people", "office", "machine", "peers", "personal", "citizens", "joining", "server",
+	"diagnostics", "testkit",
+}
+
+// groupOf returns the group that a folder lies in, and whether it lies in node/internal at all.
+func groupOf(dir string) (group string, internal bool) {
+	rest, internal := strings.CutPrefix(dir, groupsDir)
+	group, _, _ = strings.Cut(rest, "/")
+	return group, internal
+}
+
+// Groups finds packages of node/internal that lie in no group, and imports of a higher group. Tests may import any.
+func Groups(t *Tree) []Finding {
+	var found []Finding
+	for f := range t.Source {
+		from, internal := groupOf(f.Dir())
+		if !internal {
+			continue
+		}
+		if !slices.Contains(groups, from) {
+			found = append(found, Finding{f.Path, 0, from + " is no group",
+				"move the package into one of " + strings.Join(groups, ", ")})
+			continue
+		}
+		for spec, p := range f.imports {
+			to, internal := groupOf(strings.TrimPrefix(p, Module+"/"))
+			if internal && slices.Index(groups, to) > slices.Index(groups, from) {
+				found = append(found, f.at(spec, fmt.Sprintf("the group %s imports %s, which is above it", from, to),
+					"take what you need as a parameter, or move it down"))
+			}
+		}
+	}
+	return found
+}
+
+// PublicPackages finds packages that other modules could import, and that the latest release doesn't have. Each would
+// have to be kept for ever.
+func PublicPackages(t *Tree) []Finding {
+	released := string(t.data(releasedPackages))
+	found := map[string]Finding{}
+	for f := range t.Source {
+		isInternal := slices.Contains(strings.Split(f.Dir(), "/"), "internal")
+		// deploy/peers is a module of its own.
+		if f.Main() || isInternal || strings.HasPrefix(f.Dir(), "deploy/peers/") {
+			continue
+		}
+		if !strings.Contains(released, "-- "+Module+"/"+f.Dir()+" --\n") {
+			found[f.Dir()] = Finding{f.Dir(), 0, "this is a new public package", "move it under internal/"}
+		}
+	}
+	return slices.Collect(maps.Values(found))
+}
+
+// data returns a file's content, or nil if the tree has no such file.
+func (t *Tree) data(path string) []byte {
+	if i := slices.IndexFunc(t.Files, func(f *File) bool { return f.Path == path }); i >= 0 {
+		return t.Files[i].Data
+	}
+	return nil
+}

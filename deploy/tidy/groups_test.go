@@ -1,0 +1,49 @@
+package tidy
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestGroupsImportOnlyLowerGroups(t *testing.T) {
+	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
+	planted(t, Groups, map[string]string{
+		"node/internal/people/a/down.go":     uses("internal/base/names"),
+		"node/internal/people/a/beside.go":   uses("internal/people/households"),
+		"node/internal/people/a/public.go":   uses("engine"),
+		"node/internal/people/a/up.go":       uses("internal/server/cluster"),
+		"node/internal/people/a/up_test.go":  uses("internal/testkit"),
+		"node/internal/senders/ungrouped.go": "package senders",
+		"node/daemon/a.go":                   uses("internal/server/cluster"),
+	}, "node/internal/people/a/up.go:2", "node/internal/senders/ungrouped.go")
+}
+
+func TestANewPublicPackageIsRefused(t *testing.T) {
+	planted(t, PublicPackages, map[string]string{
+		releasedPackages:            "-- " + Module + "/node/store --\npackage store\n",
+		"node/store/a.go":           "package store",
+		"node/store/fresh/a.go":     "package fresh",
+		"node/store/fresh/b.go":     "package fresh",
+		"node/store/internal/a.go":  "package internal",
+		"node/internal/base/a/a.go": "package a",
+		"node/cmd/tool/main.go":     "package main",
+		"node/tried/a_test.go":      "package tried",
+	}, "node/store/fresh")
+}
+
+func TestGroupTableAssignsEachPublicPackageOnce(t *testing.T) {
+	table := func(core string, groups []string) map[string]string {
+		page := "| the core | Stores. | " + core + " |\n"
+		for _, group := range groups {
+			page += "| `" + group + "` | Does its work. | |\n"
+		}
+		return map[string]string{
+			architecturePage: page, "node/store/keyring/a.go": "package keyring", "node/engine/a.go": "package engine",
+		}
+	}
+	planted(t, GroupTable, table("`store`, `engine`", groups))
+	planted(t, GroupTable, table("`store`, `engine`", groups[1:]), architecturePage)
+	for _, core := range []string{"`store`", "`store`, `engine`, `gone`", strings.Repeat("`store`, ", 2) + "`engine`"} {
+		planted(t, GroupTable, table(core, groups), architecturePage)
+	}
+}

@@ -1,0 +1,6 @@
+// Package machine holds the upkeep and protection of one machine: signing in, the audit and access logs, backups,
+// updates and USB drives.
+//
+// This is a group, whose code is in the packages inside it. It imports only the groups below it, which
+// docs/architecture.md lists in order.
+package machine

@@ -1,0 +1,6 @@
+// Package office holds an office's daily work with its registers: the numbers of documents, Word templates, the day's
+// cash, the province's own registers, and mergers.
+//
+// This is a group, whose code is in the packages inside it. It imports only the groups below it, which
+// docs/architecture.md lists in order.
+package office
