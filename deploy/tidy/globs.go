@@ -14,7 +14,7 @@ func Globs(t *Tree) []Finding {
 			}
 			if f.isGlob(n) {
 				found = append(found, f.at(n, "a path may be read as a pattern",
-					"use node/internal/base/listing, or fs.Glob with os.DirFS and a fixed pattern"))
+					"use osfile.Match, or fs.Glob with os.DirFS and a fixed pattern"))
 			}
 			return true
 		})
