@@ -39,7 +39,7 @@ export default defineConfig({
   test: {
     environment: 'jsdom',
     include: ['src/**/*.test.{ts,tsx}'],
-    setupFiles: ['src/testing/setup.ts'],
+    setupFiles: ['src/testkit/setup.ts'],
     restoreMocks: true,
     // Files share what they import: to load it anew for each took most of the time. So a
     // test puts back what it changes of a module.

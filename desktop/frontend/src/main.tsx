@@ -1,8 +1,8 @@
 import { createRoot } from 'react-dom/client'
-import { readSession, takeHome, takeSignInCode } from './api/session'
+import { readSession, takeHome, takeSignInCode } from './base/api/session'
 import { App } from './app/App'
 import type { Phase } from './app/SessionGate'
-import { startI18n } from './i18n'
+import { startI18n } from './base/i18n'
 
 // Before anything is drawn: the code leaves the address bar at once.
 const code = takeSignInCode(location, history)

@@ -129,7 +129,7 @@ func countArguments(command *kong.Node, words []string) (arguments int, err erro
 // The guides set the page's labels in italics, and a path through the menu as *Settings › Backup*.
 func TestManualLabelsAreOnThePage(t *testing.T) {
 	var source strings.Builder
-	for _, text := range textsOf(t, "desktop/frontend/src/i18n/*.ts", "node/packs/commune/*.yaml", "node/demo/demo.go") {
+	for _, text := range textsOf(t, "desktop/frontend/src/base/i18n/*.ts", "node/packs/commune/*.yaml", "node/demo/demo.go") {
 		source.WriteString(text)
 	}
 	guides := textsOf(t, "README*.md", "docs/office*.md", "docs/province*.md", "docs/updates.md",

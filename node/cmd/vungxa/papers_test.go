@@ -32,7 +32,7 @@ func textsOf(t *testing.T, patterns ...string) map[string]string {
 // What the papers set in bold, the program says; what they have people type, it understands.
 func TestPapersAreTrue(t *testing.T) {
 	var said strings.Builder
-	for _, text := range textsOf(t, "desktop/frontend/src/i18n/*.ts", "firmware/cmd/boxinit/*.go", "node/store/space.go", "node/store/keyring/protection.go") {
+	for _, text := range textsOf(t, "desktop/frontend/src/base/i18n/*.ts", "firmware/cmd/boxinit/*.go", "node/store/space.go", "node/store/keyring/protection.go") {
 		said.WriteString(text)
 	}
 	commands := newParser(&console{english: true}).Model.Node

@@ -63,7 +63,7 @@ func keptDigest(ui string) (string, error) {
 // sources are the files that a build depends on; tests are not among them.
 var (
 	sources = regexp.MustCompile(`^(src/.+|public/.+|index\.html|package-lock\.json|tsconfig\.json|vite\.config\.ts)$`)
-	tests   = regexp.MustCompile(`^src/testing/|\.test\.tsx?$`)
+	tests   = regexp.MustCompile(`^src/testkit/|\.test\.tsx?$`)
 )
 
 // digest tells two states of the sources apart.

@@ -30,7 +30,7 @@ func TestDigestIsOfWhatTheBuildReads(t *testing.T) {
 	before, _ := digest(ui)
 	for name, changes := range map[string]bool{
 		"src/app/App.tsx": true, "public/mark.svg": true, "package-lock.json": true,
-		"src/app/App.test.tsx": false, "src/testing/setup.ts": false, "README.md": false, "dist/index.html": false, "node_modules/x/b.ts": false,
+		"src/app/App.test.tsx": false, "src/testkit/setup.ts": false, "README.md": false, "dist/index.html": false, "node_modules/x/b.ts": false,
 	} {
 		ui[name] = &fstest.MapFile{Data: []byte("b")}
 		if after, err := digest(ui); err != nil || (after != before) != changes {

@@ -1,7 +1,7 @@
 // The shortcuts and what the ticks mean.
-import { useWords } from '../i18n'
-import { Dialog } from '../ui/Dialog'
-import { TickMark, useTickHint, useTicks } from '../ui/Tick'
+import { useWords } from '../base/i18n'
+import { Dialog } from '../base/ui/Dialog'
+import { TickMark, useTickHint, useTicks } from '../base/ui/Tick'
 import css from './shell.module.css'
 
 const keys = [

@@ -1,8 +1,8 @@
 import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it } from 'vitest'
-import { boats, schema } from '../testing/pack'
-import { draw, fakeApi } from '../testing/render'
+import { boats, schema } from '../testkit/pack'
+import { draw, fakeApi } from '../testkit/render'
 import { OtherPage } from './OtherPage'
 
 it('groups what is not in the menu, says how much a register holds, and searches without accents', async () => {

@@ -1,11 +1,11 @@
 // Everything that isn't in the menu, in groups. A register says how much it holds, and a tool what it is for.
-import { useSearchPage } from '../api/queries'
-import { showCount } from '../format/number'
-import { useWords } from '../i18n'
-import { Chip } from '../ui/Chip'
-import { Directory } from '../ui/Directory'
+import { useSearchPage } from '../base/api/queries'
+import { showCount } from '../base/format/number'
+import { useWords } from '../base/i18n'
+import { Chip } from '../base/ui/Chip'
+import { Directory } from '../base/ui/Directory'
 import { useMenu, type Entry } from './menu'
-import type { Route } from './router'
+import type { Route } from '../base/ui/router'
 
 const groups = ['registers', 'work', 'province', 'tools'] as const
 

@@ -1,9 +1,9 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
-import { Problem } from '../api/problem'
-import { readSession, writeSession, type StoredSession } from '../api/session'
-import { draw, fakeApi } from '../testing/render'
+import { Problem } from '../base/api/problem'
+import { readSession, writeSession, type StoredSession } from '../base/api/session'
+import { draw, fakeApi } from '../testkit/render'
 import { useSession } from './session'
 import { SessionGate, type Phase } from './SessionGate'
 

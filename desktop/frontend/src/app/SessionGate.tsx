@@ -2,7 +2,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
 import { flushSync } from 'react-dom'
-import type { Api } from '../api/client'
+import type { Api } from '../base/api/client'
 import {
   readPending,
   setupSecret,
@@ -10,16 +10,16 @@ import {
   writePending,
   writeSession,
   type StoredSession,
-} from '../api/session'
-import type { SignedIn } from '../api/types'
-import { LockGate } from '../protection/LockGate'
-import { SetupPage } from '../setup/SetupPage'
-import { PasswordDialog } from '../signin/PasswordDialog'
-import { SignInPage, type Entry } from '../signin/SignInPage'
-import { Steps } from '../signin/Steps'
-import { LockedContext } from '../ui/locked'
+} from '../base/api/session'
+import type { SignedIn } from '../base/api/types'
+import { LockGate } from '../machine/protection/LockGate'
+import { SetupPage } from '../joining/setup/SetupPage'
+import { PasswordDialog } from '../machine/signin/PasswordDialog'
+import { SignInPage, type Entry } from '../machine/signin/SignInPage'
+import { Steps } from '../machine/signin/Steps'
+import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
-import { navigate, paths } from './router'
+import { navigate, paths } from '../base/ui/router'
 import { SessionProvider } from './session'
 
 export type Phase =

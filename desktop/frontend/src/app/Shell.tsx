@@ -1,18 +1,18 @@
 // The frame of every page: the way about, what needs a hand, and the page itself.
 import { useEffect, useState } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
-import { AccentKey } from '../ai/AccentKey'
-import { useCentreWords } from '../centre/level'
-import { useWords } from '../i18n'
+import { AccentKey } from '../office/ai/AccentKey'
+import { useCentreWords } from '../server/centre/level'
+import { useWords } from '../base/i18n'
 import { Alerts } from './Alerts'
 import { HelpDialog } from './HelpDialog'
 import { useLiveUpdates } from './live'
 import { useSeat, useSupervises } from './menu'
 import { Nav } from './Nav'
-import { navigate, paths, RouteContext, type Route } from './router'
+import { navigate, paths, RouteContext, type Route } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
-import { useShortcuts } from './shortcuts'
+import { useShortcuts } from '../base/ui/shortcuts'
 
 export function Shell() {
   const { t } = useWords()

@@ -2,7 +2,7 @@
 // A protected node ends the session by its own clock, and counts only the actions that are reported from here.
 import { useQuery } from '@tanstack/react-query'
 import { useEffect } from 'react'
-import type { Api } from '../api/client'
+import type { Api } from '../base/api/client'
 
 /** For a node that sets no time of its own. */
 const defaultIdleMs = 10 * 60_000

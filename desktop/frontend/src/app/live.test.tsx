@@ -1,9 +1,9 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, it, vi } from 'vitest'
-import { useNode } from '../api/queries'
-import { writeSession, type StoredSession } from '../api/session'
-import { nodeState } from '../testing/pack'
-import { draw, fakeApi } from '../testing/render'
+import { useNode } from '../base/api/queries'
+import { writeSession, type StoredSession } from '../base/api/session'
+import { nodeState } from '../testkit/pack'
+import { draw, fakeApi } from '../testkit/render'
 import { useLiveUpdates } from './live'
 import { SessionProvider } from './session'
 

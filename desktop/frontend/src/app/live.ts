@@ -2,10 +2,10 @@
 import { useDocumentVisibility } from '@mantine/hooks'
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { follow } from '../api/events'
-import { sendInSession, sessionHeader } from '../api/inSession'
-import { inOneTab } from '../api/tabs'
-import { currentLanguage } from '../i18n'
+import { follow } from '../base/api/events'
+import { sendInSession, sessionHeader } from '../base/api/inSession'
+import { inOneTab } from '../base/api/tabs'
+import { currentLanguage } from '../base/i18n'
 import { useSession } from './session'
 
 const gatherMs = 200

@@ -1,11 +1,11 @@
 import { screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import type { Api } from '../api/client'
-import type { Right } from '../api/types'
-import { boats, nodeState, schema } from '../testing/pack'
-import { draw, fakeApi } from '../testing/render'
+import type { Api } from '../base/api/client'
+import type { Right } from '../base/api/types'
+import { boats, nodeState, schema } from '../testkit/pack'
+import { draw, fakeApi } from '../testkit/render'
 import { useMenu } from './menu'
-import { paths } from './router'
+import { paths } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 
 function Menu() {

@@ -2,9 +2,9 @@ import { act, render, renderHook, screen, waitFor } from '@testing-library/react
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
 import { gather } from './live'
-import { Link, navigate, paths, useLeaveGuard } from './router'
+import { Link, navigate, paths, useLeaveGuard } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
-import { shortcutFor, useShortcuts } from './shortcuts'
+import { shortcutFor, useShortcuts } from '../base/ui/shortcuts'
 
 function routeAt(address: string) {
   act(() => navigate(address))

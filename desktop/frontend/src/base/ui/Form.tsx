@@ -1,0 +1,146 @@
+// The one form of the page: its fields, what the node refused, and its buttons.
+import { Button, type ButtonProps } from '@mantine/core'
+import { useRef, type ComponentProps, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react'
+import { useLeaveGuard } from './router'
+import { useWords } from '../i18n'
+import { Dialog, type DialogProps } from './Dialog'
+import css from './form.module.css'
+import { LeaveDialog } from './LeaveDialog'
+import { ProblemNote } from './ProblemNote'
+import type { DataAttributes } from './Table'
+
+type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
+  /** Checks the fields and sends them. It isn't called while the form is busy or disabled. */
+  onSubmit: () => void
+  /** The request that the form sends. The form is busy while it is pending, and shows its error. */
+  mutation?: { isPending: boolean; error: unknown }
+  /** Replace what `mutation` says, for a form with several requests or with errors beside its fields. */
+  busy?: boolean
+  error?: unknown
+  errorTitle?: string
+  /** "Lưu" by default. Null leaves out the row of buttons, for a form that places its own submit button. */
+  submitLabel?: ReactNode
+  /** Replaces the label while the form is busy. */
+  busyLabel?: string
+  submitProps?: ButtonProps & DataAttributes
+  disabled?: boolean
+  /** Adds the button "Hủy". */
+  onCancel?: (() => void) | undefined
+  cancelLabel?: string
+  /** Further buttons, or a remark, after the form's own. */
+  actions?: ReactNode
+  /** While true, leaving the page asks first. */
+  dirty?: boolean
+  /** False for a long form, which Enter in a field must not send half filled. Ctrl+Enter always sends. */
+  enterSubmits?: boolean
+  /** Puts the fields and the buttons on one line. */
+  inline?: boolean
+}
+
+export function Form({
+  onSubmit,
+  mutation,
+  busy = mutation?.isPending ?? false,
+  error = mutation?.error,
+  errorTitle,
+  submitLabel,
+  busyLabel,
+  submitProps,
+  disabled = false,
+  onCancel,
+  cancelLabel,
+  actions,
+  dirty = false,
+  enterSubmits = true,
+  inline = false,
+  className = '',
+  children,
+  ...form
+}: Props) {
+  const { t } = useWords()
+  const guard = useLeaveGuard(dirty)
+  const lastFocused = useRef<HTMLElement>(null)
+  const justSent = useRef(false)
+  const submit = (event: SyntheticEvent) => {
+    event.preventDefault()
+    event.stopPropagation() // React would hand it on to a form that has opened this one's dialog
+    if (busy || disabled || justSent.current) return
+    justSent.current = true
+    setTimeout(() => (justSent.current = false)) // `busy` follows only with the next drawing
+    onSubmit()
+  }
+  const onKeyDown = (event: KeyboardEvent<HTMLFormElement>) => {
+    form.onKeyDown?.(event)
+    if (event.key !== 'Enter' || event.defaultPrevented || !event.currentTarget.contains(event.target as Node)) return
+    if (event.ctrlKey || event.metaKey) submit(event)
+    else if (!enterSubmits && event.target instanceof HTMLInputElement) event.preventDefault()
+  }
+  const saves = submitLabel === undefined
+  return (
+    <>
+      <form
+        noValidate
+        {...form}
+        className={`${inline ? css.inline : css.stack} ${className}`}
+        aria-busy={busy}
+        onSubmit={submit}
+        onKeyDown={onKeyDown}
+        onFocus={(event) => {
+          lastFocused.current = event.target
+          form.onFocus?.(event)
+        }}
+      >
+        {children}
+        {error !== null && error !== undefined && (
+          <div className={css.problem}>
+            <ProblemNote error={error} title={errorTitle ?? t(saves ? 'problem.notSaved' : 'problem.title')} />
+          </div>
+        )}
+        {submitLabel !== null && (
+          <div className={css.buttons} data-form-buttons>
+            {/* While busy it isn't disabled, because a disabled button loses the focus. */}
+            <Button
+              type="submit"
+              disabled={disabled}
+              aria-disabled={busy || undefined}
+              onClick={(event) => event.detail > 1 && event.preventDefault()}
+              {...submitProps}
+            >
+              {busy ? (busyLabel ?? submitLabel ?? t('record.saving')) : (submitLabel ?? t('form.save'))}
+            </Button>
+            {onCancel !== undefined && (
+              <Button variant="default" size={submitProps?.size ?? 'xs'} onClick={onCancel}>
+                {cancelLabel ?? t('form.cancel')}
+              </Button>
+            )}
+            {actions}
+          </div>
+        )}
+      </form>
+      {guard.asking && <LeaveDialog guard={guard} onStay={() => setTimeout(() => lastFocused.current?.focus())} />}
+    </>
+  )
+}
+
+type FormDialogProps = Props & Pick<DialogProps, 'title' | 'onClose' | 'opened' | 'size'>
+
+/** A form in a dialog. Hủy and Escape close it; a stray click beside it doesn't, so that no typing is lost. */
+export function FormDialog({ title, onClose, opened = true, size = 'md', ...form }: FormDialogProps) {
+  return (
+    <Dialog
+      title={title}
+      onClose={onClose}
+      opened={opened}
+      size={size}
+      closeOnClickOutside={false}
+      withCloseButton={form.submitLabel === null}
+    >
+      <Form onCancel={onClose} {...form} />
+    </Dialog>
+  )
+}
+
+/** Fields side by side, in as many columns as fit. */
+export function FieldGrid({ children }: { children: ReactNode }) {
+  return <div className={css.grid}>{children}</div>
+}

@@ -1,0 +1,159 @@
+// Bảng niêm yết: an office prints its procedures and its own figures for the notice board.
+import { Button, Checkbox, Group } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState, type ReactNode } from 'react'
+import type { FigureChoice, PosterOffer } from '../../base/api/opendata'
+import { useApi } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { Finder } from '../../base/ui/Finder'
+import { Note } from '../../base/ui/Note'
+import { Card, Loaded, Page } from '../../base/ui/Page'
+import { OnPaper } from '../../base/ui/Paper'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { emptyChoice, FigureFields } from './FigureFields'
+import css from './opendata.module.css'
+import { FiguresSheet, ProceduresSheet } from './PosterSheets'
+
+const kinds = ['procedures', 'figures'] as const
+
+export function PostersPage() {
+  const { t } = useWords()
+  const [kind, setKind] = useState<(typeof kinds)[number]>('procedures')
+  const query = useQuery({ queryKey: ['records', 'posters'], queryFn: useApi().posters })
+  return (
+    <Page title={t('posters.title')} lead={t('posters.lead')} query={query}>
+      {(data) => (
+        <>
+          <Group gap="xs">
+            {kinds.map((one) => (
+              <Button
+                key={one}
+                variant={one === kind ? 'light' : 'default'}
+                aria-pressed={one === kind}
+                onClick={() => setKind(one)}
+              >
+                {t(`posters.${one}`)}
+              </Button>
+            ))}
+          </Group>
+          <Procedures data={data} shown={kind === 'procedures'} />
+          <Figures data={data} shown={kind === 'figures'} />
+        </>
+      )}
+    </Page>
+  )
+}
+
+/** A sheet that isn't shown keeps its choices. */
+type Props = { data: PosterOffer; shown: boolean }
+
+function Procedures({ data, shown }: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  const [text, setText] = useState('')
+  const [added, setAdded] = useState<PosterOffer['procedures']>([])
+  const [chosen, setChosen] = useState(() => data.procedures.map(({ code }) => code))
+  const add = useMutation({
+    mutationFn: (code: string) => api.postedProcedure(code),
+    onSuccess: (procedure) => {
+      setAdded((others) => [procedure, ...others.filter(({ code }) => code !== procedure.code)])
+      setChosen((others) => [...new Set([...others, procedure.code])])
+      setText('')
+    },
+  })
+  if (!shown) return null
+  const all = [...added.filter(({ code }) => !data.procedures.some((p) => p.code === code)), ...data.procedures]
+  const printed = all.filter(({ code }) => chosen.includes(code))
+  const unknown = printed.filter((procedure) => procedure.unknown).length
+  return (
+    <>
+      <Card>
+        <div className={css.fields}>
+          <Finder
+            label={t('posters.add')}
+            name="procedure"
+            scope="posted procedures"
+            text={text}
+            onText={setText}
+            find={api.procedures}
+            keyOf={({ code }) => code}
+            show={({ name, code }) => `${name} (${code})`}
+            nothing={t('posters.nothingFound')}
+            onPick={({ code }) => add.mutate(code)}
+          />
+          {add.isError && <ProblemNote error={add.error} />}
+          <Checkbox
+            label={t('posters.all')}
+            checked={printed.length === all.length}
+            onChange={(event) => setChosen(event.currentTarget.checked ? all.map(({ code }) => code) : [])}
+          />
+          <Checkbox.Group label={t('posters.chosen', { n: printed.length })} value={chosen} onChange={setChosen}>
+            <div className={css.choices} data-long>
+              {all.map(({ code, name }) => (
+                <Checkbox key={code} value={code} label={name} />
+              ))}
+            </div>
+          </Checkbox.Group>
+        </div>
+      </Card>
+      {unknown > 0 && (
+        <Note tone="wait" title={t('posters.unknown', { count: unknown })}>
+          {t('posters.unknownHint')}
+        </Note>
+      )}
+      {printed.length > 0 && (
+        <Printable title={t('posters.procedures')} upright>
+          <ProceduresSheet procedures={printed} day={data.day} />
+        </Printable>
+      )}
+    </>
+  )
+}
+
+/** As many months as are readable on upright paper. */
+const uprightMonths = 4
+
+function Figures({ data: { offer, day }, shown }: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  const [choice, setChoice] = useState<FigureChoice>(() => ({
+    ...emptyChoice(offer, 3),
+    figures: offer.figures.slice(0, 5).map(({ id }) => id),
+  }))
+  const asks = shown && choice.figures.length > 0
+  const poster = useQuery({
+    queryKey: ['records', 'posters', choice],
+    queryFn: () => api.figuresPoster(choice),
+    enabled: asks,
+  })
+  if (!shown) return null
+  return (
+    <>
+      <Card>
+        <div className={css.fields}>
+          <FigureFields offer={offer} choice={choice} checked onChange={(to) => setChoice({ ...choice, ...to })} />
+        </div>
+      </Card>
+      {asks && (
+        <Loaded query={poster}>
+          {(figures) => (
+            <Printable title={t('posters.figures')} upright={figures.months.length <= uprightMonths}>
+              <FiguresSheet poster={figures} day={day} />
+            </Printable>
+          )}
+        </Loaded>
+      )}
+    </>
+  )
+}
+
+/** Shows a sheet, which is then also what the browser prints. */
+function Printable({ title, upright, children }: { title: string; upright: boolean; children: ReactNode }) {
+  const { t } = useWords()
+  return (
+    <Card flush title={title} aside={<Button onClick={() => window.print()}>{t('posters.print')}</Button>}>
+      <div className={css.scroll}>{children}</div>
+      <OnPaper upright={upright}>{children}</OnPaper>
+    </Card>
+  )
+}

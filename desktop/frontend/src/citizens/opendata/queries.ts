@@ -1,0 +1,20 @@
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { bytesOf } from '../../base/api/base64'
+import { useApi } from '../../base/api/queries'
+import { saveFile } from '../../base/ui/saveFile'
+
+export const openDataKey = ['office', 'open data']
+
+export function useOpenData(enabled = true) {
+  return useQuery({ queryKey: openDataKey, queryFn: useApi().openData, enabled })
+}
+
+/** Gives the ZIP file with a digest to the browser's downloads. */
+export function useDownload() {
+  const api = useApi()
+  return useMutation({
+    mutationFn: (digest: string) => api.openDataFile(digest),
+    onSuccess: ({ content }, digest) =>
+      saveFile(new Blob([bytesOf(content)], { type: 'application/zip' }), `du-lieu-mo-${digest.slice(0, 8)}.zip`),
+  })
+}

@@ -1,0 +1,79 @@
+// A stored value as people read it. A missing value is shown as missing, never filled in.
+import { Tooltip } from '@mantine/core'
+import type { CodeList, Field, Rec, Schema, Value } from '../../base/api/types'
+import { showDate } from '../../base/format/time'
+import { showDecimal } from '../../base/format/number'
+import { pick, useWords, type Language, type Translate } from '../../base/i18n'
+import { isTemporary, listOf, showMomentOf } from '../../base/schema/fields'
+import { unitOf } from '../../base/schema/numbers'
+import css from './fields.module.css'
+
+/** The label of a code; a code that the list doesn't know is shown as it is. */
+export function codeText(list: CodeList | null, code: string, language: Language): string {
+  const item = list?.items.find((known) => known.code === code)
+  return item === undefined ? code : pick(item.label, language)
+}
+
+/** Plain text of a value, or null when it is missing. */
+export function valueText(
+  schema: Schema,
+  field: Field,
+  value: Value | undefined,
+  language: Language,
+  t: Translate,
+): string | null {
+  if (value === null || value === undefined || value === '') return null
+  const list = listOf(schema, field)
+  if (Array.isArray(value)) return value.length === 0 ? null : value.map((v) => codeText(list, v, language)).join('; ')
+  if (typeof value === 'boolean') return value ? t('record.yes') : t('record.no')
+  if (typeof value === 'number')
+    return isYear(schema, field) ? String(value) : `${showDecimal(value, language)} ${unitOf(field)}`.trim()
+  if (field.type === 'date') return showDate(value)
+  if (field.type === 'datetime') return showMomentOf(field, value)
+  return codeText(list, value, language)
+}
+
+/** A record's value for a column. Where only the year of a date is known, that stands for the date. */
+export function valueOrYear({ values }: Rec, { name, year }: Field): Value | undefined {
+  const alone = values[year ?? '']
+  return values[name] ?? (typeof alone === 'number' ? String(alone) : undefined)
+}
+
+function isYear(schema: Schema, { name, type, label }: Field): boolean {
+  if (type === 'integer' && label.vi.startsWith('Năm ')) return true
+  return schema.collections.some(({ fields }) => fields.some(({ year }) => year === name))
+}
+
+/** A procedure's code stands on papers too. A word of the program, or a place in a short list, tells people nothing. */
+function isOfficialCode(value: Value | undefined): value is string {
+  return typeof value === 'string' && /\d{3}/.test(value)
+}
+
+type Props = { schema: Schema; field: Field; value: Value | undefined }
+
+export function FieldValue({ schema, field, value }: Props) {
+  const { t, language } = useWords()
+  const text = valueText(schema, field, value, language, t)
+  if (text === null) return <span className={css.missing}>{t('record.missing')}</span>
+  return (
+    <>
+      <span className={field.type === 'multiline' ? css.multiline : undefined}>{text}</span>
+      {field.type === 'code' &&
+        listOf(schema, field)?.records === undefined &&
+        isOfficialCode(value) &&
+        text !== value && <span className={css.code}>{value}</span>}
+      {isTemporary(field, value) && <TemporaryMark />}
+    </>
+  )
+}
+
+function TemporaryMark() {
+  const { t } = useWords()
+  return (
+    <Tooltip label={t('record.temporaryHint')}>
+      <span className={css.temporary} tabIndex={0}>
+        {t('record.temporary')}
+      </span>
+    </Tooltip>
+  )
+}

@@ -1,0 +1,70 @@
+// A register's deleted records, the newest deletion first: who deleted which, when, and the way back.
+import { Button } from '@mantine/core'
+import type { ReactNode } from 'react'
+import { useExistence, useWithheld } from '../../base/api/queries'
+import type { Rec } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { shownCode } from '../../base/schema/fields'
+import { focusHeading } from '../../base/ui/focus'
+import { Table, type Column } from '../../base/ui/Table'
+import css from './list.module.css'
+
+type Props = CollectionProps & { records: Rec[]; readOnly: boolean; onOpen: (id: string) => void; footer: ReactNode }
+
+export function DeletedTable({ collection, records, readOnly, onOpen, footer }: Props) {
+  const { t, label } = useWords()
+  const notice = useNotice()
+  const mayRestore = !useWithheld(collection.id, 'delete') && !readOnly
+  const existence = useExistence((record) => {
+    notice(t('deleted.restored'), record.title)
+    focusHeading() // the button is gone with its row
+  })
+  const columns: Column<Rec>[] = [
+    {
+      id: 'title',
+      header: label(collection.label),
+      cell: ({ title, damaged }) => <span className={css.content}>{damaged === true ? t('list.damaged') : title}</span>,
+      detail: (record) => [record.commune, shownCode(collection, record)].filter(Boolean).join(' · '),
+    },
+    { id: 'at', header: t('deleted.at'), kind: 'moment', value: ({ deleted }) => deleted?.at_ms },
+    {
+      id: 'by',
+      header: t('deleted.by'),
+      value: ({ deleted }) => deleted?.officer,
+      detail: ({ deleted }) => deleted?.device_name,
+    },
+    {
+      id: 'restore',
+      header: '',
+      kind: 'actions',
+      cell: (record) =>
+        mayRestore &&
+        record.damaged !== true && (
+          <Button
+            variant="default"
+            aria-label={t('deleted.restoreNamed', { title: record.title })}
+            onClick={() => !existence.isPending && existence.mutate({ to: 'restore', of: record })}
+          >
+            {t('deleted.restore')}
+          </Button>
+        ),
+    },
+  ]
+  return (
+    <Table
+      data-deleted-list
+      label={t('deleted.filter')}
+      columns={columns}
+      rows={records}
+      rowKey={({ id }) => id}
+      href={({ id }) => paths.record(collection.id, id)}
+      onOpen={({ id }) => onOpen(id)}
+      error={existence.error}
+      empty={t('deleted.none')}
+      footer={footer}
+    />
+  )
+}

@@ -1,0 +1,86 @@
+// A register's one menu for paper and Excel. It prints and exports all pages of what the list finds.
+import { Menu } from '@mantine/core'
+import { useState } from 'react'
+import { useApi, useReadOnly, useWithheld } from '../../base/api/queries'
+import { navigate, paths } from '../../base/ui/router'
+import { TrackingBookDialog } from '../../office/dossier/TrackingBook'
+import { useListSheets } from '../../people/hamlets/useListSheets'
+import { useWords } from '../../base/i18n'
+import { receives } from '../../office/reception/state'
+import type { CollectionProps } from '../record/RecordPage'
+import { isNarrowed, tabOf, toSearch, type ListState } from '../../base/schema/search'
+import { ExportMenu, type Offer } from '../../base/ui/ExportMenu'
+import { hasWordFiles } from '../../office/word/queries'
+import { WordDialog } from '../../office/word/WordDialog'
+import { usePrintRegister } from './Register'
+
+export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {
+  const { t, label, language } = useWords()
+  const api = useApi()
+  const mayImport = !useReadOnly(collection) && collection.single !== true && collection.retired !== true
+  const { print, printing } = usePrintRegister({ schema, collection }, state)
+  const byHamlet = useListSheets({ schema, collection }, state)
+  const book = receives(collection) ? collection.printed?.title : undefined
+  const [choosingPeriod, setChoosingPeriod] = useState(false)
+  const offersWord = !useWithheld(null, 'export') && hasWordFiles(collection)
+  const [makingWord, setMakingWord] = useState(false)
+  const printed =
+    state.view === 'register' ? collection.printed?.columns.flatMap(({ field }) => field || []) : undefined
+  const offer = (name: string, columns: string[]): Offer => ({
+    name,
+    make: (format, watch) =>
+      api.exportList(
+        collection.id,
+        { search: toSearch(collection, state), columns, format, english: language === 'en' },
+        watch,
+      ),
+  })
+  const tab = tabOf(collection, state)
+  const ofTab = tab === 'all' ? undefined : t('sheets.onlyTab', { tab: t(`list.tab.${tab}`) })
+  return (
+    <>
+      {printing}
+      {byHamlet.printing}
+      {choosingPeriod && (
+        <TrackingBookDialog schema={schema} collection={collection} close={() => setChoosingPeriod(false)} />
+      )}
+      {makingWord && (
+        <WordDialog
+          source={{ collection: collection.id, search: toSearch(collection, state) }}
+          onClose={() => setMakingWord(false)}
+        />
+      )}
+      <ExportMenu
+        title={label(collection.label)}
+        offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
+        scope={isNarrowed(state) ? t('sheets.onlyFound') : ofTab}
+        onPrint={print}
+      >
+        {byHamlet.items && (
+          <>
+            <Menu.Divider />
+            {byHamlet.items}
+          </>
+        )}
+        {offersWord && (
+          <>
+            <Menu.Divider />
+            <Menu.Item onClick={() => setMakingWord(true)}>{t('word.export')}</Menu.Item>
+          </>
+        )}
+        {book !== undefined && (
+          <>
+            <Menu.Divider />
+            <Menu.Item onClick={() => setChoosingPeriod(true)}>{label(book)}</Menu.Item>
+          </>
+        )}
+        {mayImport && (
+          <>
+            <Menu.Divider />
+            <Menu.Item onClick={() => navigate(paths.import(collection.id))}>{t('sheets.import')}</Menu.Item>
+          </>
+        )}
+      </ExportMenu>
+    </>
+  )
+}

@@ -1,0 +1,252 @@
+import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { describe, expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type { Page, Rec, Search } from '../../base/api/types'
+import { boat, boats, nodeState, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { ListPage } from './ListPage'
+import { Register } from './Register'
+
+const page = <ListPage schema={schema} collection={boats} />
+
+/** Two pages of boats; remembers what it was asked. */
+function searching() {
+  const asked: Search[] = []
+  const search = vi.fn((_: string, query: Search): Promise<Page> => {
+    asked.push(query)
+    const second = query.cursor === 'p2'
+    const items = [
+      boat(
+        { Ten: second ? 'Sao Hôm' : 'Sao Mai' },
+        { id: second ? 'b2' : 'b1', title: second ? 'Sao Hôm' : 'Sao Mai' },
+      ),
+    ]
+    return Promise.resolve({ items, total: 2013, next: second ? null : 'p2', as_of_ms: nodeState.now_ms })
+  })
+  return { asked, search }
+}
+
+const openFilters = () => userEvent.click(screen.getByRole('button', { name: 'Lọc' }))
+
+const last = (asked: Search[]) => asked.at(-1)
+
+describe('a list', () => {
+  it('shows the content first, no temporary code, and how many there are', async () => {
+    await draw(page, { api: fakeApi(searching()) })
+    expect(await screen.findByText('Sao Mai')).toBeDefined()
+    const heads = screen.getAllByRole('columnheader').map((head) => head.textContent)
+    expect(heads).toEqual(['Ten (vi)', 'NgayDen (vi)', 'TinhTrang (vi)', 'So (vi)'])
+    expect(screen.getByText('Đã đến')).toBeDefined()
+    expect(screen.queryByText(/TẠM/)).toBeNull()
+    expect(screen.getByText('1–1 trên 2.013')).toBeDefined()
+  })
+
+  it('tells of delivery only where a record has not arrived, and a number tells its register', async () => {
+    const items = (['here', 'province'] as const).map((tick) => boat({ So: '7-1/2026' }, { id: tick, tick }))
+    const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })
+    await draw(<ListPage schema={schema} collection={{ ...boats, code_prefix: 'TH' }} />, { api: fakeApi({ search }) })
+    await screen.findByText('Đã lưu ở đây, chưa tới tỉnh')
+    expect(screen.getAllByRole('rowheader')[1]?.textContent).toBe('Sao Mai')
+    expect(screen.getAllByText('TH 7-1/2026')).toHaveLength(2)
+  })
+
+  it('shows the year in the column of a date when only that is known', async () => {
+    const fields = boats.fields.map((field) => (field.name === 'NgayDen' ? { ...field, year: 'NamDen' } : field))
+    const items = [boat({ NgayDen: null, NamDen: 1941 })]
+    const search = () => Promise.resolve({ items, total: 1, next: null, as_of_ms: nodeState.now_ms })
+    await draw(<ListPage schema={schema} collection={{ ...boats, fields }} />, { api: fakeApi({ search }) })
+    expect(await screen.findByText('1941')).toBeDefined()
+  })
+
+  it('says why an encrypted or an erased record shows no content', async () => {
+    const items = [boat({ Ten: null }, { id: 'a', locked: true }), boat({ Ten: null }, { id: 'b', erased: ['Ten'] })]
+    const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })
+    await draw(page, { api: fakeApi({ search }) })
+    expect(await screen.findByText('(đã mã hóa)')).toBeDefined()
+    expect(screen.getByText('(đã xóa dữ liệu cá nhân)')).toBeDefined()
+  })
+
+  it('opens on unfinished work, the urgent first and once, with seven controls', async () => {
+    const fields = boats.fields.map((field) => (field.name === 'GioRoi' ? { ...field, sortable: true } : field))
+    const work = { ...boats, fields, due: 'GioRoi', urgent: 'CoDen', assigned: 'Hang' }
+    const [usual, urgent] = ['Thường', 'Gấp'].map((Ten) => boat({ Ten }, { id: Ten })) as [Rec, Rec]
+    const search = vi.fn((_: string, { filters }: Search) => {
+      const items = filters === undefined ? [usual, urgent] : [urgent]
+      return Promise.resolve({ items, total: items.length, next: null, as_of_ms: nodeState.now_ms })
+    })
+    const { container } = await draw(<ListPage schema={schema} collection={work} />, { api: fakeApi({ search }) })
+    await screen.findByText('1 việc khẩn, 2 việc quá hạn')
+    await screen.findByRole('button', { name: 'Thêm mới' })
+    const links = () => screen.getAllByRole('link').map((link) => link.textContent)
+    await waitFor(() => expect(links()).toEqual(['Gấp', 'Thường']))
+    const controls = [...container.querySelectorAll('button, input')].filter((control) => !control.closest('table'))
+    expect(controls).toHaveLength(7)
+    const byDeadline = { open: true, limit: 50, sort: { field: 'GioRoi', desc: false } }
+    expect(search.mock.calls.map(([, asked]) => asked)).toContainEqual(expect.objectContaining(byDeadline))
+
+    await userEvent.type(screen.getByRole('searchbox'), 'sao{Enter}')
+    await waitFor(() => expect(search.mock.lastCall?.[1].text).toBe('sao'))
+    expect(search.mock.lastCall?.[1]).not.toHaveProperty('open')
+  })
+
+  it('has the commune as a column and a filter at a province', async () => {
+    const items = [boat({}, { commune: 'Xã Bản Phố' })]
+    const search = vi.fn<Api['search']>(() => Promise.resolve({ items, total: 1, next: null, as_of_ms: 0 }))
+    const node = () => Promise.resolve({ ...nodeState, role: 'province' as const })
+    const joinedCommunes = () => Promise.resolve([{ code: '03646', name: 'Xã Bản Phố' }])
+    await draw(page, { api: fakeApi({ search, node, joinedCommunes }) })
+    await screen.findByRole('cell', { name: 'Xã Bản Phố' })
+    await userEvent.click(await screen.findByPlaceholderText('Tất cả các xã'))
+    await userEvent.click(await screen.findByRole('option', { name: 'Xã Bản Phố' }))
+    await waitFor(() => expect(search.mock.lastCall?.[1].commune).toBe('03646'))
+  })
+
+  it('says of a damaged record that it is here and damaged', async () => {
+    const search = () =>
+      Promise.resolve({ items: [boat({}, { damaged: true })], total: 1, next: null, as_of_ms: nodeState.now_ms })
+    await draw(page, { api: fakeApi({ search }) })
+    expect(await screen.findByText(/Mục này bị hỏng/)).toBeDefined()
+  })
+
+  it('looks everywhere where a filter keeps a search from finding', async () => {
+    const { asked, search } = searching()
+    const filtered = vi.fn((collection: string, query: Search) =>
+      query.conflicted === true
+        ? Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms })
+        : search(collection, query),
+    )
+    await draw(page, { api: fakeApi({ search: filtered }) })
+    await openFilters()
+    await userEvent.click(await screen.findByRole('button', { name: 'Có xung đột' }))
+    await userEvent.type(screen.getByRole('searchbox'), 'sao{Enter}')
+    await userEvent.click(await screen.findByRole('button', { name: /Tìm “sao” trong tất cả/ }))
+    expect(await screen.findByText('Sao Mai')).toBeDefined()
+    expect(last(asked)?.text).toBe('sao')
+  })
+
+  it('pages by the cursor of the node, forth and back, by keys too', async () => {
+    const { asked, search } = searching()
+    await draw(page, { api: fakeApi({ search }) })
+    await screen.findByText('Sao Mai')
+    await userEvent.keyboard('{ArrowRight}')
+    expect(await screen.findByText('Sao Hôm')).toBeDefined()
+    expect(last(asked)?.cursor).toBe('p2')
+    expect(screen.getByText('51–51 trên 2.013')).toBeDefined()
+    await userEvent.click(screen.getByRole('button', { name: 'Trang trước' }))
+    expect(await screen.findByText('Sao Mai')).toBeDefined()
+  })
+
+  it('asks the node for text and goes back to the first page', async () => {
+    const { asked, search } = searching()
+    await draw(page, { api: fakeApi({ search }) })
+    await screen.findByText('Sao Mai')
+    await userEvent.keyboard('{ArrowRight}')
+    await screen.findByText('Sao Hôm')
+    await userEvent.keyboard('/ban pho{Enter}')
+    await waitFor(() => expect(last(asked)).toMatchObject({ text: 'ban pho' }))
+    expect(last(asked)).not.toHaveProperty('cursor')
+  })
+
+  it('leads from the search to what was found with one key', async () => {
+    await draw(page, { api: fakeApi(searching()) })
+    await screen.findByText('Sao Mai')
+    await userEvent.keyboard('/{ArrowDown}')
+    expect((document.activeElement as HTMLElement).dataset['row']).toBe('b1')
+  })
+
+  it('sorts by a column, then the other way', async () => {
+    const { asked, search } = searching()
+    await draw(page, { api: fakeApi({ search }) })
+    await screen.findByText('Sao Mai')
+    await userEvent.click(screen.getByRole('button', { name: /^Ten/ }))
+    await waitFor(() => expect(last(asked)?.sort).toEqual({ field: 'Ten', desc: false }))
+    await userEvent.click(screen.getByRole('button', { name: /^Ten/ }))
+    await waitFor(() => expect(last(asked)?.sort).toEqual({ field: 'Ten', desc: true }))
+    expect(screen.getByRole('columnheader', { name: /^Ten/ }).getAttribute('aria-sort')).toBe('descending')
+  })
+
+  it('has a filter for each field that the pack marks, and clears them all', async () => {
+    const { asked, search } = searching()
+    await draw(page, { api: fakeApi({ search }) })
+    await screen.findByText('Sao Mai')
+    await openFilters()
+    await userEvent.type(screen.getByRole('textbox', { name: 'NgayDen (vi), từ' }), '1/11/2026')
+    await waitFor(() => expect(last(asked)?.filters).toEqual([{ field: 'NgayDen', op: 'from', value: '2026-11-01' }]))
+    await userEvent.click(screen.getByRole('checkbox', { name: 'Hang (vi): để trống' }))
+    await waitFor(() => expect(last(asked)?.filters).toContainEqual({ field: 'Hang', op: 'empty' }))
+    await userEvent.click(screen.getByRole('button', { name: 'Bỏ lọc' }))
+    expect(screen.queryByRole('button', { name: 'Bỏ lọc' })).toBeNull()
+    expect(screen.getByRole('textbox', { name: 'NgayDen (vi), từ' })).toHaveProperty('value', '')
+  })
+
+  it('says that it does not filter by what is no day', async () => {
+    const { asked, search } = searching()
+    await draw(page, { api: fakeApi({ search }) })
+    await screen.findByText('Sao Mai')
+    await openFilters()
+    const from = screen.getByRole('textbox', { name: 'NgayDen (vi), từ' })
+    await userEvent.type(from, '1/12/26')
+    expect(from.getAttribute('aria-invalid')).not.toBe('true')
+    await userEvent.tab()
+    expect(screen.getByText(/^Chưa lọc/)).toBeDefined()
+    expect(from.getAttribute('aria-invalid')).toBe('true')
+    expect(screen.getByRole('button', { name: 'Lọc' })).toBeDefined()
+    expect(last(asked)).not.toHaveProperty('filters')
+  })
+
+  it('offers overdue and open only where the pack has figures for the dates', async () => {
+    const { rerender } = await draw(page)
+    await screen.findByText('Sao Mai')
+    await openFilters()
+    expect(screen.queryByRole('button', { name: 'Quá hạn' })).toBeNull()
+    rerender(<ListPage schema={schema} collection={{ ...boats, due: 'GioRoi' }} />)
+    expect(await screen.findByRole('button', { name: 'Quá hạn' })).toBeDefined()
+  })
+
+  it('shows the deleted in place of the others, newest first, and takes one back', async () => {
+    const gone = boat(
+      {},
+      { version: 'v9', deleted: { officer: 'Vàng A Páo', device_name: 'Hộp xã', at_ms: nodeState.now_ms } },
+    )
+    const deleted = vi.fn(() => Promise.resolve({ items: [gone], total: 1, next: null }))
+    const restore = vi.fn(() => Promise.resolve(boat()))
+    await draw(page, { api: fakeApi({ ...searching(), deleted, restore }) })
+    await screen.findByText('Sao Mai')
+    await openFilters()
+    const filter = screen.getByRole('button', { name: 'Đã xóa' })
+    await userEvent.click(filter)
+    expect(await screen.findByText('Vàng A Páo')).toBeDefined()
+    expect(document.activeElement).toBe(filter)
+    expect(screen.queryByRole('searchbox')).toBeNull()
+    await userEvent.click(screen.getByRole('button', { name: 'Khôi phục Sao Mai' }))
+    await waitFor(() => expect(restore).toHaveBeenCalledWith('boats', 'b1', 'v9'))
+    await userEvent.click(screen.getByRole('button', { name: 'Bỏ lọc' }))
+    expect(await screen.findByRole('searchbox')).toBeDefined()
+  })
+
+  it('offers nothing new on a page that is for viewing', async () => {
+    await draw(page, { api: fakeApi({ node: () => Promise.resolve({ ...nodeState, read_only: true }) }) })
+    await screen.findByText('Sao Mai')
+    expect(screen.queryByRole('button', { name: /Thêm mới/ })).toBeNull()
+  })
+})
+
+it('masks secret records in the printed register', async () => {
+  const printed = {
+    title: boats.label,
+    columns: ['So', 'Ten', 'GhiChu'].map((field) => ({ field, label: boats.label })),
+  }
+  const records = [false, true].map((secret) =>
+    boat({ So: '7', Ten: 'Sao Mai', GhiChu: 'Chở gỗ' }, { id: String(secret), secret }),
+  )
+  await draw(<Register schema={schema} collection={{ ...boats, printed }} records={records} />)
+  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual([
+    '7',
+    'Sao Mai',
+    'Chở gỗ',
+    '7',
+    'Hạn chế người xem',
+    '•••',
+  ])
+})

@@ -1,0 +1,194 @@
+// The list of one register. The node searches, filters, sorts and pages it.
+import { Button } from '@mantine/core'
+import { useEffect, useRef, type RefObject } from 'react'
+import { useDeletedPage, useReadOnly, useSearchPage } from '../../base/api/queries'
+import type { Collection, DeletedPage, Page as Found, Rec, Search } from '../../base/api/types'
+import { navigate, paths } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { EmptyListOffer, listFilledBy } from '../fields/FillList'
+import { showCount } from '../../base/format/number'
+import { CommunesBehind } from '../../office/definitions/CommunesBehind'
+import { SourceLine } from '../../people/households/SourceLine'
+import { useWords } from '../../base/i18n'
+import { HamletsNote } from '../../office/mergers/HamletsNote'
+import { StalledSeries } from '../../office/numbering/Notes'
+import { DirectionSwitch } from '../../office/outgoing/DirectionSwitch'
+import type { CollectionProps } from '../record/RecordPage'
+import { findField, linksTo } from '../../base/schema/fields'
+import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../../base/schema/search'
+import { ExportDeleted } from '../sheets/ExportDeleted'
+import { Note } from '../../base/ui/Note'
+import { Loaded, Page } from '../../base/ui/Page'
+import { focusRow, useRowKeys } from '../../base/ui/Table'
+import { Board } from './Board'
+import { useCounts, type Counts } from './counts'
+import { Defaults } from './Defaults'
+import { DeletedTable } from './DeletedTable'
+import { FilterBar } from './FilterBar'
+import css from './list.module.css'
+import { ListMenu } from './ListMenu'
+import { useListMemory, useListState } from './memory'
+import { Pager } from './Pager'
+import { RecordTable } from './RecordTable'
+import { Register } from './Register'
+
+export function ListPage({ schema, collection }: CollectionProps) {
+  const { t, label } = useWords()
+  const pack = { schema, collection }
+  const { state, set, reset } = useListState(collection)
+  const search: Search = {
+    ...toSearch(collection, state),
+    ...(linksTo(schema, collection.id).length > 0 ? { progress: true } : {}),
+    ...(collection.due === undefined ? {} : { tasks: true }),
+  }
+  const found = useSearchPage(collection.id, search, !state.deleted)
+  const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
+  const query = state.deleted ? deleted : found
+  const inWorkOrder = useWorkOrder(collection, state, search)
+  const counts = useCounts(collection, state)
+  const { markOpened, takeOpened } = useListMemory()
+  const readOnly = useReadOnly(collection)
+  // What needs an origin is made on the origin's page.
+  const mayCreate =
+    !readOnly &&
+    collection.retired !== true &&
+    !collection.fields.some(({ link, required }) => required && link !== undefined)
+  const create = () => navigate(paths.new(collection.id))
+  const rows = useRef<HTMLDivElement>(null)
+  useShortcuts({ ...useRowKeys(rows), ...(mayCreate ? { n: create } : {}) })
+  useReturnToRow(rows, takeOpened, query.data !== undefined)
+
+  const draw = (page: Found | DeletedPage) => {
+    const footer = (page.total > 0 || state.cursors.length > 0) && <Footer page={page} state={state} set={set} />
+    const shared = { ...pack, records: page.items, onOpen: markOpened, footer }
+    if (state.deleted) return <DeletedTable {...shared} readOnly={readOnly} />
+    if (state.view === 'board')
+      return <Board {...pack} state={state} set={set} total={page.total} onOpen={markOpened} />
+    if (state.view === 'register')
+      return (
+        <>
+          <div className={css.sheet}>
+            <Register {...pack} records={page.items} skipped={state.cursors.length * pageSize} />
+          </div>
+          {footer}
+        </>
+      )
+    return (
+      <RecordTable
+        {...shared}
+        records={inWorkOrder(page.items)}
+        sort={search.sort ?? collection.sort}
+        onSort={(sort) => set({ sort })}
+        empty={<Nothing collection={collection} state={state} set={set} hasAny={(counts.all ?? 0) > 0} />}
+      />
+    )
+  }
+  return (
+    <Page
+      title={label(collection.label)}
+      width="full"
+      back={collection.place === 'settings' ? { to: paths.settings, label: t('other.settings') } : undefined}
+      lead={state.deleted ? t('deleted.order') : <Attention counts={counts} />}
+      actions={
+        <>
+          <DirectionSwitch {...pack} />
+          {state.deleted ? <ExportDeleted {...pack} /> : <ListMenu {...pack} state={state} />}
+          {mayCreate && (
+            <Button onClick={create} aria-keyshortcuts="n">
+              {t('list.new')}
+            </Button>
+          )}
+        </>
+      }
+    >
+      <SourceLine collection={collection.id} />
+      <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
+      {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
+      {collection.consecutive !== undefined && <StalledSeries collection={collection} />}
+      {collection.id.startsWith('tinh_') && <CommunesBehind register={collection.id} />}
+      {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
+      <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
+      <div ref={rows} className={css.rows} data-total={query.data?.total}>
+        <Loaded<Found | DeletedPage> query={query}>{draw}</Loaded>
+      </div>
+      {query.data !== undefined && !isNarrowed(state) && <Defaults {...pack} hasOwn={query.data.total > 0} />}
+    </Page>
+  )
+}
+
+/**
+ * Unfinished work comes by its deadline, with two exceptions. Urgent records stand at the top of the first page. Those
+ * whose term is paused, and whose deadline therefore means little, stand at the end of their page.
+ */
+function useWorkOrder(collection: Collection, state: ListState, search: Search): (records: Rec[]) => Rec[] {
+  const applies = state.sort === null && tabOf(collection, state) !== 'all' && !state.deleted
+  const field = findField(collection, collection.urgent ?? '')
+  const { cursor: _cursor, ...firstPage } = search
+  const filters: Search['filters'] = [...(search.filters ?? []), { field: field?.name ?? '', op: 'eq', value: true }]
+  const urgent =
+    useSearchPage(collection.id, { ...firstPage, filters }, applies && field?.filter === true).data?.items ?? []
+  const isPaused = ({ values }: Rec) =>
+    collection.moves.some(({ clock, to }) => clock === 'pause' && to === values[collection.status ?? ''])
+  return (records) => {
+    if (!applies) return records
+    const others = records.filter(({ id }) => !urgent.some((record) => record.id === id))
+    const running = others.filter((record) => !isPaused(record))
+    return [...(state.cursors.length === 0 ? urgent : []), ...running, ...others.filter(isPaused)]
+  }
+}
+
+/** Back from a record, the focus is on its row again. */
+function useReturnToRow(rows: RefObject<HTMLElement | null>, takeOpened: () => string | null, ready: boolean) {
+  useEffect(() => {
+    const id = ready ? takeOpened() : null
+    if (id === null) return
+    Array.from(rows.current?.querySelectorAll<HTMLElement>('[data-row]') ?? [])
+      .find((row) => row.dataset.row === id)
+      ?.focus()
+  }, [ready, rows, takeOpened])
+}
+
+function Attention({ counts }: { counts: Counts }) {
+  const { t, language } = useWords()
+  return (['urgent', 'overdue'] as const)
+    .filter((kind) => (counts[kind] ?? 0) > 0)
+    .map((kind) => t(`list.count.${kind}`, { n: showCount(counts[kind] ?? 0, language) }))
+    .join(', ')
+}
+
+type StateProps = { state: ListState; set: (change: Partial<ListState>) => void }
+
+function Footer({ page, state, set }: StateProps & { page: Found | DeletedPage }) {
+  const { cursors } = state
+  return (
+    <Pager
+      from={cursors.length * pageSize}
+      count={page.items.length}
+      total={page.total}
+      back={cursors.length === 0 ? null : cursors.slice(0, -1)}
+      forth={page.next === null || page.next === '' ? null : [...cursors, page.next]}
+      turn={(to) => {
+        if (to === null) return
+        set({ cursors: to })
+        document.getElementById('main')?.scrollTo(0, 0)
+      }}
+    />
+  )
+}
+
+function Nothing({ collection, state, set, hasAny }: StateProps & { collection: Collection; hasAny: boolean }) {
+  const { t } = useWords()
+  const tab = tabOf(collection, state)
+  if (!isNarrowed(state)) return t(tab === 'mine' ? 'list.noneMine' : hasAny ? 'list.noneOpen' : 'list.noneYet')
+  return (
+    <div className={css.nothing}>
+      <strong>{t('list.none')}</strong>
+      <p>{t('list.noneHint')}</p>
+      {state.text !== '' && (tab !== 'all' || isNarrowed({ ...state, text: '' })) && (
+        <Button variant="default" data-search-all onClick={() => set({ ...firstState(), text: state.text })}>
+          {t('reception.searchAll', { text: state.text })}
+        </Button>
+      )}
+    </div>
+  )
+}

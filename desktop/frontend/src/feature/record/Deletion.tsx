@@ -1,0 +1,114 @@
+// Deleting a record, and what its page says while it is deleted. Nothing is lost by it: the record is
+// hidden, and comes back by one button.
+import { Button } from '@mantine/core'
+import { useEffect, useRef, useState } from 'react'
+import { useExistence, useWithheld } from '../../base/api/queries'
+import type { Rec } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import { focusHeading } from '../../base/ui/focus'
+import { Icon } from '../../base/ui/icons'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import css from './record.module.css'
+
+export function DeleteButton({ record }: { record: Rec }) {
+  const { t } = useWords()
+  const { allowed, ask, dialog } = useDeletion(record)
+  if (!allowed) return null
+  return (
+    <>
+      <Button variant="default" onClick={ask} leftSection={<Icon name="trash" />} aria-keyshortcuts="Delete">
+        {t('deleted.delete')}
+      </Button>
+      {dialog}
+    </>
+  )
+}
+
+/** Asks once, and says what a deletion does. Enter keeps the record. `dialog` has to be drawn. */
+export function useDeletion(record: Rec) {
+  const { t } = useWords()
+  const [asking, setAsking] = useState(false)
+  const notice = useNotice()
+  const existence = useExistence(() => {
+    setAsking(false)
+    notice(t('deleted.done'), t('deleted.doneHint'))
+  })
+  const allowed = !useWithheld(record.collection, 'delete')
+  useShortcuts(allowed ? { Delete: () => setAsking(true) } : {})
+  const close = () => setAsking(false)
+  const dialog = (
+    <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
+      <strong>{record.title}</strong>
+      <p>{t('deleted.explain')}</p>
+      <p>{t('deleted.until')}</p>
+      {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
+      <div className={css.noteButtons}>
+        <Button onClick={close} data-autofocus>
+          {t('form.cancel')}
+        </Button>
+        <Button
+          color="red"
+          variant="outline"
+          aria-disabled={existence.isPending}
+          onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}
+        >
+          {t('deleted.delete')}
+        </Button>
+      </div>
+    </Dialog>
+  )
+  return { allowed, ask: () => setAsking(true), dialog }
+}
+
+/** What stands above a deleted record: who deleted it, and the ways on. */
+export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boolean }) {
+  const { t } = useWords()
+  const notice = useNotice()
+  const existence = useExistence((saved) => {
+    notice(saved.deleted === undefined ? t('deleted.restored') : t('deleted.kept'))
+    focusHeading()
+  })
+  const mayRestore = !useWithheld(record.collection, 'delete', 'deleted')
+  if (record.deleted === undefined) return null
+  const { officer, device_name, at_ms } = record.deleted
+  const edited = record.edited === true
+  const go = (to: 'remove' | 'restore') => {
+    if (!existence.isPending) existence.mutate({ to, of: record })
+  }
+  return (
+    <div data-deleted={edited ? 'edited' : 'deleted'}>
+      <Note tone="wait" title={t('deleted.said', { who: officer, device: device_name, at: showMoment(at_ms) })}>
+        <p>{edited ? t('deleted.editedSince') : t('deleted.until')}</p>
+        {readOnly && <p>{t('inbox.readOnly')}</p>}
+        {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
+        {!readOnly && !mayRestore && <p>{t('limits.askColleague')}</p>}
+        {!readOnly && mayRestore && (
+          <div className={css.noteButtons}>
+            <Button onClick={() => go('restore')}>{edited ? t('inbox.restore') : t('deleted.restore')}</Button>
+            {edited && (
+              <Button variant="default" onClick={() => go('remove')}>
+                {t('inbox.keepDeleted')}
+              </Button>
+            )}
+          </div>
+        )}
+      </Note>
+    </div>
+  )
+}
+
+/** Focuses the way back when the record on the page is deleted, but not when the page opens on a deleted one. */
+export function useFocusAfterDeletion(record: Rec | undefined) {
+  const before = useRef(record)
+  useEffect(() => {
+    const justDeleted = record?.deleted !== undefined && before.current?.deleted === undefined
+    if (justDeleted && before.current?.id === record.id)
+      document.querySelector<HTMLElement>('[data-deleted] button')?.focus()
+    before.current = record
+  }, [record])
+}

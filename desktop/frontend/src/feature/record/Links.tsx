@@ -1,0 +1,100 @@
+// Where a record came from, and what came from it.
+import { useLinks } from '../../base/api/queries'
+import type { LinkGroup, Links as Linked, Rec, Schema } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import { linksTo } from '../../base/schema/fields'
+import { Chip, ProgressChip } from '../../base/ui/Chip'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { conclusions, unrecordedConclusions } from './conclusions'
+import { DeriveButton } from './Derive'
+import css from './links.module.css'
+import { OfferToClose } from './OfferToClose'
+import type { CollectionProps } from './RecordPage'
+import page from './record.module.css'
+
+export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {
+  const { t, label } = useWords()
+  const targets = linksTo(schema, collection.id)
+  const { data, error } = useLinks(
+    collection.id,
+    record.id,
+    targets.length > 0 || collection.fields.some(({ link }) => link !== undefined),
+  )
+  if (data === undefined) return error && <ProblemNote error={error} />
+  const concluded = unrecordedConclusions(record.values, data.groups)
+  const linesFor = ({ collection: { id } }: (typeof targets)[number]) => (id === conclusions ? concluded : [])
+  return (
+    <>
+      <OfferToClose schema={schema} collection={collection} id={record.id} origins={data.origins} />
+      {data.origins.length > 0 && <Origins origins={data.origins} />}
+      {targets.map((target, i) => (
+        <section key={i} className={page.section} data-links={target.collection.id}>
+          <div className={css.head}>
+            <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
+            {i === 0 && <ProgressChip progress={data.progress} />}
+            <DeriveButton schema={schema} target={target} origin={record.id} lines={linesFor(target)} />
+          </div>
+          {linesFor(target).length > 0 && (
+            <p className={page.small}>{t('outgoing.fromMinutes', { n: concluded.length })}</p>
+          )}
+          <ul className={css.rows}>
+            {data.groups
+              .find((group) => group.collection === target.collection.id && group.field === target.name)
+              ?.children.map((child) => (
+                <Child key={child.record.id} schema={schema} {...child} />
+              ))}
+          </ul>
+        </section>
+      ))}
+    </>
+  )
+}
+
+function Origins({ origins }: Pick<Linked, 'origins'>) {
+  const { t, label } = useWords()
+  return (
+    <section className={page.section} aria-label={t('links.origins')}>
+      <h2>{t('links.origins')}</h2>
+      <ol className={css.rows}>
+        {origins.map(({ label: how, record }, i) => (
+          <li key={i}>
+            <small>{label(how)}</small>
+            {record === null ? (
+              t('links.gone')
+            ) : (
+              <Link to={paths.record(record.collection, record.id)}>
+                {[record.code, record.who, record.about].filter(Boolean).join(' · ')}
+              </Link>
+            )}
+          </li>
+        ))}
+      </ol>
+    </section>
+  )
+}
+
+/** A numbered child, such as a conclusion, is given away from its own row. */
+function Child({ schema, record, ordinal, progress }: LinkGroup['children'][number] & { schema: Schema }) {
+  const { t, label } = useWords()
+  const { due, status } = record
+  const targets = ordinal > 0 ? linksTo(schema, record.collection) : []
+  return (
+    <li>
+      <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
+      <Link to={paths.record(record.collection, record.id)}>{record.about}</Link>
+      {status !== null && (
+        <small>{[record.holder ?? record.department, label(status)].filter(Boolean).join(' · ')}</small>
+      )}
+      {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
+      {progress === undefined && targets.length > 0 ? (
+        <Chip tone="wait">{t('links.unassigned')}</Chip>
+      ) : (
+        <ProgressChip progress={progress} />
+      )}
+      {targets.map((target, i) => (
+        <DeriveButton key={i} schema={schema} target={target} origin={record.id} />
+      ))}
+    </li>
+  )
+}

@@ -1,0 +1,254 @@
+// The steps that a record can take as it stands, each a button. A step asks for what it needs, and no more.
+import { Button } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useState, type ComponentProps, type MouseEvent } from 'react'
+import { asProblem } from '../../base/api/problem'
+import { useAcceptRecord, useApi, useRecord } from '../../base/api/queries'
+import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
+import { FieldInput } from '../fields/FieldInput'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { lacksText, outgoing } from '../../office/outgoing/proposals'
+import { answerField, useWrittenAnswer } from '../../office/outgoing/useWrittenAnswer'
+import { printHtml } from '../../office/reception/print'
+import { fields as known, receives } from '../../office/reception/state'
+import { completeDraft, typeIn, type Draft } from '../../base/schema/draft'
+import { findField, fromTyped, isTemporary, listOf, toTyped } from '../../base/schema/fields'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { complaintTexts, placeErrors } from './complaints'
+import { MissingPapers } from './MissingPapers'
+import css from './record.module.css'
+
+/** What a step is taken with: a record, or a row that stands for one. */
+type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
+type Props = { schema: Schema; collection: Collection; record: Stepping }
+
+export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
+  const { t, label } = useWords()
+  const { take, asking } = useTakeStep({ ...pack, record })
+  const moves = (record.moves ?? []) as Move[]
+  return (
+    <div className={css.moves} role="group" aria-label={t('status.to')}>
+      {moves.length === 0 && <p className={css.small}>{t('status.none')}</p>}
+      {moves.map((move) => (
+        <Button
+          key={move.id}
+          variant={move.next === true ? 'filled' : 'default'}
+          size="compact-sm"
+          fullWidth
+          justify="flex-start"
+          onClick={singleClick(() => take(move))}
+          data-move={move.id}
+        >
+          {label(move.label)}
+        </Button>
+      ))}
+      {asking}
+    </div>
+  )
+}
+
+/** A step's button gives way to that of the next step, which the second half of a double click must not take. */
+export const singleClick = (act: () => void) => (event: MouseEvent) => {
+  if (event.detail <= 1) act()
+}
+
+const submitsDraft = ({ collection }: Stepping, { id }: Move) => collection === outgoing && id === 'submit'
+
+/** What a dialog opened from a list says about its record. */
+type Subject = Pick<Task, 'who' | 'code' | 'about'>
+
+/** Takes a step: at once, or after asking for what it needs. `asking` is the question, or why it wasn't done. */
+export function useTakeStep({
+  schema,
+  collection,
+  record,
+  task,
+  onDone,
+}: Props & { task?: Subject | undefined; onDone?: () => void }) {
+  const { t } = useWords()
+  const [chosen, setChosen] = useState<Move | null>(null)
+  const step = useStep(record, () => {
+    setChosen(null)
+    onDone?.()
+  })
+  const api = useApi()
+  // A row of a list doesn't say whether a draft has a text: the record does.
+  const look = useMutation<Rec, Error, Move>({
+    mutationFn: () => api.record(record.collection, record.id),
+    onSettled: (draft, _error, move) =>
+      draft !== undefined && lacksText(draft) ? setChosen(move) : step.mutate({ move, values: {} }),
+  })
+  const take = (move: Move) => {
+    if (step.isPending || look.isPending) return
+    step.reset()
+    if (move.asks.length + move.offers.length > 0) setChosen(move)
+    else if (submitsDraft(record, move)) look.mutate(move)
+    else step.mutate({ move, values: {} })
+  }
+  const asking = (
+    <>
+      {step.isError && chosen === null && <ProblemNote error={step.error} title={t('problem.notSaved')} />}
+      {chosen !== null && (
+        <StepDialog
+          key={chosen.id}
+          record={record}
+          schema={schema}
+          collection={collection}
+          move={chosen}
+          task={task}
+          error={step.error}
+          saving={step.isPending}
+          go={(values) => step.mutate({ move: chosen, values })}
+          close={() => setChosen(null)}
+        />
+      )}
+    </>
+  )
+  return { take, asking }
+}
+
+function useStep(record: Stepping, done: () => void) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const accept = useAcceptRecord()
+  const notice = useNotice()
+  return useMutation({
+    mutationFn: async ({ move, values }: { move: Move; values: Values }) => {
+      const said = { version: record.version, values }
+      const saved = await (move.id === ''
+        ? api.change(record.collection, record.id, said)
+        : api.move(record.collection, record.id, move.id, said))
+      // It is saved: a printer that fails takes nothing back.
+      const slip =
+        move.slip === '' ? null : await api.printSlip(record.collection, record.id, move.slip).catch(() => null)
+      return { saved, move, slip }
+    },
+    onSuccess: ({ saved, move, slip }) => {
+      accept(saved)
+      done()
+      // The number comes later, from the machine that holds the series.
+      const waits = record.collection === outgoing && move.id === 'issue'
+      const what = waits ? t('outgoing.numberAsked') : `${label(move.label)}.`
+      notice(what, move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'))
+      if (slip !== null) printHtml(slip.html)
+    },
+  })
+}
+
+type DialogProps = Props & {
+  move: Move
+  task: Subject | undefined
+  error: unknown
+  saving: boolean
+  go: (values: Values) => void
+  close: () => void
+}
+
+function StepDialog({ schema, collection, record, move, task, error, saving, go, close }: DialogProps) {
+  const { t, label } = useWords()
+  const now = useNow()
+  const fields = [...move.asks, ...move.offers]
+    .map((name) => findField(collection, name))
+    .filter((field) => field !== undefined)
+    // An officer is chosen from the list, because a mistyped name would give the work to nobody.
+    .map((field): Field => (field.name === collection.assigned && field.list ? { ...field, type: 'code' } : field))
+  const [proposed] = useState<Draft>(() => typeIn(collection, move.values))
+  const [entered, setDraft] = useState(proposed)
+  const written = useWrittenAnswer(schema, record, move.asks.includes(answerField))
+  const draft = written === '' ? entered : { [answerField]: written, ...entered }
+  const caution = useCaution(collection, record, move)
+  const [wrong, setWrong] = useState<Record<string, string>>({})
+  const type = (name: string, text: string) => setDraft((last) => ({ ...last, [name]: text }))
+  const problem = error === null ? null : asProblem(error)
+  const said = problem === null ? { fields: {}, others: [] } : placeErrors(collection, problem)
+  const submit = () => {
+    const typed = now === null ? draft : completeDraft(collection, draft, now)
+    setDraft(typed)
+    // What stands there as proposed isn't said: the node knows the time by then, and dates follow from what is said.
+    const answered = fields.filter(
+      ({ name }) => move.asks.includes(name) || (typed[name] ?? '') !== (proposed[name] ?? ''),
+    )
+    const read = answered.map((field) => [field, readField(schema, field, typed, move)] as const)
+    const complaints = Object.fromEntries(
+      read.flatMap(([{ name }, { complaint }]) => (complaint === undefined ? [] : [[name, complaint]])),
+    )
+    setWrong(complaintTexts(complaints, t))
+    if (Object.keys(complaints).length === 0 && !saving)
+      go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])))
+  }
+  const errors: Record<string, string> = { ...said.fields, ...wrong }
+  const codeField = findField(collection, collection.code ?? '')
+  const code = codeField !== undefined && isTemporary(codeField, task?.code) ? '' : task?.code
+  return (
+    <FormDialog
+      title={[label(move.label), task?.who || code].filter(Boolean).join(' · ')}
+      onClose={close}
+      data-step={move.id}
+      onSubmit={submit}
+      busy={saving || caution.loading}
+      error={Object.keys(said.fields).length === 0 ? problem : null}
+      errorTitle={t('problem.notSaved')}
+      submitLabel={
+        caution.openAnswers.length > 0 || caution.changed !== undefined
+          ? t('dossier.handOverAnyway')
+          : label(move.label)
+      }
+      busyLabel={saving ? t('record.saving') : label(move.label)}
+      submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
+    >
+      {task !== undefined && task.about !== '' && <p>{task.about}</p>}
+      <StepCaution {...caution} />
+      {submitsDraft(record, move) && <Note tone="wait">{t('outgoing.empty')}</Note>}
+      {fields.map((field) => {
+        const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
+        if (receives(collection) && field.name === known.missing)
+          return <PapersToBring key={field.name} {...common} record={record} />
+        if (field.name === collection.due)
+          return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
+        return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
+      })}
+    </FormDialog>
+  )
+}
+
+/** A row of a list doesn't say which papers there are: the record does. */
+function PapersToBring({
+  record,
+  ...rest
+}: Omit<ComponentProps<typeof MissingPapers>, 'code' | 'held'> & { record: Stepping }) {
+  const values = useRecord(record.collection, record.id).data?.values
+  const [code, held] = [values?.[known.code], values?.[known.papers]]
+  return <MissingPapers {...rest} code={typeof code === 'string' ? code : ''} held={Array.isArray(held) ? held : []} />
+}
+
+/** Shows the deadline in force instead of the field's hint, which is about new records. */
+function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInput> & { record: Stepping }) {
+  const { t } = useWords()
+  const due = useRecord(record.collection, record.id).data?.values[field.name]
+  const hint = typeof due === 'string' ? t('links.currentDue', { at: toTyped(field, due) }) : ''
+  return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />
+}
+
+function readField(schema: Schema, field: Field, draft: Draft, move: Move) {
+  return fromTyped(
+    { ...field, required: move.asks.includes(field.name) },
+    listOf(schema, field),
+    draft[field.name] ?? '',
+  )
+}
+
+/** How the record stands to its due date, beside its status. */
+export function DueWords({ record }: { record: Rec }) {
+  const { label } = useWords()
+  if (record.due === undefined) return null
+  return (
+    <span className={css.dueWords} data-late={record.due.late}>
+      {label(record.due)}
+    </span>
+  )
+}

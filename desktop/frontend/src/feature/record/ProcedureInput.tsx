@@ -1,0 +1,105 @@
+// The procedure of a dossier, chosen as at the reception. Correcting it brings the right one's term and papers.
+import { useQuery } from '@tanstack/react-query'
+import { useEffect, useState } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { Collection, Procedure, Values } from '../../base/api/types'
+import { inputId } from '../fields/FieldInput'
+import { parseDateTime } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { ProcedureFinder } from '../../office/reception/ProcedureFinder'
+import { emptyDraft, fields, missingPapers, papersToKeep, unlisted } from '../../office/reception/state'
+import { typeIn, type Draft } from '../../base/schema/draft'
+import { splitLines } from '../../base/schema/fields'
+import { Note } from '../../base/ui/Note'
+import { likelyCase, useProcedure } from './MissingPapers'
+import css from './record.module.css'
+import type { FormState } from './useRecordForm'
+
+type Props = { collection: Collection; form: FormState }
+
+export function ProcedureInput({ collection, form }: Props) {
+  const { t } = useWords()
+  const [opened] = useState<Draft>(() =>
+    Object.fromEntries([fields.code, ...following].map((name) => [name, form.typed(name)])),
+  )
+  const [asked, setAsked] = useState<string | null>(null)
+  const code = form.typed(fields.code)
+  const name = form.typed(fields.what)
+  const corrected = ![code, ''].includes(opened[fields.code] ?? '') && form.typed('NgayKetThucXuLy') === ''
+  return (
+    // What was typed and not chosen is no procedure: once the field is left, the one that holds stands there.
+    <div onBlur={() => setAsked(null)}>
+      <ProcedureFinder
+        id={inputId(fields.code)}
+        label={t('reception.procedure')}
+        description={code === unlisted ? undefined : code}
+        text={asked ?? (name === '' ? code : name)}
+        onText={setAsked}
+        onPick={(choice) => {
+          setAsked(null)
+          form.type(fields.code, choice.code === '' ? unlisted : choice.code)
+          form.type(fields.what, choice.name)
+        }}
+        error={form.errors[fields.code] ?? form.errors[fields.what]}
+      />
+      {corrected && <OtherTerms collection={collection} form={form} opened={opened} />}
+    </div>
+  )
+}
+
+/** The fields that follow from the procedure. */
+const following = [fields.due, 'ThoiHan', 'CachTinhHan', fields.missing]
+
+/** The required papers that the office keeps and doesn't hold yet. */
+function stillNeeded(procedure: Procedure, held: string[]): string[] {
+  const variant = likelyCase(procedure, held)
+  const required = missingPapers(procedure, { ...emptyDraft, variant, here: held })
+  return papersToKeep(procedure, variant).filter((name) => required.includes(name))
+}
+
+/** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
+function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
+  const { t } = useWords()
+  const api = useApi()
+  const code = form.typed(fields.code)
+  const procedure = useProcedure(code)
+  const received = parseDateTime(form.typed(fields.received))
+  const extended = form.typed('HenTraLanDau') !== ''
+  // The node allows for a wait or another office's reception when it saves.
+  const leftToNode = form.typed('NgayYeuCauBoSung') !== '' || form.typed('NgayDenCoQuanGiaiQuyet') !== ''
+  const due = useQuery({
+    queryKey: ['due', code, null, received],
+    queryFn: () => api.due({ procedure: code, received_ms: Date.parse(received ?? '') }),
+    enabled: code !== unlisted && received !== null && !extended && !leftToNode,
+  }).data
+  const dates = extended || leftToNode ? {} : typeIn(collection, (due?.values ?? {}) as Values)
+  const held = splitLines(form.typed(fields.papers))
+  const missing = procedure === null ? [] : stillNeeded(procedure, held)
+  const filled = JSON.stringify({ ...opened, ...dates, [fields.missing]: missing.join('\n') })
+  const { type } = form
+  useEffect(() => {
+    const write = (values: Draft) => following.forEach((name) => type(name, values[name] ?? ''))
+    write(JSON.parse(filled) as Draft)
+    return () => write(opened)
+  }, [filled, opened, type])
+  const until = dates[fields.due] ?? ''
+  return (
+    <div className={css.offers}>
+      <Note tone="wait" title={t('dossier.corrected.title')}>
+        <p data-follows="due">
+          {extended
+            ? t('dossier.corrected.extended')
+            : leftToNode
+              ? t('dossier.corrected.onSave')
+              : until === ''
+                ? t('dossier.corrected.noTerm')
+                : t('dossier.corrected.due', { at: until })}
+        </p>
+        {missing.length > 0 && (
+          <p data-follows="papers">{t('dossier.corrected.papers', { papers: missing.join('; ') })}</p>
+        )}
+        <p>{t('dossier.corrected.fee')}</p>
+      </Note>
+    </div>
+  )
+}

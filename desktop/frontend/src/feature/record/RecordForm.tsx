@@ -1,0 +1,217 @@
+// The form of any collection, for a new record or an edit, laid out by the pack's sections.
+import { useEffect, useRef, useState } from 'react'
+import { PaperReader, type FromPaper } from '../../office/ai/PaperReader'
+import { petitions, SortingSuggestion } from '../../office/ai/Sorting'
+import type { Collection, Field, Rec, Schema, Values } from '../../base/api/types'
+import { isEscapeTaken } from '../../base/ui/shortcuts'
+import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
+import { FieldInput } from '../fields/FieldInput'
+import { useWords } from '../../base/i18n'
+import { SharedNumber } from '../../people/person/SharedNumber'
+import { questionsOf } from '../../office/reception/answers'
+import { AnswerFields } from '../../office/reception/AnswerFields'
+import { fields, receives } from '../../office/reception/state'
+import { findField, layout, listOf, splitLines } from '../../base/schema/fields'
+import { whenUncovered } from '../../base/ui/focus'
+import { Form } from '../../base/ui/Form'
+import { Icon } from '../../base/ui/icons'
+import { Note } from '../../base/ui/Note'
+import { FormErrors } from './FormErrors'
+import { MissingPapers } from './MissingPapers'
+import { ProcedureInput } from './ProcedureInput'
+import css from './record.module.css'
+import { SimilarNote } from './SimilarNote'
+import { useRecordForm, type FormState } from './useRecordForm'
+import { SecondLook } from './useSecondLook'
+
+type Props = {
+  schema: Schema
+  collection: Collection
+  /** The record as it is now; null for a new one. The form keeps what it was opened on. */
+  record: Rec | null
+  /** What the form has typed in it from the start. */
+  initial?: Values | undefined
+  /** Fields that are saved again even as they are: what was saved of them wasn't taken. */
+  again?: string[] | undefined
+  onSaved: (record: Rec) => void
+  onCancel: () => void
+}
+
+export function RecordForm({ schema, collection, record, initial, again, onSaved, onCancel }: Props) {
+  const { t } = useWords()
+  const [openedOn] = useState(record)
+  const form = useRecordForm(schema, collection, openedOn, onSaved, initial, again)
+  useSaveKeys(form.submit)
+  useKey((event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(), onCancel)
+  const ref = useFocusOnOpen()
+  return (
+    <Form
+      ref={ref}
+      className={css.form}
+      onSubmit={form.submit}
+      onCancel={onCancel}
+      busy={form.saving}
+      dirty={form.dirty}
+      enterSubmits={false}
+      submitProps={{ size: 'sm' }}
+      actions={
+        <span className={css.keys}>
+          <kbd>Ctrl</kbd>+<kbd>Enter</kbd> {t('help.save')}
+        </span>
+      }
+    >
+      {openedOn !== null && record !== null && record.version !== openedOn.version && (
+        <Note tone="wait" title={t('record.changedElsewhere')}>
+          {t('record.changedElsewhereHint')}
+        </Note>
+      )}
+      <FormErrors collection={collection} form={form} />
+      {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
+      {openedOn === null && collection.person !== null && !receives(collection) && (
+        <SimilarNote collection={collection} person={collection.person} typed={form.typed} />
+      )}
+      {collection.person !== null && (
+        <SharedNumber
+          name={form.typed(collection.person.name)}
+          number={form.typed(collection.person.number)}
+          except={openedOn?.id}
+        />
+      )}
+      {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
+      <RecordFields
+        schema={schema}
+        collection={collection}
+        record={openedOn}
+        form={form}
+        filled={Object.keys(initial ?? {})}
+      />
+      <SecondLook doubts={form.doubts} again={t('reception.lookAgain')} />
+    </Form>
+  )
+}
+
+/** The first input that waits for a person takes the focus, so that typing can start at once. */
+function useFocusOnOpen() {
+  const ref = useRef<HTMLFormElement>(null)
+  useEffect(
+    () =>
+      whenUncovered(() =>
+        ref.current
+          ?.querySelector<HTMLElement>('input:not([type=hidden], [data-generated], [name^=paper]), textarea')
+          ?.focus({ preventScroll: true }),
+      ),
+    [],
+  )
+  return ref
+}
+
+function PersonFromPaper({ person, form }: { person: NonNullable<Collection['person']>; form: FormState }) {
+  const wanted = (['name', 'number', 'born', 'address', 'phone'] as const).filter((part) => person[part] !== '')
+  const take = (read: FromPaper) =>
+    wanted.forEach((part) => read[part] !== undefined && form.type(person[part], read[part]))
+  return (
+    <PaperReader
+      wanted={wanted}
+      has={(part) => (part === 'procedure' ? '' : form.typed(person[part]))}
+      onAccept={take}
+    />
+  )
+}
+
+type FieldsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
+
+/** A new record's form asks first for what the pack names, what is required and what is `filled` from the start. */
+export function RecordFields({ filled, ...props }: FieldsProps & { filled: string[] }) {
+  const { collection, record, form } = props
+  const { t } = useWords()
+  const [unfolded, setUnfolded] = useState(false)
+  // The procedure's name stands in the field in which it is chosen.
+  const editable = ({ name, retired }: Field) =>
+    (retired !== true || (record?.values[name] ?? null) !== null || form.typed(name) !== '') &&
+    name !== collection.first_due &&
+    (record === null || name !== collection.status) &&
+    !(receives(collection) && name === fields.what)
+  const sections = (wanted: (field: Field) => boolean) =>
+    layout(collection)
+      .map(({ label, fields }) => ({ label, fields: fields.filter(editable).filter(wanted) }))
+      .filter(({ fields }) => fields.length > 0)
+  const draw = (parts: Layout) => parts.map((part, i) => <Section key={i} {...props} section={part} />)
+  if (record !== null || collection.asks === undefined) {
+    const all = sections(() => true)
+    // The heading of an only section would repeat the page's title.
+    return draw(all.length === 1 ? all.map((part) => ({ ...part, label: null })) : all)
+  }
+
+  const needed = collection.fields.filter((field) => field.required || filled.includes(field.name))
+  const first = [...new Set([...collection.asks, ...needed.map(({ name }) => name)])]
+  const asked = first.flatMap((name) => findField(collection, name) ?? []).filter(editable)
+  const rest = sections(({ name }) => !first.includes(name))
+  const folded = rest.flatMap(({ fields }) => fields)
+  const typed = folded.filter(({ name }) => form.typed(name) !== '').length
+  if (!unfolded && folded.some(({ name }) => name in form.errors)) setUnfolded(true)
+  return (
+    <>
+      <Section {...props} section={{ label: null, fields: asked }} />
+      {folded.length > 0 && (
+        <button type="button" className={css.empty} aria-expanded={unfolded} onClick={() => setUnfolded(!unfolded)}>
+          {t('record.moreFields')} {typed > 0 && t('record.moreFilled', { n: typed })}{' '}
+          <Icon name={unfolded ? 'up' : 'down'} size={12} />
+        </button>
+      )}
+      {unfolded && draw(rest)}
+    </>
+  )
+}
+
+type Layout = ReturnType<typeof layout>
+
+function Section({ schema, collection, record, form, section }: FieldsProps & { section: Layout[number] }) {
+  const { label } = useWords()
+  const receiving = receives(collection)
+  return (
+    <fieldset className={css.section}>
+      {section.label !== null && <legend>{label(section.label)}</legend>}
+      <div className={css.grid}>
+        {section.fields.map((field) => (
+          <div
+            key={field.name}
+            data-wide={field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)}
+          >
+            {receiving && field.name === fields.code ? (
+              <ProcedureInput collection={collection} form={form} />
+            ) : field.name === fields.said && questionsOf(collection, form.typed(fields.code)).length > 0 ? (
+              <AnswerFields schema={schema} collection={collection} form={form} />
+            ) : receiving && field.name === fields.missing ? (
+              <MissingPapers
+                field={field}
+                code={form.typed(fields.code)}
+                held={splitLines(form.typed(fields.papers))}
+                typed={form.typed(field.name)}
+                onType={form.type}
+                error={form.errors[field.name]}
+              />
+            ) : (
+              <FieldInput
+                collection={collection}
+                field={field}
+                list={listOf(schema, field)}
+                typed={form.typed(field.name)}
+                onType={form.type}
+                error={form.errors[field.name]}
+              />
+            )}
+            {collection.id === petitions.register && field.name === petitions.text && (
+              <SortingSuggestion
+                schema={schema}
+                collection={collection}
+                id={record?.id}
+                typed={form.typed}
+                onAccept={(values) => Object.entries(values).forEach(([name, value]) => form.type(name, String(value)))}
+              />
+            )}
+          </div>
+        ))}
+      </div>
+    </fieldset>
+  )
+}

@@ -1,0 +1,236 @@
+// One record: seen, edited, moved on, settled. Also the page of a new one.
+import { Button } from '@mantine/core'
+import { useState, type ReactNode } from 'react'
+import { asProblem } from '../../base/api/problem'
+import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
+import type { Collection, Rec, Schema, Values } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { navigate, paths } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { DossierPage } from '../../office/dossier/DossierPage'
+import { useWords } from '../../base/i18n'
+import { hasProvince } from '../../base/api/hasProvince'
+import { NewDocumentPage } from '../../office/outgoing/NewDocumentPage'
+import { OutgoingPage } from '../../office/outgoing/OutgoingPage'
+import { outgoing } from '../../office/outgoing/proposals'
+import { ReceptionPage } from '../../office/reception/ReceptionPage'
+import { receives } from '../../office/reception/state'
+import { shownCode } from '../../base/schema/fields'
+import { Icon } from '../../base/ui/icons'
+import { Note } from '../../base/ui/Note'
+import { Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { WordButton } from '../../office/word/WordDialog'
+import { DeleteButton, useFocusAfterDeletion } from './Deletion'
+import { takePrefill } from './prefill'
+import { RecordForm } from './RecordForm'
+import { RecordView } from './RecordView'
+
+export type CollectionProps = { schema: Schema; collection: Collection }
+
+function useSaved() {
+  const { t } = useWords()
+  const notice = useNotice()
+  const node = useNode().data
+  const joined = node !== undefined && hasProvince(node)
+  return (record: Rec) => {
+    notice(
+      t('record.saved'),
+      !joined || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'),
+    )
+    navigate(paths.record(record.collection, record.id), { replace: true, unguarded: true })
+  }
+}
+
+export function NewPage({ schema, collection }: CollectionProps) {
+  const { t, label } = useWords()
+  const title = t('record.new', { what: label(collection.label) })
+  const api = useApi()
+  const saved = useSaved()
+  const [prefill] = useState(() => takePrefill(collection.id))
+  const onSaved = (record: Rec) => {
+    saved(record)
+    // What fails here stays in the inbox, where it can be taken off again.
+    if (prefill?.settles !== undefined) void api.dismiss(prefill.settles).catch(() => undefined)
+  }
+  const [whole, setWhole] = useState<Values | null>(null)
+  const holding = useWhatHolds(collection)
+  if (prefill === null && whole === null && receives(collection))
+    return <ReceptionPage collection={collection} openWhole={setWhole} />
+  if (prefill === null && collection.id === outgoing) return <NewDocumentPage schema={schema} collection={collection} />
+  if (holding === null) return <Reading />
+  return (
+    <Frame collection={collection} title={title} focus={false}>
+      {collection.retired === true && <Note tone="wait">{t('definitions.retiredNote')}</Note>}
+      <RecordForm
+        schema={schema}
+        collection={collection}
+        record={null}
+        initial={prefill?.values ?? whole ?? holding}
+        onSaved={onSaved}
+        onCancel={() => navigate(paths.list(collection.id))}
+      />
+    </Frame>
+  )
+}
+
+/**
+ * The values that a new record of dated settings starts with: the newest record's without its day, or else the
+ * defaults. Null until they are known.
+ */
+function useWhatHolds(collection: Collection): Values | null {
+  // Several rows of defaults are about different things, and a new record changes only what it names.
+  const [defaults] = (collection.defaults?.length === 1 ? collection.defaults : []) as Values[]
+  const newest = useSearchPage(collection.id, { limit: 1, sort: collection.sort }, defaults !== undefined)
+  const node = useNode()
+  if (collection.id === 'office')
+    return node.isPending ? null : { TenCoQuan: officeName(node.data?.commune?.name ?? '') }
+  if (defaults === undefined) return {}
+  if (newest.isPending) return null
+  const values = newest.data?.items[0]?.values ?? defaults
+  const days = collection.fields.filter(({ type }) => type === 'date').map(({ name }) => name)
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== null && !days.includes(name)))
+}
+
+/** On paper a commune's office is its People's Committee. Any other organisation goes by its own name. */
+function officeName(name: string): string {
+  return (/^(xã|phường|đặc khu) /i.test(name) ? `Ủy ban nhân dân ${name}` : name).toUpperCase()
+}
+
+type RecordPageProps = CollectionProps & { id: string; editing: boolean }
+
+export function RecordPage({ schema, collection, id, editing }: RecordPageProps) {
+  const { t, label } = useWords()
+  const record = useRecord(collection.id, id)
+  useFocusAfterDeletion(record.data)
+  const readOnly = useReadOnly(collection)
+  const onSaved = useSaved()
+  const here = paths.record(collection.id, id)
+  const edit = () => navigate(paths.edit(collection.id, id))
+  useShortcuts(readOnly || editing ? {} : { n: () => navigate(paths.new(collection.id)) })
+  if (record.data === undefined) {
+    const missing = record.isError && asProblem(record.error).code === 'not_found'
+    return (
+      <Frame collection={collection} title={label(collection.label)}>
+        {record.isError ? (
+          <ProblemNote error={record.error} title={missing ? t('record.notFound') : t('problem.title')} />
+        ) : (
+          <Reading />
+        )}
+      </Frame>
+    )
+  }
+  const deleted = record.data.deleted !== undefined
+  const fixed = readOnly || deleted || record.data.locked === true
+  if (editing && !fixed)
+    return (
+      <Frame collection={collection} title={`${t('record.edit')}: ${record.data.title}`} focus={false}>
+        <EditForm
+          key={id}
+          schema={schema}
+          collection={withoutFrozen(collection, record.data)}
+          record={record.data}
+          onSaved={onSaved}
+          onCancel={() => navigate(here)}
+        />
+      </Frame>
+    )
+  if (collection.id === outgoing && !deleted && record.data.locked !== true)
+    return <OutgoingPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
+  if (receives(collection) && !deleted)
+    return <DossierPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
+  return (
+    <Frame
+      key="view" // so that its title takes the focus after loading, and after an edit
+      collection={collection}
+      title={record.data.title}
+      about={aboutOf(collection, record.data)}
+      action={
+        <>
+          <WordButton collection={collection} record={record.data} />
+          {!fixed && <Actions edit={edit} record={record.data} />}
+        </>
+      }
+    >
+      <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
+    </Frame>
+  )
+}
+
+/** The register with only those fields that can still be changed in a record. */
+function withoutFrozen(collection: Collection, { values }: Rec): Collection {
+  const { frozen, status } = collection
+  if (frozen === undefined || !frozen.statuses.some((code) => code === values[status ?? ''])) return collection
+  return { ...collection, fields: collection.fields.filter(({ name }) => frozen.except.includes(name)) }
+}
+
+/** What a record is about, its commune at a province, and its number. */
+function aboutOf(collection: Collection, record: Rec): string {
+  const subject = record.values[collection.fields.find(({ label_of }) => label_of !== null)?.name ?? '']
+  const parts = [subject, record.commune, shownCode(collection, record)]
+  return parts.filter((part) => typeof part === 'string' && part !== '' && part !== record.title).join(' · ')
+}
+
+/** The form of a record, with what wasn't taken of it where the inbox sent the officer here. */
+function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec) => void; onCancel: () => void }) {
+  const { t } = useWords()
+  const [prefill] = useState(() => takePrefill(props.collection.id, props.record.id))
+  return (
+    <>
+      {prefill !== null && (
+        <Note tone="wait" title={t('inbox.resend')}>
+          {t('inbox.resending')}
+        </Note>
+      )}
+      <RecordForm {...props} initial={prefill?.values} again={prefill?.again} />
+    </>
+  )
+}
+
+function Actions({ edit, record }: { edit: () => void; record: Rec }) {
+  return (
+    <>
+      <DeleteButton record={record} />
+      <EditButton edit={edit} />
+    </>
+  )
+}
+
+function EditButton({ edit }: { edit: () => void }) {
+  const { t } = useWords()
+  useShortcuts({ e: edit })
+  return (
+    <Button onClick={edit} leftSection={<Icon name="edit" />} aria-keyshortcuts="e">
+      {t('record.edit')}
+    </Button>
+  )
+}
+
+type FrameProps = {
+  collection: Collection
+  title: string
+  about?: string
+  action?: ReactNode
+  focus?: boolean
+  children: ReactNode
+}
+
+function Frame({ collection, title, about = '', action, focus = true, children }: FrameProps) {
+  const { label } = useWords()
+  const back = { to: paths.list(collection.id), label: label(collection.label) }
+  useShortcuts(focus ? { Escape: () => navigate(back.to) } : {})
+  return (
+    <Page
+      title={title}
+      tabTitle={back.label}
+      lead={about}
+      actions={action}
+      back={back}
+      focus={focus}
+      width={focus ? 'normal' : 'narrow'}
+    >
+      {children}
+    </Page>
+  )
+}

@@ -1,0 +1,234 @@
+// A record as it stands: fields by section on the left, what is known about it on the right.
+import { useState } from 'react'
+import { ReadersPanel } from '../../machine/access/ReadersPanel'
+import { petitions, SavedSorting } from '../../office/ai/Sorting'
+import type { Collection, Field, Rec, Schema } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { WordingButton } from '../../office/copies/WordingDialog'
+import { ResidentNote } from '../../people/duplicates/ResidentNote'
+import { FieldValue } from '../fields/FieldValue'
+import { showMoment } from '../../base/format/time'
+import { HouseholdPanel, showsHousehold } from '../../people/households/HouseholdPanel'
+import { textOf } from '../../office/dossier/dossier'
+import { SourceLine } from '../../people/households/SourceLine'
+import { useWords } from '../../base/i18n'
+import { NumberNote } from '../../office/numbering/Notes'
+import { DossierAnswers } from '../../office/reception/DossierAnswers'
+import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
+import { isConflicted, isDayKind, isEmpty, layout } from '../../base/schema/fields'
+import { SubmissionCard } from '../../server/submit/SubmissionCard'
+import { Icon } from '../../base/ui/icons'
+import { ErasedNote } from '../../personal/privacy/ErasedNote'
+import { TickSteps } from '../../base/ui/Tick'
+import { DeletedNote } from './Deletion'
+import { FilesPanel } from './FilesPanel'
+import { HistoryPanel } from './HistoryPanel'
+import { ConflictPanel } from './ConflictPanel'
+import { Links } from './Links'
+import type { CollectionProps } from './RecordPage'
+import css from './record.module.css'
+import { PromisedDates } from '../../machine/settings/PromisedDates'
+import { SignatureNote } from './SignatureNote'
+import { SlipsCard } from './SlipsCard'
+import { StatusMoves } from './StatusMoves'
+
+type Props = CollectionProps & { record: Rec; readOnly: boolean }
+
+export function RecordView({ schema, collection, record, readOnly }: Props) {
+  const { t, label } = useWords()
+  const [whole, setWhole] = useState(false)
+  const deleted = record.deleted !== undefined
+  const locked = record.locked === true
+  const Related = showsHousehold(collection) ? HouseholdPanel : Links
+  const all = layout(collection)
+  const shown = (field: Field) =>
+    (whole && field.retired !== true) ||
+    !isEmpty(record.values[field.name]) ||
+    isConflicted(record, field.name) ||
+    record.flags.some((flag) => flag.fields.includes(field.name))
+  const sections = all
+    .map(({ label, fields }) => ({
+      label,
+      fields: fields.filter((field) => shown(field) && !repeatsTitle(collection, record, field)),
+    }))
+    .filter(({ fields }) => fields.length > 0)
+  const empty = all.flatMap(({ fields }) => fields).filter((field) => !shown(field) && field.retired !== true).length
+  // A warning stands once: beside the first of its fields, or in a card if it names none.
+  const names = sections.flatMap(({ fields }) => fields.map(({ name }) => name))
+  const flagsAt = (place: string | undefined) =>
+    record.flags.filter((flag) => names.find((name) => flag.fields.includes(name)) === place)
+  return (
+    <div className={css.view}>
+      <div className={css.main}>
+        <ErasedNote record={record} />
+        <DeletedNote record={record} readOnly={readOnly} />
+        {!deleted && !locked && (
+          <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
+        )}
+        {!deleted && <SignatureNote record={record} readOnly={readOnly} />}
+        {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
+        {!deleted && collection.id === 'residents' && <ResidentNote id={record.id} />}
+        <DossierAnswers collection={collection} record={record} readOnly={readOnly || deleted} />
+        {!deleted &&
+          !readOnly &&
+          collection.id === petitions.register &&
+          record.moves?.some(({ id }) => id === petitions.move) === true && (
+            <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />
+          )}
+        {!deleted && collection.consecutive !== undefined && (
+          <NumberNote collection={collection} record={record} readOnly={readOnly || locked} />
+        )}
+        {record.secret === true && <RestrictedNote record={record} />}
+        <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
+        {!deleted && !locked && <Related schema={schema} collection={collection} record={record} />}
+        {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
+        {sections.map((section, i) => (
+          <section
+            key={i}
+            className={css.section}
+            aria-label={section.label === null ? undefined : label(section.label)}
+          >
+            {section.label !== null && (
+              <h2>
+                {label(section.label)}
+                {!deleted && section.fields.some(({ name }) => name === collection.person?.name) && (
+                  <Link to={paths.person(collection.id, record.id)} className={css.toPerson}>
+                    {t('person.page')}
+                  </Link>
+                )}
+              </h2>
+            )}
+            <dl className={css.facts}>
+              {section.fields.map((field) => (
+                <Fact key={field.name} schema={schema} field={field} record={record} flags={flagsAt(field.name)} />
+              ))}
+            </dl>
+          </section>
+        ))}
+        {empty > 0 && !locked && (
+          <button type="button" className={css.empty} onClick={() => setWhole(true)}>
+            {t('reception.showEmpty', { count: empty })}
+          </button>
+        )}
+        {!locked && <HistoryPanel schema={schema} collection={collection} record={record} />}
+        <ReadersPanel collection={collection} record={record} />
+      </div>
+      <aside className={css.aside}>
+        {!readOnly && !deleted && !locked && <StatusMoves schema={schema} collection={collection} record={record} />}
+        {record.submission !== undefined && (
+          <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
+        )}
+        {!deleted && <SlipsCard record={record} />}
+        {!deleted && <WordingButton schema={schema} collection={collection} record={record} />}
+        <Ticks record={record} />
+        <Flags flags={flagsAt(undefined)} />
+        <About record={record} />
+      </aside>
+    </div>
+  )
+}
+
+/** Whether the page's heading says all that the field would. A person's name and a number keep their labels. */
+function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boolean {
+  return (
+    name === collection.title &&
+    name !== collection.person?.name &&
+    name !== collection.code &&
+    record.values[name] === record.title &&
+    !record.title.includes('\n') &&
+    !isConflicted(record, name) &&
+    !record.flags.some((flag) => flag.fields.includes(name))
+  )
+}
+
+export function Fact({
+  schema,
+  field,
+  record,
+  flags,
+}: {
+  schema: Schema
+  field: Field
+  record: Rec
+  flags: Rec['flags']
+}) {
+  const { t, label } = useWords()
+  const dayKind = isDayKind({ id: record.collection }, field)
+  const value = record.values[field.name]
+  return (
+    <div
+      data-field={field.name}
+      data-wide={field.type === 'multiline' || field.type === 'list'}
+      data-conflict={record.conflicts.includes(field.name)}
+    >
+      <dt>{dayKind ? t('record.dayKind.label') : label(field.label)}</dt>
+      <dd>
+        {dayKind ? (
+          t(value === true ? 'record.dayKind.worked' : 'record.dayKind.off')
+        ) : (
+          <FieldValue schema={schema} field={field} value={value} />
+        )}
+        {record.conflicts.includes(field.name) && (
+          <span className={css.conflictMark}>
+            <Icon name="conflict" /> {t('conflict.mark')}
+          </span>
+        )}
+        {flags.map((flag) => (
+          <span key={flag.check} className={css.flag}>
+            <Icon name="warning" /> {label(flag.message)}
+          </span>
+        ))}
+      </dd>
+    </div>
+  )
+}
+
+export function Ticks({ record }: { record: Rec }) {
+  const { t } = useWords()
+  return (
+    <section className={css.card} aria-label={t('tick.title')} data-tick={record.tick}>
+      <h2>{t('tick.title')}</h2>
+      <TickSteps tick={record.tick} carried={record.carried} />
+    </section>
+  )
+}
+
+export function Flags({ flags }: Pick<Rec, 'flags'>) {
+  const { t, label } = useWords()
+  if (flags.length === 0) return null
+  return (
+    <section className={css.card} aria-label={t('record.flags')}>
+      <h2>{t('record.flags')}</h2>
+      <ul className={css.flags}>
+        {flags.map((flag) => (
+          <li key={flag.check}>
+            <Icon name="warning" /> {label(flag.message)}
+          </li>
+        ))}
+      </ul>
+      <p className={css.small}>{t('record.flagsHint')}</p>
+    </section>
+  )
+}
+
+function About({ record }: { record: Rec }) {
+  const { t } = useWords()
+  return (
+    <section className={css.card} aria-label={t('record.about')}>
+      <h2>{t('record.about')}</h2>
+      <dl className={css.about}>
+        <dt>{t('record.updated')}</dt>
+        <dd>
+          {showMoment(record.updated_ms)}
+          {record.updated_by !== '' && <> {t('record.by', { who: record.updated_by })}</>}
+        </dd>
+        {record.deleted === undefined && (
+          <>
+            <dt>{t('record.created')}</dt>
+            <dd>{showMoment(record.created_ms)}</dd>
+          </>
+        )}
+      </dl>
+    </section>
+  )
+}

@@ -1,0 +1,45 @@
+// Points out that a record differs from what was signed, as it does after a change that has arrived by sync.
+import { Button } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useAcceptRecord, useApi } from '../../base/api/queries'
+import type { Rec } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+
+const afterHandOver = 'changed-after-hand-over'
+
+export const signatureFlag = (record: Rec) =>
+  record.flags.find(({ check }) => check === 'changed-after-signing' || check === afterHandOver)
+
+export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boolean }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const accept = useAcceptRecord()
+  // Saving the new values as they are accepts them.
+  const keepValues = useMutation({
+    mutationFn: (fields: string[]) =>
+      api.change(record.collection, record.id, {
+        version: record.version,
+        values: Object.fromEntries(fields.map((name) => [name, record.values[name] ?? null])),
+        keep_signature: false,
+      }),
+    onSuccess: accept,
+  })
+  const flag = signatureFlag(record)
+  if (flag === undefined) return null
+  const isFinal = flag.check === afterHandOver
+  return (
+    <Note tone="wait" title={label(flag.message)}>
+      <p>{t(isFinal ? 'signed.handedOverHint' : 'signed.hint')}</p>
+      {!readOnly && (
+        <div>
+          <Button variant="default" disabled={keepValues.isPending} onClick={() => keepValues.mutate(flag.fields)}>
+            {t(isFinal ? 'signed.accept' : 'signed.submit')}
+          </Button>
+        </div>
+      )}
+      {keepValues.isError && <ProblemNote error={keepValues.error} title={t('problem.notSaved')} />}
+    </Note>
+  )
+}

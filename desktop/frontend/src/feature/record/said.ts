@@ -1,0 +1,46 @@
+// What an operation says, as text.
+import type { Collection, Field, Said, Schema, TakenStep, Value } from '../../base/api/types'
+import { valueText } from '../fields/FieldValue'
+import { pick, type Language, type Translate } from '../../base/i18n'
+import { outgoing } from '../../office/outgoing/proposals'
+import { findField } from '../../base/schema/fields'
+
+/** Null for a value that is missing, and of a field that the pack doesn't know. */
+export function saidText(
+  schema: Schema,
+  collection: Collection,
+  said: Said,
+  language: Language,
+  t: Translate,
+): string | null {
+  if (said.what === 'erased' || said.what === 'unread') return t(`history.${said.what}`)
+  const field = said.field === undefined ? undefined : findField(collection, said.field)
+  return field === undefined ? null : fieldText(schema, collection, field, said.value, language, t)
+}
+
+/** Like valueText, but without the id of a document's template, which means nothing to a reader. */
+export function fieldText(
+  schema: Schema,
+  collection: Collection,
+  field: Field,
+  value: Value | undefined,
+  language: Language,
+  t: Translate,
+): string | null {
+  if (collection.id === outgoing && field.name === 'Mau')
+    return t(typeof value === 'string' ? 'outgoing.ownTemplate' : 'outgoing.byKind')
+  return valueText(schema, field, value, language, t)
+}
+
+/** A step in one sentence, with whom it gave the record to and why it was taken, or taken back. */
+export function stepSentence(step: TakenStep, t: Translate, language: Language): string {
+  const { label, to, note, back } = step
+  const taken = to === undefined ? pick(label, language) : t('dossier.givenTo', { to })
+  const what = back === true ? takeBackTitle(step, t, language) : taken
+  return note === undefined ? what : `${what}: ${note}`
+}
+
+/** A change of status without a move has no name to quote. */
+export function takeBackTitle({ move, label }: TakenStep, t: Translate, language: Language): string {
+  return move === '' ? t('takeBack.status') : t('takeBack.title', { step: pick(label, language) })
+}

@@ -1,0 +1,74 @@
+// Takes files in, one after the other: each is a save of the record.
+import { useEffect, useRef, useState } from 'react'
+import { useAcceptRecord, useApi } from '../../base/api/queries'
+import type { Rec } from '../../base/api/types'
+import { isQuiet } from '../../base/ui/shortcuts'
+import { useWords } from '../../base/i18n'
+
+/** As much as the node keeps of one. */
+export const maxBytes = 50 * 1024 * 1024
+
+type Failed = { name: string; error: unknown }
+
+export function useUpload(record: Rec) {
+  const api = useApi()
+  const accept = useAcceptRecord()
+  const { collection, id } = record
+  const last = useRef(Promise.resolve())
+  const [saving, setSaving] = useState<File[]>([])
+  const [refused, setRefused] = useState<string[]>([])
+  const [failed, setFailed] = useState<Failed[]>([])
+  const add = (files: File[]) => {
+    const fits = files.filter(({ size }) => size <= maxBytes)
+    setRefused(files.filter((file) => !fits.includes(file)).map(({ name }) => name))
+    setFailed([])
+    setSaving((now) => [...now, ...fits])
+    for (const file of fits)
+      last.current = last.current
+        .then(() => api.attachFile(collection, id, file))
+        .then(accept, (error: unknown) => setFailed((all) => [...all, { name: file.name, error }]))
+        .then(() => setSaving((now) => now.filter((other) => other !== file)))
+  }
+  return { add, saving, refused, failed }
+}
+
+/** Files that are dropped anywhere or pasted; says whether some hover over the page. */
+export function useIncoming(wanted: boolean, add: (files: File[]) => void): boolean {
+  const { t } = useWords()
+  const [over, setOver] = useState(false)
+  const pasted = t('files.pasted')
+  const latest = useRef(add)
+  useEffect(() => {
+    latest.current = add
+  })
+  useEffect(() => {
+    if (!wanted) return
+    const stop = new AbortController()
+    const holds = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true
+    const listen = <K extends keyof WindowEventMap>(name: K, hear: (event: WindowEventMap[K]) => void) =>
+      window.addEventListener(name, hear, { signal: stop.signal })
+    listen('dragover', (event) => {
+      if (!holds(event)) return
+      event.preventDefault() // else the browser leaves the page for the file
+      setOver(!isQuiet())
+    })
+    listen('dragleave', (event) => {
+      if (event.relatedTarget === null) setOver(false)
+    })
+    listen('drop', (event) => {
+      if (!holds(event)) return
+      event.preventDefault()
+      setOver(false)
+      if (!isQuiet()) latest.current([...(event.dataTransfer?.files ?? [])])
+    })
+    listen('paste', (event) => {
+      const files = [...(event.clipboardData?.files ?? [])]
+      if (files.length > 0 && !isQuiet())
+        latest.current(
+          files.map((file) => (file.name === 'image.png' ? new File([file], pasted, { type: file.type }) : file)),
+        )
+    })
+    return () => stop.abort()
+  }, [wanted, pasted])
+  return over
+}

@@ -1,0 +1,194 @@
+// The file's columns beside the fields proposed for them, and the questions that the file leaves open.
+import { Autocomplete, Checkbox, NativeSelect } from '@mantine/core'
+import { useSuggests } from '../../office/ai/switches'
+import type { Choices, Preview, PreviewColumn } from '../../base/api/sheets'
+import { useWords } from '../../base/i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { findField, listOf } from '../../base/schema/fields'
+import { Note } from '../../base/ui/Note'
+import { Table, type Column } from '../../base/ui/Table'
+import { FieldChooser } from './FieldChooser'
+import { Converted } from './Outcome'
+import css from './sheets.module.css'
+
+type Props = CollectionProps & { preview: Preview; choices: Choices; choose: (choices: Choices) => void }
+
+/** As far down as the node looks for headings. */
+const headerRows = Array.from({ length: 61 }, (_, i) => String(i + 1))
+
+export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
+  const { t } = useWords()
+  const { preview, choices, choose } = props
+  const orders = [
+    { value: '', label: t('sheets.byColumn') },
+    ...(['dmy', 'mdy'] as const).map((value) => ({ value, label: t(`sheets.${value}`) })),
+  ]
+  const columns: Column<PreviewColumn>[] = [
+    {
+      id: 'column',
+      header: t('sheets.column'),
+      width: '24%',
+      value: ({ heading }) => heading,
+      detail: ({ heading, letter }) => heading !== letter && letter,
+    },
+    {
+      id: 'samples',
+      header: t('sheets.samples'),
+      cell: ({ samples }) =>
+        samples.map((sample, i) => (
+          <div key={i} className={css.sample}>
+            <Converted {...sample} />
+          </div>
+        )),
+    },
+    { id: 'field', header: t('sheets.field'), width: '33%', cell: (column) => <Target {...props} column={column} /> },
+  ]
+  return (
+    <fieldset className={css.card} disabled={disabled}>
+      <div className={css.options}>
+        {preview.sheets.length > 1 && (
+          <NativeSelect
+            size="xs"
+            label={t('sheets.sheet')}
+            data={preview.sheets}
+            value={choices.sheet ?? preview.sheet}
+            onChange={(e) => choose({ sheet: e.currentTarget.value })}
+          />
+        )}
+        <NativeSelect
+          size="xs"
+          label={t('sheets.header')}
+          data={preview.header === 0 ? [{ value: '0', label: t('sheets.noHeader') }, ...headerRows] : headerRows}
+          value={choices.header ?? preview.header}
+          onChange={(e) => choose({ sheet: preview.sheet, header: Number(e.currentTarget.value) })}
+        />
+        <NativeSelect
+          size="xs"
+          label={t('sheets.dates')}
+          data={orders}
+          value={choices.dates ?? ''}
+          onChange={(e) => choose({ ...choices, dates: e.currentTarget.value })}
+        />
+      </div>
+      {[...new Set([...preview.lacking, ...Object.keys(choices.values ?? {})])].map((name) => (
+        <Lacking key={name} {...props} name={name} />
+      ))}
+      <Table
+        label={t('sheets.column')}
+        columns={columns}
+        rows={preview.columns}
+        rowKey={({ letter }) => letter}
+        rowProps={(column) => ({
+          tone: column.field === '' ? 'muted' : undefined,
+          'data-doubt': isDoubtful(column, choices) || undefined,
+        })}
+        allRows
+        plain
+      />
+    </fieldset>
+  )
+}
+
+function useCodes({ schema, collection }: CollectionProps, name: string) {
+  const { label } = useWords()
+  const field = findField(collection, name)
+  return (field === undefined ? [] : (listOf(schema, field)?.items ?? [])).map((item) => ({
+    value: item.code,
+    label: label(item.label),
+  }))
+}
+
+const unanswered = ({ field, unknown }: PreviewColumn, { words }: Choices) =>
+  unknown.filter((word) => (words?.[field]?.[word] ?? word) === word)
+
+/** Whether a column's field was guessed, or some of its words still have no meaning. */
+const isDoubtful = (column: PreviewColumn, choices: Choices) =>
+  column.by === 'content' || unanswered(column, choices).length > 0
+
+const wordsNamed = 3
+
+/** Names the words that still have no meaning, because their column is often too far down to be seen. */
+export function OpenQuestions({ columns, choices }: { columns: PreviewColumn[]; choices: Choices }) {
+  const { t } = useWords()
+  return columns.map((column) => {
+    const words = unanswered(column, choices).map((word) => `“${word}”`)
+    const named = words.slice(0, wordsNamed).join(', ') + (words.length > wordsNamed ? '…' : '')
+    return (
+      words.length > 0 && (
+        <Note key={column.letter} tone="wait">
+          {t('sheets.unanswered', { words: named, column: column.heading })}
+        </Note>
+      )
+    )
+  })
+}
+
+/** The field that a column goes into, and the questions about it. */
+function Target({ column, ...props }: Props & { column: PreviewColumn }) {
+  const { t } = useWords()
+  const { collection, preview, choices, choose } = props
+  const { letter, heading, field } = column
+  const codes = useCodes(props, field)
+  const known = new Map(Object.entries(column.known ?? {}))
+  const mean = (word: string, code: string) =>
+    choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
+  return (
+    <>
+      <FieldChooser
+        collection={collection}
+        heading={heading}
+        value={choices.columns?.[letter] ?? field}
+        onChange={(name) => choose({ ...choices, columns: { ...choices.columns, [letter]: name } })}
+      />
+      {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
+      {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && (
+        <small>{t('sheets.joined')}</small>
+      )}
+      {column.bare === true && <AddAccents {...props} field={field} />}
+      {[...column.unknown, ...known.keys()].map((word) => (
+        <NativeSelect
+          key={word}
+          size="xs"
+          label={t('sheets.means', { word })}
+          description={t(known.has(word) ? 'sheets.remembered' : 'sheets.willRemember')}
+          data={[
+            ...(known.has(word) ? [] : [{ value: word, label: '?' }]),
+            ...codes,
+            { value: '', label: t('sheets.noValue') },
+          ]}
+          value={choices.words?.[field]?.[word] ?? known.get(word) ?? word}
+          onChange={(e) => mean(word, e.currentTarget.value)}
+        />
+      ))}
+    </>
+  )
+}
+
+function AddAccents({ field, choices, choose }: Props & { field: string }) {
+  const { t } = useWords()
+  const { accents = [] } = choices
+  const checked = accents.includes(field)
+  if (!useSuggests('accents') && !checked) return null
+  const toggle = () =>
+    choose({ ...choices, accents: checked ? accents.filter((other) => other !== field) : [...accents, field] })
+  return <Checkbox size="xs" mt={6} label={t('ai.column')} checked={checked} onChange={toggle} />
+}
+
+function Lacking({ name, ...props }: Props & { name: string }) {
+  const { t, label } = useWords()
+  const { collection, choices, choose } = props
+  const codes = useCodes(props, name)
+  const field = findField(collection, name)
+  const value = choices.values?.[name] ?? ''
+  const set = (text: string) => text !== value && choose({ ...choices, values: { ...choices.values, [name]: text } })
+  return (
+    <Autocomplete
+      className={css.lacking}
+      size="xs"
+      label={t('sheets.lacking', { field: field === undefined ? name : label(field.label) })}
+      data={[...new Set(codes.map((code) => code.label))]}
+      defaultValue={value}
+      onBlur={(e) => set(e.currentTarget.value)}
+    />
+  )
+}

@@ -1,0 +1,40 @@
+import type { Task } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { ExportTable } from './Export'
+import type { Gathered } from './gather'
+
+const headings = [
+  'sheets.code',
+  'today.table.who',
+  'sheets.phone',
+  'today.table.what',
+  'sheets.status',
+  'remind.who',
+  'today.table.due',
+  'sheets.remark',
+] as const
+
+type Tasks = Gathered<Omit<Task, 'next'> & { remark?: string }>
+
+/** For rows of work that come from several registers. */
+export function ExportTasks({ title, read }: { title: string; read: () => Tasks | Promise<Tasks> }) {
+  const { t, label } = useWords()
+  const table = async () => {
+    const { items, cut } = await read()
+    return {
+      columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
+      rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [
+        code,
+        who,
+        phone,
+        about,
+        status && label(status),
+        holder ?? department ?? null,
+        due_ms ?? null,
+        remark ?? (due && label(due)),
+      ]),
+      cut,
+    }
+  }
+  return <ExportTable title={title} table={table} />
+}

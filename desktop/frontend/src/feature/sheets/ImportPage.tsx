@@ -1,0 +1,149 @@
+// A file on its way into a register: drop it, look at its columns, try, import.
+import { Button } from '@mantine/core'
+import type { DragEvent } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { Collection } from '../../base/api/types'
+import { navigate, paths, useLeaveGuard } from '../../base/ui/router'
+import { showCount } from '../../base/format/number'
+import { useWords } from '../../base/i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { Dialog } from '../../base/ui/Dialog'
+import { Note } from '../../base/ui/Note'
+import { Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { saveFile } from '../../base/ui/saveFile'
+import { Columns, OpenQuestions } from './Columns'
+import { FileChooser } from './FileChooser'
+import { fileName } from '../../base/format/fileName'
+import { Outcome } from './Outcome'
+import css from './sheets.module.css'
+import { useImport, type Import } from './useImport'
+import { useWork } from '../../base/ui/useWork'
+
+export function ImportPage({ schema, collection }: CollectionProps) {
+  const { t, label } = useWords()
+  const steps = useImport(collection.id)
+  const { chosen, preview, look, work } = steps
+  const guard = useLeaveGuard(work.isPending && !work.variables.dry)
+  const title = t('sheets.title', { list: label(collection.label) })
+  const drop = (event: DragEvent) => {
+    event.preventDefault()
+    steps.pick(event.dataTransfer.files[0])
+  }
+  const actions = preview !== null && (
+    <>
+      <Chooser steps={steps} />
+      <NextStep collection={collection} steps={steps} />
+    </>
+  )
+  return (
+    <div className={css.dropArea} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <Page
+        title={title}
+        lead={[chosen?.file.name, preview?.encoding].filter(Boolean).join(' · ')}
+        back={{ to: paths.list(collection.id), label: label(collection.label) }}
+        actions={actions}
+        width="full"
+      >
+        {look.isError && <ProblemNote error={look.error} title={t('sheets.unreadable')} />}
+        {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
+        {preview !== null && chosen !== undefined && (
+          <div className={css.sides}>
+            <Columns
+              schema={schema}
+              collection={collection}
+              preview={preview}
+              choices={chosen.choices}
+              choose={steps.choose}
+              disabled={work.isPending}
+            />
+            <Outcome
+              work={work}
+              overwrite={steps.overwrite}
+              notes={preview.notes}
+              questions={<OpenQuestions columns={preview.columns} choices={chosen.choices} />}
+            />
+          </div>
+        )}
+      </Page>
+      <Dialog opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')}>
+        <p>{t('sheets.stoppedHint')}</p>
+        <span className={css.buttons}>
+          <Button data-autofocus onClick={guard.stay}>
+            {t('form.leaveNo')}
+          </Button>
+          <Button variant="default" onClick={guard.leave}>
+            {t('sheets.leaveYes')}
+          </Button>
+        </span>
+      </Dialog>
+    </div>
+  )
+}
+
+function Start({ collection, steps }: { collection: Collection; steps: Import }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const template = useWork(async (title: string, watch) => {
+    const columns = collection.fields
+      .filter(({ name, required }) => required || collection.columns.includes(name))
+      .map((field) => ({ heading: label(field.label) }))
+    saveFile((await api.exportTable({ title, format: 'xlsx', columns, rows: [] }, watch)).file, fileName(title, 'xlsx'))
+  })
+  return (
+    <>
+      {steps.unfinished !== null && (
+        <Note tone="wait" title={t('sheets.unfinished', { name: steps.unfinished.name })}>
+          <p>
+            {t('sheets.unfinishedHint')}{' '}
+            <Button variant="default" size="compact-xs" onClick={steps.forget}>
+              {t('sheets.forget')}
+            </Button>
+          </p>
+        </Note>
+      )}
+      {template.isError && <ProblemNote error={template.error} />}
+      <div className={css.drop}>
+        <strong>{t('sheets.drop')}</strong>
+        <p>{t('sheets.kinds')}</p>
+        <span className={css.buttons}>
+          <Chooser steps={steps} />
+          <Button size="sm" variant="default" onClick={() => template.mutate(label(collection.label))}>
+            {t('sheets.template')}
+          </Button>
+        </span>
+      </div>
+    </>
+  )
+}
+
+function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
+  return <FileChooser pick={pick} first={preview === null} disabled={work.isPending} />
+}
+
+/** One button leads through all steps, and keeps the focus. A double click takes just one step. */
+function NextStep({ collection, steps: { work, look, resumes, run } }: { collection: Collection; steps: Import }) {
+  const { t, language } = useWords()
+  const next = (): [string, () => void] => {
+    const report = work.data?.result
+    const saves = work.variables === undefined ? resumes : !work.variables.dry
+    if (report === undefined) return [t(saves ? 'sheets.goOn' : 'sheets.try'), () => run(!saves)]
+    const count = report.created + report.changed
+    if (saves || count === 0) return [t('sheets.open'), () => navigate(paths.list(collection.id))]
+    return [t('sheets.take', { n: showCount(count, language) }), () => run(false)]
+  }
+  const [text, act] = next()
+  const waits = work.isPending || look.isError
+  return (
+    <Button
+      size="sm"
+      autoFocus
+      aria-disabled={waits}
+      data-disabled={waits}
+      onClick={({ detail }) => !waits && detail < 2 && act()}
+    >
+      {work.isPending ? t('sheets.reading') : text}
+    </Button>
+  )
+}

@@ -1,0 +1,71 @@
+// The steps of an import. The file stays with the browser and goes to the node for each of them.
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { Problem } from '../../base/api/problem'
+import { useApi } from '../../base/api/queries'
+import type { Choices, ImportMode, Preview } from '../../base/api/sheets'
+import { useWords } from '../../base/i18n'
+import { useWork } from '../../base/ui/useWork'
+
+type Chosen = { file: File; choices: Choices }
+
+/** Kept among the officer's drafts while rows are saved, so that a crash loses none of her choices. */
+type Unfinished = { name: string; size: number; choices: Choices }
+
+export function useImport(collection: string) {
+  const { t } = useWords()
+  const api = useApi()
+  const draft = `import-${collection}`
+  const [preview, setPreview] = useState<Preview | null>(null)
+  const kept = useQuery({
+    queryKey: ['draft', draft],
+    queryFn: async () => (await api.draft(draft)) as Unfinished | null,
+    gcTime: 0,
+  })
+  const forget = useMutation({ mutationFn: () => api.dropDraft(draft), onSuccess: () => kept.refetch() })
+  const stillThere = (file: File) =>
+    file
+      .slice(0, 1)
+      .arrayBuffer()
+      .then(
+        () => file,
+        () => Promise.reject(new Problem('invalid', 0, t('sheets.changedOnDisk'))),
+      )
+  const look = useMutation({
+    mutationFn: async ({ file, choices }: Chosen) => api.lookAtFile(collection, await stillThere(file), choices),
+  })
+  const work = useWork(async ({ file, choices, dry, overwrite = false }: Chosen & ImportMode, watch) => {
+    if (!dry) await api.keepDraft(draft, { name: file.name, size: file.size, choices } satisfies Unfinished)
+    const made = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite }, watch)
+    if (!dry) forget.mutate()
+    return made
+  })
+  const chosen = look.variables
+  const unfinished = kept.data ?? null
+  const isUnfinished = (file: File) => unfinished?.name === file.name && unfinished.size === file.size
+  const show = (next: Chosen) => {
+    work.reset()
+    look.mutate(next, { onSuccess: setPreview })
+  }
+  return {
+    chosen,
+    preview,
+    look,
+    work,
+    unfinished,
+    forget: () => forget.mutate(),
+    resumes: chosen !== undefined && isUnfinished(chosen.file) && chosen.choices === unfinished?.choices,
+    /** A file that was corrected and is chosen again keeps its choices. */
+    pick: (file: File | null | undefined) => {
+      if (file === null || file === undefined || work.isPending) return
+      const earlier = chosen?.file.name === file.name && !look.isError ? chosen : isUnfinished(file) ? unfinished : null
+      setPreview(null)
+      show({ file, choices: earlier?.choices ?? {} })
+    },
+    choose: (choices: Choices) => chosen !== undefined && show({ ...chosen, choices }),
+    run: (dry: boolean) => chosen !== undefined && work.mutate({ ...chosen, dry }),
+    overwrite: () => chosen !== undefined && work.mutate({ ...chosen, dry: false, overwrite: true }),
+  }
+}
+
+export type Import = ReturnType<typeof useImport>

@@ -1,0 +1,68 @@
+// Who waits for the province's key: its passphrase, typed once, certifies all of them.
+import { PasswordInput } from '@mantine/core'
+import { useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import type { Certifying, ProvinceCommunes } from '../../base/api/types'
+import { showMoment } from '../../base/format/time'
+import { pick, useWords } from '../../base/i18n'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card } from '../../base/ui/Page'
+import css from './province.module.css'
+
+export function Certify({ province, waits }: { province: ProvinceCommunes; waits: number }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [passphrase, setPassphrase] = useState('')
+  const certify = useWrite(['province'], () => api.certify({ passphrase }), { onSuccess: () => setPassphrase('') })
+  return (
+    <>
+      {certify.isSuccess && <Done done={certify.data} />}
+      {province.open_ms !== null && (
+        <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>
+      )}
+      {(waits > 0 || province.requests > 0) && (
+        <Card
+          data-waits={waits}
+          title={[
+            waits > 0 && t('invite.waiting', { n: waits }),
+            province.requests > 0 && t('invite.requests', { n: province.requests }),
+          ]
+            .filter(Boolean)
+            .join(' · ')}
+        >
+          <p>{t(province.key === 'here' ? 'invite.waitingHow' : 'invite.away')}</p>
+          <Form
+            inline
+            mutation={certify}
+            disabled={passphrase === ''}
+            submitLabel={t('invite.certify')}
+            onSubmit={() => certify.mutate()}
+          >
+            <PasswordInput
+              className={css.passphrase}
+              label={t('invite.passphrase')}
+              name="passphrase"
+              autoComplete="off"
+              value={passphrase}
+              onChange={(e) => setPassphrase(e.currentTarget.value)}
+            />
+          </Form>
+        </Card>
+      )}
+    </>
+  )
+}
+
+function Done({ done }: { done: Certifying }) {
+  const { t, language } = useWords()
+  return (
+    <Note tone={done.problems.length > 0 ? 'wait' : 'plain'} alert>
+      {t('invite.certified', { n: done.certified })} {done.answers > 0 && t('invite.answers', { n: done.answers })}
+      {done.admitted && <p>{done.admitted.map(({ name, machine }) => `${name} (${machine})`).join(', ')}</p>}
+      {done.problems.map((problem) => (
+        <p key={problem.vi}>{pick(problem, language)}</p>
+      ))}
+    </Note>
+  )
+}

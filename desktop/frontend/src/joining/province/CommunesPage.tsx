@@ -1,0 +1,216 @@
+// Where a province invites its communes, sees who has joined, and certifies who waits.
+import { Button, NumberInput, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import type { ProvinceCommune, ProvinceCommunes } from '../../base/api/types'
+import { Link, navigate, paths } from '../../base/ui/router'
+import { useAtCentre } from '../../server/centre/level'
+import { folded } from '../../base/format/fold'
+import { showDay } from '../../base/format/time'
+import { useWords, type Translate } from '../../base/i18n'
+import { printHtml } from '../../office/reception/print'
+import dialog from '../../base/ui/dialog.module.css'
+import { FormDialog } from '../../base/ui/Form'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Table, type Column } from '../../base/ui/Table'
+import { Certify } from './Certify'
+import { machinesOf } from './machinesOf'
+import css from './province.module.css'
+
+/** Who joins while the page is open shows within seconds. */
+const lookMs = 3_000
+
+export function CommunesPage() {
+  const { t } = useWords()
+  const api = useApi()
+  const province = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval: lookMs })
+  return (
+    <Page title={t('invite.title')} lead={t('invite.about')} query={province}>
+      {(data) => <Communes province={data} />}
+    </Page>
+  )
+}
+
+/** Makes invitations and prints their letters; without `days` it prints those that there are. */
+function useLetters() {
+  const api = useApi()
+  return useWrite(
+    ['province'],
+    async ({ communes, invite }: { communes: string[]; invite?: { days: number; address: string } }) => {
+      const invited = invite === undefined ? communes : (await api.invite({ communes, ...invite })).communes
+      return api.letters(invited)
+    },
+    { onSuccess: ({ html }) => printHtml(html) },
+  )
+}
+
+/** How long codes last unless the province says otherwise, in days. */
+const thirty = 30
+
+const shown = ['all', 'waits', 'joined', 'invited', 'old', 'uninvited'] as const
+type Shown = (typeof shown)[number]
+
+const heapOf = ({ state }: ProvinceCommune): Shown => (state === 'invited-anew' ? 'joined' : state)
+
+function Communes({ province }: { province: ProvinceCommunes }) {
+  const { t } = useWords()
+  const [heap, setHeap] = useState<Shown>('all')
+  const [typed, setTyped] = useState('')
+  const [address, setAddress] = useState(province.address)
+  const [days, setDays] = useState(thirty)
+  const [lost, setLost] = useState<ProvinceCommune | null>(null)
+  const letters = useLetters()
+  const atCentre = useAtCentre()
+  const all = province.communes
+  const size = (which: Shown) => (which === 'all' ? all : all.filter((c) => heapOf(c) === which)).length
+  const open = size('uninvited') + size('old')
+  const held = all.filter(({ state }) => state === 'invited' || state === 'invited-anew').length
+  const listed = all.filter(
+    (c) => (heap === 'all' || heapOf(c) === heap) && folded(c.name).includes(folded(typed.trim())),
+  )
+  const invite = (communes: string[]) => letters.mutate({ communes, invite: { days, address: address.trim() } })
+  const columns: Column<ProvinceCommune>[] = [
+    { id: 'name', header: t('figures.commune'), sortable: 'asc', value: ({ name }) => name },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      sortable: 'asc',
+      value: (commune) => stateText(commune, t),
+      detail: ({ others }) => others > 0 && <span className={css.copied}>{t('invite.copied', { n: others })}</span>,
+    },
+    {
+      id: 'buttons',
+      header: '',
+      kind: 'actions',
+      cell: (commune) => (
+        <Buttons
+          commune={commune}
+          busy={letters.isPending}
+          invite={() => invite([commune.code])}
+          print={() => letters.mutate({ communes: [commune.code] })}
+          lost={() => (atCentre ? setLost(commune) : navigate(machinesOf(commune.name)))}
+        />
+      ),
+    },
+  ]
+  return (
+    <>
+      <Certify province={province} waits={size('waits')} />
+      {letters.isError && <ProblemNote error={letters.error} />}
+      <Card>
+        <div className={css.form}>
+          <TextInput
+            className={css.address}
+            label={t('invite.address')}
+            description={t('invite.addressHint')}
+            name="address"
+            value={address}
+            onChange={(e) => setAddress(e.currentTarget.value)}
+          />
+          <NumberInput
+            className={css.days}
+            label={t('invite.days')}
+            name="days"
+            min={1}
+            max={365}
+            suffix={` ${t('invite.unit')}`}
+            clampBehavior="strict"
+            value={days}
+            onChange={(n) => setDays(Number(n) || thirty)}
+          />
+          {open > 0 && (
+            <Button disabled={letters.isPending} onClick={() => invite([])}>
+              {t('invite.all', { n: open })}
+            </Button>
+          )}
+          {held > 0 && (
+            <Button variant="default" disabled={letters.isPending} onClick={() => letters.mutate({ communes: [] })}>
+              {t('invite.print', { n: held })}
+            </Button>
+          )}
+        </div>
+        <p className={css.soft}>{t('invite.firewall', { ports: province.ports.join(', ') })}</p>
+      </Card>
+      <div className={css.bar}>
+        <TextInput
+          aria-label={t('invite.find')}
+          placeholder={t('invite.find')}
+          value={typed}
+          onChange={(e) => setTyped(e.currentTarget.value)}
+        />
+        {shown
+          .filter((value) => value === 'all' || value === heap || size(value) > 0)
+          .map((value) => (
+            <Button
+              key={value}
+              size="xs"
+              variant={value === heap ? 'light' : 'default'}
+              aria-pressed={value === heap}
+              onClick={() => setHeap(value)}
+            >
+              {t(`invite.count.${value}`)} {size(value)}
+            </Button>
+          ))}
+      </div>
+      <Table
+        exportable
+        label={t('invite.title')}
+        columns={columns}
+        rows={listed}
+        empty={t('invite.nothing')}
+        rowKey={({ code }) => code}
+        rowProps={({ code, state }) => ({ 'data-commune': code, 'data-state': state })}
+      />
+      {lost !== null && (
+        <FormDialog
+          title={t('invite.lostTitle', { name: lost.name })}
+          onClose={() => setLost(null)}
+          submitLabel={t('invite.lostMake')}
+          onSubmit={() => {
+            invite([lost.code])
+            setLost(null)
+          }}
+        >
+          <div className={dialog.words}>
+            <p>
+              <Link to={paths.setting('lost')}>{t('lost.first')}</Link>. {t('invite.lostIntro')}
+            </p>
+            <ol>
+              <li>{t('invite.lostBackup')}</li>
+              <li>{t('invite.lostNew')}</li>
+            </ol>
+            <p>{t('invite.lostStill')}</p>
+          </div>
+        </FormDialog>
+      )}
+    </>
+  )
+}
+
+function stateText({ state, until_ms, joined_ms, machine }: ProvinceCommune, t: Translate): string {
+  const day = (ms: number | null) => (ms === null ? '' : showDay(ms))
+  return t(`invite.state.${state}`, { until: day(until_ms), joined: day(joined_ms), machine })
+}
+
+type ButtonsProps = { commune: ProvinceCommune; busy: boolean; invite: () => void; print: () => void; lost: () => void }
+
+function Buttons({ commune, busy, invite, print, lost }: ButtonsProps) {
+  const { t } = useWords()
+  const { state, name } = commune
+  const button = (words: string, onClick: () => void) => (
+    <Button size="xs" variant="default" disabled={busy} onClick={onClick} aria-label={`${words}: ${name}`}>
+      {words}
+    </Button>
+  )
+  return (
+    <>
+      {(state === 'invited' || state === 'invited-anew') && button(t('invite.letter'), print)}
+      {(state === 'invited' || state === 'invited-anew') && button(t('invite.again'), invite)}
+      {state === 'waits' && button(t('invite.refuse'), invite)}
+      {(state === 'uninvited' || state === 'old') && button(t('invite.one'), invite)}
+      {state === 'joined' && button(t('invite.lost'), lost)}
+    </>
+  )
+}

@@ -1,0 +1,27 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { components } from '../../base/api/schema'
+import { draw, fakeApi } from '../../testkit/render'
+import { PublicPage } from './PublicPage'
+
+it('warns of an address that nothing serves, and of changing one that slips name', async () => {
+  const side: components['schemas']['PublicSide'] = {
+    port: { listen: '', serving: false },
+    address: 'https://tracuu.example.org',
+    communes: [
+      { code: '1', name: 'Xã Bảo Lâm', state: 'answered' },
+      { code: '2', name: 'Xã Lý Bôn', state: 'queued' },
+    ],
+  }
+  const setPublicAddress = vi.fn(() => Promise.resolve(side))
+  await draw(<PublicPage />, { api: fakeApi({ publicSide: () => Promise.resolve(side), setPublicAddress }) })
+  expect(await screen.findByText('Đang tắt trên máy chủ này')).toBeDefined()
+  expect(screen.getByText(/Các xã vẫn in địa chỉ/)).toBeDefined()
+  expect(screen.getByText('1/2 xã đã nhận địa chỉ này để in lên phiếu')).toBeDefined()
+  expect(screen.getAllByRole('row')[1]?.textContent).toContain('Xã Lý Bôn')
+  await userEvent.clear(screen.getByLabelText('Địa chỉ in trên phiếu hẹn'))
+  expect(screen.getByText(/Các phiếu đã phát vẫn ghi/)).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: 'Gửi cho các xã' }))
+  expect(setPublicAddress).toHaveBeenCalledExactlyOnceWith('')
+})

@@ -1,0 +1,54 @@
+// Which steps replace a machine. They never restore an identity that is revoked, or is going to be.
+import type { replaceVi } from '../../base/i18n/replace'
+
+export type Step = keyof typeof replaceVi.replace.step
+
+export type Situation = {
+  /** The machine holds the office's key. */
+  main: boolean
+  revoked: boolean
+  /** The office has joined its province. */
+  joined: boolean
+  stolen: boolean
+  backup: boolean
+  /** Another machine of the office still works. */
+  survivor: boolean
+}
+
+export function stepsFor(situation: Situation): Step[] {
+  return chosen(situation).filter((step) => step !== false)
+}
+
+function chosen({ main, revoked, joined, stolen, backup, survivor }: Situation): (Step | false)[] {
+  const revokeFirst = stolen && !revoked && 'revoke'
+  // A broken machine is revoked last, so that its saves on the other machines still count.
+  const revokeLast = !stolen && !revoked && 'retire'
+  if (!main) return [revokeFirst, stolen && 'passwords', 'add', 'rescue', revokeLast]
+  if (backup && !stolen && !revoked)
+    return ['keep', 'restore', joined && 'rejoin', 'digit', survivor && 'pcs', 'finish']
+  if (joined)
+    return [
+      revokeFirst,
+      stolen && 'passwords',
+      'letter',
+      'found',
+      'certify',
+      'digit',
+      'officers',
+      survivor && 'pcs',
+      survivor && (stolen || revoked) && 'inbox',
+      backup && 'rescueBackup',
+      (backup || revoked) && 'rescue',
+      revokeLast,
+      'finish',
+    ]
+  return [
+    stolen && 'passwords',
+    'foundAlone',
+    !survivor && backup && 'rescueBackup',
+    survivor || backup ? 'moveAll' : 'nothingLeft',
+    'digit',
+    survivor && 'addAgain',
+    'finish',
+  ]
+}

@@ -1,0 +1,82 @@
+// The first start of a province's server.
+import { PasswordInput, Select, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { byFolded } from '../../base/format/fold'
+import { useWords } from '../../base/i18n'
+import { countCharacters } from '../../base/schema/fields'
+import { wideButton } from '../../machine/signin/Entrance'
+import { shortestPassword } from '../../machine/signin/PasswordDialog'
+import { Form } from '../../base/ui/Form'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { useFounding, type FoundingProps } from './useFounding'
+
+export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
+  const { t } = useWords()
+  const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.provinces(secret) })
+  const [province, setProvince] = useState<string | null>(null)
+  const [name, setName] = useState('')
+  const [password, setPassword] = useState('')
+  const [passphrase, setPassphrase] = useState('')
+  const [tried, setTried] = useState(false)
+  const short = (secretText: string) => countCharacters(secretText) < shortestPassword
+  const officer = { name: name.trim(), password }
+  const { check, refusal, sheetForm } = useFounding({
+    api,
+    secret,
+    onFounded,
+    officer,
+    machine: provinces.data?.find(({ code }) => code === province)?.name ?? '',
+    submitLabel: t('foundProvince.submit'),
+    send: (sheet) => api.foundProvince(secret, { province: province ?? '', officer, passphrase, sheet }),
+  })
+  const submit = () => {
+    setTried(true)
+    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) check.mutate(officer)
+  }
+  if (sheetForm !== null) return sheetForm
+  const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
+  const tooShort = t('password.short', { min: shortestPassword })
+  return (
+    <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
+      <p>{t('foundProvince.about')}</p>
+      {provinces.isError && <ProblemNote error={provinces.error} />}
+      <Select
+        label={t('foundProvince.province')}
+        name="province"
+        searchable
+        filter={byFolded}
+        data={(provinces.data ?? []).map(({ code, name: label }) => ({ value: code, label }))}
+        value={province}
+        onChange={setProvince}
+        error={say(province === null, t('foundProvince.needed'))}
+      />
+      <TextInput
+        label={t('setup.name')}
+        name="officer"
+        autoComplete="name"
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        error={say(name.trim() === '', t('form.required'))}
+      />
+      <PasswordInput
+        label={t('signIn.password')}
+        description={t('password.rule', { min: shortestPassword })}
+        name="password"
+        autoComplete="new-password"
+        value={password}
+        onChange={(e) => setPassword(e.currentTarget.value)}
+        error={say(short(password), tooShort) ?? refusal}
+      />
+      <PasswordInput
+        label={t('foundProvince.passphrase')}
+        description={t('foundProvince.passphraseHint')}
+        name="passphrase"
+        autoComplete="off"
+        value={passphrase}
+        onChange={(e) => setPassphrase(e.currentTarget.value)}
+        error={say(short(passphrase), tooShort)}
+      />
+    </Form>
+  )
+}

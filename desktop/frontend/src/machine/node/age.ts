@@ -1,0 +1,8 @@
+// How long something has waited, in words.
+import { age } from '../../base/format/time'
+import type { Translate } from '../../base/i18n'
+
+export function ageText(fromMs: number, nowMs: number, t: Translate): string {
+  const { unit, count } = age(fromMs, nowMs)
+  return unit === 'now' ? t('age.now') : t(`age.${unit}`, { count })
+}

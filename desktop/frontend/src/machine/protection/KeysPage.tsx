@@ -1,0 +1,203 @@
+// The settings' page about this machine's key: protecting the machine, who unlocks it, and its recovery sheet.
+import { Button, PasswordInput } from '@mantine/core'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { Api } from '../../base/api/client'
+import { Problem } from '../../base/api/problem'
+import type { KeyHolders, ProtectionChange } from '../../base/api/protection'
+import { useApi, useNode } from '../../base/api/queries'
+import { useAtCentre } from '../../server/centre/level'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Part } from '../settings/Part'
+import { useSetting } from '../settings/queries'
+import { Chip } from '../../base/ui/Chip'
+import type { Column } from '../../base/ui/columns'
+import { Note } from '../../base/ui/Note'
+import { Card, Loaded } from '../../base/ui/Page'
+import { Table } from '../../base/ui/Table'
+import { useProtection } from './notices'
+import { ProvinceCards } from './ProvinceCards'
+import { SheetForm, useSheet } from './Sheet'
+
+export function KeysPage() {
+  const { t, label } = useWords()
+  const api = useApi()
+  const node = useNode().data
+  const atCentre = useAtCentre()
+  const status = useProtection()
+  const holders = useQuery({ queryKey: ['office', 'keyHolders'], queryFn: api.keyHolders })
+  const [stage, setStage] = useState<'list' | 'convert' | 'renew' | 'converted' | 'renewed'>('list')
+  const isProtected = status.data?.protected === true
+  return (
+    <Part title={t('settings.keys')} hint={t('settings.keysHint')} narrow>
+      {stage === 'convert' || stage === 'renew' ? (
+        <Card>
+          <NewSheet
+            converts={stage === 'convert'}
+            onDone={() => setStage(stage === 'renew' ? 'renewed' : 'converted')}
+            onCancel={() => setStage('list')}
+          />
+        </Card>
+      ) : (
+        <Loaded query={holders}>
+          {(keys) => (
+            <>
+              {stage === 'renewed' && <Note tone="plain" title={t('protect.renewed')} alert />}
+              {stage === 'converted' && isProtected && (
+                <Note tone="plain" title={t('protect.converted')} alert>
+                  {t('protect.oldBackups')}
+                </Note>
+              )}
+              {status.data?.failure !== undefined && (
+                <Note tone="bad" title={t('protect.failed')} alert>
+                  {label(status.data.failure)}
+                </Note>
+              )}
+              {status.data?.protected === false && (
+                <Unprotected demo={status.data.demo} onProtect={() => setStage('convert')} />
+              )}
+              {isProtected && <Holders keys={keys} onRenew={() => setStage('renew')} />}
+              <OtherSlots numbers={keys.others} />
+              {node?.role === 'province' && !atCentre && <ProvinceCards required={keys.required} />}
+            </>
+          )}
+        </Loaded>
+      )}
+    </Part>
+  )
+}
+
+function Unprotected({ demo, onProtect }: { demo: boolean; onProtect: () => void }) {
+  const { t, label } = useWords()
+  const node = useNode().data
+  return (
+    <Card title={t('protect.unprotected')}>
+      {node !== undefined && <p>{label(node.protection.says)}</p>}
+      <p>{t(demo ? 'protect.demoHow' : 'protect.what')}</p>
+      {!demo && (
+        <>
+          <p>{t(node?.role === 'province' ? 'protect.atServer' : 'protect.withoutScreen')}</p>
+          <div>
+            <Button onClick={onProtect}>{t('protect.protect')}</Button>
+          </div>
+        </>
+      )}
+    </Card>
+  )
+}
+
+const retryMs = 1_000
+const retries = 600
+
+/** The node answers again when it has converted itself. A long conversion outlasts a connection. */
+async function convert(api: Api, change: ProtectionChange) {
+  await api.protect(change)
+  for (let tried = 0; tried < retries; tried++) {
+    try {
+      const status = await api.protection()
+      if (status.protected || (status.failure !== undefined && tried > 0)) return
+    } catch (error) {
+      // The stricter rules end a session that began with a code, or that lacks a second factor.
+      if (error instanceof Problem && error.code === 'unauthenticated') return
+    }
+    await new Promise((resolve) => setTimeout(resolve, retryMs))
+  }
+}
+
+function NewSheet({ converts, onDone, onCancel }: { converts: boolean; onDone: () => void; onCancel: () => void }) {
+  const { t } = useWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const node = useNode().data
+  const sheet = useSheet(api)
+  const [password, setPassword] = useState('')
+  const send = useMutation({
+    mutationFn: async (change: ProtectionChange) => {
+      await (converts ? convert(api, change) : api.renewSheet(change))
+    },
+    onSuccess: () => {
+      onDone()
+      void client.invalidateQueries()
+    },
+  })
+  return (
+    <SheetForm
+      sheet={sheet}
+      machine={`${node?.commune?.name ?? node?.province ?? ''} · ${node?.name ?? ''}`}
+      onSubmit={(typedBack) => send.mutate({ password, sheet: typedBack })}
+      mutation={send}
+      submitLabel={t(converts ? 'protect.protect' : 'protect.replaceSheet')}
+      busyLabel={t('protect.working')}
+      onCancel={onCancel}
+    >
+      <PasswordInput
+        label={t('protect.yourPassword')}
+        name="password"
+        autoComplete="current-password"
+        value={password}
+        onChange={(event) => setPassword(event.currentTarget.value)}
+      />
+      {converts && <p>{t('protect.pause')}</p>}
+    </SheetForm>
+  )
+}
+
+function Holders({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
+  const { t } = useWords()
+  const atProvince = useNode().data?.role === 'province'
+  const full = keys.officers.filter(({ unlocks }) => unlocks).length >= keys.max_officers
+  const columns: Column<KeyHolders['officers'][number]>[] = [
+    { id: 'name', header: t('protect.holders.officer'), value: ({ name }) => name },
+    {
+      id: 'unlocks',
+      header: t('protect.holders.unlocks'),
+      value: ({ unlocks }) => t(`protect.holders.${unlocks ? 'yes' : full ? 'full' : 'afterSignIn'}`),
+    },
+  ]
+  return (
+    <>
+      <Table
+        label={t('protect.holders.title')}
+        columns={columns}
+        rows={keys.officers}
+        rowKey={({ id }) => id}
+        footer={t(atProvince ? 'protect.holders.howAtProvince' : 'protect.holders.how', { max: keys.max_officers })}
+      />
+      <Card title={t('protect.sheet.title')}>
+        <p>
+          {keys.sheet_day === undefined ? (
+            <Chip tone="wait">{t('protect.noSheet')}</Chip>
+          ) : (
+            t('protect.sheetOf', { day: showDate(keys.sheet_day) })
+          )}{' '}
+          {keys.province && t('protect.provinceToo')}
+        </p>
+        <div>
+          <Button variant="default" onClick={onRenew}>
+            {t('protect.renew')}
+          </Button>
+        </div>
+      </Card>
+    </>
+  )
+}
+
+/** The slots that were made on the command line. */
+function OtherSlots({ numbers }: { numbers: number[] }) {
+  const { t } = useWords()
+  const slots = useSetting('keys').data?.slots.filter(({ number }) => numbers.includes(number)) ?? []
+  const columns: Column<(typeof slots)[number]>[] = [
+    { id: 'kind', header: t('care.slot'), value: ({ kind }) => t(`care.kind.${kind}`), detail: (slot) => slot.label },
+  ]
+  if (slots.every(({ kind }) => kind === 'none')) return null
+  return (
+    <Table
+      label={t('care.slot')}
+      columns={columns}
+      rows={slots}
+      rowKey={(slot) => slot.number}
+      footer={t('care.keysHow')}
+    />
+  )
+}

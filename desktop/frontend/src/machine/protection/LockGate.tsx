@@ -1,0 +1,204 @@
+// Before the sign-in page: a protected machine that has just started waits for a password or a recovery code.
+import { Checkbox, PasswordInput, TextInput } from '@mantine/core'
+import { useIsMutating, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState, type ReactNode } from 'react'
+import type { Api } from '../../base/api/client'
+import type { Schemas } from '../../base/api/calls'
+import type { SignedIn } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Entrance, useWhose, wideButton } from '../signin/Entrance'
+import entrance from '../signin/signin.module.css'
+import type { Refusal } from '../signin/SignInPage'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import css from './protection.module.css'
+import { Digits, DigitsInput } from './Sheet'
+
+const lookMs = 5_000
+const openingMs = 200
+const queryKey = ['lock']
+
+type Entering = { api: Api; onEnter: (entry: { signedIn: SignedIn }) => void }
+
+type Props = Entering & {
+  /** Whose session has ended. */
+  officer: string | null
+  /** Draws the sign-in page, with the way to recovery at its end, and with a sign-in that has just failed here. */
+  children: (recovery: ReactNode, refusal: Refusal | null) => ReactNode
+}
+
+export function LockGate({ api, onEnter, officer, children }: Props) {
+  const { t } = useWords()
+  const busy = useIsMutating() > 0
+  const state = useQuery({
+    queryKey,
+    queryFn: api.lockState,
+    retry: false,
+    gcTime: 0,
+    refetchInterval: busy ? false : lookMs,
+  })
+  const [recovering, setRecovering] = useState(false)
+  const [refusal, setRefusal] = useState<Refusal | null>(null)
+  if (!state.isFetched && officer === null) return null // The end of a session is shown without waiting.
+  const locked = state.data?.locked === true
+  const proxied = state.data?.proxied === true // The sheet then only unlocks: a password is reset at the machine.
+  const recovery = (
+    <button type="button" className={entrance.other} onClick={() => setRecovering(true)}>
+      {t('protect.recovery.open')}
+    </button>
+  )
+  if (recovering)
+    return (
+      <Recovery api={api} onEnter={onEnter} locked={locked} proxied={proxied} onClose={() => setRecovering(false)} />
+    )
+  if (!locked) return children(state.data?.protected === true && !proxied && recovery, refusal)
+  return (
+    <Entrance title={t('app.name')} tabTitle={t('protect.locked.title')}>
+      <Whose api={api} />
+      <Note tone="plain" title={t('protect.locked.title')}>
+        {t('protect.locked.why')}
+      </Note>
+      {officer !== null && <p className={entrance.hint}>{t('protect.locked.kept')}</p>}
+      <UnlockForm api={api} onEnter={onEnter} officer={officer} onRefused={setRefusal} />
+      {recovery}
+    </Entrance>
+  )
+}
+
+function Whose({ api }: { api: Api }) {
+  const whose = useWhose(api)
+  return <p>{whose}</p>
+}
+
+/** Resolves when the node has opened. Its answers wait while it does. */
+async function unlock(api: Api, secret: Schemas['UnlockRequest']) {
+  await api.unlock(secret)
+  while ((await api.lockState()).locked) await new Promise((resolve) => setTimeout(resolve, openingMs))
+}
+
+type UnlockProps = Omit<Props, 'children'> & {
+  /** The password has unlocked the machine, but hasn't signed in the officer of that name. */
+  onRefused: (refusal: Refusal) => void
+}
+
+function UnlockForm({ api, onEnter, officer, onRefused }: UnlockProps) {
+  const { t } = useWords()
+  const client = useQueryClient()
+  const [name, setName] = useState(officer ?? '')
+  const [password, setPassword] = useState('')
+  const [tried, setTried] = useState(false)
+  const enter = useMutation({
+    mutationFn: async () => {
+      await unlock(api, { password })
+      return api.signIn({ officer: name.trim(), password }).catch((error: unknown) => {
+        onRefused({ officer: name.trim(), error })
+        throw error
+      })
+    },
+    onSuccess: (signedIn) => onEnter({ signedIn }),
+    onError: () => client.invalidateQueries({ queryKey }), // If only the name was wrong, the sign-in page follows.
+  })
+  const submit = () => {
+    setTried(true)
+    if (name.trim() !== '' && password !== '') enter.mutate()
+  }
+  return (
+    <Form
+      onSubmit={submit}
+      mutation={enter}
+      errorTitle={t('protect.locked.failed')}
+      submitLabel={t('signIn.submit')}
+      busyLabel={t('protect.locked.working')}
+      submitProps={wideButton}
+    >
+      <TextInput
+        label={t('signIn.name')}
+        name="officer"
+        autoComplete="username"
+        value={name}
+        onChange={(event) => setName(event.currentTarget.value)}
+        error={tried && name.trim() === '' && t('form.required')}
+        autoFocus={officer === null}
+      />
+      <PasswordInput
+        label={t('signIn.password')}
+        name="password"
+        autoComplete="current-password"
+        value={password}
+        onChange={(event) => setPassword(event.currentTarget.value)}
+        error={tried && password === '' && t('form.required')}
+        autoFocus={officer !== null}
+      />
+    </Form>
+  )
+}
+
+type RecoveryProps = Entering & { locked: boolean; proxied: boolean; onClose: () => void }
+
+function Recovery({ api, onEnter, locked, proxied, onClose }: RecoveryProps) {
+  const { t } = useWords()
+  const client = useQueryClient()
+  const [code, setCode] = useState('')
+  const [forgotten, setForgotten] = useState(false)
+  const [officer, setOfficer] = useState('')
+  const resets = forgotten || !locked
+  const recover = useMutation({
+    mutationFn: async () => {
+      await unlock(api, { code })
+      if (!resets) return null
+      const { sign_in_code } = await api.recover({ code, officer: officer.trim() })
+      return api.signIn({ code: sign_in_code })
+    },
+    onSuccess: async (signedIn) => {
+      if (signedIn !== null) return onEnter({ signedIn })
+      await client.invalidateQueries({ queryKey })
+      onClose()
+    },
+  })
+  return (
+    <Entrance title={t('protect.recovery.title')} wide>
+      <Whose api={api} />
+      <p>{t(locked ? 'protect.recovery.colleague' : 'protect.recovery.administrator')}</p>
+      <Form
+        onSubmit={() => recover.mutate()}
+        mutation={recover}
+        submitLabel={t(resets ? 'protect.recovery.reset' : 'protect.recovery.unlock')}
+        busyLabel={t('protect.locked.working')}
+        submitProps={{ size: 'sm' }}
+        onCancel={onClose}
+      >
+        <DigitsInput label={t('protect.recovery.code')} name="recovery" value={code} onChange={setCode} />
+        {locked && !proxied && (
+          <Checkbox
+            label={t('protect.recovery.forgotten')}
+            checked={forgotten}
+            onChange={(event) => setForgotten(event.currentTarget.checked)}
+          />
+        )}
+        {resets && (
+          <TextInput
+            label={t('protect.recovery.officer')}
+            description={t('protect.recovery.officerHint')}
+            name="officer"
+            value={officer}
+            onChange={(event) => setOfficer(event.currentTarget.value)}
+          />
+        )}
+      </Form>
+      <AskProvince api={api} />
+    </Entrance>
+  )
+}
+
+function AskProvince({ api }: { api: Api }) {
+  const { t } = useWords()
+  const request = useQuery({ queryKey: ['recovery-request'], queryFn: api.recoveryRequest, gcTime: 0 }).data
+  if (request === undefined || request === '') return null
+  return (
+    <details>
+      <summary>{t('protect.recovery.lost')}</summary>
+      <p className={css.soft}>{t('protect.recovery.askProvince')}</p>
+      <Digits code={request} />
+    </details>
+  )
+}

@@ -1,0 +1,86 @@
+// What a province does for its offices' keys: it requires protection, and answers an office that is locked out.
+import { Button, PasswordInput } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { useOffices } from '../../server/offices/useOffices'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { isProtected } from './offices'
+import { Digits, DigitsInput } from './Sheet'
+
+export function ProvinceCards({ required }: { required: boolean }) {
+  const { t } = useWords()
+  const change = useWrite(['office'], useApi().requireProtection)
+  const offices = useOffices().data?.offices
+  return (
+    <>
+      <Card title={t('protect.province.title')}>
+        {offices !== undefined && offices.length > 0 && (
+          <p>{t('protect.province.count', { n: offices.filter(isProtected).length, all: offices.length })}</p>
+        )}
+        <p role="status">{t(required ? 'protect.province.required' : 'protect.province.notRequired')}</p>
+        {change.isError && <ProblemNote error={change.error} />}
+        <div>
+          <Button variant="default" disabled={change.isPending} onClick={() => change.mutate(!required)}>
+            {t(required ? 'protect.province.withdraw' : 'protect.province.require')}
+          </Button>
+        </div>
+      </Card>
+      <Card title={t('protect.answer.title')}>
+        <Answer />
+      </Card>
+    </>
+  )
+}
+
+function Answer() {
+  const { t } = useWords()
+  const api = useApi()
+  const [request, setRequest] = useState('')
+  const [passphrase, setPassphrase] = useState('')
+  const answer = useMutation({
+    mutationFn: () => api.answerRecovery({ request, passphrase }),
+    onSuccess: () => {
+      setRequest('')
+      setPassphrase('')
+    },
+    gcTime: 0,
+  })
+  if (answer.isSuccess)
+    return (
+      <>
+        <Note tone={answer.data.revoked ? 'bad' : 'wait'} title={answer.data.machine} alert>
+          {t(answer.data.revoked ? 'protect.answer.revoked' : 'protect.answer.callBack')}
+        </Note>
+        <Digits code={answer.data.code} />
+        <div>
+          <Button variant="default" onClick={() => answer.reset()}>
+            {t('app.close')}
+          </Button>
+        </div>
+      </>
+    )
+  return (
+    <Form onSubmit={() => answer.mutate()} mutation={answer} submitLabel={t('protect.answer.submit')}>
+      <p>{t('protect.answer.when')}</p>
+      <DigitsInput
+        label={t('protect.answer.request')}
+        name="request"
+        value={request}
+        onChange={setRequest}
+        focus={false}
+      />
+      <PasswordInput
+        label={t('foundProvince.passphrase')}
+        name="passphrase"
+        autoComplete="off"
+        value={passphrase}
+        onChange={(event) => setPassphrase(event.currentTarget.value)}
+      />
+    </Form>
+  )
+}

@@ -1,0 +1,45 @@
+// What an unprotected machine says about itself: a quiet line in the menu, and a note once someone asks for protection.
+import { useQuery } from '@tanstack/react-query'
+import { useApi, useRights } from '../../base/api/queries'
+import { Link, paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import css from './protection.module.css'
+
+const lookMs = 5 * 60_000
+
+export function useProtection() {
+  const api = useApi()
+  return useQuery({
+    queryKey: ['protection'],
+    queryFn: api.protection,
+    refetchInterval: lookMs,
+    staleTime: lookMs / 10,
+  })
+}
+
+export function NotForRealData() {
+  const { t } = useWords()
+  const status = useProtection().data
+  if (status?.protected !== false) return null
+  return <span className={css.unprotected}>{t(status.demo ? 'protect.demo' : 'protect.unprotected')}</span>
+}
+
+export function ProtectionAsked() {
+  const { t } = useWords()
+  const askedBy = useProtection().data?.asked_by
+  const { may } = useRights()
+  if (askedBy === undefined) return null
+  return (
+    <Note tone="wait">
+      <p>
+        {t(`protect.asked.${askedBy}`)}{' '}
+        {may('manage') ? (
+          <Link to={paths.setting('keys')}>{t('protect.protect')}</Link>
+        ) : (
+          t('protect.asked.tellAdministrator')
+        )}
+      </p>
+    </Note>
+  )
+}

@@ -1,0 +1,26 @@
+// A line on the first page while the office, or the province's server, has no recent backup.
+import { useApi, useNode, useRights } from '../../base/api/queries'
+import { useQuery } from '@tanstack/react-query'
+import { Link, paths } from '../../base/ui/router'
+import { showDay } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+
+const refreshMs = 60_000
+
+export function BackupWarning() {
+  const { t } = useWords()
+  const api = useApi()
+  const age = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval: refreshMs }).data
+  const manages = useRights().may('manage')
+  const whose = useNode().data?.role === 'province' ? 'server' : 'office'
+  if (age === undefined || age.warning === '') return null
+  return (
+    <Note tone="wait">
+      <span data-backup-warning={age.warning}>
+        {t(`daily.warning.${whose}.${age.warning}`, { day: showDay(age.last_ms ?? 0) })}{' '}
+        {manages ? <Link to={paths.setting('backup')}>{t('daily.setUp')}</Link> : t('daily.tell')}
+      </span>
+    </Note>
+  )
+}

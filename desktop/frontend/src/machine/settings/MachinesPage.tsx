@@ -1,0 +1,109 @@
+// The office's machines, and what opens the data of this one.
+import { Button, Group, Select } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { asProblem } from '../../base/api/problem'
+import { useApi } from '../../base/api/queries'
+import type { CoveredDevice } from '../../base/api/types'
+import { showMoment } from '../../base/format/time'
+import { useWords, type Translate } from '../../base/i18n'
+import { roleText } from '../node/role'
+import { LostReportButton } from '../../personal/privacy/LostReport'
+import { ReplaceAtOffice } from '../../joining/replace/AtOffice'
+import { Table, type Column } from '../../base/ui/Table'
+import { AddMachine } from './AddMachine'
+import { FirewallNote } from './FirewallNote'
+import { OpenPage } from './OpenPage'
+import { Part } from './Part'
+import { useSetting } from './queries'
+
+export function MachinesPage() {
+  const { t } = useWords()
+  const { data, error } = useSetting('machines')
+  const [lost, setLost] = useState<CoveredDevice | null>(null)
+  const taken = data?.map(({ digit }) => digit ?? 0) ?? []
+  const columns: Column<CoveredDevice>[] = [
+    { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
+    {
+      id: 'digit',
+      header: t('care.firstDigit'),
+      cell: (machine) =>
+        machine.role !== 'province' && machine.lost === undefined && <DigitChoice machine={machine} taken={taken} />,
+    },
+    { id: 'contact', header: t('care.contact'), value: (machine) => heardText(machine, t) },
+    {
+      id: 'open',
+      header: '',
+      kind: 'actions',
+      cell: (machine) =>
+        !machine.self && (
+          <Group gap="xs" justify="flex-end" wrap="nowrap">
+            {machine.lost === undefined && <OpenPage machine={machine} />}
+            {machine.role !== 'province' && <LostReportButton machine={machine} />}
+            {machine.role !== 'province' && (
+              <Button
+                size="compact-sm"
+                variant="subtle"
+                aria-label={`${t('replace.open')} ${machine.name}`}
+                onClick={() => setLost(machine)}
+              >
+                {t('replace.open')}
+              </Button>
+            )}
+          </Group>
+        ),
+    },
+  ]
+  return (
+    <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
+      <FirewallNote />
+      {lost !== null && <ReplaceAtOffice machine={lost} close={() => setLost(null)} />}
+      <Table
+        label={t('settings.machines')}
+        columns={columns}
+        rows={data}
+        error={error}
+        rowKey={({ device }) => device}
+        rowProps={({ device, lost }) => ({ 'data-machine': device, tone: lost && 'muted' })}
+        footer={t('care.digitHow')}
+      />
+    </Part>
+  )
+}
+
+function heardText({ self, lost, last_heard_ms: heard }: CoveredDevice, t: Translate): string {
+  if (lost !== undefined) {
+    const values = { at: showMoment(lost.at_ms), reason: lost.reason }
+    if (lost.blocked === true) return t(lost.reason === '' ? 'block.was' : 'block.wasWhy', values)
+    return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', values)
+  }
+  if (self) return t('kpi.self')
+  return heard === null ? t('kpi.neverHeard') : `${t('kpi.lastHeard')}: ${showMoment(heard)}`
+}
+
+/** The digit with which a machine's numbers begin, so that it gives them without asking another one. */
+function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number[] }) {
+  const { t } = useWords()
+  const api = useApi()
+  const cache = useQueryClient()
+  const give = useMutation({
+    mutationFn: (digit: number) => api.giveDigit(machine.device, digit),
+    onSuccess: (all) => cache.setQueryData(['office', 'machines'], all),
+  })
+  const free = [1, 2, 3, 4, 5, 6, 7, 8, 9].filter((digit) => digit === machine.digit || !taken.includes(digit))
+  return (
+    <Select
+      size="xs"
+      aria-label={t('care.digit', { name: machine.name })}
+      data={[
+        { value: '0', label: t('care.noDigit') },
+        ...free.map((digit) => ({ value: String(digit), label: t('care.digitIs', { digit }) })),
+      ]}
+      value={String(machine.digit ?? 0)}
+      allowDeselect={false}
+      disabled={give.isPending}
+      error={give.isError && asProblem(give.error).message}
+      onChange={(digit) => give.mutate(Number(digit ?? 0))}
+    />
+  )
+}

@@ -1,0 +1,308 @@
+// Who works at the office. Nobody is taken away: who leaves keeps their name beside what they saved.
+import { Button, Checkbox, Select, TextInput } from '@mantine/core'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useSendOnce } from '../../base/api/idempotency'
+import { useApi, useNode } from '../../base/api/queries'
+import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { officeDay, showDate, showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import { Form } from '../../base/ui/Form'
+import { Icon } from '../../base/ui/icons'
+import { Table, type Column } from '../../base/ui/Table'
+import { OfficerLimits, type Limits } from './OfficerLimits'
+import { Part } from './Part'
+import { useSetting } from './queries'
+import { withheldAtFirst } from './rights'
+import css from './settings.module.css'
+
+type Open = { what: 'form' | 'leave' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
+
+export function OfficersPage({ schema }: { schema: Schema }) {
+  const { t } = useWords()
+  const officers = useSetting('officeOfficers')
+  const [open, setOpen] = useState<Open | null>(null)
+  const close = () => setOpen(null)
+  return (
+    <Part
+      title={t('settings.officers')}
+      hint={t('settings.officersHint')}
+      action={
+        <Button leftSection={<Icon name="plus" />} onClick={() => setOpen({ what: 'form', officer: null })}>
+          {t('officers.add')}
+        </Button>
+      }
+    >
+      <Officers schema={schema} officers={officers.data} error={officers.error} open={setOpen} />
+      <Dialog
+        opened={open !== null}
+        onClose={close}
+        size="lg"
+        title={open === null ? '' : titleOf(open, t)}
+        closeOnClickOutside={false}
+      >
+        {open?.what === 'form' && (
+          <OfficerForm
+            schema={schema}
+            officer={open.officer}
+            others={officers.data ?? []}
+            onDone={close}
+            onAdded={(officer, code) => setOpen({ what: 'code', officer, code })}
+          />
+        )}
+        {open?.what === 'leave' && open.officer !== null && <Leave officer={open.officer} onDone={close} />}
+        {open?.what === 'code' && open.officer !== null && (
+          <Code officer={open.officer} first={open.code} onDone={close} />
+        )}
+      </Dialog>
+    </Part>
+  )
+}
+
+function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): string {
+  if (officer === null) return t('officers.add')
+  if (what === 'code') return t('officers.codeFor', { name: officer.name })
+  return what === 'leave' ? t('officers.leave') : t('officers.change', { name: officer.name })
+}
+
+type OfficersProps = {
+  schema: Schema
+  officers: OfficeOfficer[] | undefined
+  error: unknown
+  open: (what: Open) => void
+}
+
+function Officers({ schema, officers, error, open }: OfficersProps) {
+  const { t, label } = useWords()
+  const roles = (officer: OfficeOfficer) =>
+    schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
+  const columns: Column<OfficeOfficer>[] = [
+    {
+      id: 'name',
+      header: t('officers.name'),
+      value: ({ name }) => name,
+      detail: ({ id, left }) => (left === null ? id : t('officers.left', { day: showDate(left) })),
+    },
+    { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
+    { id: 'seen', header: t('officers.seen'), kind: 'moment', value: (one) => one.last_seen_ms ?? t('officers.never') },
+    {
+      id: 'actions',
+      header: '',
+      kind: 'actions',
+      cell: (officer) => (
+        <>
+          {officer.left === null && (
+            <Button variant="default" onClick={() => open({ what: 'code', officer })}>
+              {t('officers.code')}
+            </Button>
+          )}
+          <Button
+            variant="default"
+            onClick={() => open({ what: 'form', officer })}
+            aria-label={t('officers.change', { name: officer.name })}
+          >
+            {t('record.edit')}
+          </Button>
+          <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
+            {t(officer.left === null ? 'officers.leave' : 'officers.back')}
+          </Button>
+        </>
+      ),
+    },
+  ]
+  return (
+    <Table
+      label={t('settings.officers')}
+      columns={columns}
+      rows={officers}
+      error={error}
+      rowKey={({ id }) => id}
+      rowProps={({ id, left }) => ({ 'data-officer': id, tone: left === null ? undefined : 'muted' })}
+    />
+  )
+}
+
+function useSaveOfficer(onDone: () => void) {
+  const { t } = useWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const notice = useNotice()
+  return useMutation({
+    mutationFn: ({ id, ...fields }: OfficerFields & { id: string; left?: string }) => api.changeOfficer(id, fields),
+    onSuccess: () => {
+      void client.invalidateQueries({ queryKey: ['office'] })
+      notice(t('officers.saved'))
+      onDone()
+    },
+  })
+}
+
+type FormProps = {
+  schema: Schema
+  officer: OfficeOfficer | null
+  others: OfficeOfficer[]
+  onDone: () => void
+  onAdded: (officer: OfficeOfficer, code: SignInCode) => void
+}
+
+function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const once = useSendOnce()
+  const client = useQueryClient()
+  const [name, setName] = useState(officer?.name ?? '')
+  const [roles, setRoles] = useState(officer?.roles ?? [])
+  const [fields, setFields] = useState(officer?.fields ?? [])
+  const [limits, setLimits] = useState<Limits>({})
+  const atProvince = useNode().data?.role === 'province'
+  const [standIn, setStandIn] = useState(officer?.stand_in ?? '')
+  const [tried, setTried] = useState(false)
+  const change = useSaveOfficer(onDone)
+  const add = useMutation({
+    mutationFn: (body: OfficerFields) => once(body, (key) => api.addOfficer(body, key)),
+    onSuccess: ({ officer: added, ...code }) => {
+      void client.invalidateQueries({ queryKey: ['office'] })
+      onAdded(added, code)
+    },
+  })
+  const submit = () => {
+    setTried(true)
+    if (name.trim() === '' || roles.length === 0) return
+    const said = { name: name.trim(), roles, fields, stand_in: standIn, ...limits }
+    if (officer === null) add.mutate({ withheld: withheldAtFirst(schema, roles), ...said })
+    else change.mutate({ ...said, id: officer.id, ...(officer.left === null ? {} : { left: officer.left }) })
+  }
+  return (
+    <Form
+      onSubmit={submit}
+      mutation={officer === null ? add : change}
+      submitLabel={officer === null ? t('officers.add') : undefined}
+      onCancel={onDone}
+    >
+      <TextInput
+        label={t('officers.name')}
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        name="name"
+        autoComplete="off"
+        data-autofocus
+        error={tried && name.trim() === '' ? t('form.required') : undefined}
+      />
+      <Checkbox.Group
+        label={t('officers.roles')}
+        value={roles}
+        onChange={setRoles}
+        error={tried && roles.length === 0 ? t('officers.needRole') : undefined}
+      >
+        {schema.roles.map((role) => (
+          <Checkbox key={role.id} value={role.id} label={label(role.label)} description={label(role.hint)} mt={6} />
+        ))}
+      </Checkbox.Group>
+      <OfficerLimits {...{ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }} />
+      <Select
+        label={t('officers.standIn')}
+        placeholder={t('officers.nobody')}
+        data={others
+          .filter(({ id, left }) => left === null && id !== officer?.id)
+          .map(({ id, name: other }) => ({ value: id, label: other }))}
+        value={standIn === '' ? null : standIn}
+        onChange={(id) => setStandIn(id ?? '')}
+        clearable
+      />
+    </Form>
+  )
+}
+
+function Leave({ officer, onDone }: { officer: OfficeOfficer; onDone: () => void }) {
+  const { t } = useWords()
+  const now = useNode().data?.now_ms
+  const save = useSaveOfficer(onDone)
+  const { id, name, roles, fields, stand_in } = officer
+  const left = officer.left === null && now !== undefined ? { left: officeDay(now) } : {}
+  return (
+    <Form
+      onSubmit={() => save.mutate({ id, name, roles, fields, stand_in, ...left })}
+      mutation={save}
+      submitLabel={t(officer.left === null ? 'officers.leave' : 'officers.back')}
+      onCancel={onDone}
+    >
+      {officer.left === null && <p>{t('officers.leaving', { name })}</p>}
+    </Form>
+  )
+}
+
+/** A code for the first sign-in or a forgotten password, at this machine or another one of the office. */
+function Code({
+  officer,
+  first,
+  onDone,
+}: {
+  officer: OfficeOfficer
+  first: SignInCode | undefined
+  onDone: () => void
+}) {
+  const { t } = useWords()
+  const api = useApi()
+  const node = useNode().data
+  const [device, setDevice] = useState('')
+  const made = useMutation({ mutationFn: () => api.officerCode(officer.id, device) })
+  const code = made.data ?? first
+  // A server's peers are the offices' machines. Its fellow members have a list of their own.
+  const atServer = node?.role === 'province'
+  const cluster = useQuery({
+    queryKey: ['office', 'provinceMembers'],
+    queryFn: () => api.provinceMembers(),
+    enabled: atServer,
+  }).data
+  const others = atServer
+    ? cluster?.members.filter(({ here }) => !here)
+    : node?.peers.filter(({ role, lost }) => role !== 'province' && lost !== true)
+  const machines = [
+    { value: '', label: `${node?.name ?? ''} (${t('officers.here')})` },
+    ...(others ?? []).map((other) => ({ value: other.device, label: other.name })),
+  ]
+  if (code === undefined)
+    return (
+      <Form
+        onSubmit={() => made.mutate()}
+        mutation={made}
+        submitLabel={t('officers.codeMake')}
+        submitProps={{ 'data-autofocus': true }}
+        onCancel={onDone}
+      >
+        <Select
+          label={t('officers.codeAt')}
+          data={machines}
+          value={device}
+          onChange={(value) => setDevice(value ?? '')}
+          allowDeselect={false}
+        />
+      </Form>
+    )
+  return (
+    <>
+      <p className={css.code} data-code>
+        {code.code}
+      </p>
+      <p>
+        {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
+      </p>
+      {device === '' && <p>{t('officers.codeRestart')}</p>}
+      {code.link !== undefined && (
+        <TextInput
+          label={t('officers.codeLink')}
+          readOnly
+          value={code.link}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      )}
+      <div>
+        <Button onClick={onDone} autoFocus>
+          {t('app.close')}
+        </Button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,42 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { CoveredDevice } from '../../base/api/types'
+import { SignInPage } from '../signin/SignInPage'
+import { draw, fakeApi } from '../../testkit/render'
+import { MachinesPage } from './MachinesPage'
+
+const laptop = { device: 'd2', name: 'Máy hai', role: 'laptop', self: false, last_heard_ms: null } as CoveredDevice
+
+it('blocks a lost machine after a reason and the password', async () => {
+  let lost = {}
+  const blockMachine = vi.fn(() => {
+    lost = { lost: { at_ms: 1, reason: 'mất ở bến xe', blocked: true } }
+    return Promise.resolve({ machine: 'Máy hai' })
+  })
+  const machines = () => Promise.resolve([{ ...laptop, ...lost }])
+  await draw(<MachinesPage />, { api: fakeApi({ machines, blockMachine }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Thay máy… Máy hai' }))
+  await userEvent.click(await screen.findByLabelText('Bị mất hoặc bị trộm'))
+  await userEvent.type(await screen.findByLabelText(/Lý do/), 'mất ở bến xe')
+  await userEvent.type(screen.getByLabelText(/Mật khẩu của bạn/), 'mật khẩu{Enter}')
+  expect(await screen.findByText(/Đã chặn .*: mất ở bến xe/)).toBeDefined()
+  expect(blockMachine).toHaveBeenCalledWith('d2', { reason: 'mất ở bến xe', password: 'mật khẩu' })
+  expect(screen.queryByRole('button', { name: 'Chặn máy này' })).toBeNull()
+})
+
+it('says what to do instead where this machine cannot block', async () => {
+  const blocking = () => Promise.resolve({ obstacle: { vi: 'Máy mất do tỉnh cắt.', en: '' } })
+  await draw(<MachinesPage />, { api: fakeApi({ machines: () => Promise.resolve([laptop]), blocking }) })
+  await userEvent.click(await screen.findByRole('button', { name: /Thay máy/ }))
+  await userEvent.click(await screen.findByLabelText('Bị mất hoặc bị trộm'))
+  expect(await screen.findByText('Máy mất do tỉnh cắt.')).toBeDefined()
+  expect(screen.queryByRole('button', { name: 'Chặn máy này' })).toBeNull()
+})
+
+it('shows the reason instead of the sign-in form on a revoked machine', async () => {
+  const api = fakeApi({ revoked: () => Promise.resolve({ vi: 'Tỉnh đã cắt máy này.', en: '' }) })
+  await draw(<SignInPage api={api} code={null} reason="expired" officer={null} onEnter={vi.fn()} />, { api })
+  expect(await screen.findByText('Tỉnh đã cắt máy này.')).toBeDefined()
+  expect(screen.queryByRole('button', { name: 'Đăng nhập' })).toBeNull()
+})

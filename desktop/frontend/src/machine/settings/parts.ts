@@ -1,0 +1,128 @@
+// The table of the settings: each page, its row in the index, and the kinds of node that can use it.
+import type { ComponentType } from 'react'
+import { AccessPage } from '../access/AccessPage'
+import { SwitchesPage } from '../../office/ai/SwitchesPage'
+import type { Schema } from '../../base/api/types'
+import { SendPage } from '../../server/centre/SendPage'
+import { MergersPage, MergersState } from '../../office/mergers/MergersPage'
+import { SeriesPage, SeriesState } from '../../office/numbering/SeriesPage'
+import { AlarmsPage } from '../../server/offices/AlarmsPage'
+import { SitesPage } from '../../server/offices/Sites'
+import { OpenDataPage, OpenDataState } from '../../citizens/opendata/OpenDataPage'
+import { OrderPage } from '../../office/portal/OrderPage'
+import { ErasurePage, ErasureState } from '../../personal/privacy/ErasurePage'
+import { ApiPage } from '../programs/ApiPage'
+import { TokensPage } from '../programs/TokensPage'
+import { KeysPage } from '../protection/KeysPage'
+import { AddressesPage, AddressesState } from '../../joining/province/AddressesPage'
+import { JoinPage } from '../../joining/province/JoinPage'
+import { LostPage } from '../../joining/province/LostPage'
+import { MembersPage } from '../../joining/province/MembersPage'
+import { PublicPage, PublicState } from '../../joining/province/PublicPage'
+import { MarkingPage, MarkingState } from '../../personal/restricted/MarkingPage'
+import { SignInRulesPage, SignInRulesState } from '../signin/RulesPage'
+import { SubmissionsPage } from '../../server/submit/SubmissionsPage'
+import { TemplatesPage, TemplatesState } from '../../office/word/TemplatesPage'
+import { ActsPage } from './ActsPage'
+import { BackupPage } from './BackupPage'
+import { CalendarPage } from './CalendarPage'
+import { HoursPage } from './HoursPage'
+import { MachinesPage } from './MachinesPage'
+import { OfficersPage } from './OfficersPage'
+import * as states from './states'
+import { UpdatePage } from './UpdatePage'
+
+/** An organisation, such as the Fatherland Front, is an office that joins no province. */
+export type NodeKind = 'commune' | 'organisation' | 'province' | 'centre'
+
+type View = ComponentType<{ schema: Schema }>
+type Part = { Page: View; State: View; at: NodeKind[] }
+
+const offices: NodeKind[] = ['commune', 'organisation']
+const belowCentre: NodeKind[] = [...offices, 'province']
+const everywhere: NodeKind[] = [...belowCentre, 'centre']
+
+/** By the last part of their address. */
+export const parts = {
+  officers: { Page: OfficersPage, State: states.OfficersState, at: everywhere },
+  hours: { Page: HoursPage, State: states.HoursState, at: offices },
+  calendar: { Page: CalendarPage, State: states.CalendarState, at: offices },
+  numbering: { Page: SeriesPage, State: SeriesState, at: ['commune'] },
+  keys: { Page: KeysPage, State: states.KeysState, at: everywhere },
+  signin: { Page: SignInRulesPage, State: SignInRulesState, at: everywhere },
+  restricted: { Page: MarkingPage, State: MarkingState, at: ['commune', 'province'] },
+  backup: { Page: BackupPage, State: states.BackupState, at: everywhere },
+  acts: { Page: ActsPage, State: states.AuditState, at: everywhere },
+  access: { Page: AccessPage, State: states.AccessState, at: everywhere },
+  erasure: { Page: ErasurePage, State: ErasureState, at: offices },
+  update: { Page: UpdatePage, State: states.UpdateState, at: offices },
+  machines: { Page: MachinesPage, State: states.MachinesState, at: offices },
+  province: { Page: JoinPage, State: states.ProvinceState, at: ['commune'] },
+  portal: { Page: OrderPage, State: states.PortalState, at: ['commune'] },
+  suggestions: { Page: SwitchesPage, State: states.SuggestionsState, at: offices },
+  addresses: { Page: AddressesPage, State: AddressesState, at: ['province', 'centre'] },
+  public: { Page: PublicPage, State: PublicState, at: ['province'] },
+  members: { Page: MembersPage, State: states.MembersState, at: ['province'] },
+  centre: { Page: SendPage, State: states.CentreState, at: ['province'] },
+  submissions: { Page: SubmissionsPage, State: states.SubmissionsState, at: ['province'] },
+  lost: { Page: LostPage, State: states.FleetState, at: ['province', 'centre'] },
+  communeMergers: { Page: MergersPage, State: MergersState, at: ['province'] },
+  hamletMergers: { Page: MergersPage, State: MergersState, at: offices },
+  templates: { Page: TemplatesPage, State: TemplatesState, at: belowCentre },
+  openData: { Page: OpenDataPage, State: OpenDataState, at: ['province'] },
+  sites: { Page: SitesPage, State: states.SitesState, at: ['province'] },
+  alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province'] },
+  tokens: { Page: TokensPage, State: states.TokensState, at: belowCentre },
+  api: { Page: ApiPage, State: states.ApiState, at: belowCentre },
+} satisfies Record<string, Part>
+
+export type PartId = keyof typeof parts
+
+export const isPart = (id: string | undefined): id is PartId => id !== undefined && Object.hasOwn(parts, id)
+
+/**
+ * The rows of the index, in order. A name is a part, or else a register of the settings. "rules" leads to the
+ * province's rules, and "*" stands for every register that isn't named here, such as those that a province adds.
+ */
+export const groups = {
+  office: ['office', 'officers', 'departments', 'hamlets', 'hamletMergers', 'hours', 'calendar', 'code_items'],
+  work: [
+    'own_procedures',
+    'terms',
+    'numbering',
+    'copy_fees',
+    'attestation_fees',
+    'attestation_wordings',
+    'pension_rules',
+    'slip_forms',
+    'templates',
+    'targets',
+    'import_words',
+    '*',
+  ],
+  communes: ['rules', 'lost', 'sites', 'communeMergers', 'alarms'],
+  safety: ['keys', 'signin', 'restricted', 'backup', 'acts', 'access', 'erasure', 'update'],
+  connections: [
+    'machines',
+    'addresses',
+    'public',
+    'members',
+    'province',
+    'centre',
+    'portal',
+    'submissions',
+    'openData',
+    'suggestions',
+    'tokens',
+    'api',
+  ],
+} as const
+
+/** Registers that are edited on one of the parts, and so have no row and no list of their own. */
+export const partOfRegister: Record<string, PartId> = {
+  office_days: 'calendar',
+  office_hours: 'hours',
+  portal_form: 'portal',
+  portal_words: 'portal',
+  suggestions: 'suggestions',
+}

@@ -1,0 +1,35 @@
+// What a machine shows instead of the sign-in form once the province has revoked it.
+import { useQuery } from '@tanstack/react-query'
+import type { Api } from '../../base/api/client'
+import { pick, useWords } from '../../base/i18n'
+import { Steps } from '../../joining/replace/Guide'
+import { Note } from '../../base/ui/Note'
+import { Entrance } from './Entrance'
+
+type Reason = { vi: string; en: string }
+
+/** Why nobody can sign in here, or null. */
+export function useRevoked(api: Api): Reason | null {
+  const query = useQuery({
+    queryKey: ['revoked'],
+    queryFn: api.revoked,
+    networkMode: 'always',
+    retry: false,
+    staleTime: 0,
+  })
+  return query.data ?? null
+}
+
+export function RevokedPage({ why }: { why: Reason }) {
+  const { t, language } = useWords()
+  return (
+    <Entrance wide title={t('app.name')} tabTitle={t('block.revoked')}>
+      <Note tone="bad" title={t('block.revoked')} alert>
+        {pick(why, language)}
+      </Note>
+      <p>{t('replace.trapped')}</p>
+      <Steps steps={['letter', 'found', 'certify', 'digit', 'officers', 'rescue']} />
+      <p>{t('replace.trappedPC')}</p>
+    </Entrance>
+  )
+}

@@ -1,0 +1,106 @@
+// The settings for signing in: when a screen locks, who has no password here yet, and one's own second factor.
+import { Button, TextInput } from '@mantine/core'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import { useNotice } from '../../base/ui/notices'
+import { useSession } from '../../app/session'
+import { useWords } from '../../base/i18n'
+import { Part } from '../settings/Part'
+import { Dialog } from '../../base/ui/Dialog'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card, Loaded } from '../../base/ui/Page'
+import { Enrolment } from './Enrolment'
+
+const idleMinutes = { min: 5, max: 120 }
+
+function useRules() {
+  return useQuery({ queryKey: ['office', 'signInRules'], queryFn: useApi().signInRules })
+}
+
+export function SignInRulesState() {
+  const { t } = useWords()
+  const rules = useRules().data
+  return rules && (rules.enforced ? t('signInRules.state', { minutes: rules.idle_minutes }) : t('signInRules.stateOff'))
+}
+
+export function SignInRulesPage() {
+  const { t } = useWords()
+  return (
+    <Part title={t('settings.signin')} hint={t('settings.signinHint')}>
+      <Loaded query={useRules()}>
+        {(rules) => (
+          <>
+            {!rules.enforced && <Note tone="wait">{t('signInRules.off')}</Note>}
+            <Card title={t('signInRules.idleTitle')}>
+              <IdleForm minutes={rules.idle_minutes} />
+            </Card>
+            <Card title={t('signInRules.passwords')}>
+              <p>
+                {rules.without_password.length === 0
+                  ? t('signInRules.allHavePassword')
+                  : t('signInRules.withoutPassword', { names: rules.without_password.join(', ') })}
+              </p>
+            </Card>
+            {rules.enforced && <SecondFactor missing={rules.without_second_factor} />}
+          </>
+        )}
+      </Loaded>
+    </Part>
+  )
+}
+
+function IdleForm({ minutes }: { minutes: number }) {
+  const { t } = useWords()
+  const notice = useNotice()
+  const [typed, setTyped] = useState(String(minutes))
+  const [tried, setTried] = useState(false)
+  const save = useWrite([], useApi().setIdleMinutes, { onSuccess: () => notice(t('signInRules.saved')) })
+  const chosen = Number(typed)
+  const valid = Number.isInteger(chosen) && chosen >= idleMinutes.min && chosen <= idleMinutes.max
+  const submit = () => {
+    setTried(true)
+    if (valid) save.mutate(chosen)
+  }
+  return (
+    <Form onSubmit={submit} mutation={save}>
+      <TextInput
+        label={t('signInRules.idle')}
+        description={t('signInRules.idleHint')}
+        error={tried && !valid && t('signInRules.idleRange', idleMinutes)}
+        value={typed}
+        onChange={(e) => setTyped(e.currentTarget.value)}
+        inputMode="numeric"
+        styles={{ wrapper: { maxWidth: 96 } }}
+      />
+    </Form>
+  )
+}
+
+function SecondFactor({ missing }: { missing: string[] }) {
+  const { t } = useWords()
+  const client = useQueryClient()
+  const { secret } = useSession().session
+  const left = useQuery({ queryKey: ['session'], queryFn: useApi().session }).data?.printed_codes
+  const [open, setOpen] = useState(false)
+  const close = () => {
+    setOpen(false)
+    void client.invalidateQueries({ queryKey: ['session'] })
+  }
+  if (left === undefined) return null
+  return (
+    <Card title={t('steps.second_factor')}>
+      <p>{t('signInRules.printedLeft', { count: left })}</p>
+      {missing.length > 0 && <p>{t('signInRules.withoutFactor', { names: missing.join(', ') })}</p>}
+      <div>
+        <Button variant="default" onClick={() => setOpen(true)}>
+          {t('signInRules.renew')}
+        </Button>
+      </div>
+      <Dialog opened={open} onClose={close} title={t('signInRules.renew')} size="lg" closeOnClickOutside={false}>
+        <Enrolment secret={secret} replacing onDone={close} onCancel={close} />
+      </Dialog>
+    </Card>
+  )
+}

@@ -1,0 +1,179 @@
+// The way in: a one-time code from the printed link, or an officer and a password.
+import { PasswordInput, Select, TextInput } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
+import type { Api } from '../../base/api/client'
+import { codeOfLink } from '../../base/api/session'
+import type { Officer, SignedIn } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Arriving, useArriving } from './Arriving'
+import { Entrance, useWhose, wideButton } from './Entrance'
+import { RevokedPage, useRevoked } from './Revoked'
+import css from './signin.module.css'
+
+export type Entry = { signedIn: SignedIn }
+
+/** A sign-in that has failed, with the name as it was typed. */
+export type Refusal = { officer: string; error: unknown }
+
+type Props = {
+  api: Api
+  /** The code of the link that opened the page; used once, by itself. */
+  code: string | null
+  reason: 'none' | 'expired' | 'locked' | 'signedOut'
+  /** Whose session ended; preselected. */
+  officer: string | null
+  /** Why the sign-in on the page before this one failed. It is shown until the next try. */
+  refusal?: Refusal | null
+  onEnter: (entry: Entry) => void
+  /** Further ways in, at the end of the page. */
+  children?: ReactNode
+}
+
+export function SignInPage({ api, code, reason, officer, refusal = null, onEnter, children }: Props) {
+  const { t } = useWords()
+  const byCode = useMutation({
+    networkMode: 'always',
+    mutationFn: (typed: string) => api.signIn({ code: typed }),
+    onSuccess: (signedIn) => onEnter({ signedIn }),
+  })
+  useOnce(code, byCode.mutate)
+  const whose = useWhose(api)
+  const arriving = useArriving(api)
+  const revoked = useRevoked(api)
+  if (revoked !== null) return <RevokedPage why={revoked} />
+  return (
+    <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
+      {whose !== undefined && whose !== '' && <p>{whose}</p>}
+      {reason === 'expired' && <Note tone="wait" title={t('signIn.expired')} alert />}
+      {reason === 'locked' && <Note tone="plain" title={t('signIn.locked')} />}
+      {reason === 'signedOut' && <Note tone="plain" title={t('signIn.signedOut')} />}
+      {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
+      {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
+      {arriving !== null && <Arriving {...arriving} />}
+      <PasswordForm api={api} officer={officer} refusal={refusal} onEnter={onEnter} coming={arriving !== null} />
+      <CodeForm send={byCode.mutate} />
+      {children}
+    </Entrance>
+  )
+}
+
+/** A one-time code must be sent once, however often React runs the effect. */
+function useOnce(code: string | null, use: (code: string) => void) {
+  const used = useRef<string | null>(null)
+  useEffect(() => {
+    if (code === null || used.current === code) return
+    used.current = code
+    use(code)
+  }, [code, use])
+}
+
+function PasswordForm({
+  api,
+  officer,
+  refusal,
+  onEnter,
+  coming,
+}: Pick<Props, 'api' | 'officer' | 'refusal' | 'onEnter'> & { coming: boolean }) {
+  const { t } = useWords()
+  const officers = useQuery({ queryKey: ['officers'], queryFn: api.officers, networkMode: 'always', retry: false })
+  const hidden = useQuery({ queryKey: ['officers', 'hidden'], queryFn: api.namesHidden, networkMode: 'always' }).data
+  const [picked, setPicked] = useState(refusal?.officer ?? officer)
+  const [password, setPassword] = useState('')
+  const [tried, setTried] = useState(false)
+  const chosen = picked ?? onlyOne(officers.data)
+  const signIn = useMutation({
+    networkMode: 'always',
+    mutationFn: (body: { officer: string; password: string }) => api.signIn(body),
+    onSuccess: (signedIn) => onEnter({ signedIn }),
+  })
+  const submit = () => {
+    setTried(true)
+    if (chosen !== null && password !== '') signIn.mutate({ officer: chosen, password })
+  }
+  if (officers.isError) return <ProblemNote error={officers.error} />
+  if (hidden !== true && officers.data?.length === 0)
+    return coming || hidden === undefined ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
+  return (
+    <Form
+      onSubmit={submit}
+      mutation={signIn}
+      error={signIn.isIdle ? refusal?.error : signIn.error}
+      errorTitle={t('signIn.failed')}
+      submitLabel={t('signIn.submit')}
+      busyLabel={t('signIn.working')}
+      submitProps={wideButton}
+      // Where a session has ended, the pages wait behind this one: a link opened here would load them again.
+      actions={<p className={css.hint}>{t(officer === null ? 'signIn.hint' : 'signIn.hintKeep')}</p>}
+    >
+      {hidden ? (
+        <TextInput
+          label={t('signIn.name')}
+          value={picked ?? ''}
+          onChange={(e) => setPicked(e.currentTarget.value || null)}
+          error={tried && chosen === null && t('form.required')}
+          autoFocus={officer === null}
+          autoComplete="off"
+          maxLength={64}
+          name="officer"
+        />
+      ) : (
+        <Select
+          comboboxProps={{ withinPortal: false }} // A locked screen hides every portal.
+          label={t('signIn.officer')}
+          placeholder={t('form.choose')}
+          data={(officers.data ?? []).map(({ id, name }) => ({ value: id, label: name }))}
+          value={chosen}
+          onChange={setPicked}
+          error={tried && chosen === null && t('form.required')}
+          allowDeselect={false}
+          autoFocus={officer === null}
+          name="officer"
+        />
+      )}
+      <PasswordInput
+        label={t('signIn.password')}
+        value={password}
+        onChange={(e) => setPassword(e.currentTarget.value)}
+        error={tried && password === '' && t('form.required')}
+        name="password"
+        autoComplete="current-password"
+        autoFocus={officer !== null}
+      />
+    </Form>
+  )
+}
+
+function onlyOne(officers: Officer[] | undefined): string | null {
+  return officers?.length === 1 ? (officers[0]?.id ?? null) : null
+}
+
+function CodeForm({ send }: { send: (code: string) => void }) {
+  const { t } = useWords()
+  const [typed, setTyped] = useState('')
+  const submit = () => {
+    const code = (codeOfLink(typed) ?? typed).trim()
+    if (code !== '') send(code)
+  }
+  return (
+    <Form
+      onSubmit={submit}
+      className={css.codeForm}
+      submitLabel={t('signIn.useCode')}
+      submitProps={{ variant: 'default', size: 'sm' }}
+      inline
+    >
+      <TextInput
+        label={t('signIn.codeLabel')}
+        placeholder="XXXX-XXXX-XXXX"
+        value={typed}
+        onChange={(e) => setTyped(e.currentTarget.value)}
+        name="code"
+        autoComplete="one-time-code"
+      />
+    </Form>
+  )
+}

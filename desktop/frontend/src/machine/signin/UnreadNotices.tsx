@@ -1,0 +1,36 @@
+// What the program has to tell this officer. It stays above her pages until she says that she has read it.
+import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useApi, useWrite } from '../../base/api/queries'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import css from './signin.module.css'
+
+const queryKey = ['office', 'notices']
+
+export function UnreadNotices() {
+  const { t, label } = useWords()
+  const api = useApi()
+  const unread = useQuery({ queryKey, queryFn: api.unreadNotices }).data ?? []
+  const read = useWrite(queryKey, api.readNotices)
+  if (unread.length === 0) return null
+  return (
+    <Note tone="wait">
+      <div className={css.notices}>
+        <ul aria-label={t('notices.title')} tabIndex={0}>
+          {unread.map((notice) => (
+            <li key={notice.id}>
+              <b>{showMoment(notice.at_ms)}</b> · {label(notice)}
+            </li>
+          ))}
+        </ul>
+        <Button variant="default" onClick={() => read.mutate(unread.map(({ id }) => id))}>
+          {t('notices.read', { count: unread.length })}
+        </Button>
+      </div>
+      {read.isError && <ProblemNote error={read.error} />}
+    </Note>
+  )
+}

@@ -1,0 +1,117 @@
+import { act, fireEvent, screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { useEffect, type ReactNode } from 'react'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import { readSession, writePending, writeSession, type StoredSession } from '../../base/api/session'
+import type { Session } from '../../base/api/types'
+import { SessionGate, type Phase } from '../../app/SessionGate'
+import { draw, fakeApi } from '../../testkit/render'
+import { Dialog } from '../../base/ui/Dialog'
+import { UnreadNotices } from './UnreadNotices'
+
+const hoa = { id: 'hoa', name: 'Lò Thị Hòa' }
+const stored: StoredSession = { secret: 's1', officer: hoa, passwordSet: true, byCode: false }
+const session: Session = { officer: hoa, password_set: true, by_code: false, roles: [], rights: [], idle_seconds: 300 }
+const answer = <T,>(value: T) => vi.fn(() => Promise.resolve(value))
+
+let expire = () => {}
+
+async function gate(first: Phase, answers: Partial<Api>, page: ReactNode = <h1>Trang</h1>) {
+  const api = fakeApi({ namesHidden: answer(true), officers: answer([]), session: answer(session), ...answers })
+  writeSession(first.kind === 'in' ? stored : null)
+  await draw(
+    <SessionGate api={api} first={first} code={null} onSignedOut={(listener) => (expire = listener)}>
+      {page}
+    </SessionGate>,
+    { api },
+  )
+  return api
+}
+
+beforeEach(() => sessionStorage.clear())
+afterEach(() => vi.useRealTimers())
+
+it('takes a typed name, and shows no page until the second factor is given', async () => {
+  const api = await gate(
+    { kind: 'out', reason: 'none' },
+    {
+      signIn: answer({ ...session, secret: 's2', next_step: 'second_factor' as const }),
+      verifySecondFactor: answer(undefined),
+      sessionOf: answer(session),
+    },
+  )
+  await userEvent.type(await screen.findByLabelText('Họ tên hoặc tên đăng nhập'), 'hoa')
+  await userEvent.type(screen.getByLabelText('Mật khẩu'), 'x{Enter}')
+  const code = await screen.findByLabelText('Mã trong ứng dụng, hoặc mã dự phòng')
+  expect(readSession()).toBeNull()
+  expect(screen.queryByText('Trang')).toBeNull()
+  await userEvent.type(code, '123456{Enter}')
+  await screen.findByText('Trang')
+  expect(api.signIn).toHaveBeenCalledWith({ officer: 'hoa', password: 'x' })
+  expect(api.verifySecondFactor).toHaveBeenCalledWith('s2', '123456')
+})
+
+it('does not set up the second factor again after a reload at the printed codes', async () => {
+  writePending({ ...session, secret: 's2', next_step: 'enrol' })
+  const api = await gate({ kind: 'out', reason: 'none' }, { sessionOf: answer(session) })
+  await screen.findByText('Trang')
+  expect(api.sessionOf).toHaveBeenCalledWith('s2')
+})
+
+it('reports real actions sparingly, and locks after the time that the node sets', async () => {
+  const api = await gate({ kind: 'in', session: stored }, {})
+  await waitFor(() => {
+    fireEvent.keyDown(document.body)
+    expect(api.reportActivity).toHaveBeenCalled()
+  })
+  vi.useFakeTimers()
+  fireEvent.keyDown(document.body)
+  await act(() => vi.advanceTimersByTimeAsync(299_000))
+  expect(api.reportActivity).toHaveBeenCalledOnce()
+  expect(api.signOut).not.toHaveBeenCalled()
+  await act(() => vi.advanceTimersByTimeAsync(2_000))
+  expect(api.signOut).toHaveBeenCalledOnce()
+})
+
+it('hides an open dialog during a lock, and gives it back with what was typed', async () => {
+  const onClose = vi.fn()
+  const dialog = (
+    <Dialog title="Sửa" onClose={onClose}>
+      <input aria-label="draft" />
+    </Dialog>
+  )
+  await gate({ kind: 'in', session: stored }, { signIn: answer({ ...session, secret: 's2' }) }, dialog)
+  await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
+  act(expire)
+  expect(screen.queryByRole('dialog')).toBeNull()
+  await userEvent.type(await screen.findByLabelText('Mật khẩu'), '{Escape}x{Enter}')
+  expect(await screen.findByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang')
+  expect(onClose).not.toHaveBeenCalled()
+})
+
+it('never saves one officer’s last draft in the session of the next', async () => {
+  const sessionsAtSaving: (string | undefined)[] = []
+  const saveLate = () => queueMicrotask(() => sessionsAtSaving.push(readSession()?.secret))
+  function SavesWhenLeft() {
+    useEffect(() => saveLate, [])
+    return null
+  }
+  const pao = { ...session, officer: { id: 'pao', name: 'Vàng A Páo' }, secret: 's3' }
+  await gate({ kind: 'in', session: stored }, { signIn: answer(pao) }, <SavesWhenLeft />)
+  act(expire)
+  await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'x{Enter}')
+  await waitFor(() => expect(readSession()?.secret).toBe('s3'))
+  expect(sessionsAtSaving).toEqual([undefined])
+})
+
+it('marks as read only the notices that it has shown', async () => {
+  const unreadNotices = vi.fn<Api['unreadNotices']>().mockResolvedValue([])
+  unreadNotices.mockResolvedValueOnce([{ id: 'n1', at_ms: 0, vi: 'Lan đã tự cấp vai trò.', en: '' }])
+  const { api } = await draw(<UnreadNotices />, {
+    api: fakeApi({ unreadNotices, readNotices: answer({ notices: [] }) }),
+  })
+  await userEvent.click(await screen.findByRole('button', { name: /Đã đọc/ }))
+  await waitFor(() => expect(screen.queryByText(/tự cấp/)).toBeNull())
+  expect(api.readNotices).toHaveBeenCalledWith(['n1'])
+})

@@ -1,0 +1,141 @@
+// How a petition would be sorted, and who has reported the same before.
+import { useDebouncedValue } from '@mantine/hooks'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useSaveValues } from '../../base/api/queries'
+import type { Sorting } from '../../base/api/suggestions'
+import type { Rec, Value, Values } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { valueText } from '../../feature/fields/FieldValue'
+import { useWords } from '../../base/i18n'
+import type { CollectionProps } from '../../feature/record/RecordPage'
+import { findField, listOf } from '../../base/schema/fields'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import css from './ai.module.css'
+import { Suggested, SuggestionMark } from './Suggested'
+import { useSuggests } from './switches'
+
+/** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
+export const petitions = {
+  register: 'petitions',
+  text: 'NoiDung',
+  topic: 'LinhVuc',
+  others: ['DiaDiem', 'Thon'],
+  move: 'assign',
+}
+
+const fewestWords = 3
+
+type Props = CollectionProps & {
+  id: string | undefined
+  typed: (name: string) => string
+  onAccept: (values: Values) => void
+}
+
+/** Offers values only for fields that are still empty. */
+export function SortingSuggestion({ schema, collection, id, typed, onAccept }: Props) {
+  const { t, label, language } = useWords()
+  const [refused, setRefused] = useState(false)
+  const sorting = useSorting(id, typed)
+  if (sorting === undefined) return null
+  // The model knows the usual departments, which this office may not have.
+  const exists = (name: string, value: unknown) => {
+    const field = findField(collection, name)
+    const list = field && listOf(schema, field)
+    return list?.records === undefined || list.items.some(({ code }) => code === value)
+  }
+  const open = sorting.fields.filter(({ field, value }) => typed(field) === '' && exists(field, value))
+  const worthAsking = open.some(({ value }) => value !== false)
+  return (
+    <div className={css.stack}>
+      {worthAsking && !refused && (
+        <Suggested
+          unmarked
+          onAccept={() => onAccept(Object.fromEntries(open.map(({ field, value }) => [field, value as Value])))}
+          onRefuse={() => setRefused(true)}
+        >
+          <dl className={css.rows}>
+            {open.map(({ field: name, value, suggested }) => {
+              const field = findField(collection, name)
+              return (
+                field && (
+                  <div key={name} data-suggested-field={name}>
+                    <dt>{label(field.label)}</dt>
+                    <dd>
+                      <b data-urgent={value === true || undefined}>
+                        {valueText(schema, field, value as Value, language, t)}
+                      </b>{' '}
+                      <SuggestionMark score={suggested.score} />{' '}
+                      {value !== false && <small>{label(suggested.why)}</small>}
+                    </dd>
+                  </div>
+                )
+              )
+            })}
+          </dl>
+          {id !== undefined && open.some(({ field }) => field === petitions.topic) && (
+            <small>{t('ai.movesDeadline')}</small>
+          )}
+          {sorting.elsewhere !== null && (
+            <p>
+              {t('ai.elsewhere')} <small>{label(sorting.elsewhere.why)}</small>
+            </p>
+          )}
+        </Suggested>
+      )}
+      {sorting.people > 0 && <Earlier sorting={sorting} />}
+    </div>
+  )
+}
+
+function useSorting(id: string | undefined, typed: Props['typed']): Sorting | undefined {
+  const api = useApi()
+  const [asked] = useDebouncedValue(
+    JSON.stringify(
+      Object.fromEntries([petitions.text, petitions.topic, ...petitions.others].map((name) => [name, typed(name)])),
+    ),
+    300,
+  )
+  const values = JSON.parse(asked) as Record<string, string>
+  const enabled = useSuggests('petition') && (values[petitions.text] ?? '').trim().split(/\s+/).length >= fewestWords
+  const { data } = useQuery({
+    queryKey: ['sorting', id, values],
+    queryFn: ({ signal }) => api.sorting({ ...(id === undefined ? {} : { id }), values }, signal),
+    enabled,
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  })
+  return enabled ? data : undefined
+}
+
+function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
+  const { t, label } = useWords()
+  return (
+    <Note tone="wait" title={t('ai.reported', { count: people })}>
+      {earlier.map((task) => (
+        <p key={task.id}>
+          <Link to={paths.record(task.collection, task.id)}>{task.about}</Link>{' '}
+          <small>{[task.who, task.status && label(task.status)].filter(Boolean).join(' · ')}</small>
+        </p>
+      ))}
+    </Note>
+  )
+}
+
+/** On the page of an open petition, accepting saves. */
+export function SavedSorting({ record, ...pack }: CollectionProps & { record: Rec }) {
+  const { t } = useWords()
+  const save = useSaveValues(record)
+  return (
+    <>
+      <SortingSuggestion
+        {...pack}
+        id={record.id}
+        typed={(name) => String(record.values[name] ?? '')}
+        onAccept={(values) => !save.isPending && save.mutate(values)}
+      />
+      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
+    </>
+  )
+}

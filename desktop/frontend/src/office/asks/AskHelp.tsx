@@ -1,0 +1,72 @@
+// "Nhờ giúp": in the menu of every page of an office, and on F1 even in the middle of a form.
+import { useHotkeys } from '@mantine/hooks'
+import { useState } from 'react'
+import type { HelpRequest } from '../../base/api/asks'
+import { useApi, useNode } from '../../base/api/queries'
+import { isQuiet } from '../../base/ui/shortcuts'
+import { useWords } from '../../base/i18n'
+import { Chip } from '../../base/ui/Chip'
+import { Dialog } from '../../base/ui/Dialog'
+import { Icon } from '../../base/ui/icons'
+import { Note } from '../../base/ui/Note'
+import css from './asks.module.css'
+import { MachineFacts } from './MachineFacts'
+import { Said } from './parts'
+import { useOfficeAsks } from './queries'
+import { Write } from './Write'
+
+/** The page's address without a record's id: which citizen was open is none of the helper's business. */
+const whereabouts = () => location.pathname.replace(/[^/]{20,}/g, '…').slice(0, 100)
+
+export function AskHelp() {
+  const { t } = useWords()
+  const api = useApi()
+  const alone = useNode().data?.province === ''
+  const helps = useOfficeAsks().data?.helps ?? []
+  const [opened, setOpened] = useState(false)
+  const [text, setText] = useState('')
+  useHotkeys([['F1', () => setOpened(opened || !isQuiet())]], [])
+  return (
+    <>
+      <button type="button" className={css.help} aria-keyshortcuts="F1" onClick={() => setOpened(true)}>
+        <Icon name="info" /> {t('asks.help.title')} <kbd>F1</kbd>
+      </button>
+      <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.help.title')}>
+        {alone && <Note tone="wait">{t('asks.help.alone')}</Note>}
+        <Write
+          label={t('asks.help.what')}
+          hint={t('asks.help.hint')}
+          button={t('asks.help.send')}
+          text={text}
+          onText={setText}
+          send={(key) => api.askHelp(text, whereabouts(), key)}
+        />
+        <div aria-live="polite">
+          {helps.map((help) => (
+            <OwnHelp key={help.id} help={help} />
+          ))}
+        </div>
+      </Dialog>
+    </>
+  )
+}
+
+export function OwnHelp({ help }: { help: HelpRequest }) {
+  const { t } = useWords()
+  return (
+    <article className={css.item}>
+      <div className={css.head}>
+        <Said text={help.text} by={help.by} at={help.at_ms} />
+        {help.answer === '' && (
+          <Chip tone="wait">{t(help.state === 'saved' ? 'asks.help.state.saved' : 'asks.help.state.asked')}</Chip>
+        )}
+      </div>
+      {help.machine !== undefined && <MachineFacts machine={help.machine} />}
+      {help.answer !== '' && (
+        <Note tone="plain">
+          <Said text={help.answer} by={help.answered_by} at={help.answered_ms} />
+        </Note>
+      )}
+    </article>
+  )
+}

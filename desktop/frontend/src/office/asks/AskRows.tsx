@@ -1,0 +1,161 @@
+// What the province has asked, a row each. A row opens the state and replies of every office.
+import { Button, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { Ask } from '../../base/api/asks'
+import { useApi } from '../../base/api/queries'
+import { paths } from '../../base/ui/router'
+import { folded } from '../../base/format/fold'
+import { useWords } from '../../base/i18n'
+import { useCommuneName } from '../../joining/province/useJoined'
+import { Chip } from '../../base/ui/Chip'
+import { Dialog } from '../../base/ui/Dialog'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { Table, type Column } from '../../base/ui/Table'
+import { TableExport } from '../../base/ui/TableExport'
+import css from './asks.module.css'
+import { Due, Replies, Said } from './parts'
+import { useSend } from './queries'
+import { brief, countsText, replyText, states, stateText } from './words'
+
+export function AskRows({ asks }: { asks: Ask[] }) {
+  const { t } = useWords()
+  const [shown, setShown] = useState<Ask | null>(null)
+  const columns: Column<Ask>[] = [
+    { id: 'kind', header: t('asks.kindOf'), width: '110px', value: ({ kind }) => t(`asks.kind.${kind}`) },
+    {
+      id: 'text',
+      header: t('asks.text'),
+      cell: (ask) => (
+        <div className={css.said}>
+          {brief(ask.text)}
+          <small>{ask.offices?.[0] === undefined ? countsText(ask, t) : stateText(ask, ask.offices[0].state, t)}</small>
+          <div className={css.replies}>
+            <Replies office={ask.offices?.[0]} />
+          </div>
+        </div>
+      ),
+    },
+    { id: 'due', header: t('asks.due'), kind: 'badge', width: 'fit', cell: (ask) => <Due ask={ask} /> },
+  ]
+  return (
+    <>
+      {asks.length > 0 && (
+        <Table
+          plain
+          hideHeader
+          label={t('asks.sent')}
+          columns={columns}
+          rows={asks}
+          rowKey={({ id }) => id}
+          onOpen={setShown}
+          rowProps={({ kind }) => ({ 'data-ask': kind })}
+        />
+      )}
+      <Dialog
+        size={900}
+        opened={shown !== null}
+        onClose={() => setShown(null)}
+        title={shown !== null && t(`asks.kind.${shown.kind}`)}
+      >
+        {shown !== null && <EachOffice id={shown.id} />}
+      </Dialog>
+    </>
+  )
+}
+
+const tones = { answered: 'ok', failed: 'bad', arrived: 'wait', queued: 'plain' } as const
+
+function EachOffice({ id }: { id: string }) {
+  const { t } = useWords()
+  const api = useApi()
+  const nameOf = useCommuneName()
+  const [find, setFind] = useState('')
+  const { data: ask, error } = useQuery({
+    queryKey: ['records', 'asks', 'one', id],
+    queryFn: () => api.provinceAsk(id),
+  })
+  if (error !== null) return <ProblemNote error={error} />
+  if (ask === undefined) return <Reading />
+  const rows = (ask.offices ?? [])
+    .map((office) => ({
+      ...office,
+      name: nameOf(office.commune),
+      late: ask.overdue && office.state !== 'answered' ? t('asks.overdue') : '',
+    }))
+    .filter(({ name, state, late }) =>
+      folded(`${name} ${stateText(ask, state, t)} ${late}`).includes(folded(find.trim())),
+    )
+    .sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state) || a.name.localeCompare(b.name, 'vi'))
+  const columns: Column<(typeof rows)[number]>[] = [
+    { id: 'name', header: t('asks.commune'), width: 'fit', sortable: 'asc', value: ({ name }) => name },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      kind: 'badge',
+      width: 'fit',
+      sortable: 'asc',
+      value: ({ state, late }) => `${stateText(ask, state, t)} ${late}`.trim(),
+      cell: ({ state, late }) => (
+        <>
+          <Chip tone={tones[state]}>{stateText(ask, state, t)}</Chip> {late !== '' && <Chip tone="bad">{late}</Chip>}
+        </>
+      ),
+    },
+    {
+      id: 'reply',
+      header: t('asks.reply'),
+      value: ({ replies = [] }) => replies.map((reply) => replyText(reply, t)).join('\n'),
+      cell: (office) => <Replies office={office} />,
+    },
+  ]
+  const title = t(`asks.kind.${ask.kind}`)
+  return (
+    <>
+      <div className={css.head}>
+        <Said text={ask.text} by={ask.by} at={ask.at_ms} />
+        <Due ask={ask} />
+      </div>
+      <div className={css.buttons}>
+        <TextInput
+          size="xs"
+          aria-label={t('asks.find')}
+          placeholder={t('asks.find')}
+          value={find}
+          onChange={(e) => setFind(e.currentTarget.value)}
+        />
+        <span className={css.grow}>{countsText(ask, t)}</span>
+        <TableExport title={title} columns={columns} rows={rows} />
+        {ask.open && <Withdraw id={id} />}
+      </div>
+      <Table
+        label={title}
+        columns={columns}
+        rows={rows}
+        rowKey={({ commune }) => commune}
+        href={({ commune }) => paths.office(commune)}
+        empty={t('offices.nothing')}
+      />
+    </>
+  )
+}
+
+function Withdraw({ id }: { id: string }) {
+  const { t } = useWords()
+  const withdraw = useSend(useApi().withdrawAsk)
+  const [sure, setSure] = useState(false)
+  return (
+    <>
+      {withdraw.isError && <ProblemNote error={withdraw.error} />}
+      <Button
+        variant={sure ? 'filled' : 'default'}
+        disabled={withdraw.isPending}
+        onBlur={() => setSure(false)}
+        onClick={() => (sure ? withdraw.mutate(id) : setSure(true))}
+      >
+        {t(sure ? 'asks.withdrawSure' : 'asks.withdraw')}
+      </Button>
+    </>
+  )
+}

@@ -1,0 +1,58 @@
+// Above every page of an office: the province's answers, and what it waits for.
+import { useApi, useRights } from '../../base/api/queries'
+import { Link, paths, useRoute } from '../../base/ui/router'
+import shell from '../../app/shell.module.css'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import css from './asks.module.css'
+import { Due } from './parts'
+import { useOfficeAsks, useSend } from './queries'
+import { brief } from './words'
+
+export function FromProvince() {
+  const { t } = useWords()
+  const { may } = useRights()
+  const { page } = useRoute()
+  const { data } = useOfficeAsks()
+  const read = useSend(useApi().readHelp)
+  if (data === undefined) return null
+  const answered = data.helps.find(({ state }) => state === 'arrived')
+  const [ask, ...more] = data.asks
+    .filter(
+      ({ open, kind, counts }) =>
+        open && kind !== 'log' && (kind !== 'backup' || (may('manage') && 'failed' in counts)),
+    )
+    .sort((a, b) => a.due.localeCompare(b.due))
+  const asked = ask !== undefined && page !== 'asks'
+  const ruled = data.unseen_rules > 0 && page !== 'rules'
+  return (
+    <>
+      {answered !== undefined && (
+        <Note tone="plain" title={t('asks.help.answerTo', { text: brief(answered.text) })}>
+          <p className={css.said}>
+            {answered.answer}{' '}
+            <button type="button" className={shell.inNote} onClick={() => read.mutate(answered.id)}>
+              {t('asks.read')}
+            </button>
+          </p>
+          {read.isError && <ProblemNote error={read.error} />}
+        </Note>
+      )}
+      {(asked || ruled) && (
+        <Note tone="plain">
+          <p className={css.head}>
+            {asked && (
+              <span className={css.said}>
+                <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
+                {ask.text !== '' && `: ${brief(ask.text)}`} <Due ask={ask} />{' '}
+                {more.length > 0 && t('asks.more', { n: more.length })}
+              </span>
+            )}
+            {ruled && <Link to={paths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>}
+          </p>
+        </Note>
+      )}
+    </>
+  )
+}

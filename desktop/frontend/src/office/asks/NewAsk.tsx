@@ -1,0 +1,79 @@
+// The province sends something to some offices, whether or not they are in touch.
+import { Button, Group, Radio } from '@mantine/core'
+import { useState } from 'react'
+import type { Ask } from '../../base/api/asks'
+import { useApi } from '../../base/api/queries'
+import { useNotice } from '../../base/ui/notices'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { dayMs, officeDay, readDay, showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { CommunePicker } from '../../joining/province/CommunePicker'
+import { useJoined } from '../../joining/province/useJoined'
+import { DateField } from '../../base/ui/DateField'
+import { Dialog } from '../../base/ui/Dialog'
+import { kinds } from './words'
+import { Write } from './Write'
+
+/** Long enough for an office that is in touch once a week. */
+const usualMs = 7 * dayMs
+
+/** With a kind to begin with, the form is open at once. */
+export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['kind'] | undefined }) {
+  const { t } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  const now = useNow() ?? 0
+  const joined = useJoined().data?.length ?? 0
+  const [opened, setOpened] = useState(first !== undefined)
+  const [kind, setKind] = useState(first ?? 'question')
+  const [text, setText] = useState('')
+  const [to, setTo] = useState(communes)
+  const [typedDue, setDue] = useState<string | null>(null)
+  useShortcuts({ n: () => setOpened(true) })
+  const shownDue = typedDue ?? showDate(officeDay(now + usualMs))
+  const due = readDay(shownDue, now)
+  const byMachine = kind === 'backup' || kind === 'log'
+  const send = async (key: string) => {
+    await api.askOffices({ kind, text, due: due ?? '', communes: to }, key)
+    setOpened(false)
+    notice(t('asks.queued'))
+  }
+  return (
+    <>
+      <Button aria-keyshortcuts="n" onClick={() => setOpened(true)}>
+        {t('asks.new')}
+      </Button>
+      <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>
+        <Group role="radiogroup" aria-label={t('asks.new')}>
+          {kinds.map((one) => (
+            <Radio
+              key={one}
+              name="kind"
+              label={t(`asks.kind.${one}`)}
+              checked={one === kind}
+              onChange={() => setKind(one)}
+            />
+          ))}
+        </Group>
+        <Write
+          label={t(byMachine ? 'asks.note' : 'asks.text')}
+          hint={t(`asks.hint.${kind}`)}
+          button={t('asks.sendTo', { n: to.length > 0 ? to.length : joined })}
+          ready={due !== null && (byMachine || text.trim() !== '')}
+          text={text}
+          onText={setText}
+          send={send}
+        >
+          <CommunePicker value={to} onChange={setTo} />
+          <DateField
+            label={t('asks.due')}
+            typed={shownDue}
+            onType={setDue}
+            error={due === null && t('form.dateHint')}
+          />
+        </Write>
+      </Dialog>
+    </>
+  )
+}

@@ -1,0 +1,58 @@
+// What the province's pages of offices show of questions and requests for help.
+import { Link, paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import offices from '../../server/offices/offices.module.css'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { AskRows } from './AskRows'
+import css from './asks.module.css'
+import { HelpRows } from './HelpRows'
+import { NewAsk } from './NewAsk'
+import { useProvinceAsks, useWaitingAsks } from './queries'
+
+export function Awaited() {
+  const { t } = useWords()
+  const { asks } = useWaitingAsks()
+  return (
+    <Card
+      flush
+      title={t('asks.awaited')}
+      aside={
+        <span className={css.buttons}>
+          <Link to={paths.asks}>{t('asks.all')}</Link>
+          <NewAsk communes={[]} />
+        </span>
+      }
+    >
+      {asks.length === 0 && <p className={offices.empty}>{t('asks.noneAwaited')}</p>}
+      <AskRows asks={asks} />
+    </Card>
+  )
+}
+
+/** All that is open in one office, or else the last thing that it was asked. */
+export function OfficeAsks({ commune }: { commune: string }) {
+  const { t } = useWords()
+  const { data, error } = useProvinceAsks(commune)
+  const asks = data?.asks.filter(({ open }, i) => open || i < 1) ?? []
+  const helps = data?.helps.filter(({ state }) => state !== 'read') ?? []
+  return (
+    <Card
+      flush
+      title={t('asks.title')}
+      aside={
+        <span className={css.buttons}>
+          <Link to={paths.asks}>{t('asks.all')}</Link>
+          <NewAsk communes={[commune]} />
+        </span>
+      }
+    >
+      {error !== null && <ProblemNote error={error} />}
+      {data !== undefined && asks.length + helps.length === 0 && (
+        <p className={offices.empty}>{t('asks.noneAwaited')}</p>
+      )}
+      <HelpRows helps={helps} />
+      <AskRows asks={asks} />
+    </Card>
+  )
+}

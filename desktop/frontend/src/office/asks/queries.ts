@@ -1,0 +1,48 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useApart, useApi, useNode } from '../../base/api/queries'
+
+/** In a commune's own office. */
+export function useInOffice(): boolean {
+  const node = useNode().data
+  const apart = useApart()
+  return node !== undefined && node.role !== 'province' && !apart
+}
+
+/** Keys under "records" are read again whenever the node's records change. */
+export function useOfficeAsks() {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', 'asks'], queryFn: api.officeAsks, enabled: useInOffice() })
+}
+
+export function useProvinceAsks(commune = '') {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', 'asks', 'of', commune], queryFn: () => api.provinceAsks(commune) })
+}
+
+const lookMs = 20_000
+
+/** For what stays open all day: a province's records change too often to follow each change. */
+export function useWaitingAsks(enabled = true) {
+  const api = useApi()
+  const { data } = useQuery({
+    queryKey: ['asks'],
+    queryFn: () => api.provinceAsks(''),
+    refetchInterval: lookMs,
+    staleTime: 0,
+    enabled,
+  })
+  return {
+    asks: data?.asks.filter(({ open }) => open) ?? [],
+    helps: data?.helps.filter(({ answer }) => answer === '') ?? [],
+  }
+}
+
+/** Sends something, and reads again what it changes. */
+export function useSend<T = void, R = unknown>(send: (what: T) => Promise<R>, onSent?: (answer: R) => void) {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: send,
+    onSuccess: (answer) => onSent?.(answer),
+    onSettled: () => Promise.all(['records', 'asks'].map((key) => client.invalidateQueries({ queryKey: [key] }))),
+  })
+}

@@ -1,0 +1,178 @@
+// One of the province's registers: which commune has which version, and which machines need a hand.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import type { RegisterDelivery, RegisterDetail, RegisterMachine } from '../../base/api/definitions'
+import { useApi, useWrite } from '../../base/api/queries'
+import { Link, navigate, paths } from '../../base/ui/router'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useRoadmap } from '../../server/roadmap/queries'
+import { Chip } from '../../base/ui/Chip'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Page } from '../../base/ui/Page'
+import { Table, type Column } from '../../base/ui/Table'
+import { definitionsKey, useDefinition } from './queries'
+
+type Action = 'retire' | 'reopen' | 'discard' | 'sendAll'
+
+export function RegisterPage({ id }: { id: string }) {
+  const { t } = useWords()
+  const query = useDefinition(id)
+  const [action, setAction] = useState<Action>()
+  const detail = query.data
+  const sent = detail?.sent ?? undefined
+  const offer = (one: Action) => (
+    <Button variant="default" onClick={() => setAction(one)}>
+      {t(`definitions.action.${one}`)}
+    </Button>
+  )
+  return (
+    <Page
+      title={(sent ?? detail?.draft)?.label ?? t('definitions.register')}
+      back={{ to: paths.registers, label: t('definitions.title') }}
+      lead={detail !== undefined && <Lead detail={detail} />}
+      query={query}
+      actions={
+        detail !== undefined && (
+          <>
+            {sent !== undefined && (
+              <Button variant="default" onClick={() => navigate(paths.list(id))}>
+                {t('definitions.open')}
+              </Button>
+            )}
+            {sent !== undefined && id.startsWith('tinh_') && offer(sent.retired === true ? 'reopen' : 'retire')}
+            {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && offer('sendAll')}
+            {detail.changed && offer('discard')}
+            <Button onClick={() => navigate(paths.editRegister(id))}>{t('definitions.edit')}</Button>
+          </>
+        )
+      }
+    >
+      {(loaded) => (
+        <>
+          {loaded.changed && loaded.version > 0 && <Note tone="plain">{t('definitions.changedNote')}</Note>}
+          <InWaves detail={loaded} />
+          <Communes detail={loaded} />
+          {action !== undefined && <Confirm detail={loaded} action={action} onClose={() => setAction(undefined)} />}
+        </>
+      )}
+    </Page>
+  )
+}
+
+function Lead({ detail: { version, communes, sent } }: { detail: RegisterDetail }) {
+  const { t } = useWords()
+  if (version === 0) return t('definitions.neverSent')
+  const joined = communes.filter((row) => row.joined)
+  const current = joined.filter((row) => row.using >= version).length
+  const standing = t('definitions.standing', { version, current, all: joined.length })
+  return sent?.retired === true ? `${standing} · ${t('definitions.retired')}` : standing
+}
+
+/** Says why communes weren't sent the latest version, while that goes out in waves. */
+function InWaves({ detail: { draft, version, communes } }: { detail: RegisterDetail }) {
+  const { t } = useWords()
+  const unsent = communes.some((row) => row.joined && row.sent < version)
+  const rollout = useRoadmap(unsent).data?.rollouts.find(
+    ({ kind, subject, state }) =>
+      kind === 'register' && subject === `${draft.id}/${version}` && state !== 'done' && state !== 'back',
+  )
+  if (!unsent || rollout === undefined) return null
+  const { open: n, waves, state } = rollout
+  return (
+    <Note tone={state === 'going' ? 'plain' : 'wait'}>
+      <p>
+        {t('definitions.inWaves', { version, n, of: waves.length, state: t(`roadmap.state.${state}`) })}{' '}
+        <Link to={paths.roadmap}>{t('roadmap.title')}</Link>
+      </p>
+    </Note>
+  )
+}
+
+const states = ['failed', 'too_old', 'waiting', 'behind', 'unsent', 'using'] as const
+const tones = { failed: 'bad', too_old: 'bad', waiting: 'wait', behind: 'plain', unsent: 'plain', using: 'ok' } as const
+
+/** A commune that uses what it was sent is behind if there is a later version. */
+function stateOf({ state, sent }: RegisterDelivery, latest: number): (typeof states)[number] {
+  if (state === '') return 'unsent'
+  return state === 'using' && sent < latest ? 'behind' : state
+}
+
+function Communes({ detail: { communes, version: latest } }: { detail: RegisterDetail }) {
+  const { t } = useWords()
+  const machineText = ({ name, program, state, reason }: RegisterMachine) =>
+    t(`definitions.machine.${state}`, { name, program: program === '' ? '?' : program, reason: reason ?? '' })
+  const remarks = ({ state, machines }: RegisterDelivery) =>
+    state === 'waiting' ? [] : machines.filter((machine) => machine.state !== 'using').map(machineText)
+  const stateText = (row: RegisterDelivery) => t(`definitions.state.${stateOf(row, latest)}`, { version: row.sent })
+  const columns: Column<RegisterDelivery>[] = [
+    {
+      id: 'name',
+      header: t('definitions.commune'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      detail: (row) => remarks(row).join(' · '),
+    },
+    {
+      id: 'using',
+      header: t('definitions.using'),
+      sortable: 'asc',
+      value: ({ using }) => (using === 0 ? '' : t('definitions.version', { version: using })),
+      sortValue: ({ using }) => using,
+    },
+    {
+      id: 'state',
+      header: t('definitions.delivery'),
+      kind: 'badge',
+      sortable: 'asc',
+      value: stateText,
+      sortValue: (row) => states.indexOf(stateOf(row, latest)),
+      cell: (row) => <Chip tone={tones[stateOf(row, latest)]}>{stateText(row)}</Chip>,
+    },
+    {
+      id: 'heard',
+      header: t('definitions.heard'),
+      sortable: 'asc',
+      value: ({ heard_ms }) => (heard_ms === undefined ? '' : showMoment(heard_ms)),
+      sortValue: ({ heard_ms }) => heard_ms ?? 0,
+    },
+  ]
+  const later = communes.filter((row) => !row.joined && row.sent > 0).length
+  return (
+    <>
+      <Table
+        exportable
+        label={t('definitions.whoHas')}
+        columns={columns}
+        rows={communes.filter((row) => row.joined)}
+        rowKey={({ code }) => code}
+        href={({ code }) => paths.office(code)}
+        sort={{ column: 'state', desc: false }}
+        empty={t('definitions.noCommunes')}
+      />
+      {later > 0 && <Note tone="plain">{t('definitions.later', { n: later })}</Note>}
+    </>
+  )
+}
+
+function Confirm({ detail, action, onClose }: { detail: RegisterDetail; action: Action; onClose: () => void }) {
+  const { t } = useWords()
+  const api = useApi()
+  const { id } = detail.draft
+  const run = async () => {
+    if (action === 'sendAll') await api.sendDefinition(id, { revision: detail.revision })
+    else if (action !== 'discard') await api.retireDefinition(id, action === 'retire')
+    else {
+      await api.discardDefinition(id)
+      if (detail.version === 0) navigate(paths.registers)
+    }
+  }
+  const write = useWrite(definitionsKey, run, { onSuccess: onClose })
+  const name = t(`definitions.action.${action}`)
+  return (
+    <FormDialog title={name} submitLabel={name} onClose={onClose} mutation={write} onSubmit={() => write.mutate()}>
+      <p>{t(`definitions.confirm.${action}`, { version: detail.version })}</p>
+    </FormDialog>
+  )
+}

@@ -1,0 +1,191 @@
+// A directive: what was ordered, who has it, its tasks, and its figures before and after.
+import { Button } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { Comparison, Directive, DirectiveStep, Effect } from '../../base/api/figures'
+import { useApi, useRights } from '../../base/api/queries'
+import type { Collection, Schema } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { Link, paths } from '../../base/ui/router'
+import { showDate, showMoment } from '../../base/format/time'
+import { Value } from '../kpi/Cards'
+import css from '../kpi/kpi.module.css'
+import { periodText, showPeriod } from '../kpi/periods'
+import { useAtProvince, useDirectives, useFigures, withQuery } from '../kpi/queries'
+import { ReachLine } from '../kpi/Reach'
+import { Awaited, Panel, Sheet } from '../kpi/Sheet'
+import { useFigureWords } from '../kpi/words'
+import { Links } from '../../feature/record/Links'
+import { Dialog } from '../../base/ui/Dialog'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Table, type Column } from '../../base/ui/Table'
+import { verdict } from './verdict'
+
+type Props = { directive: Directive }
+
+export function DirectivePage({ schema, collection, id }: { schema: Schema; collection: Collection; id: string }) {
+  const { t, label } = useFigureWords()
+  const found = useFigures(['directive', id], (api) => api.directive(id))
+  const directive = found.data
+  const units = directive?.units.map((unit) => label(unit.label)).join(', ')
+  return (
+    <Sheet
+      title={label(collection.label)}
+      lead={directive && <ReachLine reach={directive.reach} />}
+      tools={directive && <Steps directive={directive} />}
+    >
+      <Awaited query={found} />
+      {directive && (
+        <>
+          <Card flush className={css.prose}>
+            <b>{directive.text}</b>
+            <small>
+              {t('directives.facts', {
+                by: directive.issued_by,
+                issued: showDate(directive.issued),
+                owner: directive.owner,
+                deadline: showDate(directive.deadline),
+              })}
+            </small>
+            {units && <small>{`${t('directives.units')}: ${units}`}</small>}
+            {directive.withdrawn !== '' && (
+              <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>
+            )}
+          </Card>
+          {directive.effects.map((effect) => (
+            <EffectPanel key={effect.figure.id} directive={directive} effect={effect} />
+          ))}
+          <Copies directive={directive} open={id} />
+          <Links schema={schema} collection={collection} record={{ id }} />
+        </>
+      )}
+    </Sheet>
+  )
+}
+
+function Steps({ directive }: Props) {
+  const { t } = useFigureWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const notice = useNotice()
+  const province = useAtProvince()
+  const writes = useRights().may('write')
+  const own = useDirectives(0).data?.may_issue === true && province === (directive.collection === 'province_directives')
+  const [asking, setAsking] = useState(false)
+  const step = useMutation({
+    mutationFn: (name: DirectiveStep) => api.stepDirective(directive.id, name),
+    onSuccess: (_, name) => {
+      notice(`${t(`directives.${name}`)}.`, t('directives.travels'))
+      return client.invalidateQueries({ queryKey: ['kpis'] })
+    },
+    onSettled: () => setAsking(false),
+  })
+  const button = (name: DirectiveStep) => (
+    <Button disabled={step.isPending} onClick={() => step.mutate(name)}>
+      {t(`directives.${name}`)}
+    </Button>
+  )
+  if (directive.withdrawn !== '') return null
+  return (
+    <>
+      {step.isError && <ProblemNote error={step.error} />}
+      {!province && writes && directive.copies[0]?.acknowledged_ms === null && button('acknowledge')}
+      {province && own && !directive.early && directive.effects.some(({ others }) => others) && button('share')}
+      {own && (
+        <Button variant="default" onClick={() => setAsking(true)}>
+          {t('directives.withdraw')}
+        </Button>
+      )}
+      <Dialog opened={asking} onClose={() => setAsking(false)} title={t('directives.withdrawAsk')}>
+        <div className={css.line}>
+          {button('withdraw')}
+          <Button variant="default" data-autofocus onClick={() => setAsking(false)}>
+            {t('form.cancel')}
+          </Button>
+        </div>
+      </Dialog>
+    </>
+  )
+}
+
+function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
+  const words = useFigureWords()
+  const { t, label, number } = words
+  const { figure, baseline, directed, others } = effect
+  const rows = [
+    { name: t('directives.directed', { n: directed.units }), ...directed },
+    ...(others ? [{ name: t('directives.others', { n: others.units }), ...others }] : []),
+  ]
+  const columns: Column<Comparison & { name: string }>[] = [
+    {
+      id: 'name',
+      header: t('directives.units'),
+      value: ({ name }) => name,
+      detail: ({ until }) => until !== directed.until && t('directives.sharedUntil', { day: showDate(until) }),
+    },
+    ...(['before', 'after'] as const).map((side) => ({
+      id: side,
+      header: t(`directives.${side}`, { period: showPeriod(directive[side]) }),
+      kind: 'number' as const,
+      cell: (row: Comparison) => (
+        <Link to={withQuery(paths.figure(figure.id), { period: periodText(directive[side]), by: directive.by })}>
+          <Value of={figure} amount={row[side]} />
+        </Link>
+      ),
+    })),
+  ]
+  const aim = t('directives.aim', {
+    baseline: baseline === null ? t('figures.unknown') : number(baseline, figure.unit),
+    target: number(effect.target, figure.unit),
+  })
+  return (
+    <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
+      <Table plain label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
+      <p className={css.prose} data-verdict>
+        {verdict(directive, effect, words)}
+      </p>
+    </Panel>
+  )
+}
+
+/** The tasks below this table are those of the open copy. */
+function Copies({ directive, open }: Props & { open: string }) {
+  const { t } = useFigureWords()
+  const province = useAtProvince()
+  const columns: Column<Directive['copies'][number]>[] = [
+    { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      sortable: 'asc',
+      value: (copy) =>
+        copy.acknowledged_ms !== null
+          ? t('directives.acknowledged', { by: copy.acknowledged_by, at: showMoment(copy.acknowledged_ms) })
+          : t(copy.arrived || !province ? 'directives.arrived' : 'directives.onItsWay'),
+    },
+    {
+      id: 'tasks',
+      header: t('directives.assigned'),
+      value: (copy) => t('directives.tasks', { n: copy.tasks, done: copy.done }),
+    },
+  ]
+  const several = directive.copies.length > 1
+  return (
+    <Panel title={t('directives.copies')}>
+      <div className={css.scrolls}>
+        <Table
+          plain
+          hideHeader={!several}
+          exportable={several}
+          label={t('directives.copies')}
+          columns={columns}
+          rows={directive.copies}
+          rowKey={({ record }) => record}
+          href={({ record }) => paths.record(directive.collection, record)}
+          rowProps={({ record }) => ({ tone: several && record === open ? 'current' : undefined })}
+        />
+      </div>
+    </Panel>
+  )
+}

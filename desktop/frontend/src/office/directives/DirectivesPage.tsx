@@ -1,0 +1,93 @@
+import { Button } from '@mantine/core'
+import { useState, type ReactNode } from 'react'
+import type { Directive } from '../../base/api/figures'
+import { Link, paths } from '../../base/ui/router'
+import { showDate } from '../../base/format/time'
+import css from '../kpi/kpi.module.css'
+import { useDirectives } from '../kpi/queries'
+import { Awaited, Panel, Sheet } from '../kpi/Sheet'
+import { useFigureWords } from '../kpi/words'
+import { IssueButton } from './IssueDialog'
+
+const page = 25
+
+export function DirectivesPage() {
+  const { t } = useFigureWords()
+  const [limit, setLimit] = useState(page)
+  const more = useDirectives(limit).data?.directives.length === limit
+  return (
+    <Sheet title={t('directives.title')} tools={<IssueButton question={{}} />}>
+      <DirectiveList limit={limit} />
+      {more && (
+        <Button variant="default" onClick={() => setLimit(limit + page)}>
+          {t('today.more')}
+        </Button>
+      )}
+    </Sheet>
+  )
+}
+
+export function DirectiveList({ limit, aside }: { limit: number; aside?: ReactNode }) {
+  const { t } = useFigureWords()
+  const list = useDirectives(limit)
+  return (
+    <Panel title={t('directives.results')} aside={aside}>
+      <Awaited query={list} />
+      {list.data?.directives.length === 0 && <p className={css.remark}>{t('directives.none')}</p>}
+      <ul className={css.rows}>
+        {list.data?.directives.map((directive) => (
+          <Row key={directive.id} directive={directive} />
+        ))}
+      </ul>
+    </Panel>
+  )
+}
+
+function Row({ directive }: { directive: Directive }) {
+  const { t, label, amount } = useFigureWords()
+  const { copies, early, withdrawn } = directive
+  const [effect] = directive.effects
+  const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
+  const waiting =
+    withdrawn === '' && directive.collection === 'province_directives'
+      ? copies.filter((copy) => copy.acknowledged_ms === null).length
+      : 0
+  const facts = [
+    t('directives.issuedOn', { day: showDate(directive.issued) }),
+    sum('tasks') > 0 && t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
+    withdrawn && t('directives.withdrawn', { day: showDate(withdrawn) }),
+  ]
+  const moved = (of: NonNullable<typeof effect>['directed']) =>
+    effect && `${amount(of.before, effect.figure.unit)} → ${amount(of.after, effect.figure.unit)}`
+  return (
+    <li>
+      <div className={css.what}>
+        <Link to={paths.record(directive.collection, directive.id)}>{directive.text}</Link>
+        <small>
+          {facts.filter(Boolean).join(' · ')}{' '}
+          {waiting > 0 && (
+            <b data-tone="fair">
+              {copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}
+            </b>
+          )}
+        </small>
+      </div>
+      {effect && (
+        <div className={css.number} title={label(effect.figure.label)}>
+          <b>
+            {early
+              ? t('directives.baselineIs', { value: amount(effect.directed.before, effect.figure.unit) })
+              : moved(effect.directed)}
+          </b>
+          <small>
+            {early
+              ? t('directives.early')
+              : effect.others
+                ? t('directives.elsewhere', { moved: moved(effect.others) })
+                : label(effect.figure.name)}
+          </small>
+        </div>
+      )}
+    </li>
+  )
+}

@@ -1,0 +1,228 @@
+// Words a directive. Opened from a figure, it starts with that figure and the unit in view.
+import { Autocomplete, Button, MultiSelect, NativeSelect, Textarea, TextInput } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import { dimensions, type Card, type DirectiveDraft, type Question } from '../../base/api/figures'
+import { useSendOnce } from '../../base/api/idempotency'
+import { useApi, useRights, useSchema } from '../../base/api/queries'
+import { navigate, paths } from '../../base/ui/router'
+import { officeDay, plusDays, readDay, showDate } from '../../base/format/time'
+import { showPeriod } from '../kpi/periods'
+import { useAtProvince, useDirectives, useFigures } from '../kpi/queries'
+import { useFigureWords } from '../kpi/words'
+import { useNow } from '../../base/api/useNow'
+import { CommunePicker } from '../../joining/province/CommunePicker'
+import { DateField } from '../../base/ui/DateField'
+import { FieldGrid, FormDialog } from '../../base/ui/Form'
+
+type Typed = {
+  text: string
+  owner: string
+  issued: string
+  deadline: string
+  by: string
+  units: string[]
+  figures: string[]
+  targets: Record<string, string>
+}
+
+/** With `communes`, the directive is proposed for those. */
+export function IssueButton({
+  figure,
+  question,
+  communes,
+}: {
+  figure?: Card
+  question: Question
+  communes?: string[]
+}) {
+  const { t } = useFigureWords()
+  const now = useNow()
+  const province = useAtProvince()
+  const may = useDirectives(0, useRights().may('write')).data?.may_issue === true
+  const [open, setOpen] = useState(false)
+  const [changed, setChanged] = useState<Partial<Typed>>({}) // outlives the dialog: Escape loses nothing
+  if (!may || now === null) return null
+  const unit = province ? question.commune : question.key === '-' ? undefined : question.key
+  const proposed: Typed = {
+    text: '',
+    owner: '',
+    issued: showDate(officeDay(now)),
+    deadline: showDate(plusDays(officeDay(now), 30)),
+    by: province || unit === undefined ? '' : (question.by ?? ''),
+    units: communes ?? (unit === undefined ? [] : [unit]),
+    figures: figure ? [figure.id] : [],
+    targets: figure ? { [figure.id]: String(figure.target ?? '') } : {},
+  }
+  return (
+    <>
+      <Button onClick={() => setOpen(true)}>
+        {communes ? t('directives.issueTo', { n: communes.length }) : t('directives.issue')}
+      </Button>
+      {open && (
+        <IssueDialog
+          now={now}
+          typed={{ ...proposed, ...changed }}
+          type={(change) => setChanged((last) => ({ ...last, ...change }))}
+          close={() => setOpen(false)}
+        />
+      )}
+    </>
+  )
+}
+
+function draftOf(typed: Typed, now: number): DirectiveDraft {
+  const day = (text: string) => readDay(text, now) ?? ''
+  const target = (text = '') => (/^\d+([.,]\d{1,2})?$/.test(text.trim()) ? Number(text.replace(',', '.')) : NaN)
+  const by = dimensions.find((known) => known === typed.by)
+  const aims = typed.figures.map((figure) => ({ figure, target: target(typed.targets[figure]) }))
+  return {
+    text: typed.text.trim(),
+    owner: typed.owner.trim(),
+    issued: day(typed.issued),
+    deadline: day(typed.deadline),
+    units: typed.units,
+    aims,
+    ...(by && { by }),
+  }
+}
+
+function IssueDialog({
+  now,
+  typed,
+  type,
+  close,
+}: {
+  now: number
+  typed: Typed
+  type: (change: Partial<Typed>) => void
+  close: () => void
+}) {
+  const { t, label, amount } = useFigureWords()
+  const api = useApi()
+  const once = useSendOnce()
+  const client = useQueryClient()
+  const province = useAtProvince()
+  const lists = useSchema().data?.code_lists
+  const [tried, setTried] = useState(false)
+  const draft = draftOf(typed, now)
+  const asked = {
+    ...draft,
+    text: '',
+    owner: '',
+    deadline: '',
+    aims: typed.figures.map((figure) => ({ figure, target: 0 })),
+  }
+  const preview = useFigures(['preview', asked], () => api.previewDirective(asked), asked.aims.length > 0).data
+  const issue = useMutation({
+    mutationFn: () => once(draft, (key) => api.issueDirective(draft, key)),
+    onSuccess: ({ collection, id }) => {
+      void client.invalidateQueries({ queryKey: ['kpis'] })
+      navigate(paths.record(collection, id))
+    },
+  })
+  const submit = () => {
+    setTried(true)
+    const filled =
+      [draft.text, draft.owner, draft.issued, draft.deadline, draft.aims.length].every(Boolean) &&
+      draft.aims.every(({ target }) => !Number.isNaN(target))
+    if (filled) issue.mutate()
+  }
+  const needs = (given: unknown, what: 'text' | 'day' | 'number') => tried && !given && t(`directives.needs.${what}`)
+  const figures = (lists?.ChiSo?.items ?? []).map((item) => ({ value: item.code, label: label(item.label) }))
+  const baseline = (id: string) => {
+    const i = preview?.figures.findIndex((figure) => figure.id === id) ?? -1
+    const [figure, value] = [preview?.figures[i], preview?.baselines[i]]
+    return (
+      preview &&
+      figure &&
+      value &&
+      t('directives.baseline', { period: showPeriod(preview.before), value: amount(value, figure.unit) })
+    )
+  }
+  const picking = { searchable: true, selectFirstOptionOnChange: true, hidePickedOptions: true, openOnFocus: false }
+  return (
+    <FormDialog
+      size="lg"
+      title={t('directives.issue')}
+      onClose={close}
+      mutation={issue}
+      submitLabel={t('directives.send')}
+      onSubmit={submit}
+    >
+      <Textarea
+        data-autofocus
+        label={t('directives.text')}
+        maxLength={2000}
+        value={typed.text}
+        error={needs(draft.text, 'text')}
+        onChange={(event) => type({ text: event.currentTarget.value })}
+      />
+      <FieldGrid>
+        <Autocomplete
+          label={t('directives.owner')}
+          maxLength={200}
+          openOnFocus={false}
+          data={[...new Set(lists?.CanBo?.items.map((item) => item.label.vi))]}
+          value={typed.owner}
+          error={needs(draft.owner, 'text')}
+          onChange={(owner) => type({ owner })}
+        />
+        <DateField
+          label={t('directives.deadline')}
+          typed={typed.deadline}
+          error={needs(draft.deadline, 'day')}
+          onType={(deadline) => type({ deadline })}
+        />
+        <MultiSelect
+          {...picking}
+          label={t('directives.figures')}
+          maxValues={5}
+          data={figures}
+          value={typed.figures}
+          error={needs(draft.aims.length, 'text')}
+          onChange={(chosen) => type({ figures: chosen })}
+        />
+        <DateField
+          label={t('directives.issued')}
+          typed={typed.issued}
+          error={needs(draft.issued, 'day')}
+          onType={(issued) => type({ issued })}
+        />
+      </FieldGrid>
+      {province ? (
+        <CommunePicker value={typed.units} onChange={(units) => type({ units })} />
+      ) : (
+        <NativeSelect
+          label={t('directives.goesTo')}
+          data={[
+            { value: '', label: t('directives.wholeOffice') },
+            ...dimensions.map((value) => ({ value, label: t(`figures.by.${value}`) })),
+          ]}
+          value={typed.by}
+          onChange={(event) => type({ by: event.currentTarget.value, units: [] })}
+        />
+      )}
+      {draft.by && (
+        <MultiSelect
+          {...picking}
+          label={t('directives.units')}
+          data={preview?.units.map((unit) => ({ value: unit.key, label: label(unit.label) })) ?? []}
+          value={typed.units}
+          onChange={(units) => type({ units })}
+        />
+      )}
+      {draft.aims.map(({ figure, target }) => (
+        <TextInput
+          key={figure}
+          inputMode="decimal"
+          label={t('directives.targetOf', { figure: figures.find(({ value }) => value === figure)?.label ?? figure })}
+          description={baseline(figure)}
+          value={typed.targets[figure] ?? ''}
+          error={needs(!Number.isNaN(target), 'number')}
+          onChange={(event) => type({ targets: { ...typed.targets, [figure]: event.currentTarget.value } })}
+        />
+      ))}
+    </FormDialog>
+  )
+}

@@ -1,0 +1,34 @@
+import type { Comparison, Directive, Effect } from '../../base/api/figures'
+import { showDate } from '../../base/format/time'
+import { difference, meets, type useFigureWords } from '../kpi/words'
+
+/** What the figures show, in sentences that never name a cause. */
+export function verdict(
+  { early, after }: Pick<Directive, 'early' | 'after'>,
+  { figure, target, directed, others }: Effect,
+  { t, plain, number }: ReturnType<typeof useFigureWords>,
+): string {
+  if (early) return t('directives.says.early', { day: showDate(after.to) })
+  const change = (of: Comparison) => {
+    const by = difference(of.before, of.after, figure.unit)
+    if (by === null) return null
+    const size =
+      figure.unit === 'percent'
+        ? t('directives.says.points', { n: plain(Math.abs(by)) })
+        : number(Math.abs(by), figure.unit)
+    return by === 0 ? t('directives.says.same') : t(by > 0 ? 'directives.says.rose' : 'directives.says.fell', { size })
+  }
+  const [here, there] = [change(directed), others && change(others)]
+  if (here === null) return t('directives.says.nothing')
+  const { low, high } = directed.after
+  const sure = low !== null && high !== null && meets(low, target, figure) === meets(high, target, figure)
+  return [
+    t('directives.says.here', { change: here }),
+    there ? t('directives.says.there', { change: there }) : t('directives.says.alone'),
+    t(!sure ? 'directives.says.unsure' : meets(low, target, figure) ? 'directives.says.met' : 'directives.says.missed'),
+    (directed.few || (there && others?.few)) && t('directives.says.few'),
+    t('directives.says.noCause'),
+  ]
+    .filter(Boolean)
+    .join(' ')
+}

@@ -1,0 +1,104 @@
+// The buttons in a dossier's heading: its slips, editing, one button for the next step, and a menu with the rest.
+import { Button, Menu } from '@mantine/core'
+import { useState } from 'react'
+import type { Move, Rec } from '../../base/api/types'
+import { navigate, paths } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useDeletion } from '../../feature/record/Deletion'
+import { singleClick } from '../../feature/record/NextSteps'
+import { receipt, usePrintSlip } from '../../feature/record/SlipsCard'
+import { useTakeBack } from '../../feature/record/TakeBack'
+import { Icon } from '../../base/ui/icons'
+import { useRecordWord } from '../word/WordDialog'
+import { ControlSlip } from './ControlSlip'
+import { awaitsPapers, isUnsigned, movesOf } from './dossier'
+import type { DossierProps } from './DossierPage'
+
+const down = <Icon name="down" size={12} />
+
+export function Actions({ record, take }: { record: Rec; take: (move: Move) => void }) {
+  const { t, label } = useWords()
+  const deletion = useDeletion(record)
+  const takeBack = useTakeBack(record)
+  const edit = () => navigate(paths.edit(record.collection, record.id))
+  useShortcuts({ e: edit })
+  const next = movesOf(record).find((move) => move.next === true)
+  const others = movesOf(record).filter((move) => move !== next)
+  return (
+    <>
+      <Button variant="default" onClick={edit} aria-keyshortcuts="e">
+        {t('record.edit')}
+      </Button>
+      <Menu position="bottom-end">
+        <Menu.Target>
+          <Button variant="default" rightSection={down} data-more-steps>
+            {t('dossier.more')}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {others.map((move) => (
+            <Menu.Item key={move.id} data-move={move.id} onClick={() => take(move)}>
+              {label(move.label)}
+            </Menu.Item>
+          ))}
+          {others.length > 0 && <Menu.Divider />}
+          {takeBack.title !== null && <Menu.Item onClick={takeBack.ask}>{takeBack.title}</Menu.Item>}
+          <Menu.Item onClick={edit}>{t('dossier.changeProcedure')}</Menu.Item>
+          {deletion.allowed && <Menu.Item onClick={deletion.ask}>{t('deleted.delete')}</Menu.Item>}
+        </Menu.Dropdown>
+      </Menu>
+      {next !== undefined && (
+        <Button data-move={next.id} onClick={singleClick(() => take(next))}>
+          {label(next.label)}
+        </Button>
+      )}
+      {takeBack.dialog}
+      {deletion.dialog}
+    </>
+  )
+}
+
+/** New slips say what the dossier says now. Those that were printed come out again just as the citizen has them. */
+export function PrintMenu({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
+  const { t, label } = useWords()
+  const { record } = dossier
+  const print = usePrintSlip(record)
+  const word = useRecordWord(dossier.collection, record)
+  const [controlSlips, setControlSlips] = useState(0)
+  const printed = readOnly ? [] : (record.printed ?? [])
+  return (
+    <>
+      <Menu position="bottom-end">
+        <Menu.Target>
+          <Button variant="default" rightSection={down}>
+            {t('dossier.print')}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown maw={360}>
+          {!readOnly && !isUnsigned(record) && (
+            <Menu.Item data-print={receipt} onClick={() => print.mutate({ form: receipt, anew: true })}>
+              {t('dossier.printReceipt')}
+            </Menu.Item>
+          )}
+          {!readOnly && awaitsPapers(record) && (
+            <Menu.Item onClick={() => print.mutate({ form: 'missing', anew: true })}>
+              {t('dossier.printMissing')}
+            </Menu.Item>
+          )}
+          <Menu.Item onClick={() => setControlSlips(controlSlips + 1)}>{t('dossier.control.title')}</Menu.Item>
+          {word.open !== null && <Menu.Item onClick={word.open}>{t('word.export')}</Menu.Item>}
+          {printed.length > 0 && <Menu.Label c="var(--ink-soft)">{t('dossier.printAgain')}</Menu.Label>}
+          {printed.map(({ form, title, at_ms }) => (
+            <Menu.Item key={`${form} ${at_ms}`} onClick={() => print.mutate({ form, printed_ms: at_ms })}>
+              {label(title)} · {showMoment(at_ms)}
+            </Menu.Item>
+          ))}
+        </Menu.Dropdown>
+      </Menu>
+      {word.dialog}
+      {controlSlips > 0 && <ControlSlip key={controlSlips} {...dossier} onPrinted={() => setControlSlips(0)} />}
+    </>
+  )
+}

@@ -1,0 +1,116 @@
+// The control slip that travels with a dossier's papers: a row for each time that it changes hands, signed in ink.
+// The columns follow one province's software of 2025. The official annex wasn't found, so it claims no form number.
+import type { Rec } from '../../base/api/types'
+import { valueText } from '../../feature/fields/FieldValue'
+import { showStoredMoment } from '../../base/format/time'
+import { pick, useWords, type Language, type Translate } from '../../base/i18n'
+import { findField } from '../../base/schema/fields'
+import { PrintOnce, Sheet } from '../../base/ui/Paper'
+import { fields, isDropped, momentOf, moves, punctuality, textOf } from './dossier'
+import css from './dossier.module.css'
+import type { DossierProps } from './DossierPage'
+
+/** An empty name is written in by hand. */
+type Handover = { from: string; to: string; atMs: number | null; note: string; judged: boolean }
+
+const columns = ['parties', 'time', 'giverSigns', 'receiverSigns', 'result', 'note'] as const
+
+/** A slip that is printed at reception has room for the handovers to come. */
+const rowsAtLeast = 6
+
+/** Prints as soon as it is drawn. */
+export function ControlSlip({ schema, collection, record, onPrinted }: DossierProps & { onPrinted: () => void }) {
+  const { t, language } = useWords()
+  const shown = (name: string) => {
+    const field = findField(collection, name)
+    return field && valueText(schema, field, record.values[name], language, t)
+  }
+  const head = [
+    ['owner', [record.title, textOf(record, fields.what)].filter(Boolean).join(' · ')],
+    ['code', [shown(fields.number), shown(fields.official)].filter(Boolean).join(' · ')],
+    ['received', shown(fields.received)],
+    ['due', shown(fields.due)],
+    ['department', shown(fields.department)],
+    ['partner', null],
+  ] as const
+  const rows = handovers(record, t, language)
+  const blank: Handover = { from: '', to: '', atMs: null, note: '', judged: false }
+  const open = !isDropped(record) && momentOf(record, fields.handedOver) === null
+  const blanks = Array.from({ length: open ? Math.max(1, rowsAtLeast - rows.length) : 0 }, () => blank)
+  const result = ({ atMs, judged }: Handover) => {
+    const word = atMs !== null && judged ? punctuality(record, atMs) : null
+    return word && t(`dossier.control.${word}`)
+  }
+  return (
+    <PrintOnce onPrinted={onPrinted}>
+      <Sheet title={t('dossier.control.title')} below={t('dossier.control.book')}>
+        <div className={css.slipHead}>
+          {head.map(([name, text]) => (
+            <div key={name}>
+              {t(`dossier.control.${name}`)}: <b>{text ?? '……………………'}</b>
+            </div>
+          ))}
+        </div>
+        <table className={css.slip}>
+          <thead>
+            <tr>
+              {columns.map((name) => (
+                <th key={name}>{t(`dossier.control.${name}`)}</th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {[...rows, ...blanks].map((row, i) => (
+              <tr key={i}>
+                <td>
+                  {t('dossier.control.giver')}: {row.from}
+                  <br />
+                  {t('dossier.control.receiver')}: {row.to}
+                </td>
+                <td>{row.atMs !== null && showStoredMoment(row.atMs)}</td>
+                <td />
+                <td />
+                <td>{result(row)}</td>
+                <td>{row.note}</td>
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      </Sheet>
+    </PrintOnce>
+  )
+}
+
+/** The steps at which a dossier changes hands, or ends. */
+const handing = ['submit', 'send-back', moves.sign, moves.finish, 'refuse', 'withdraw', 'stop']
+
+function handovers(record: Rec, t: Translate, language: Language): Handover[] {
+  const steps = record.steps ?? []
+  const receiver = record.cells?.[fields.received]?.siblings[0]
+  const reception = {
+    from: record.title,
+    to: record.printed?.findLast(({ form }) => form === 'receipt')?.by ?? receiver?.officer ?? '',
+    atMs: momentOf(record, fields.received),
+    note: t('dossier.stage.received'),
+    judged: false,
+  }
+  const between = steps.flatMap((step, i) => {
+    if (step.to === undefined && !handing.includes(step.move)) return []
+    const following = steps.slice(i + 1).find(({ officer }) => officer !== step.officer)
+    const note = [step.to === undefined && pick(step.label, language), step.note].filter(Boolean).join(': ')
+    return [{ from: step.officer, to: step.to ?? following?.officer ?? '', atMs: step.at_ms, note, judged: true }]
+  })
+  const handedOver = momentOf(record, fields.handedOver)
+  if (handedOver === null) return [reception, ...between]
+  // The citizen may come late for a result that was ready in time.
+  const judged = handedOver === momentOf(record, fields.finished)
+  const to = textOf(record, fields.collector) || record.title
+  const last = {
+    from: textOf(record, fields.handedOverBy),
+    to,
+    atMs: handedOver,
+    note: t('dossier.stage.handOver'),
+    judged,
+  }
+  return [reception, ...between, last]
+}

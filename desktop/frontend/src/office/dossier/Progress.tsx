@@ -1,0 +1,96 @@
+// The line of a dossier's stages. Its last stage is a button too, by which a small office skips those between.
+import { RecordDelay } from '../ai/Delay'
+import type { Move } from '../../base/api/types'
+import { valueText } from '../../feature/fields/FieldValue'
+import { useWords } from '../../base/i18n'
+import { DueWords } from '../../feature/record/NextSteps'
+import { findField } from '../../base/schema/fields'
+import { Card } from '../../base/ui/Page'
+import {
+  awaitsPapers,
+  fields,
+  isDropped,
+  isUnsigned,
+  momentOf,
+  moves,
+  movesOf,
+  signatureRequest,
+  statuses,
+  textOf,
+} from './dossier'
+import css from './dossier.module.css'
+import type { DossierProps } from './DossierPage'
+import { useDeadline, useWhen } from './useWhen'
+
+type Stage = { id: string; name: string; detail: string | null; reached: boolean }
+
+export function Progress({ take, ...dossier }: DossierProps & { take: ((move: Move) => void) | null }) {
+  const { t } = useWords()
+  const { record } = dossier
+  const stages = useStages(dossier)
+  const current = awaitsPapers(record) ? 1 : stages.findLastIndex(({ reached }) => reached)
+  const skip = movesOf(record).find(({ id, next }) => id === moves.handOver && next !== true)
+  return (
+    <Card aria-label={t('dossier.progress')}>
+      <ol className={css.stages}>
+        {stages.map(({ id, name, detail }, i) => (
+          <li key={id} data-reached={i <= current} aria-current={i === current ? 'step' : undefined}>
+            {id === 'handOver' && skip !== undefined && take !== null ? (
+              <button type="button" onClick={() => take(skip)}>
+                {name}
+              </button>
+            ) : (
+              name
+            )}
+            <small>{detail}</small>
+          </li>
+        ))}
+      </ol>
+      {isDropped(record) ? <p>{textOf(record, fields.reason)}</p> : <DueWords record={record} />}
+      {record.due?.late === false && <RecordDelay record={record} />}
+    </Card>
+  )
+}
+
+function useStages({ schema, collection, record }: DossierProps): Stage[] {
+  const { t, language } = useWords()
+  const when = useWhen()
+  const deadline = useDeadline()
+  const shown = (name: string) => {
+    const field = findField(collection, name)
+    return field === undefined ? null : valueText(schema, field, record.values[name], language, t)
+  }
+  const at = (field: string, words?: 'since' | 'complete' | 'before') => {
+    const ms = momentOf(record, field)
+    if (ms === null) return null
+    if (words === 'before') return deadline(ms)
+    return words === undefined ? when(ms) : t(`dossier.stage.${words}`, { at: when(ms) })
+  }
+  const stage = (
+    id: 'unsigned' | 'received' | 'papers' | 'work' | 'sign' | 'finished' | 'handOver',
+    detail: string | null,
+    reached: boolean,
+  ) => ({
+    id,
+    name: t(`dossier.stage.${id}`),
+    detail,
+    reached,
+  })
+  const status = textOf(record, fields.status)
+  const begun = [stage(isUnsigned(record) ? 'unsigned' : 'received', at(fields.received), true)]
+  if (awaitsPapers(record)) begun.push(stage('papers', at(fields.papersAsked, 'since'), true))
+  else if (at(fields.papersComplete) !== null) begun.push(stage('papers', at(fields.papersComplete, 'complete'), true))
+  if (isDropped(record))
+    return [...begun, { id: 'dropped', name: shown(fields.status) ?? '', detail: at(fields.finished), reached: true }]
+  const request = signatureRequest(record)
+  const signed =
+    request === undefined ? at(fields.finished) : t('dossier.stage.waitsSince', { at: when(request.since_ms) })
+  // A dossier can be finished without a signature, so the time of finishing is never shown as one of signing.
+  const finished = request === undefined && signed !== null
+  return [
+    ...begun,
+    stage('work', shown(fields.holder), ['4', '6'].includes(status)),
+    stage(finished ? 'finished' : 'sign', signed, request !== undefined || status === statuses.finished),
+    stage('handOver', at(fields.handedOver) ?? at(fields.due, 'before'), status === statuses.handedOver),
+  ]
+}

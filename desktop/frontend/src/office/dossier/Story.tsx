@@ -1,0 +1,43 @@
+// What has happened to a dossier, newest first. The history of saves has every value.
+import { useHistory } from '../../base/api/queries'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Card, Loaded } from '../../base/ui/Page'
+import css from './dossier.module.css'
+import type { DossierProps } from './DossierPage'
+import { sentenceOf } from './sentences'
+import { useWhen } from './useWhen'
+
+export function Story({ schema, collection, record }: DossierProps) {
+  const { t, language } = useWords()
+  const when = useWhen()
+  const history = useHistory(record.collection, record.id, undefined)
+  return (
+    <Card title={t('dossier.story.title')} flush>
+      <Loaded query={history}>
+        {({ saves, next, older }) => (
+          <ol className={css.story}>
+            {saves.map((save, i) => {
+              const earlier = saves.slice(i + 1)
+              const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
+              return (
+                <li key={save.id}>
+                  <time title={showMoment(save.at_ms)}>{when(save.at_ms)}</time>
+                  <div>
+                    {sentence}
+                    <small>{[save.officer, save.device_name, ...consequences].filter(Boolean).join(' · ')}</small>
+                  </div>
+                </li>
+              )
+            })}
+            {(next !== null || older) && (
+              <li>
+                <small>{t(next === null ? 'history.older' : 'dossier.story.older')}</small>
+              </li>
+            )}
+          </ol>
+        )}
+      </Loaded>
+    </Card>
+  )
+}

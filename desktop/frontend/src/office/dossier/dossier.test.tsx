@@ -1,0 +1,227 @@
+import { screen, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type {
+  Cell,
+  Collection,
+  Field,
+  Move,
+  Procedure,
+  Rec,
+  Saved,
+  TakenStep,
+  Values,
+  Wrote,
+} from '../../base/api/types'
+import { paths } from '../../base/ui/router'
+import type { FeeFields } from '../reception/payment'
+import { boat, boats, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { fields, papersOf, punctuality, statuses } from './dossier'
+import { DossierPage } from './DossierPage'
+
+const words = (text: string) => ({ vi: text, en: text })
+
+const types: Record<string, Field['type']> = {
+  [fields.papers]: 'list',
+  [fields.missing]: 'list',
+  [fields.said]: 'list',
+}
+
+const collection: Collection = {
+  ...boats,
+  title: 'ChuHoSo',
+  fee: { amount: 'Phi', paid: fields.feePaid, officer: '', receipt: '', exemption: '' } as FeeFields,
+  person: { name: 'ChuHoSo', number: '', phone: fields.phone, address: '', email: '', born: '' },
+  answers: {
+    lines: fields.said,
+    procedures: {
+      '1.001193': { applicant: [], questions: [{ id: 'mother', field: 'TenMe', label: 'Họ tên mẹ', required: true }] },
+    },
+  },
+  fields: ['ChuHoSo', 'TenMe', ...Object.values(fields)].map((name) => ({
+    ...(boats.fields[1] as Field),
+    name,
+    label: words(name === fields.phone ? 'Số điện thoại' : name),
+    type: types[name] ?? 'text',
+    required: false,
+  })),
+}
+
+const move = (id: string, label: string, more: Partial<Move> = {}): Move => ({
+  id,
+  label: words(label),
+  asks: [],
+  offers: [],
+  values: {},
+  slip: '',
+  ...more,
+})
+
+const step = (id: string, label: string, officer: string, more: Partial<TakenStep> = {}): TakenStep => ({
+  move: id,
+  label: words(label),
+  officer,
+  at_ms: Date.parse('2026-11-23T03:00:00Z'),
+  ...more,
+})
+
+const dossier = (values: Values, more: Partial<Rec> = {}): Rec => ({
+  ...boat(),
+  title: 'Vàng Mí Thử',
+  values: { ChuHoSo: 'Vàng Mí Thử', [fields.what]: 'Đăng ký khai sinh', [fields.status]: '2', ...values },
+  ...more,
+})
+
+async function open(record: Rec, answers: Partial<Api> = {}) {
+  const saved = () => Promise.resolve(record)
+  const api = fakeApi({ record: saved, move: vi.fn(saved), change: vi.fn(saved), takeBack: vi.fn(saved), ...answers })
+  await draw(<DossierPage schema={schema} collection={collection} record={record} readOnly={false} />, { api })
+  return api
+}
+
+it('has one button for the next step, which a double click takes once, and the rest in a menu', async () => {
+  const moves = [move('assign-by-field', 'Giao cho Sơn', { next: true }), move('stop', 'Dừng xử lý')]
+  const api = await open(dossier({}, { moves }))
+  expect(screen.getByRole('heading', { level: 1 }).textContent).toBe('Vàng Mí Thử · Đăng ký khai sinh')
+  expect(screen.queryByText('Dừng xử lý')).toBeNull()
+  await userEvent.dblClick(screen.getByRole('button', { name: 'Giao cho Sơn' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Việc khác' }))
+  await screen.findByRole('menuitem', { name: 'Dừng xử lý' })
+  expect(api.move).toHaveBeenCalledTimes(1)
+})
+
+it('asks before handing over with required answers open', async () => {
+  const moves = [move('hand-over', 'Trả kết quả', { offers: [fields.collector] })]
+  const api = await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { moves }))
+  await userEvent.click(screen.getByRole('button', { name: 'Trả kết quả' }))
+  const dialog = within(await screen.findByRole('dialog'))
+  expect((await dialog.findByRole('alert')).textContent).toContain('Họ tên mẹ')
+  expect(api.move).not.toHaveBeenCalled()
+  await userEvent.click(dialog.getByRole('button', { name: 'Vẫn trả kết quả' }))
+  expect(api.move).toHaveBeenCalledTimes(1)
+})
+
+it('claims no signature for a dossier that was just finished', async () => {
+  await open(dossier({ [fields.status]: statuses.finished, [fields.finished]: '2026-11-23T03:00:00Z' }))
+  screen.getByText('Xử lý xong', { selector: 'li' })
+  expect(screen.queryByText('Ký')).toBeNull()
+})
+
+it('takes a step back only with a reason', async () => {
+  const api = await open(dossier({}, { take_back: { id: 's1', step: step('hand-over', 'Trả kết quả', 'Hoa') } }))
+  await userEvent.click(screen.getByRole('button', { name: 'Việc khác' }))
+  await userEvent.click(await screen.findByRole('menuitem', { name: 'Thu hồi bước “Trả kết quả”' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Thu hồi' }))
+  screen.getByText('Hãy ghi lý do.')
+  await userEvent.type(screen.getByRole('textbox', { name: /Lý do/ }), 'Nhầm{Enter}')
+  expect(api.takeBack).toHaveBeenCalledExactlyOnceWith('boats', 'b1', { step: 's1', reason: 'Nhầm' })
+})
+
+it('moves a paper that has come from the missing to the received', async () => {
+  const api = await open(dossier({ [fields.status]: '5', [fields.missing]: ['Tờ khai', 'Giấy chứng sinh'] }))
+  await userEvent.click(screen.getByRole('button', { name: 'Đã nhận: Tờ khai' }))
+  expect(api.change).toHaveBeenCalledWith('boats', 'b1', {
+    version: 'v1',
+    values: { [fields.papers]: ['Tờ khai'], [fields.missing]: ['Giấy chứng sinh'] },
+  })
+})
+
+it('knows that the papers of an older dossier have come, unless they were listed afterwards', () => {
+  const written = (at_ms: number) => ({ siblings: [{ at_ms }] }) as Cell
+  const listedAt = (ms: number) =>
+    papersOf(
+      dossier(
+        { [fields.missing]: ['Tờ khai'], [fields.papersComplete]: '2026-11-23T03:00:00Z' },
+        { cells: { [fields.missing]: written(ms), [fields.papersComplete]: written(2) } },
+      ),
+    )
+  expect(listedAt(1)).toEqual({ missing: [], received: ['Tờ khai'] })
+  expect(listedAt(3)).toEqual({ missing: ['Tờ khai'], received: [] })
+})
+
+it('tells the history in sentences', async () => {
+  const save = (id: string, wrote: Partial<Wrote>[], taken?: TakenStep) =>
+    ({ id, officer: 'Hoa', at_ms: 0, step: taken, wrote: wrote.map((w) => ({ replaced: [], lost: 0, ...w })) }) as Saved
+  const saves = [
+    save('9', [], step('', 'Chuyển trạng thái', 'Hoa', { back: true })),
+    save('8', [{ field: 'ChuHoSo', value: 'Mai', replaced: [{ value: 'Mài' }] as Wrote['replaced'] }]),
+    save('7', [{ field: 'Phi', value: 9000 }]),
+    save('6', [{ field: fields.feePaid, value: '2026-11-23T03:00:00Z' }]),
+    save('5', [{ field: 'Phi', value: 8000 }]),
+    save('4', [], step('hand-over', 'Trả kết quả', 'Hoa', { back: true, note: 'Nhầm người' })),
+    save('3', [], step('assign', 'Phân công', 'Hoa', { to: 'Sơn' })),
+    save('2', [{ what: 'written', field: fields.phone, value: '0912000118', lost: 1 }]),
+    save('1', [{ what: 'created' }]),
+  ]
+  await open(dossier({}), { history: () => Promise.resolve({ saves, total: 4, next: null, older: false, damaged: 0 }) })
+  for (const sentence of [
+    'Thu hồi bước “Trả kết quả”: Nhầm người',
+    'Giao cho Sơn',
+    'Sửa số điện thoại',
+    'Thu phí 8.000 đ',
+    'Sửa chuHoSo từ “Mài” thành “Mai”',
+    'Thu hồi lần đổi trạng thái',
+  ])
+    await screen.findByText(sentence)
+})
+
+it('prints a control slip with a row for each handover, judged by the first promise', async () => {
+  const print = vi.spyOn(window, 'print').mockImplementation(() => undefined)
+  const steps = [
+    step('assign', 'Phân công', 'Hoa', { to: 'Sơn' }),
+    step('process', 'Nhận xử lý', 'Sơn'),
+    step('submit', 'Trình ký', 'Sơn'),
+    step('sign', 'Ký duyệt', 'Páo', { at_ms: Date.parse('2026-11-26T03:00:00Z') }),
+  ]
+  const record = dossier({ [fields.firstDue]: '2026-11-25T10:00:00Z', [fields.due]: '2026-11-30T10:00:00Z' }, { steps })
+  await open(record)
+  await userEvent.click(screen.getByRole('button', { name: 'In phiếu' }))
+  await userEvent.click(await screen.findByRole('menuitem', { name: /Phiếu kiểm soát/ }))
+  expect(print).toHaveBeenCalled()
+  expect(Array.from(document.querySelectorAll('[data-paper] tbody tr'), (row) => row.textContent).slice(1, 4)).toEqual([
+    '1. Giao: Hoa2. Nhận: Sơn23/11/2026 10:00Trước hạn',
+    '1. Giao: Sơn2. Nhận: Páo23/11/2026 10:00Trước hạnTrình ký',
+    '1. Giao: Páo2. Nhận: 26/11/2026 10:00Quá hạnKý duyệt',
+  ])
+  expect(punctuality(record, Date.parse('2026-11-25T09:00:00Z'))).toBe('onTime')
+})
+
+it.each([
+  ['2', 1],
+  ['3', 0],
+  ['7', 0],
+  ['8', 0],
+])('lists open questions unless dropped: status %s', async (status, notes) => {
+  await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'], [fields.status]: status }))
+  await screen.findByRole('button', { name: 'Ghi câu trả lời' })
+  expect(screen.queryAllByText('Còn phải hỏi')).toHaveLength(notes)
+})
+
+it('heads the page with the short name of the procedure', async () => {
+  const procedure = () => Promise.resolve({ name: 'Đăng ký khai sinh', short: 'Khai sinh' } as Procedure)
+  await open(dossier({ [fields.code]: '1.001193' }), { procedure })
+  await screen.findByRole('heading', { level: 1, name: /Thử ?· Khai sinh$/ })
+})
+
+it('gives no hour for a due date that has none', async () => {
+  await open(dossier({ [fields.due]: '2026-11-30T23:59:00+07:00' }))
+  screen.getByText(/hẹn trong ngày 30\/11\/2026/)
+  expect(screen.queryByText(/trước 23:59/)).toBeNull()
+})
+
+it('shows a field that the province has added while it is empty, with a way to fill it in', async () => {
+  const added: Field = { ...(boats.fields[1] as Field), name: 'tinh_dien', label: words('Diện ưu tiên') }
+  const extended: Collection = {
+    ...collection,
+    fields: [...collection.fields, added],
+    sections: [{ label: words('Tỉnh yêu cầu thêm'), fields: [added.name] }],
+  }
+  const record = dossier({})
+  const api = fakeApi({ record: () => Promise.resolve(record) })
+  await draw(<DossierPage schema={schema} collection={extended} record={record} readOnly={false} />, { api })
+  const card = within(screen.getByText('Diện ưu tiên').closest('section') as HTMLElement)
+  expect(card.getByRole('heading').textContent).toBe('Tỉnh yêu cầu thêm')
+  expect(card.getByRole('link', { name: 'Sửa' }).getAttribute('href')).toBe(paths.edit(extended.id, record.id))
+})

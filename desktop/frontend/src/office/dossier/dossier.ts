@@ -1,0 +1,89 @@
+// What the dossier's page reads from a record, by the names of the built-in pack.
+import type { Move, Rec } from '../../base/api/types'
+import { officeDay } from '../../base/format/time'
+import { fields as atReception } from '../reception/state'
+import { textIn } from '../../base/schema/fields'
+
+export const fields = {
+  ...atReception,
+  number: 'MaHoSo',
+  official: 'MaTrenCong',
+  status: 'TrangThaiHoSo',
+  reason: 'LyDo',
+  holder: 'GiaoCho',
+  department: 'BoPhan',
+  phone: 'SoDienThoai',
+  firstDue: 'HenTraLanDau',
+  papersAsked: 'NgayYeuCauBoSung',
+  papersComplete: 'NgayDuGiayTo',
+  finished: 'NgayKetThucXuLy',
+  handedOver: 'NgayTra',
+  handedOverBy: 'NguoiTra',
+  collector: 'NguoiNhan',
+  preparedFor: 'SoanCho',
+  feePaid: 'NgayThuPhi',
+  told: 'DaBao',
+  toldAt: 'DaBaoLuc',
+} as const
+
+export const moves = {
+  askForPapers: 'papers-missing',
+  papersCame: 'papers-came',
+  receiveSigned: 'receive-signed',
+  sign: 'sign',
+  finish: 'finish',
+  handOver: 'hand-over',
+} as const
+
+/** Codes of the national list of statuses. */
+export const statuses = { awaitsPapers: '5', awaitsPayment: '6', finished: '9', handedOver: '10' } as const
+
+export const textOf = ({ values }: Rec, field: string) => textIn(values, field)
+
+export function listIn({ values }: Rec, field: string): string[] {
+  const value = values[field]
+  return Array.isArray(value) ? value : []
+}
+
+export function momentOf(record: Rec, field: string): number | null {
+  const text = textOf(record, field)
+  return text === '' ? null : Date.parse(text)
+}
+
+export const movesOf = (record: Rec) => (record.moves ?? []) as Move[]
+
+export const awaitsPapers = (record: Rec) => textOf(record, fields.status) === statuses.awaitsPapers
+
+/** The office has prepared it for a citizen, who hasn't signed it yet. */
+export const isUnsigned = (record: Rec) => movesOf(record).some(({ id }) => id === moves.receiveSigned)
+
+/** Refused, withdrawn or stopped. */
+export const isDropped = (record: Rec) => ['3', '7', '8'].includes(textOf(record, fields.status))
+
+export const isOpen = (record: Rec) => !isDropped(record) && !['9', '10'].includes(textOf(record, fields.status))
+
+export const signatureRequest = (record: Rec) => record.requests?.find(({ field }) => field === 'TrinhKyLuc')
+
+/** Earlier releases left the list of missing papers as it was when they came, so a list from before then has come. */
+export function papersOf(record: Rec): { missing: string[]; received: string[] } {
+  const [listed, received] = [listIn(record, fields.missing), listIn(record, fields.papers)]
+  const complete = momentOf(record, fields.papersComplete)
+  const writtenAt = (field: string) => record.cells?.[field]?.siblings[0]?.at_ms ?? 0
+  const came =
+    complete !== null && !awaitsPapers(record) && writtenAt(fields.missing) < writtenAt(fields.papersComplete)
+  return came
+    ? { missing: [], received: [...new Set([...received, ...listed])] }
+    : { missing: listed, received: received.filter((paper) => !listed.includes(paper)) }
+}
+
+/** How a moment stands to the date that was promised first. Early is any day before that date. */
+export function punctuality(record: Rec, atMs: number): 'early' | 'onTime' | 'late' | null {
+  const due = momentOf(record, fields.firstDue) ?? momentOf(record, fields.due)
+  if (due === null) return null
+  if (officeDay(atMs) < officeDay(due)) return 'early'
+  const wholeDay = officeDay(due - 1) !== officeDay(due) // a deadline of 00:00 ends with its day
+  return atMs <= due || (wholeDay && officeDay(atMs) === officeDay(due)) ? 'onTime' : 'late'
+}
+
+/** Matches the end of a written deadline that stands for its whole day. */
+export const noHour = / (00:00|23:59)$/

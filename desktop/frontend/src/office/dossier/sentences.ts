@@ -1,0 +1,92 @@
+// One save of a dossier, told in a plain sentence.
+import type { Saved, Wrote } from '../../base/api/types'
+import { showCount } from '../../base/format/number'
+import { lowerFirst } from '../../base/format/text'
+import { pick, type Language, type Translate } from '../../base/i18n'
+import type { CollectionProps } from '../../feature/record/RecordPage'
+import { saidText, stepSentence } from '../../feature/record/said'
+import { findField } from '../../base/schema/fields'
+import { states } from '../../server/submit/state'
+import { fields, noHour, statuses } from './dossier'
+
+/** `earlier` holds the saves before the one that is told, newest first. */
+type Context = CollectionProps & { t: Translate; language: Language; earlier: Saved[] }
+
+/** These follow from other fields, which say it better. */
+const derived: string[] = [fields.said, 'CachTinhHan', 'ThoiHan']
+
+const namedAtMost = 3
+
+export function sentenceOf(context: Context, save: Saved): { sentence: string; consequences: string[] } {
+  const { schema, collection, t, language } = context
+  const written = (name: string) => {
+    const wrote = save.wrote.find(({ field }) => field === name)
+    return wrote === undefined ? null : saidText(schema, collection, wrote, language, t)
+  }
+  const pauses = save.wrote.some(({ field, value }) => field === fields.status && value === statuses.awaitsPapers)
+  const [missing, due] = [written(fields.missing), written(fields.due)]
+  const consequences = [
+    missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
+    pauses && t('dossier.story.paused'),
+    due !== null && t('dossier.story.due', { at: due.replace(noHour, '') }),
+    save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
+  ].filter((part) => part !== false)
+  return { sentence: mainSentence(context, save, written(fields.status)), consequences }
+}
+
+function mainSentence(context: Context, { step, wrote }: Saved, status: string | null): string {
+  const { t, language } = context
+  const did = (what: Wrote['what']) => wrote.find((one) => one.what === what)
+  const to = (name: string) => wrote.find(({ field }) => field === name)
+  if (step !== undefined) return stepSentence(step, t, language)
+  if (did('created') && to(fields.preparedFor)) return t('dossier.story.prepared')
+  for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
+  if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
+  if (status !== null) return t('dossier.story.status', { what: status })
+  if (to(fields.feePaid)?.value) return payment(context, wrote)
+  if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
+  for (const what of ['printed', 'attached', 'detached'] as const) {
+    const name = String(did(what)?.value ?? '')
+    if (did(what)) return t(`dossier.story.${what}`, { what: what === 'printed' ? lowerFirst(name) : name })
+  }
+  const state = states.find((one) => one === did('submitted')?.value)
+  if (state !== undefined) return t('dossier.story.submitted', { what: lowerFirst(t(`submit.state.${state}`)) })
+  const came = added(to(fields.papers))
+  if (came.length > 0) return t('dossier.story.papers', { what: came.map(lowerFirst).join('; ') })
+  return edits(context, wrote)
+}
+
+/** The amount is the one that stood when it was paid, which a later correction doesn't change. */
+function payment({ collection, earlier, t, language }: Context, wrote: Wrote[]): string {
+  const amount = [...wrote, ...earlier.flatMap((save) => save.wrote)].find(
+    ({ field }) => field !== undefined && field === collection.fee?.amount,
+  )?.value
+  return typeof amount === 'number'
+    ? t('dossier.story.paidAmount', { amount: showCount(amount, language) })
+    : t('dossier.story.paid')
+}
+
+function added(wrote: Wrote | undefined): string[] {
+  const before = wrote?.replaced.flatMap(({ value }) => (Array.isArray(value) ? value : [])) ?? []
+  return Array.isArray(wrote?.value) ? wrote.value.filter((item) => !before.includes(item)) : []
+}
+
+function edits({ collection, t, language }: Context, wrote: Wrote[]): string {
+  const edited = wrote.flatMap(({ field = '', value: to, replaced, lost }) => {
+    const known = derived.includes(field) ? undefined : findField(collection, field)
+    const corrects = lost > 0 || replaced.some(({ value }) => value !== undefined && value !== null)
+    if (known === undefined) return []
+    const what = lowerFirst(pick(known.label, language))
+    const from = replaced[0]?.value
+    const renames = field === collection.person?.name && typeof from === 'string' && typeof to === 'string'
+    return [{ name: renames ? t('dossier.story.fromTo', { what, from, to }) : what, corrects }]
+  })
+  if (edited.length === 0) return t('dossier.story.other')
+  const named = edited
+    .slice(0, namedAtMost)
+    .map(({ name }) => name)
+    .join(', ')
+  const count = edited.length - namedAtMost
+  const what = count > 0 ? t('dossier.story.andMore', { what: named, count }) : named
+  return t(edited.some(({ corrects }) => corrects) ? 'dossier.story.changed' : 'dossier.story.filled', { what })
+}

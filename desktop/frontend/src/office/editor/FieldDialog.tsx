@@ -1,0 +1,80 @@
+// The rest of a field: its hint, unit, choices and place, and removing or retiring it.
+import { Button, NativeSelect, TextInput } from '@mantine/core'
+import { useState } from 'react'
+import type { DefinedField } from '../../base/api/editor'
+import { useWords } from '../../base/i18n'
+import { FieldGrid, FormDialog } from '../../base/ui/Form'
+import { ChoicesInput, useChoices } from './ChoicesInput'
+import { byId, hasChoices, hasUnit, moveTo, put, removeField, without } from './edits'
+import type { Editing } from './useEditor'
+
+type Props = Editing & { field: DefinedField; close: () => void }
+
+export function FieldDialog({ definition, sent, change, field: opened, close }: Props) {
+  const { t } = useWords()
+  const [field, setField] = useState(opened)
+  const [place, setPlace] = useState(definition.fields.indexOf(opened))
+  const before = byId(sent?.fields, field.id)
+  const choices = useChoices(opened.choices ?? [], before?.choices ?? [])
+  const text = (key: 'label' | 'hint' | 'unit') => ({
+    value: field[key] ?? '',
+    onChange: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
+      setField({ ...field, [key]: value }),
+  })
+  const finish = (changed: typeof definition) => {
+    change(changed)
+    close()
+  }
+  const retire = () => {
+    const { counts } = removeField(definition, field.id)
+    const retired = field.retired !== true
+    const fields = put(definition.fields, { ...field, retired, required: false })
+    finish({ ...definition, fields, counts: retired ? counts : definition.counts })
+  }
+  const places = [
+    t('editor.first'),
+    ...without(definition.fields, field.id).map(({ label }) => t('editor.after', { label })),
+  ]
+  return (
+    <FormDialog
+      size="lg"
+      title={`${opened.label || t('editor.newField')} · ${t(`editor.type.${field.type}`)}`}
+      onClose={close}
+      submitLabel={t('editor.done')}
+      onSubmit={() =>
+        finish({ ...definition, fields: moveTo(definition.fields, { ...field, choices: choices.all }, place) })
+      }
+      actions={
+        before === undefined ? (
+          <Button variant="subtle" color="red" onClick={() => finish(removeField(definition, field.id))}>
+            {t('editor.removeField')}
+          </Button>
+        ) : (
+          <Button variant="subtle" onClick={retire}>
+            {t(field.retired === true ? 'editor.useAgain' : 'editor.retireField')}
+          </Button>
+        )
+      }
+    >
+      <FieldGrid>
+        <TextInput label={t('editor.fieldName')} {...text('label')} />
+        <NativeSelect
+          label={t('editor.place')}
+          data={places.map((label, i) => ({ value: String(i), label }))}
+          value={String(place)}
+          onChange={(event) => setPlace(Number(event.currentTarget.value))}
+        />
+      </FieldGrid>
+      <TextInput label={t('editor.hint')} {...text('hint')} />
+      {hasUnit(field.type) && (
+        <TextInput
+          label={t('editor.unit')}
+          description={t('editor.unitHint')}
+          disabled={before !== undefined}
+          {...text('unit')}
+        />
+      )}
+      {hasChoices(field.type) && <ChoicesInput choices={choices} isStatus={field.type === 'status'} />}
+    </FormDialog>
+  )
+}

@@ -1,0 +1,168 @@
+// One bar that finds people, records and procedures by any words or digits, answers questions, and begins a reception.
+// What is found stands below in groups; Enter takes the first, unless that is an unsure guess.
+import { Combobox, useCombobox } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { ProcedureFacts } from '../ai/ProcedureFacts'
+import { readingKey, Readings, useOpenReading } from '../ai/Readings'
+import { useApi } from '../../base/api/queries'
+import type { FoundGroup, FoundItem, Schema } from '../../base/api/types'
+import { navigate, paths } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { showCount } from '../../base/format/number'
+import { useWords } from '../../base/i18n'
+import { useListMemory } from '../../feature/list/memory'
+import { firstState } from '../../base/schema/search'
+import { whenUncovered } from '../../base/ui/focus'
+import css from './find.module.css'
+
+/** Something that Enter can take. */
+type Choice = { key: string; to: string; item: FoundItem | null; group: FoundGroup }
+
+/** One letter means too much to be worth an answer. */
+const shortest = 2
+
+export function FindBar({ schema }: { schema: Schema }) {
+  const { t } = useWords()
+  const api = useApi()
+  const input = useRef<HTMLInputElement>(null)
+  const [typed, setTyped] = useState('')
+  const asked = typed.trim()
+  const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
+  const ready = asked.length >= shortest
+  const found = useQuery({
+    queryKey: ['records', 'find', asked],
+    queryFn: ({ signal }) => api.find(asked, signal),
+    enabled: ready && combobox.dropdownOpened,
+    placeholderData: (last) => last,
+  })
+  const { groups, readings } = (ready ? found.data : undefined) ?? { groups: [], readings: [] }
+  const choices = groups.flatMap(choicesOf)
+  // Words that were only partly understood as a question yield to what they find.
+  const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
+  const sureKey = choices[0]?.item?.unsure === true ? undefined : choices[0]?.key
+  const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : sureKey
+  const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
+  const showList = useShowList()
+  const openReading = useOpenReading(schema)
+  useShortcuts({ '/': () => input.current?.focus() })
+  useEffect(() => whenUncovered(() => input.current?.focus({ preventScroll: true })), [])
+  const take = (key: string | undefined) => {
+    const reading = readings.find((one) => readingKey(one) === key)
+    if (reading !== undefined) return openReading(reading)
+    const choice = choices.find((one) => one.key === key)
+    if (choice === undefined) return
+    combobox.closeDropdown()
+    if (choice.item === null) showList(choice.group.collection, asked)
+    navigate(choice.to)
+  }
+  const onKey = (event: KeyboardEvent) => {
+    if (event.nativeEvent.isComposing) return
+    if (typed === '' && event.key === '/') return event.preventDefault() // it only leads here
+    if (typed === '' && event.key === 'ArrowDown') {
+      event.preventDefault()
+      document.querySelector<HTMLElement>('[data-next]')?.focus() // what is to be done first
+    }
+    if (event.key === 'Escape' && (typed === '' || !combobox.dropdownOpened)) input.current?.blur()
+    // What was typed a moment ago isn't answered yet: what stands there is of other words.
+    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !found.isPlaceholderData) take(firstKey)
+  }
+  return (
+    <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
+      <Combobox.DropdownTarget>
+        <label className={css.bar}>
+          <kbd aria-hidden="true">/</kbd>
+          <Combobox.EventsTarget withExpandedAttribute>
+            <input
+              ref={input}
+              name="find"
+              type="text"
+              role="combobox"
+              autoComplete="off"
+              aria-label={t('find.label')}
+              aria-keyshortcuts="/"
+              placeholder={t('find.hint')}
+              value={typed}
+              onChange={(event) => {
+                setTyped(event.currentTarget.value)
+                combobox.openDropdown()
+              }}
+              onFocus={() => combobox.openDropdown()}
+              onBlur={() => combobox.closeDropdown()}
+              onKeyDown={onKey}
+            />
+          </Combobox.EventsTarget>
+        </label>
+      </Combobox.DropdownTarget>
+      <Combobox.Dropdown hidden={!ready || found.data === undefined}>
+        {firstKey === undefined && choices.length > 0 && (
+          <Combobox.Header role="status">{t('ai.chooseProcedure')}</Combobox.Header>
+        )}
+        <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={t('find.label')}>
+          {asking && understood}
+          {groups.map((group) => (
+            <Group key={`${group.kind} ${group.collection}`} schema={schema} group={group} first={firstKey} />
+          ))}
+          {!asking && understood}
+          {groups.length + readings.length === 0 && <Combobox.Empty>{t('find.none')}</Combobox.Empty>}
+        </Combobox.Options>
+      </Combobox.Dropdown>
+    </Combobox>
+  )
+}
+
+const places = {
+  people: (item: FoundItem) => paths.person(item.collection, item.id),
+  records: (item: FoundItem) => paths.record(item.collection, item.id),
+  procedures: (item: FoundItem, group: FoundGroup) => paths.receive(group.collection, item.id),
+} as const
+
+function choicesOf(group: FoundGroup): Choice[] {
+  const all = group.items.map((item) => ({
+    key: `${group.kind} ${item.collection} ${item.id}`,
+    to: places[group.kind](item, group),
+    item,
+    group,
+  }))
+  if (group.total <= group.items.length) return all
+  return [...all, { key: `all ${group.collection}`, to: paths.list(group.collection), item: null, group }]
+}
+
+/** The register's own list, searched for the same words. */
+function useShowList() {
+  const { remember } = useListMemory()
+  return (id: string, text: string) => remember(id, { ...firstState(), text })
+}
+
+function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; first: string | undefined }) {
+  const { t, label, language } = useWords()
+  const collection = schema.collections.find(({ id }) => id === group.collection)
+  const name =
+    group.kind === 'records' ? (collection === undefined ? '' : label(collection.label)) : t(`find.${group.kind}`)
+  return (
+    <Combobox.Group label={name}>
+      {choicesOf(group).map(({ key, item }) => (
+        <Combobox.Option key={key} value={key} className={css.option} data-first={key === first || undefined}>
+          {item === null ? (
+            <span className={css.all}>{t('find.all', { total: showCount(group.total, language) })}</span>
+          ) : (
+            <>
+              <span className={css.words}>
+                <b>{item.title}</b>
+                <small>{item.detail}</small>
+                {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && (
+                  <ProcedureFacts code={item.id} suggested={item.suggested} />
+                )}
+              </span>
+              {item.due !== null && (
+                <span className={css.due} data-late={item.due.late || undefined}>
+                  {label(item.due)}
+                </span>
+              )}
+            </>
+          )}
+        </Combobox.Option>
+      ))}
+    </Combobox.Group>
+  )
+}

@@ -1,0 +1,104 @@
+// A figure beside the period before and its target, as a tile or as a row. Each opens its list.
+import type { About, Amount, Card, Period, Question } from '../../base/api/figures'
+import { Link, paths } from '../../base/ui/router'
+import { capital } from '../../base/format/text'
+import { Table, type Column } from '../../base/ui/Table'
+import { Graph } from './Graph'
+import css from './kpi.module.css'
+import { withQuery } from './queries'
+import { difference, useFigureWords } from './words'
+
+/** Without `bounds`, the caller shows them behind a mark. */
+export function Value({ of, amount, bounds: bounded = true }: { of: About; amount: Amount; bounds?: boolean }) {
+  const words = useFigureWords()
+  const bounds = bounded ? words.bounds(amount, of.unit) : ''
+  const text = words.amount(amount, of.unit)
+  const long = amount.value !== null && text.length > 9
+  return (
+    <>
+      <span className={css.value} data-state={amount.state} data-value={amount.value ?? ''} data-long={long}>
+        {text}
+        {of.max !== null && <span> / {of.max}</span>}
+      </span>
+      {bounds !== '' && <small className={css.doubt}>{bounds}</small>}
+    </>
+  )
+}
+
+function Change({ card }: { card: Card }) {
+  const { t, plain, amount } = useFigureWords()
+  const by = difference(card.before, card.now, card.unit)
+  if (card.now.value === null && card.before.value === null) return null
+  if (card.before.state === 'unknown') return <small>{t('figures.noBefore')}</small>
+  if (by === 0) return <small>{t('figures.same')}</small>
+  return (
+    <small>
+      {by !== null && (
+        <b
+          data-tone={card.better && (by > 0 === (card.better === 'high') ? 'good' : 'poor')}
+        >{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>
+      )}
+      {t('figures.before', { value: amount(card.before, card.unit) })}
+    </small>
+  )
+}
+
+export function Judged({ card }: { card: Card }) {
+  const { t, number } = useFigureWords()
+  return (
+    <span className={css.judged}>
+      <Change card={card} />
+      <small>
+        {card.band !== undefined && <b data-tone={card.band}>{t(`figures.band.${card.band}`)}</b>}
+        {card.band !== undefined && card.target !== null && ' · '}
+        {card.target !== null && t('figures.target', { value: number(card.target, card.unit) })}
+      </small>
+    </span>
+  )
+}
+
+type Props = { cards: Card[]; periods: Period[]; question: Question }
+
+export function Tiles({ cards, periods, question }: Props) {
+  const { label } = useFigureWords()
+  return (
+    <div className={css.tiles}>
+      {cards.map((card) => (
+        <Link key={card.id} className={css.tile} to={withQuery(paths.figure(card.id), question)} data-figure={card.id}>
+          <small>{label(card.label)}</small>
+          <Value of={card} amount={card.now} />
+          <Judged card={card} />
+          <Graph card={card} periods={periods} />
+        </Link>
+      ))}
+    </div>
+  )
+}
+
+export function CardTable({ title, cards, periods, question }: Props & { title: string }) {
+  const { t, label } = useFigureWords()
+  const columns: Column<Card>[] = [
+    { id: 'name', header: t('figures.figure'), value: (card) => capital(label(card.name)) },
+    { id: 'now', header: t('figures.value'), kind: 'badge', cell: (card) => <Value of={card} amount={card.now} /> },
+    { id: 'judged', header: t('figures.earlier'), width: '32%', cell: (card) => <Judged card={card} /> },
+    {
+      id: 'trend',
+      header: t('figures.trend'),
+      width: '17%',
+      only: 'wide',
+      cell: (card) => <Graph card={card} periods={periods} />,
+    },
+  ]
+  return (
+    <Table
+      plain
+      hideHeader
+      label={title}
+      columns={columns}
+      rows={cards}
+      rowKey={({ id }) => id}
+      href={({ id }) => withQuery(paths.figure(id), question)}
+      rowProps={({ id }) => ({ 'data-figure': id })}
+    />
+  )
+}

@@ -1,0 +1,119 @@
+// A province's communes side by side, each with what is missing of it.
+import { Button, TextInput } from '@mantine/core'
+import { useState } from 'react'
+import type { Card, CommuneFigures, Period } from '../../base/api/figures'
+import { Link, paths } from '../../base/ui/router'
+import { useCoverText } from '../../server/centre/Cover'
+import { useAtCentre } from '../../server/centre/level'
+import { folded } from '../../base/format/fold'
+import { useWords } from '../../base/i18n'
+import { useJoined, useSuccessors } from '../../joining/province/useJoined'
+import { Table, type Column } from '../../base/ui/Table'
+import { Value } from './Cards'
+import { GapMark, gapText } from './Coverage'
+import css from './kpi.module.css'
+import { periodText, showPeriod } from './periods'
+import { useFigures, withQuery, type Ask } from './queries'
+import { Panel } from './Sheet'
+import { useFigureWords } from './words'
+
+export function Communes({ cards, period, ask }: { cards: Card[]; period: Period; ask: Ask }) {
+  const { t, label, amount } = useFigureWords()
+  const ids = cards.map(({ id }) => id)
+  const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, periodText(period)))
+  const [words, setWords] = useState('')
+  const atCentre = useAtCentre()
+  const covers = useCoverText()
+  const gapOf = ({ reach }: CommuneFigures) => reach.coverage?.gaps[0]
+  const missing = (commune: CommuneFigures) => {
+    const gap = gapOf(commune)
+    return gap === undefined ? covers(commune.reach) : gapText(gap, t)
+  }
+  const worstFirst = (card: Card) => (card.better === 'high' ? 'asc' : 'desc')
+  const figureColumn = (card: Card, i: number): Column<CommuneFigures> => ({
+    id: card.id,
+    header: label(card.label),
+    kind: 'number',
+    sortable: worstFirst(card),
+    sortValue: ({ values }) => values[i]?.value,
+    value: ({ values: { [i]: one } }) =>
+      one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(card.unit === 'decimal' ? 4 : 2))),
+    cell: ({ code, values }) => (
+      <Link
+        to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })}
+        onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: code })}
+      >
+        {values[i] && <Value of={card} amount={values[i]} bounds={atCentre} />}
+      </Link>
+    ),
+  })
+  const columns: Column<CommuneFigures>[] = [
+    {
+      id: 'name',
+      header: t('figures.commune'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      cell: (commune) => (
+        <>
+          <button type="button" className={css.link} onClick={() => ask({ commune: commune.code })}>
+            {commune.name}
+          </button>
+          <GapMark
+            gap={gapOf(commune)}
+            values={cards.flatMap((figure, i) => (commune.values[i] ? [{ figure, amount: commune.values[i] }] : []))}
+          />
+        </>
+      ),
+    },
+    ...cards.map(figureColumn),
+    { id: 'missing', header: t('figures.missing'), value: missing, ...(!atCentre && { only: 'export' }) },
+  ]
+  const first = cards.find((card) => card.better !== undefined) ?? cards[0]
+  const search = (
+    <TextInput
+      className={css.tools}
+      size="xs"
+      aria-label={t('figures.findCommune')}
+      placeholder={t('figures.findCommune')}
+      value={words}
+      onChange={(event) => setWords(event.currentTarget.value)}
+    />
+  )
+  return (
+    <Panel title={t('figures.communes')} aside={search}>
+      <div className={css.scrolls}>
+        <Table
+          plain
+          exportable
+          label={`${t('figures.communes')} ${showPeriod(period)}`}
+          columns={columns}
+          rows={communes.data?.filter(({ name }) => folded(name).includes(folded(words.trim())))}
+          error={communes.error}
+          empty={t('offices.nothing')}
+          sort={first && { column: first.id, desc: worstFirst(first) === 'desc' }}
+          rowKey={({ code }) => code}
+          rowProps={({ code }) => ({ 'data-commune': code })}
+        />
+      </div>
+    </Panel>
+  )
+}
+
+/** Names the one commune that a province's page is about, and leads back to all. */
+export function OneCommune({ code, ask }: { code: string; ask: Ask }) {
+  const { t } = useWords()
+  const name = [...useSuccessors(), ...(useJoined().data ?? [])].find((commune) => commune.code === code)?.name
+  return (
+    <div className={css.line}>
+      <h2>{name ?? code}</h2>
+      <Button
+        className={css.tools}
+        variant="default"
+        size="compact-sm"
+        onClick={() => ask({ commune: '', by: '', key: '' })}
+      >
+        {t('figures.wholeProvince')}
+      </Button>
+    </div>
+  )
+}

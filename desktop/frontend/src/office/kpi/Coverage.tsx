@@ -1,0 +1,95 @@
+// Which of a province's communes the figures are complete for, each judged by its own rhythm of contact.
+import { Popover } from '@mantine/core'
+import { useState } from 'react'
+import type { About, Amount, Card, Coverage, Gap } from '../../base/api/figures'
+import { paths } from '../../base/ui/router'
+import { showMoment } from '../../base/format/time'
+import { useWords, type Translate } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import { Table, type Column } from '../../base/ui/Table'
+import css from './kpi.module.css'
+import { useFigureWords } from './words'
+
+export function gapText({ reason, last_ms: last, unsent }: Gap, t: Translate): string {
+  return [
+    t(`figures.coverage.reason.${reason}`),
+    last !== null && t('figures.coverage.lastAt', { at: showMoment(last) }),
+    unsent > 0 && t('figures.reach.unsent', { n: unsent }),
+  ]
+    .filter(Boolean)
+    .join('; ')
+}
+
+type Bounded = { figure: About; amount: Amount }
+
+/** Where the true values lie, for the figures that missing saves may change. */
+function Bounds({ of }: { of: Bounded[] }) {
+  const { label, bounds } = useFigureWords()
+  return of
+    .filter(({ figure, amount }) => bounds(amount, figure.unit) !== '')
+    .map(({ figure, amount }) => <p key={figure.id}>{`${label(figure.label)}: ${bounds(amount, figure.unit)}`}</p>)
+}
+
+/** The mark on an incomplete commune's row. The reason and the bounds are behind it. */
+export function GapMark({ gap, values }: { gap: Gap | undefined; values: Bounded[] }) {
+  const { t } = useWords()
+  if (gap === undefined) return null
+  return (
+    <Popover width={300} shadow="md" withArrow>
+      <Popover.Target>
+        <button
+          type="button"
+          className={css.markButton}
+          title={gapText(gap, t)}
+          aria-label={`${gap.name}: ${t('figures.coverage.incomplete')}`}
+        >
+          <i className={css.mark} />
+        </button>
+      </Popover.Target>
+      <Popover.Dropdown className={css.stack}>
+        <b>{gapText(gap, t)}</b>
+        <Bounds of={values} />
+        <p>{t('figures.reach.since')}</p>
+      </Popover.Dropdown>
+    </Popover>
+  )
+}
+
+export function CoverageLine({ coverage: { communes, gaps }, cards }: { coverage: Coverage; cards: Card[] }) {
+  const { t } = useWords()
+  const [opened, setOpened] = useState(false)
+  const columns: Column<Gap>[] = [
+    { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },
+    { id: 'reason', header: t('offices.column.reason'), value: ({ reason }) => t(`figures.coverage.reason.${reason}`) },
+    { id: 'last', header: t('offices.column.last'), kind: 'moment', value: (gap) => gap.last_ms, sortable: 'asc' },
+    { id: 'unsent', header: t('offices.column.unsent'), kind: 'number', value: (gap) => gap.unsent, sortable: 'desc' },
+  ]
+  const title = t('figures.coverage.title')
+  return (
+    <>
+      {t('figures.coverage.line', { n: communes - gaps.length, all: communes })}
+      {gaps.length > 0 && (
+        <span className={css.warning}>
+          {' · '}
+          <button type="button" className={css.link} onClick={() => setOpened(true)}>
+            {t('figures.coverage.show', { n: gaps.length })} <i className={css.mark} />
+          </button>
+        </span>
+      )}
+      <Dialog size={860} opened={opened} onClose={() => setOpened(false)} title={title}>
+        <p>{t('figures.coverage.how')}</p>
+        <div>
+          <Bounds of={cards.map((card) => ({ figure: card, amount: card.now }))} />
+        </div>
+        <Table
+          label={title}
+          columns={columns}
+          rows={gaps}
+          rowKey={({ code }) => code}
+          href={({ code }) => paths.office(code)}
+          exportable
+        />
+      </Dialog>
+    </>
+  )
+}

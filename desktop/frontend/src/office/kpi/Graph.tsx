@@ -1,0 +1,29 @@
+import { lazy, Suspense, type ComponentType } from 'react'
+import type { Card, Period } from '../../base/api/figures'
+import { showDate } from '../../base/format/time'
+import css from './kpi.module.css'
+import { showPeriod } from './periods'
+import type { Line } from './Plot'
+import { useFigureWords } from './words'
+
+// Figures stay readable if the library can't be loaded, or fails on the browser's locale.
+const Plot = lazy<ComponentType<Line>>(() => import('./Plot').catch(() => ({ default: () => null })))
+
+/** A figure over the last periods. Its name tells all its values. */
+export function Graph({ card, periods, large = false }: { card: Card; periods: Period[]; large?: boolean }) {
+  const { number, language } = useFigureWords()
+  const values: (number | null)[] = card.trend
+  if (values.every((value) => value === null)) return null
+  const names = periods.map(showPeriod)
+  const told = values.map((value, i) => `${names[i]}: ${value === null ? '–' : number(value, card.unit)}`).join('; ')
+  const labels = periods.map((period) =>
+    showPeriod(period).includes('–') ? showDate(period.from) : showPeriod(period),
+  )
+  return (
+    <span className={css.graph} data-large={large || undefined} role="img" aria-label={told} title={told}>
+      <Suspense>
+        <Plot values={values} target={card.target} {...(large ? { axes: { labels, locale: language } } : {})} />
+      </Suspense>
+    </span>
+  )
+}

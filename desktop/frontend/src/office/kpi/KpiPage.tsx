@@ -1,0 +1,90 @@
+// Tổng quan: the pack's sets of figures, for any period.
+import { Button } from '@mantine/core'
+import { useNode, useRights } from '../../base/api/queries'
+import { useAtCentre } from '../../server/centre/level'
+import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
+import { Unserved } from '../../people/households/Unserved'
+import { useWords } from '../../base/i18n'
+import { CardTable, Tiles } from './Cards'
+import { Communes, OneCommune } from './Communes'
+import css from './kpi.module.css'
+import { Overdue } from './MorningPage'
+import { PeriodPicker } from './PeriodPicker'
+import { showPeriod } from './periods'
+import { useAtProvince, useFigures, useQuestion } from './queries'
+import { Ranking } from './Ranking'
+import { ReachLine } from './Reach'
+import { Awaited, Panel, Sheet } from './Sheet'
+import { Source } from './Source'
+
+/** The set of figures by which a province ranks its communes. */
+const rankingSet = 'province'
+
+export function KpiPage() {
+  const { t, label } = useWords()
+  const { may } = useRights()
+  const province = useAtProvince()
+  const atCentre = useAtCentre()
+  const { question, set: chosen, ask } = useQuestion()
+  const whole = province && question.commune === undefined
+  const ranks = whole && !atCentre
+  const set =
+    chosen !== undefined && chosen !== '' && chosen !== rankingSet ? chosen : ranks ? rankingSet : 'operations'
+  const board = useFigures(['set', set, question], (api) => api.figureSet(set, question), useNode().data !== undefined)
+  const { data } = board
+  const ranking = set === rankingSet
+  const period = data ? showPeriod(data.period) : ''
+  const sets = (
+    <div className={css.sets}>
+      {data?.sets
+        .filter(({ key }) => key !== 'morning' && (ranks || key !== rankingSet))
+        .sort((a, b) => Number(b.key === rankingSet) - Number(a.key === rankingSet))
+        .map((one) => (
+          <Button
+            key={one.key}
+            size="compact-sm"
+            variant={one.key === set ? 'light' : 'default'}
+            aria-pressed={one.key === set}
+            onClick={() => ask({ set: one.key })}
+          >
+            {label(one.label)}
+          </Button>
+        ))}
+    </div>
+  )
+  return (
+    <Sheet
+      title={`${t(ranks ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
+      lead={
+        data && (
+          <ReachLine reach={data.reach} cards={data.cards}>
+            {t('figures.compared', { period, before: showPeriod(data.before) })}
+          </ReachLine>
+        )
+      }
+      tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
+    >
+      {sets}
+      {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
+      <Awaited query={board} />
+      {data && ranking && <Ranking board={data} ask={ask} />}
+      {data && !ranking && (
+        <>
+          <Source of={data} />
+          <CommunesBehind register={registerOfFigure(data.cards[0]?.id)} commune={question.commune} />
+          <Tiles cards={data.cards} periods={data.periods} question={question} />
+          {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
+          <div className={css.columns}>
+            {data.groups.map((group) => (
+              <Panel key={group.label.en} title={label(group.label)}>
+                <CardTable title={label(group.label)} cards={group.cards} periods={data.periods} question={question} />
+              </Panel>
+            ))}
+          </div>
+          {may('read') && !atCentre && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
+        </>
+      )}
+      {data && (ranking || set === 'operations') && <Unserved commune={question.commune} />}
+    </Sheet>
+  )
+}

@@ -1,0 +1,63 @@
+import { Button, NativeSelect } from '@mantine/core'
+import { useState } from 'react'
+import type { Period } from '../../base/api/figures'
+import { officeDay, readDay, showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { DateField } from '../../base/ui/DateField'
+import { around, beside, lengthOf, lengths, periodText } from './periods'
+import type { Ask } from './queries'
+
+export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: number; ask: Ask }) {
+  const { t } = useWords()
+  const now = useNow() ?? asOfMs
+  const [typed, setTyped] = useState<Period | null>(null)
+  const length = typed === null ? lengthOf(period) : undefined
+  const ends = typed ?? { from: showDate(period.from), to: showDate(period.to) }
+  const go = (to: Period) => {
+    setTyped(null)
+    ask({ period: periodText(to) })
+  }
+  const choose = (value: string) => {
+    const chosen = lengths.find((known) => known === value)
+    if (chosen === undefined) setTyped(ends)
+    else go(around(officeDay(asOfMs), chosen))
+  }
+  const type = (next: Period) => {
+    setTyped(next)
+    const range = read(next, now)
+    if (range !== null) ask({ period: periodText(range) })
+  }
+  return (
+    <>
+      <Button variant="default" aria-label={t('figures.earlier')} onClick={() => go(beside(period, -1))}>
+        ‹
+      </Button>
+      <NativeSelect
+        aria-label={t('figures.period')}
+        data={[...lengths, 'range' as const].map((value) => ({ value, label: t(`figures.length.${value}`) }))}
+        value={length ?? 'range'}
+        onChange={(event) => choose(event.currentTarget.value)}
+      />
+      {length === undefined &&
+        (['from', 'to'] as const).map((end) => (
+          <DateField
+            key={end}
+            w={135}
+            aria-label={t(`figures.${end}`)}
+            typed={ends[end]}
+            error={read(ends, now) === null}
+            onType={(text) => type({ ...ends, [end]: text })}
+          />
+        ))}
+      <Button variant="default" aria-label={t('figures.later')} onClick={() => go(beside(period, 1))}>
+        ›
+      </Button>
+    </>
+  )
+}
+
+function read(typed: Period, now: number): Period | null {
+  const [from, to] = [readDay(typed.from, now), readDay(typed.to, now)]
+  return from !== null && to !== null && from <= to ? { from, to } : null
+}

@@ -1,0 +1,70 @@
+// Records of any register, with who holds them and what can be done about them on the spot.
+import { Button } from '@mantine/core'
+import type { LeaderRow } from '../../base/api/figures'
+import { useSchema } from '../../base/api/queries'
+import type { Collection, Schema } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { officeDay, showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
+import { Chip } from '../../base/ui/Chip'
+import css from './kpi.module.css'
+
+export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
+  const schema = useSchema().data
+  if (rows.length === 0) return <p className={css.remark}>{empty}</p>
+  return (
+    <ul className={css.rows}>
+      {rows.map((row) => {
+        const collection = schema?.collections.find(({ id }) => id === row.task.collection)
+        return (
+          schema &&
+          collection && (
+            <Row key={row.task.id + (row.why[0]?.en ?? '')} schema={schema} collection={collection} row={row} />
+          )
+        )
+      })}
+    </ul>
+  )
+}
+
+function Row({ schema, collection, row }: { schema: Schema; collection: Collection; row: LeaderRow }) {
+  const { t, label } = useWords()
+  const { task } = row
+  const { take, asking } = useTakeStep({ schema, collection, record: task, task })
+  const day = row.date_ms === null ? '' : showDate(officeDay(row.date_ms))
+  const holder = task.holder ?? (task.due?.done === false ? t('figures.nobody') : '')
+  return (
+    <li data-task={task.id} data-secret={task.secret}>
+      {task.due !== null && (
+        <span className={css.due}>
+          <Chip tone={task.due.late ? 'bad' : 'plain'}>{label(task.due)}</Chip>
+        </span>
+      )}
+      <div className={css.what}>
+        <Link to={paths.record(task.collection, task.id)}>
+          {[task.about, task.who].filter(Boolean).join(', ') || task.code || task.id}
+        </Link>
+        <small>
+          {[row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label)]
+            .filter(Boolean)
+            .join(' · ')}
+        </small>
+        {asking}
+      </div>
+      {task.secret && <span className={css.veiled}>{t('figures.secret')}</span>}
+      <div className={css.tools}>
+        {row.steps.map((step, i) => (
+          <Button
+            key={step.id}
+            variant={i === 0 && (row.steps.length > 1 || task.urgent) ? 'filled' : 'default'}
+            data-move={step.id}
+            onClick={singleClick(() => take(step))}
+          >
+            {label(step.label)}
+          </Button>
+        ))}
+      </div>
+    </li>
+  )
+}

@@ -1,0 +1,121 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import type { About, Amount, Effect, Explanation, LeaderRow } from '../../base/api/figures'
+import { verdict } from '../directives/verdict'
+import { draw, fakeApi } from '../../testkit/render'
+import { Value } from './Cards'
+import { FigurePage } from './FigurePage'
+import { beside, showPeriod } from './periods'
+import { ReachLine } from './Reach'
+import { useFigureWords } from './words'
+
+const words = { vi: 'đúng hạn', en: 'on time' }
+const figure: About = { id: 'boats.on_time', label: words, name: words, unit: 'percent', better: 'high', max: null }
+const known = (value: number, low: number | null = value, high: number | null = value): Amount => ({
+  state: 'known',
+  value,
+  low,
+  high,
+})
+const none = (state: Amount['state']): Amount => ({ state, value: null, low: null, high: null })
+
+it.each([
+  ['0 %', known(0)],
+  ['chưa biết', none('unknown')],
+  ['không phát sinh', none('not_applicable')],
+  ['99,9 %', known(99.99)],
+  ['84 %có thể từ 80 đến 88,1 %', known(84, 80.09, 88.01)],
+  ['84 %số thực tế có thể khác', known(84, null, null)],
+])('shows %s', async (text, amount) => {
+  await draw(
+    <h1>
+      <Value of={figure} amount={amount} />
+    </h1>,
+  )
+  expect(screen.getByRole('heading').textContent).toBe(text)
+})
+
+it('names the machines that are missing, and what they declared', async () => {
+  const machine = {
+    name: 'Police',
+    commune: '1',
+    office: 'Bảo Lâm',
+    connected: false,
+    heard_ms: Date.UTC(2026, 11, 22, 9),
+    unsent: 6,
+  }
+  await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, {
+    language: 'en',
+  })
+  expect(screen.getByText(/4 of 5 machines/).textContent).toMatch(
+    /Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/,
+  )
+})
+
+function Verdict({ early, after }: { early: boolean; after: Amount }) {
+  const compared = { before: known(71), until: '', units: 1, few: false }
+  const effect: Effect = {
+    figure,
+    baseline: 71,
+    target: 80,
+    directed: { ...compared, after },
+    others: { ...compared, after: known(69) },
+  }
+  return <h1>{verdict({ early, after: { from: '2026-12-01', to: '2026-12-28' } }, effect, useFigureWords())}</h1>
+}
+
+it.each([
+  [/^It is too early to say: four full weeks end on 28\/12\/2026.$/, true, known(99)],
+  [/rose by 13 percentage points.*fell by 2 .*The target is met.*don’t prove/, false, known(84)],
+  [/may or may not be met/, false, known(84, 78, 90)],
+  [/^There is nothing to compare/, false, none('not_applicable')],
+])('claims no more than %s', async (said, early, after) => {
+  await draw(<Verdict early={early} after={after} />, { language: 'en' })
+  expect(screen.getByRole('heading').textContent).toMatch(said)
+})
+
+it.each([
+  ['2026-03-01', '2026-03-31', '02/2026'],
+  ['2026-01-01', '2026-03-31', 'Q4/2025'],
+  ['2026-03-03', '2026-03-05', '28/02 – 02/03/2026'],
+])('goes back from %s..%s to %s', (from, to, before) => expect(showPeriod(beside({ from, to }, -1))).toBe(before))
+
+vi.mock('./Graph', () => ({ Graph: () => null })) // there is no canvas here
+
+it.each([120, 5001])('exports all %i rows behind a figure, or says why not', async (n) => {
+  const period = { from: '2026-12-01', to: '2026-12-31' }
+  const listed = { ...figure, now: known(n), direct: false, counts: true, file: '', definition: [] }
+  const frame = {
+    period,
+    before: period,
+    periods: [],
+    reach: { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 },
+  }
+  const card = { ...listed, before: known(0), target: null, trend: [] }
+  const explained: Explanation = {
+    ...frame,
+    card,
+    listed,
+    note: words,
+    source: '',
+    confidence: '',
+    pack: 1,
+    parts: [],
+    dimensions: [],
+    split: [],
+  }
+  const api = fakeApi({
+    explainFigure: () => Promise.resolve(explained),
+    figureRows: (_, { limit }) =>
+      Promise.resolve({
+        rows: Array.from({ length: Math.min(n, limit) }, () => ({ task: {} }) as LeaderRow),
+        more: n > limit,
+      }),
+  })
+  await draw(<FigurePage id={figure.id} />, { api, language: 'en' })
+  fireEvent.click(await screen.findByText(/^Export/))
+  fireEvent.click(await screen.findByText(/CSV/))
+  const said = await screen.findByRole('dialog') // the fake node makes no file
+  expect(vi.mocked(api.exportTable).mock.calls.map(([{ rows }]) => rows.length)).toEqual(n > 5000 ? [] : [n])
+  expect(said.textContent.includes('more than 5,000 rows')).toBe(n > 5000)
+})

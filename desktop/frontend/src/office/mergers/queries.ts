@@ -1,0 +1,17 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import type { Mergers } from '../../base/api/mergers'
+import { useApi } from '../../base/api/queries'
+
+export function useMergers() {
+  return useQuery({ queryKey: ['office', 'mergers'], queryFn: useApi().mergers })
+}
+
+/** Saves or withdraws a decision. Names and figures then change on every page, so everything is read again. */
+export function useDecide<Input>(send: (input: Input) => Promise<Mergers>, onSuccess: () => void) {
+  const client = useQueryClient()
+  return useMutation({
+    mutationFn: (input: Input) => send(input),
+    onSuccess,
+    onSettled: () => void client.invalidateQueries(),
+  })
+}

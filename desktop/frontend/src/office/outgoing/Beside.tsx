@@ -1,0 +1,45 @@
+// The two columns of a document's page: its form or facts, and beside them the page that Word would print.
+import type { ReactNode } from 'react'
+import { useRights, useWithheld } from '../../base/api/queries'
+import type { Rec, Values } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { useSaveWord } from '../word/files'
+import { WordPreview } from '../word/WordPreview'
+import css from './outgoing.module.css'
+import { outgoing } from './proposals'
+
+type Props = {
+  record: Rec | null
+  /** What is typed and not saved yet. */
+  values: Values
+  hidden?: boolean
+  children: ReactNode
+}
+
+export function Beside({ record, values, hidden = false, children }: Props) {
+  const { t } = useWords()
+  return (
+    <div className={css.beside}>
+      <div className={css.column}>{children}</div>
+      {!hidden && (
+        <div className={css.preview}>
+          {(record?.files?.length ?? 0) > 0 && <Note tone="plain">{t('outgoing.hasFiles')}</Note>}
+          <WordPreview collection={outgoing} record={record?.id} values={values} />
+        </div>
+      )}
+    </div>
+  )
+}
+
+export function useOpenInWord() {
+  const save = useSaveWord()
+  const { may } = useRights()
+  const withheld = useWithheld(outgoing, 'export')
+  return {
+    allowed: may('write') || !withheld,
+    open: async ({ id }: Rec) => {
+      await save.mutateAsync({ collection: outgoing, record: id })
+    },
+  }
+}

@@ -1,0 +1,21 @@
+// Leads from the incoming documents to the outgoing ones, and back.
+import { navigate, paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import { Switch } from '../../feature/list/ViewBar'
+import type { CollectionProps } from '../../feature/record/RecordPage'
+import { documentRegisters } from './proposals'
+
+export function DirectionSwitch({ schema, collection }: CollectionProps) {
+  const { t, label } = useWords()
+  const registers = schema.collections.filter(({ id }) => documentRegisters.includes(id))
+  if (registers.length < 2 || !documentRegisters.includes(collection.id)) return null
+  return (
+    <Switch
+      name={t('outgoing.documents')}
+      options={documentRegisters}
+      chosen={collection.id}
+      words={(id) => label((registers.find((register) => register.id === id) ?? collection).label)}
+      choose={(id) => navigate(paths.list(id))}
+    />
+  )
+}

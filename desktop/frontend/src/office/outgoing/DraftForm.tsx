@@ -1,0 +1,109 @@
+// The drafting form beside its live preview. Each button saves what is typed before it does its own work.
+import { Button, Group } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useState, type ReactNode } from 'react'
+import { useAcceptRecord, useApi } from '../../base/api/queries'
+import type { Rec, Values } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { navigate, paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import { singleClick } from '../../feature/record/NextSteps'
+import { SecondLook, useSecondLook } from '../../feature/record/useSecondLook'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Reading } from '../../base/ui/Reading'
+import { DraftFields } from './DraftFields'
+import { Beside, useOpenInWord } from './Beside'
+import { lacksText } from './proposals'
+import { Stages } from './Stages'
+import { useDraft, type DraftSource, type DraftState } from './useDraft'
+
+type Props = DraftSource & { office: Values | undefined; above?: ReactNode; below?: ReactNode }
+
+/** What follows the save: nothing, the Word file, or a move. */
+type Then = 'stay' | 'word' | 'submit' | 'sign'
+
+export function DraftForm({ above, below, ...props }: Props) {
+  const { collection, record } = props
+  const { t, label } = useWords()
+  const api = useApi()
+  const accept = useAcceptRecord()
+  const notice = useNotice()
+  const openInWord = useOpenInWord()
+  const form = useDraft(props)
+  const look = useSecondLook()
+  const empty = lacksText({ values: form.draft, files: record?.files ?? [] })
+  const doubts = () => (empty ? [{ key: 'empty', says: t('outgoing.empty') }] : [])
+  const moveLabel = (id: string) => label(collection.moves.find((move) => move.id === id)?.label ?? { vi: id, en: id })
+  const follow = async (saved: Rec, then: Then) => {
+    if (then === 'stay') return notice(t('record.saved'))
+    if (then === 'word') return openInWord.open(saved)
+    accept(await api.move(collection.id, saved.id, then, { version: saved.version, values: {} }))
+    notice(`${moveLabel(then)}.`, t('record.saved'))
+  }
+  const act = useMutation({
+    mutationFn: async (then: Then) => {
+      const leaves = then === 'submit' || then === 'sign'
+      if (leaves && !(await look.passes(doubts))) return
+      const saved = await form.save(leaves)
+      if (saved === null) return document.querySelector<HTMLElement>('form [aria-invalid=true]')?.focus()
+      await follow(saved, then)
+      if (record === null) navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
+    },
+  })
+  const button = (then: Then, text: string) => (
+    <Button
+      variant={then === 'submit' ? 'filled' : 'default'}
+      data-move={then}
+      aria-disabled={act.isPending}
+      onClick={singleClick(() => !act.isPending && act.mutate(then))}
+    >
+      {text}
+    </Button>
+  )
+  if (!form.ready) return <Reading />
+  return (
+    <Beside record={record} values={form.values}>
+      {above}
+      <Resumed form={form} />
+      <Form
+        onSubmit={() => act.mutate('stay')}
+        busy={act.isPending}
+        error={act.error ?? form.saving.error}
+        errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
+        dirty={form.dirty && !form.kept}
+        enterSubmits={false}
+        submitLabel={null}
+      >
+        <DraftFields {...props} form={form} />
+        {empty && <SecondLook doubts={look.doubts} again={t('outgoing.emptyAgain')} />}
+        <Stages record={record}>
+          {(record === null || form.dirty) && button('stay', t('form.save'))}
+          {openInWord.allowed && button('word', t('outgoing.openInWord'))}
+          {record?.moves?.some(({ id }) => id === 'sign') === true && button('sign', moveLabel('sign'))}
+          {button('submit', moveLabel('submit'))}
+        </Stages>
+      </Form>
+      {below}
+    </Beside>
+  )
+}
+
+/** Says that the form has opened with typing from an earlier visit, until that is saved or discarded. */
+function Resumed({ form }: { form: DraftState }) {
+  const { t } = useWords()
+  const [resumed, setResumed] = useState(form.dirty)
+  if (resumed && !form.dirty) setResumed(false)
+  return (
+    resumed && (
+      <Note tone="plain">
+        <Group gap="xs">
+          {t('outgoing.resumed')}
+          <Button variant="default" size="compact-sm" onClick={form.discard}>
+            {t('outgoing.discard')}
+          </Button>
+        </Group>
+      </Note>
+    )
+  )
+}

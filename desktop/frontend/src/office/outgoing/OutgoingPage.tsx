@@ -1,0 +1,179 @@
+// An outgoing document's page: a form while it is a draft, and afterwards what was signed, with the next steps.
+import { Button } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { ReadersPanel } from '../../machine/access/ReadersPanel'
+import { useLinks, useSearchPage } from '../../base/api/queries'
+import type { Move, Rec, Values } from '../../base/api/types'
+import { Link, navigate, paths } from '../../base/ui/router'
+import dossier from '../dossier/dossier.module.css'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { NumberNote, RenumberButton } from '../numbering/Notes'
+import { useNumbering } from '../numbering/series'
+import { ErasedNote } from '../../personal/privacy/ErasedNote'
+import { ConflictPanel } from '../../feature/record/ConflictPanel'
+import { DeleteButton } from '../../feature/record/Deletion'
+import { FilesPanel } from '../../feature/record/FilesPanel'
+import { HistoryPanel } from '../../feature/record/HistoryPanel'
+import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
+import type { CollectionProps } from '../../feature/record/RecordPage'
+import { Fact, Ticks } from '../../feature/record/RecordView'
+import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
+import { findField, isEmpty, textIn } from '../../base/schema/fields'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { Beside, useOpenInWord } from './Beside'
+import { DraftForm } from './DraftForm'
+import { outgoing } from './proposals'
+import { Stages } from './Stages'
+
+/** The office's settings and its latest documents, from which a draft's proposals come. Null while they are read. */
+export function usePrecedents(): { recent: Rec[]; office: Values | undefined } | null {
+  const recent = useSearchPage(outgoing, { limit: 50, sort: { field: 'SoanLuc', desc: true } })
+  const office = useSearchPage('office', { limit: 1 })
+  if (recent.isPending || office.isPending) return null
+  return { recent: recent.data?.items ?? [], office: office.data?.items[0]?.values }
+}
+
+type Props = CollectionProps & { record: Rec; readOnly: boolean }
+
+export function OutgoingPage(props: Props) {
+  const { collection, record, readOnly } = props
+  const { t, label } = useWords()
+  const precedents = usePrecedents()
+  const status = textIn(record.values, 'TrangThai')
+  const frozen = collection.frozen?.statuses.includes(status) === true || record.values.SoDi !== null
+  const erased = (record.erased?.length ?? 0) > 0
+  const drafting = ['', 'draft'].includes(status) && !readOnly && !frozen && !erased
+  const above = (
+    <>
+      <ErasedNote record={record} />
+      <ConflictPanel {...props} />
+      <NumberNote {...props} />
+      {record.secret === true && <RestrictedNote record={record} />}
+    </>
+  )
+  const below = (
+    <>
+      <FilesPanel record={record} readOnly={readOnly} keeps={frozen} />
+      <HistoryPanel {...props} />
+      <ReadersPanel collection={collection} record={record} />
+      <Ticks record={record} />
+    </>
+  )
+  const edit = () => navigate(paths.edit(collection.id, record.id))
+  return (
+    <Page
+      title={drafting ? t('outgoing.draft') : record.title}
+      tabTitle={label(collection.label)}
+      lead={<Lead record={record} />}
+      back={{ to: paths.list(collection.id), label: label(collection.label) }}
+      width="full"
+      actions={
+        !readOnly && (
+          <>
+            {!frozen && <DeleteButton record={record} />}
+            {frozen && (
+              <Button variant="default" onClick={edit}>
+                {t('record.edit')}
+              </Button>
+            )}
+          </>
+        )
+      }
+    >
+      {drafting && precedents === null && <Reading />}
+      {drafting && precedents !== null && <DraftForm {...props} {...precedents} above={above} below={below} />}
+      {!drafting && (
+        <Beside record={record} values={{}} hidden={erased}>
+          {above}
+          <Steps {...props} />
+          <Facts {...props} />
+          {below}
+        </Beside>
+      )}
+    </Page>
+  )
+}
+
+function Lead({ record }: { record: Rec }) {
+  const { t, label } = useWords()
+  const [origin] = useLinks(record.collection, record.id).data?.origins ?? []
+  return (
+    <>
+      {record.commune !== undefined && `${record.commune} · `}
+      {origin !== undefined && (
+        <>
+          {label(origin.label)}{' '}
+          {origin.record === null ? (
+            t('links.gone')
+          ) : (
+            <Link to={paths.record(origin.record.collection, origin.record.id)}>
+              {origin.record.code || origin.record.who || origin.record.about}
+            </Link>
+          )}
+          {' · '}
+        </>
+      )}
+      {t('outgoing.savedAt', { at: showMoment(record.updated_ms) })}
+    </>
+  )
+}
+
+function Steps({ readOnly, ...props }: Props) {
+  const { record, collection } = props
+  const { t, label } = useWords()
+  const { take, asking } = useTakeStep(props)
+  const word = useOpenInWord()
+  const open = useMutation({ mutationFn: () => word.open(record) })
+  const series = useNumbering().data?.series.filter(({ register }) => register === collection.id) ?? []
+  const own = series.find(({ kinds }) => kinds.includes(textIn(record.values, 'Loai'))) ?? series[0]
+  const external = own?.state === 'external'
+  const offered = ((readOnly ? [] : record.moves) ?? []).filter(({ id }) => !(external && id === 'issue')) as Move[]
+  const isNext = ({ id, next }: Move) => (id === 'record' ? external : next === true && id !== 'return')
+  // Only a number that was typed can be corrected without a duplicate.
+  const typed = !readOnly && record.steps?.some(({ move }) => move === 'record') === true
+  return (
+    <>
+      <Stages record={record}>
+        {typed && <RenumberButton {...props} />}
+        {word.allowed && (record.erased?.length ?? 0) === 0 && (
+          <Button variant="default" onClick={() => open.mutate()}>
+            {t('outgoing.openInWord')}
+          </Button>
+        )}
+        {[...offered.filter((move) => !isNext(move)), ...offered.filter(isNext)].map((move) => (
+          <Button
+            key={move.id}
+            variant={isNext(move) ? 'filled' : 'default'}
+            data-move={move.id}
+            onClick={singleClick(() => take(move))}
+          >
+            {label(move.label)}
+          </Button>
+        ))}
+      </Stages>
+      {open.isError && <ProblemNote error={open.error} />}
+      {asking}
+    </>
+  )
+}
+
+const facts = ['Loai', 'NguoiKy', 'KinhGui', 'NoiNhan', 'BoPhan', 'NguoiSoan']
+
+function Facts({ schema, collection, record }: Props) {
+  const dispatch = collection.frozen?.except.filter((name) => name !== 'LyDo') ?? []
+  const filled = [...facts, ...dispatch].filter((name) => !isEmpty(record.values[name]))
+  return (
+    <Card>
+      <dl className={dossier.facts}>
+        {filled
+          .flatMap((name) => findField(collection, name) ?? [])
+          .map((field) => (
+            <Fact key={field.name} schema={schema} field={field} record={record} flags={[]} />
+          ))}
+      </dl>
+    </Card>
+  )
+}

@@ -1,0 +1,40 @@
+// How far an outgoing document has got, and what that means for its number.
+import type { ReactNode } from 'react'
+import type { Rec } from '../../base/api/types'
+import stages from '../dossier/dossier.module.css'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { textIn } from '../../base/schema/fields'
+import { Card } from '../../base/ui/Page'
+import css from './outgoing.module.css'
+
+const names = ['draft', 'sign', 'issue'] as const
+const stageOf: Record<string, number> = { '': 0, draft: 0, submitted: 1 }
+
+/** `children` are the buttons. `record` is null for a document that isn't saved yet. */
+export function Stages({ record, children }: { record: Rec | null; children: ReactNode }) {
+  const { t } = useWords()
+  const value = (name: string) => textIn(record?.values, name)
+  const current = stageOf[value('TrangThai')] ?? 2
+  const last = record?.steps?.at(-1)
+  const signed = current === 2 ? record?.steps?.findLast(({ move }) => move === 'sign') : undefined
+  const issued = { number: value('SoDi'), day: showDate(value('NgayBanHanh')) }
+  return (
+    <Card aria-label={t('outgoing.progress')} data-status={value('TrangThai')}>
+      <ol className={stages.stages}>
+        {names.map((name, i) => (
+          <li key={name} data-reached={i <= current} aria-current={i === current ? 'step' : undefined}>
+            {name === 'sign' && signed ? t('outgoing.signedBy', { who: signed.officer }) : t(`outgoing.stage.${name}`)}
+          </li>
+        ))}
+      </ol>
+      <p className={css.says}>
+        <strong>{issued.number === '' ? t('outgoing.noNumber') : t('outgoing.issued', issued)}</strong>
+        {issued.number === '' && current < 2 && <small>{t('outgoing.noNumberHint')}</small>}
+        {value('TrangThai') === 'withdrawn' && <em>{t('outgoing.withdrawn', { why: value('LyDo') })}</em>}
+        {last?.move === 'return' && <em>{t('outgoing.returned', { who: last.officer, why: last.note ?? '' })}</em>}
+      </p>
+      <div className={css.buttons}>{children}</div>
+    </Card>
+  )
+}

@@ -1,0 +1,105 @@
+// The state of the drafting form: what is typed, what follows from it, and saving it.
+// Until it is saved, the node keeps the typing for its officer, so that it outlasts the window.
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useSendOnce } from '../../base/api/idempotency'
+import { asProblem } from '../../base/api/problem'
+import { useAcceptRecord, useApi } from '../../base/api/queries'
+import type { Rec, Values } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { useKeptDraft } from '../reception/useKeptDraft'
+import { complaintTexts, placeErrors } from '../../feature/record/complaints'
+import type { CollectionProps } from '../../feature/record/RecordPage'
+import { changedFields, openDraft, readChanges, typeIn, type Draft } from '../../base/schema/draft'
+import { findField, textIn, toTyped } from '../../base/schema/fields'
+import { needsSignsFor, originIn, signsFor, symbolFor } from './proposals'
+
+export type DraftSource = CollectionProps & {
+  /** Null for a new document, which begins with `initial`. */
+  record: Rec | null
+  initial?: Values
+  recent: Rec[]
+}
+
+type Typing = {
+  edits: Draft
+  /** The version that the first edit was made on, so that what arrives meanwhile isn't overwritten unseen. */
+  version: Rec['version'] | null
+  restricted: boolean
+}
+
+const untouched: Typing = { edits: {}, version: null, restricted: false }
+
+/** The node's drafts aren't encrypted like a restricted record, so that stays in memory. */
+const worthKeeping = ({ edits, restricted }: Typing) => !restricted && Object.keys(edits).length > 0
+
+export function useDraft({ schema, collection, record, initial = {}, recent }: DraftSource) {
+  const { t } = useWords()
+  const api = useApi()
+  const once = useSendOnce()
+  const accept = useAcceptRecord()
+  // An erasure finds the drafts of a record by its id in their key.
+  const names = record === null ? ['new', originIn(collection, initial)?.id, textIn(initial, 'Loai')] : [record.id]
+  const typing = useKeptDraft([collection.id, ...names].join('.'), untouched, worthKeeping)
+  const { edits, version } = typing.draft ?? untouched
+  const [wrong, setWrong] = useState<Record<string, string>>({})
+  const opened = { ...openDraft(collection, record), ...typeIn(collection, initial) }
+  const draft = { ...opened, ...edits }
+  const dirty = changedFields(opened, draft).length > 0
+
+  const type = (changes: Draft) => {
+    const symbol = (of: Draft) => symbolFor(of.Loai ?? '', of.BoPhan ?? '', recent)
+    const follows = 'Loai' in changes || ('BoPhan' in changes && draft.KyHieu === symbol(draft))
+    const next = { ...edits, ...changes }
+    if (follows) next.KyHieu = symbol({ ...draft, ...changes })
+    if ('QuyenHan' in changes && !('ThayCho' in changes) && ['', signsFor(draft)].includes(draft.ThayCho ?? ''))
+      next.ThayCho = signsFor({ ...draft, ...next })
+    const flag = findField(collection, 'HanChe')
+    const flagged = flag !== undefined && { ...draft, ...next }.HanChe === toTyped(flag, true)
+    typing.set({
+      edits: next,
+      version: version ?? record?.version ?? null,
+      restricted: flagged || record?.secret === true,
+    })
+    setWrong({})
+  }
+  // A new document names even what the officer has emptied, or the node would fill it from the origin again.
+  const named = record === null ? [...Object.keys(initial), 'Loai', 'TrichYeu'] : []
+  const { values, complaints } = readChanges(schema, collection, opened, draft, named)
+
+  const saving = useMutation({
+    mutationFn: async () => {
+      if (record === null) return once(values, (key) => api.create(collection.id, values, key))
+      return dirty ? api.change(collection.id, record.id, { version: version ?? record.version, values }) : record
+    },
+    onSuccess: (saved) => {
+      accept(saved)
+      if (record === null) typing.drop() // its own page takes over
+      else typing.set(untouched)
+    },
+  })
+  /** Resolves to the saved record, or to null if the form now says what is wrong. */
+  const save = async (needsSigner: boolean): Promise<Rec | null> => {
+    const found = complaintTexts(complaints, t)
+    if (needsSigner && draft.NguoiKy?.trim() === '') found.NguoiKy = t('outgoing.signerNeeded')
+    if (needsSigner && needsSignsFor(draft)) found.ThayCho = t('outgoing.signsForNeeded')
+    setWrong(found)
+    return Object.keys(found).length > 0 ? null : saving.mutateAsync().catch(() => null)
+  }
+  const refused = saving.error === null ? {} : placeErrors(collection, asProblem(saving.error)).fields
+  return {
+    ready: typing.draft !== null,
+    draft,
+    values,
+    dirty,
+    /** Whether the typing would be there again if the page were left now. */
+    kept: typing.draft !== null && worthKeeping(typing.draft),
+    discard: () => typing.set(untouched),
+    type,
+    save,
+    saving,
+    errors: { ...refused, ...wrong },
+  }
+}
+
+export type DraftState = ReturnType<typeof useDraft>

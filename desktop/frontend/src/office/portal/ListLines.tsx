@@ -1,0 +1,74 @@
+// The table of what differs: a row for each dossier, a tick for each value.
+import { Checkbox } from '@mantine/core'
+import type { ListChange, ListLine, Schema, Value } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { useWords } from '../../base/i18n'
+import { findField, listOf, toTyped } from '../../base/schema/fields'
+import { Table, type Column } from '../../base/ui/Table'
+import { isOpen, keyOf, toggle } from './choice'
+
+type Props = {
+  schema: Schema
+  lines: ListLine[]
+  chosen: ReadonlySet<string>
+  choose: (chosen: ReadonlySet<string>) => void
+}
+
+export function ListLines({ schema, lines, chosen, choose }: Props) {
+  const { t, label } = useWords()
+  const fieldOf = (line: ListLine, name: string) => {
+    const collection = schema.collections.find(({ id }) => id === line.collection)
+    return collection === undefined ? undefined : findField(collection, name)
+  }
+  const words = (line: ListLine, { field: name }: ListChange, value: Value) => {
+    const field = fieldOf(line, name)
+    if (field === undefined || value === null) return t('portal.empty')
+    const item = listOf(schema, field)?.items.find(({ code }) => code === value)
+    return item === undefined ? toTyped(field, value) : label(item.label)
+  }
+  const nameOf = (line: ListLine, { field: name }: ListChange) => {
+    const field = fieldOf(line, name)
+    return field === undefined ? name : label(field.label)
+  }
+  const tick = (line: ListLine, change: ListChange) => (
+    <Checkbox
+      key={change.field}
+      size="xs"
+      my={4}
+      checked={chosen.has(keyOf(line, change)) && isOpen(line, chosen, change)}
+      disabled={!isOpen(line, chosen, change)}
+      label={t('portal.change', {
+        field: nameOf(line, change),
+        ours: words(line, change, change.ours),
+        theirs: words(line, change, change.theirs),
+      })}
+      onChange={() => choose(toggle(lines, chosen, line, change))}
+    />
+  )
+  const columns: Column<ListLine>[] = [
+    {
+      id: 'who',
+      header: t('portal.who'),
+      cell: (line) => <Link to={paths.record(line.collection, line.id)}>{line.who}</Link>,
+      detail: ({ about, number }) => [about, number].filter(Boolean).join(' · '),
+    },
+    {
+      id: 'row',
+      header: t('portal.row'),
+      value: ({ row, code }) => `${row} · ${code}`,
+      detail: ({ by, doubt }) =>
+        [t(`portal.by.${by}`), doubt && t(`portal.doubt.${doubt}`)].filter(Boolean).join(' · '),
+    },
+    { id: 'changes', header: t('portal.changes'), cell: (line) => line.changes.map((change) => tick(line, change)) },
+  ]
+  return (
+    <Table
+      label={t('portal.lines')}
+      columns={columns}
+      rows={lines}
+      rowKey={({ row, id }) => `${row} ${id}`}
+      rowProps={({ id, by }) => ({ 'data-line': id, 'data-by': by })}
+      allRows
+    />
+  )
+}

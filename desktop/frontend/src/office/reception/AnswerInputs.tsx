@@ -1,0 +1,133 @@
+// The inputs for a procedure's questions, at reception and on the dossier's page.
+import { Select, TextInput, type ComboboxItem, type SelectProps } from '@mantine/core'
+import { useState } from 'react'
+import { useSchema } from '../../base/api/queries'
+import type { Preview } from '../../base/api/types'
+import { folded } from '../../base/format/fold'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { DateField } from '../../base/ui/DateField'
+import { readAnswer, type Question, type Said } from './answers'
+import css from './reception.module.css'
+
+export const questionInput = (field: string) => `said-${field}`
+
+/** A question's own wording is Vietnamese. In English it goes by its field's name. */
+export function useQuestionLabel() {
+  const { language, label } = useWords()
+  return (question: Question) => (language === 'vi' ? question.label : label(question.field.label))
+}
+
+type Props = {
+  questions: Question[]
+  said: Said
+  set: (field: string, typed: string) => void
+  /** Answers that are taken from the applicant. They are shown, and Tab passes them. */
+  known?: Said
+  /** The fields to mark as not asked yet. */
+  open?: string[]
+  warnings: Preview['warnings']
+}
+
+export function AnswerInputs({ questions, said, set, known = {}, open = [], warnings }: Props) {
+  const { t, label } = useWords()
+  const labelOf = useQuestionLabel()
+  const now = useNow()
+  const lists = useSchema().data?.code_lists
+  const [typing, setTyping] = useState<string | null>(null)
+  const remarkOn = ({ field }: Question) => {
+    if (open.includes(field.name)) return t('reception.notAsked')
+    if (typing === field.name) return undefined // half an answer is always wrong
+    if (now !== null && readAnswer(field, said[field.name] ?? '', now) === null)
+      return t(field.type === 'date' ? 'answers.noDay' : field.type === 'integer' ? 'answers.noNumber' : 'answers.long')
+    const warning = warnings.find(({ fields }) => fields[0] === field.name || fields[0] === field.year)
+    return warning && label(warning.message)
+  }
+  return (
+    <div className={css.grid}>
+      {questions.map((question) => {
+        const { name, type, list, year, person } = question.field
+        const typed = said[name] ?? ''
+        const common = {
+          name: questionInput(name),
+          label: labelOf(question),
+          error: remarkOn(question),
+          withAsterisk: question.required,
+          autoComplete: 'off',
+          onInput: () => setTyping(name),
+          onBlur: () => setTyping(null),
+        }
+        if (name in known)
+          return <TextInput key={name} {...common} value={typed} variant="filled" readOnly tabIndex={-1} />
+        if (type === 'date')
+          return (
+            <DateField
+              key={name}
+              {...common}
+              {...(year === undefined ? {} : { placeholder: t('answers.dayOrYear') })}
+              typed={typed}
+              onType={(text) => set(name, text)}
+            />
+          )
+        if (list !== null)
+          return (
+            <Choice
+              key={name}
+              {...common}
+              id={common.name}
+              items={(lists?.[list]?.items ?? []).map((item) => ({ value: item.code, label: label(item.label) }))}
+              code={typed}
+              choose={(code) => set(name, code)}
+            />
+          )
+        return (
+          <TextInput
+            key={name}
+            {...common}
+            data-person={person === true || undefined}
+            inputMode={type === 'integer' ? 'numeric' : 'text'}
+            value={typed}
+            onChange={(event) => set(name, event.currentTarget.value)}
+          />
+        )
+      })}
+    </div>
+  )
+}
+
+const letters = (text: string) => folded(text).replace(/[^a-z]/g, '')
+
+/** Finds "Ê-đê" by "ede". An item that is spelled just so comes first. */
+function beginningWith(items: ComboboxItem[], search: string): ComboboxItem[] {
+  const isExact = (item: ComboboxItem) => Number(letters(item.label) === letters(search))
+  return items.filter((item) => letters(item.label).startsWith(letters(search))).sort((a, b) => isExact(b) - isExact(a))
+}
+
+type ChoiceProps = SelectProps & { items: ComboboxItem[]; code: string; choose: (code: string) => void }
+
+/** An item of a list, chosen by its first letters and Tab. */
+function Choice({ items, code, choose, ...input }: ChoiceProps) {
+  const { t } = useWords()
+  return (
+    <Select
+      {...input}
+      data={items}
+      searchable
+      filter={({ search }) => beginningWith(items, search)}
+      selectFirstOptionOnChange
+      openOnFocus={false}
+      allowDeselect={false}
+      clearable
+      placeholder={t('form.choose')}
+      nothingFoundMessage={t('links.none')}
+      value={code || null}
+      onChange={(chosen) => choose(chosen ?? '')}
+      onBlur={(event) => {
+        const search = event.currentTarget.value
+        const meant = letters(search) === '' ? undefined : beginningWith(items, search)[0]
+        if (meant !== undefined && meant.value !== code) choose(meant.value)
+        input.onBlur?.(event)
+      }}
+    />
+  )
+}

@@ -1,0 +1,48 @@
+// What a procedure has to know beyond whom it is for. A required answer that is missing is asked for once, and can be
+// left for later.
+import { Radio } from '@mantine/core'
+import type { ComponentProps } from 'react'
+import { useWords } from '../../base/i18n'
+import { Card } from '../../base/ui/Page'
+import { AnswerInputs } from './AnswerInputs'
+import type { Role } from './applicant'
+import css from './reception.module.css'
+
+type Props = ComponentProps<typeof AnswerInputs> & {
+  /** Who the applicant may be, and who she is. */
+  roles: Role[]
+  role: Role | undefined
+  setRole: (name: string) => void
+  /** Whether going on prints the slip as well. */
+  print: boolean
+  goOn: () => void
+}
+
+const somebodyElse = '-'
+
+export function AsksCard({ roles, role, setRole, print, goOn, ...inputs }: Props) {
+  const { t, label } = useWords()
+  return (
+    <Card title={t('reception.asks')} aside={t('answers.noneHint')}>
+      {roles.length > 0 && (
+        <Radio.Group label={t('answers.applicantIs')} value={role?.name ?? somebodyElse} onChange={setRole}>
+          <div className={css.role}>
+            {roles.map((one) => (
+              <Radio key={one.name} size="xs" value={one.name} label={label(one.label)} />
+            ))}
+            <Radio size="xs" value={somebodyElse} label={t('answers.somebodyElse')} />
+          </div>
+        </Radio.Group>
+      )}
+      <AnswerInputs {...inputs} />
+      {(inputs.open ?? []).length > 0 && (
+        <p className={css.later} role="status">
+          {t('reception.laterHint')}
+          <button type="button" className={css.why} onClick={({ detail }) => detail < 2 && goOn()}>
+            {t(print ? 'reception.later' : 'reception.laterSaveOnly')}
+          </button>
+        </p>
+      )}
+    </Card>
+  )
+}

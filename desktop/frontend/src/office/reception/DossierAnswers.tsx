@@ -1,0 +1,129 @@
+// A saved dossier's answers: what is still open, what was said, and a form to change them.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import { useSaveValues, useSchema } from '../../base/api/queries'
+import type { Collection, Rec } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { isDropped } from '../dossier/dossier'
+import { codeText } from '../../feature/fields/FieldValue'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { listOf } from '../../base/schema/fields'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card } from '../../base/ui/Page'
+import { AnswerInputs, useQuestionLabel } from './AnswerInputs'
+import {
+  answerValues,
+  openAnswers,
+  questionsIn,
+  typedAnswer,
+  unreadable,
+  unreadLines,
+  type Question,
+  type Said,
+} from './answers'
+import css from './reception.module.css'
+import { usePreview } from './usePreview'
+
+type Props = { collection: Collection; record: Rec; readOnly: boolean }
+
+/** Draws nothing for a dossier without questions or answers. */
+export function DossierAnswers({ collection, record, readOnly }: Props) {
+  const { t, label, language } = useWords()
+  const labelOf = useQuestionLabel()
+  const schema = useSchema().data
+  const [editing, setEditing] = useState(false)
+  const questions = questionsIn(collection, record.values)
+  const unread = unreadLines(collection, record.values)
+  if (schema === undefined || questions.length + unread.length === 0) return null
+  const open = isDropped(record) ? [] : openAnswers(collection, record)
+  const answered = questions.filter(({ field }) => typedAnswer(field, record.values) !== '')
+  const warningsOn = ({ field }: Question) =>
+    record.flags.filter(({ fields }) => fields[0] === field.name || fields[0] === field.year)
+  const edit = !readOnly && questions.length > 0 && (
+    <Button variant="default" size="compact-sm" onClick={() => setEditing(true)}>
+      {t(open.length > 0 || answered.length === 0 ? 'reception.answer' : 'answers.edit')}
+    </Button>
+  )
+  return (
+    <Card title={t('answers.title')} aside={edit} data-answers={answered.length} data-open-answers={open.length}>
+      {open.length > 0 && (
+        <Note tone="wait" title={t('reception.stillOpen')}>
+          {open.map(labelOf).join(' · ')}
+        </Note>
+      )}
+      {answered.length > 0 && (
+        <dl className={css.facts}>
+          {answered.map((question) => (
+            <div key={question.field.name} data-field={question.field.name}>
+              <dt>{labelOf(question)}</dt>
+              <dd>
+                {codeText(listOf(schema, question.field), typedAnswer(question.field, record.values), language)}
+                {warningsOn(question).map(({ check, message }) => (
+                  <small key={check}>{label(message)}</small>
+                ))}
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      {unread.length > 0 && <AsWritten lines={unread} />}
+      {answered.length + open.length + unread.length === 0 && <p className={css.small}>{t('answers.none')}</p>}
+      {editing && <AnswersDialog collection={collection} record={record} close={() => setEditing(false)} />}
+    </Card>
+  )
+}
+
+function AsWritten({ lines }: { lines: string[] }) {
+  const { t } = useWords()
+  return (
+    <div>
+      <p className={css.small}>{t('answers.asWritten')}</p>
+      <ul className={css.odd}>
+        {lines.map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </div>
+  )
+}
+
+/** Saves only the answers that were typed in, on the version that it opened with, so a colleague's answers stay. */
+function AnswersDialog({ collection, record: current, close }: Omit<Props, 'readOnly'> & { close: () => void }) {
+  const { t } = useWords()
+  const notice = useNotice()
+  const now = useNow() ?? 0
+  const [record] = useState(current)
+  const [typed, setTyped] = useState<Said>({})
+  const questions = questionsIn(collection, record.values)
+  const stored = Object.fromEntries(questions.map(({ field }) => [field.name, typedAnswer(field, record.values)]))
+  const changed = questions.filter(({ field }) => field.name in typed && typed[field.name] !== stored[field.name])
+  const values = answerValues(changed, typed, now)
+  const preview = usePreview(collection.id, { ...record.values, ...values })
+  const unread = unreadLines(collection, record.values)
+  const save = useSaveValues(record, () => {
+    notice(t('record.saved'))
+    close()
+  })
+  return (
+    <FormDialog
+      title={t('answers.title')}
+      size="lg"
+      onClose={close}
+      mutation={save}
+      dirty={changed.length > 0 && !save.isSuccess}
+      disabled={unreadable(changed, typed, now).length > 0}
+      onSubmit={() => (changed.length === 0 ? close() : save.mutate(values))}
+    >
+      <p className={css.small}>{t('answers.noneHint')}</p>
+      <AnswerInputs
+        questions={questions}
+        said={{ ...stored, ...typed }}
+        set={(field, text) => setTyped((last) => ({ ...last, [field]: text }))}
+        warnings={preview?.warnings ?? []}
+      />
+      {unread.length > 0 && <AsWritten lines={unread} />}
+    </FormDialog>
+  )
+}

@@ -1,0 +1,130 @@
+// A saved dossier's fee: how much it is, and whether it was paid. We record the electronic receipt's number, and print
+// no receipt of our own.
+import { Button } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useSaveValues, useWithheld } from '../../base/api/queries'
+import type { Collection, Preview, Rec } from '../../base/api/types'
+import { useNotice } from '../../base/ui/notices'
+import { useMoney } from '../copies/money'
+import { showDateTime } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { FormDialog } from '../../base/ui/Form'
+import { Card } from '../../base/ui/Page'
+import { FeeInputs } from './FeeInputs'
+import { feeValues, lacksAmount, type FeeDraft, type FeeFields } from './payment'
+import css from './reception.module.css'
+import { usePreview } from './usePreview'
+
+type Props = { collection: Collection; record: Rec; readOnly: boolean }
+
+export function DossierFee({ collection, record, readOnly }: Props) {
+  const { t } = useWords()
+  const { money } = useMoney()
+  const [editing, setEditing] = useState(false)
+  const fields = collection.fee
+  // Without the exemption, so that the amount is known if it is taken back.
+  const values = Object.fromEntries(Object.entries(record.values).filter(([name]) => name !== fields?.exemption))
+  const preview = usePreview(collection.id, values, fields !== undefined && !readOnly)
+  const fixed = useWithheld(collection.id, 'fee')
+  if (fields === undefined) return null
+  const text = (name: string) => String(record.values[name] ?? '')
+  const amount = text(fields.amount) === '' ? null : Number(text(fields.amount))
+  const paid = text(fields.paid) !== ''
+  const quoted = preview?.fee ?? null
+  const toPay = !paid && (amount ?? quoted ?? 0) > 0
+  const button = !readOnly && (!fixed || toPay || amount === null) && (
+    <Button variant="default" size="compact-sm" onClick={() => setEditing(true)}>
+      {t(toPay ? 'fee.take' : amount === null ? 'fee.enter' : 'fee.edit')}
+    </Button>
+  )
+  return (
+    <Card title={t('fee.title')} aside={button} data-fee={amount ?? ''} data-paid={paid}>
+      <p>
+        <b>{amount === null ? t('fee.notRecorded') : amount === 0 ? t('fee.free') : money(amount)}</b>
+        {[
+          text(fields.exemption),
+          paid ? t('fee.paidAt', { at: showDateTime(text(fields.paid)) }) : amount && t('fee.unpaid'),
+          text(fields.officer),
+          text(fields.receipt) && t('fee.receiptNumber', { number: text(fields.receipt) }),
+        ]
+          .filter(Boolean)
+          .map((part) => ` · ${String(part)}`)}
+      </p>
+      {quoted !== null && quoted !== amount && text(fields.exemption) === '' && (
+        <p className={css.small}>{t('fee.quoted', { amount: money(quoted), basis: preview?.fee_basis })}</p>
+      )}
+      {editing && (
+        <FeeDialog
+          collection={collection}
+          record={record}
+          fields={fields}
+          preview={preview}
+          paying={toPay}
+          close={() => setEditing(false)}
+        />
+      )}
+    </Card>
+  )
+}
+
+type DialogProps = Omit<Props, 'readOnly'> & {
+  fields: FeeFields
+  preview: Preview | undefined
+  paying: boolean
+  close: () => void
+}
+
+function FeeDialog({ collection, record: current, fields, preview, paying, close }: DialogProps) {
+  const { t } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  const now = useNow()
+  const officer = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.officer.name
+  const [record] = useState(current)
+  const text = (name: string) => String(record.values[name] ?? '')
+  const [draft, setDraft] = useState<FeeDraft>({
+    amount: text(fields.exemption) === '' ? text(fields.amount) : '',
+    exemption: text(fields.exemption),
+    paid: paying || text(fields.paid) !== '',
+    receipt: text(fields.receipt),
+  })
+  const save = useSaveValues(record, () => {
+    notice(t('record.saved'))
+    close()
+  })
+  const quoted = preview?.fee ?? null
+  const submit = () => {
+    // A correction leaves the payment with its day and its officer.
+    const taken = {
+      at: text(fields.paid) || new Date(now ?? 0).toISOString(),
+      officer: text(fields.officer) || (officer ?? ''),
+    }
+    const values = feeValues(fields, draft, quoted, taken)
+    // A payment carries its amount, so that it conflicts with a change of the fee on another machine.
+    const pays = text(fields.paid) === '' && values[fields.paid] !== null
+    const changed = Object.entries(values).filter(
+      ([name, value]) => value !== (record.values[name] ?? null) || (pays && name === fields.amount),
+    )
+    if (changed.length === 0) close()
+    else save.mutate(Object.fromEntries(changed))
+  }
+  return (
+    <FormDialog
+      title={t('fee.title')}
+      onClose={close}
+      mutation={save}
+      disabled={now === null || officer === undefined || lacksAmount(draft, quoted)}
+      onSubmit={submit}
+    >
+      <FeeInputs
+        collection={collection}
+        draft={draft}
+        set={setDraft}
+        preview={preview}
+        recorded={text(fields.amount) !== ''}
+      />
+    </FormDialog>
+  )
+}

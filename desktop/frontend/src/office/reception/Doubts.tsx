@@ -1,0 +1,111 @@
+// What looks wrong or is lacking in a reception. The first save points it out, and the second goes ahead.
+import { Button } from '@mantine/core'
+import type { Api } from '../../base/api/client'
+import type { Collection, Label } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { questionsOf, unanswered, unreadable } from './answers'
+import { TickAll } from './PapersCard'
+import { slipsOf, type Slip } from './person'
+import css from './reception.module.css'
+import { missingPapers, momentOf, saidIn, toValues, type Draft } from './state'
+
+export type Doubts = {
+  slips: Slip[]
+  warnings: Label[]
+  /** The labels of answers that aren't of their type. */
+  unreadable: string[]
+  /** The fields of required questions without an answer. */
+  open: string[]
+  papers: string[]
+}
+
+export const noDoubts: Doubts = { slips: [], warnings: [], unreadable: [], open: [], papers: [] }
+
+/** Asks the node itself, since who types fast saves before the page has its answers. */
+export async function doubtsAbout(api: Api, collection: Collection, draft: Draft, now: number): Promise<Doubts> {
+  const questions = questionsOf(collection, draft.code)
+  const said = saidIn(collection, draft, now)
+  // If the node doesn't answer, the save will say so.
+  const [procedure, preview] = await Promise.all([
+    draft.code === '' ? undefined : api.procedure(draft.code).catch(() => undefined),
+    api.preview(collection.id, toValues(collection, draft, undefined, undefined, now)).catch(() => undefined),
+  ])
+  const slips = slipsOf(draft.person, draft.received === '' ? null : momentOf(draft.received, now), now)
+  const isSlip = (fields: string[]) => slips.includes('born') && fields[0] === collection.person?.born
+  return {
+    slips,
+    warnings: (preview?.warnings ?? []).filter(({ fields }) => !isSlip(fields)).map(({ message }) => message),
+    unreadable: unreadable(questions, said, now).map(({ label }) => label),
+    open: unanswered(questions, said).map(({ field }) => field.name),
+    papers: missingPapers(procedure, draft),
+  }
+}
+
+const keysOf = (doubts: Doubts) => [
+  ...doubts.slips,
+  ...doubts.warnings.map(({ vi }) => vi),
+  ...doubts.unreadable,
+  ...doubts.open,
+  ...doubts.papers,
+]
+
+export const hasNew = (doubts: Doubts, shown: Doubts) => keysOf(doubts).some((key) => !keysOf(shown).includes(key))
+
+/** The buttons that save are far below the messages that answer them, above all on a narrow screen. */
+export function bringIntoView(message: HTMLElement | null) {
+  message?.scrollIntoView({ block: 'center' })
+}
+
+export function DoubtsNote({ doubts }: { doubts: Doubts }) {
+  const { t, label } = useWords()
+  const sentences = [
+    ...doubts.slips.map((slip) => t(`reception.odd.${slip}`)),
+    ...doubts.warnings.map((warning) => label(warning)),
+    ...doubts.unreadable.map((question) => t('answers.unreadable', { question })),
+  ]
+  // The questions themselves are marked too, but the other messages take the page away from them.
+  if (doubts.open.length > 0 && sentences.length + doubts.papers.length > 0)
+    sentences.push(t('answers.stillOpen', { n: doubts.open.length }))
+  if (sentences.length === 0) return null
+  return (
+    // With its key, the note comes into view again when it has something new to say.
+    <div ref={bringIntoView} key={keysOf(doubts).join()}>
+      <Note tone="wait" title={t('reception.look')} alert>
+        <ul className={css.odd}>
+          {sentences.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+        {t('reception.lookAgain')}
+      </Note>
+    </div>
+  )
+}
+
+/** Stands beside the buttons that save, from where the note is out of sight. */
+export function DoubtsHint({ doubts: { slips, warnings, unreadable } }: { doubts: Doubts }) {
+  const { t } = useWords()
+  if (slips.length + warnings.length + unreadable.length === 0) return null
+  return <p className={css.later}>{`${t('reception.lookAbove')} ${t('reception.lookAgain')}`}</p>
+}
+
+type MissingProps = { papers: string[]; supplement: () => void; tickAll: () => void; waive: () => void }
+
+export function MissingNote({ papers, supplement, tickAll, waive }: MissingProps) {
+  const { t } = useWords()
+  return (
+    <div ref={bringIntoView} data-missing={papers.length}>
+      <Note tone="wait" title={t('reception.missing', { papers: papers.join(' · ') })} alert>
+        <p>{t('reception.missingHint')}</p>
+        <div className={css.choices}>
+          <Button onClick={({ detail }) => detail < 2 && supplement()}>{t('reception.saveAndAsk')}</Button>
+          <TickAll onClick={tickAll} />
+          <Button variant="default" onClick={waive}>
+            {t('reception.waive')}
+          </Button>
+        </div>
+      </Note>
+    </div>
+  )
+}

@@ -1,0 +1,98 @@
+// Until when, and why that day.
+import { Select } from '@mantine/core'
+import { useState } from 'react'
+import type { DueAnswer, Procedure } from '../../base/api/types'
+import { dayMs, showDay, showMoment, showSince } from '../../base/format/time'
+import { pick, useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { DateField } from '../../base/ui/DateField'
+import { Card } from '../../base/ui/Page'
+import css from './reception.module.css'
+import type { Draft } from './state'
+
+type Props = {
+  procedure: Procedure | undefined
+  draft: Draft
+  set: (change: Partial<Draft>) => void
+  due: DueAnswer | undefined
+  /** The node has been asked for the date, and hasn't answered yet. */
+  loading: boolean
+}
+
+export function DueCard({ procedure, draft, set, due, loading }: Props) {
+  const { t, language } = useWords()
+  const now = useNow()
+  const [why, setWhy] = useState(false)
+  const [own, setOwn] = useState(draft.due !== '' || draft.received !== '')
+  const terms = procedure?.other_terms ?? []
+  const at = due === undefined || due.due_ms === null ? null : due.due_ms
+  const aside =
+    due === undefined ? undefined : (
+      <button type="button" className={css.why} aria-expanded={why} onClick={() => setWhy(!why)}>
+        {t('reception.why')}
+      </button>
+    )
+  return (
+    <Card title={t('reception.due')} aside={aside}>
+      {draft.due === '' && (
+        <p className={css.big} data-due={at ?? ''}>
+          {at === null
+            ? t(loading ? 'app.reading' : 'reception.noTerm')
+            : t('reception.before', { at: now === null ? showMoment(at) : whenText(at, now, t) })}
+        </p>
+      )}
+      {due?.provisional === true && <p className={css.small}>{t('reception.provisional')}</p>}
+      {procedure?.term_note !== undefined && <p className={css.small}>{procedure.term_note}</p>}
+      {why && (
+        <ol className={css.steps}>
+          {due?.steps.map((step, i) => (
+            <li key={i}>{pick(step, language)}</li>
+          ))}
+        </ol>
+      )}
+      {terms.length > 0 && (
+        <Select
+          size="xs"
+          aria-label={t('reception.term')}
+          data={[
+            { value: '', label: t('reception.usualTerm') },
+            ...terms.map((term, i) => ({ value: String(i), label: term.when })),
+          ]}
+          value={draft.term === null ? '' : String(draft.term)}
+          allowDeselect={false}
+          onChange={(value) => set({ term: value === null || value === '' ? null : Number(value) })}
+        />
+      )}
+      {own || (at === null && !loading && draft.what !== '') ? (
+        <div className={css.grid}>
+          <DateField
+            label={t('reception.received')}
+            kind="moment"
+            placeholder={t('reception.now')}
+            typed={draft.received}
+            onType={(received) => set({ received })}
+          />
+          <DateField
+            label={t('reception.due')}
+            kind="deadline"
+            typed={draft.due}
+            onType={(text) => set({ due: text })}
+          />
+        </div>
+      ) : (
+        <button type="button" className={css.again} onClick={() => setOwn(true)}>
+          {t('reception.change')}
+        </button>
+      )}
+    </Card>
+  )
+}
+
+type T = ReturnType<typeof useWords>['t']
+
+function whenText(at: number, now: number, t: T): string {
+  const day = showDay(at)
+  if (day === showDay(now)) return t('reception.today', { at: showSince(at, at) })
+  if (day === showDay(now + dayMs)) return t('reception.tomorrow', { at: showSince(at, at) })
+  return showMoment(at)
+}

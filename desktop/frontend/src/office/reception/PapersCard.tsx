@@ -1,0 +1,84 @@
+// What is handed in. Nothing is ticked in advance, and one key ticks all that is required.
+import { Button, Checkbox, Select } from '@mantine/core'
+import type { Procedure } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Card } from '../../base/ui/Page'
+import css from './reception.module.css'
+import { isTicked, missingPapers, papersOf, withRequiredPapers, type Draft } from './state'
+
+export const tickAllKey = 'F4'
+
+type Props = { procedure: Procedure; draft: Draft; set: (change: Partial<Draft>) => void }
+
+export function PapersCard({ procedure, draft, set }: Props) {
+  const { t } = useWords()
+  const papers = procedure.cases[draft.variant]?.papers ?? []
+  const notes = papers.filter((paper) => !isTicked(paper))
+  const names = papersOf(procedure, draft.variant)
+  const here = names.filter((name) => draft.here.includes(name))
+  const toggle = (name: string) =>
+    set({ here: here.includes(name) ? here.filter((other) => other !== name) : [...here, name] })
+  const remark = ({ kind, note, optional }: (typeof papers)[number]) =>
+    [optional === true && t('reception.optional'), kind === 'show' && t('reception.onlyShown'), note]
+      .filter(Boolean)
+      .join(' · ')
+  return (
+    <Card
+      title={t('reception.papers')}
+      aside={names.length === 0 ? undefined : t('reception.papersCount', { here: here.length, all: names.length })}
+    >
+      <CaseSelect procedure={procedure} value={draft.variant} onChange={(variant) => set({ variant, waived: false })} />
+      {papers.filter(isTicked).map((paper) => (
+        <Checkbox
+          key={paper.name}
+          label={paper.name}
+          description={remark(paper) || undefined}
+          checked={here.includes(paper.name)}
+          onChange={() => toggle(paper.name)}
+        />
+      ))}
+      {missingPapers(procedure, { ...draft, waived: false }).length > 0 && (
+        <div>
+          <TickAll onClick={() => set(withRequiredPapers(procedure, draft))} />
+        </div>
+      )}
+      {papers.length === 0 && <p className={css.small}>{t('reception.papersUnknown')}</p>}
+      {procedure.papers_incomplete === true && <p className={css.small}>{t('reception.papersIncomplete')}</p>}
+      {notes.length > 0 && (
+        <details className={css.notes}>
+          <summary>{t('reception.notes', { count: notes.length })}</summary>
+          {notes.map(({ name }) => (
+            <p key={name}>{name}</p>
+          ))}
+        </details>
+      )}
+    </Card>
+  )
+}
+
+export function TickAll({ onClick }: { onClick: () => void }) {
+  const { t } = useWords()
+  return (
+    <Button variant="default" rightSection={<kbd>{tickAllKey}</kbd>} aria-keyshortcuts={tickAllKey} onClick={onClick}>
+      {t('reception.tickAll')}
+    </Button>
+  )
+}
+
+type CaseProps = { procedure: Procedure; value: number; onChange: (variant: number) => void }
+
+/** Chooses among a procedure's cases, if it has several. */
+export function CaseSelect({ procedure: { cases }, value, onChange }: CaseProps) {
+  const { t } = useWords()
+  if (cases.length < 2) return null
+  return (
+    <Select
+      size="xs"
+      aria-label={t('reception.case')}
+      data={cases.map(({ name }, i) => ({ value: String(i), label: name || t('reception.usualCase') }))}
+      value={String(value)}
+      allowDeselect={false}
+      onChange={(chosen) => onChange(Number(chosen ?? 0))}
+    />
+  )
+}

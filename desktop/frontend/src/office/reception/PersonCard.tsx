@@ -1,0 +1,87 @@
+// Who it is for. An earlier visitor or a resident fills the form by name, number or telephone; so does a card's code.
+import { TextInput } from '@mantine/core'
+import type { ReactNode } from 'react'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { DateField } from '../../base/ui/DateField'
+import { Finder } from '../../base/ui/Finder'
+import { Card } from '../../base/ui/Page'
+import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './person'
+import css from './reception.module.css'
+import { usePeopleFinder, type Found } from './usePeopleFinder'
+
+type Props = {
+  person: PersonDraft
+  set: (person: PersonDraft) => void
+  wrong: boolean
+  /** The input for the hamlet. */
+  hamlet: ReactNode
+}
+
+export function PersonCard({ person, set, wrong, hamlet }: Props) {
+  const { t } = useWords()
+  const now = useNow()
+  const change = (part: Partial<PersonDraft>) => set({ ...person, ...part })
+  const common = { ...usePeopleFinder(), onPick: (found: Found) => set(knownPerson(found)) }
+  return (
+    <Card
+      title={t('reception.person')}
+      aside={
+        person.name === '' ? (
+          t('reception.personHint')
+        ) : (
+          <button type="button" className={css.why} onClick={() => set(nobody)}>
+            {t('reception.another')}
+          </button>
+        )
+      }
+    >
+      <div className={css.grid}>
+        <div className={css.wide}>
+          <Finder<Found>
+            {...common}
+            label={t('reception.name')}
+            name="person-name"
+            data-person
+            text={person.name}
+            onText={(name) => set(readCard(name) ?? { ...person, name })}
+            error={wrong ? t('form.required') : undefined}
+          />
+        </div>
+        <TextInput
+          label={t('reception.number')}
+          name="person-number"
+          inputMode="numeric"
+          autoComplete="off"
+          value={person.number}
+          onChange={(e) => set(readCard(e.currentTarget.value) ?? { ...person, number: e.currentTarget.value })}
+        />
+        <Finder<Found>
+          {...common}
+          label={t('reception.phone')}
+          name="person-phone"
+          text={person.phone}
+          onText={(phone) => change({ phone })}
+        />
+        <DateField
+          label={t('reception.born')}
+          name="person-born"
+          placeholder={t('answers.dayOrYear')}
+          typed={person.born}
+          onType={(born) => change({ born })}
+          error={isToCome(person.born, now) ? t('reception.toCome') : undefined}
+        />
+        {hamlet}
+        <div className={css.wide}>
+          <TextInput
+            label={t('reception.address')}
+            name="person-address"
+            autoComplete="off"
+            value={person.address}
+            onChange={(e) => change({ address: e.currentTarget.value })}
+          />
+        </div>
+      </div>
+    </Card>
+  )
+}

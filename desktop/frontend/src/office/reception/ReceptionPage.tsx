@@ -1,0 +1,397 @@
+// A reception at the counter: what for, who, which papers, until when. Everything that the
+// office knows stands there already; Ctrl+Enter saves it and prints the slip.
+import { Button, Checkbox } from '@mantine/core'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { useCallback, useEffect, useRef, useState } from 'react'
+import { PaperReader, type FromPaper } from '../ai/PaperReader'
+import { isKeyUsed, newKey } from '../../base/api/idempotency'
+import { useApi, useNode } from '../../base/api/queries'
+import type { Collection, DueAnswer, Values } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
+import { showMoment } from '../../base/format/time'
+import { asApplicant } from '../../people/households/residents'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { holdersOf, otherThan, SharedNumber } from '../../people/person/SharedNumber'
+import { findField } from '../../base/schema/fields'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { questionInput } from './AnswerInputs'
+import { questionsOf, unanswered } from './answers'
+import { roleOf, rolesOf } from './applicant'
+import { AsksCard } from './AsksCard'
+import { bringIntoView, doubtsAbout, DoubtsHint, DoubtsNote, hasNew, MissingNote, noDoubts } from './Doubts'
+import { DueCard } from './DueCard'
+import { FeeCard } from './FeeInputs'
+import { feeText } from './fees'
+import { HamletInput } from './HamletInput'
+import { PapersCard, tickAllKey } from './PapersCard'
+import { lacksAmount, noFee } from './payment'
+import { PersonCard } from './PersonCard'
+import { knownPerson } from './person'
+import { ProcedureFinder } from './ProcedureFinder'
+import css from './reception.module.css'
+import {
+  declinedField,
+  emptyDraft,
+  fields,
+  isTyped,
+  knownIn,
+  missingPapers,
+  momentOf,
+  saidIn,
+  toValues,
+  withRequiredPapers,
+  type Draft,
+} from './state'
+import { useKeptDraft } from './useKeptDraft'
+import { usePreviewState } from './usePreview'
+import { askOf, useSaveReception } from './useSaveReception'
+
+type PageProps = { collection: Collection; openWhole: (values: Values) => void }
+
+export function ReceptionPage({ collection, openWhole }: PageProps) {
+  const { t } = useWords()
+  // A reception that begins from the search has its procedure, and one from a person's page has that person. Each has
+  // its own draft, so that one citizen's data never gets into another's form.
+  const [asked] = useState(() => {
+    const search = new URLSearchParams(location.search)
+    return { procedure: search.get('procedure') ?? '', of: search.get('of') ?? '' }
+  })
+  const kept = useKeptDraft<Draft>(
+    ['reception', collection.id, asked.procedure, asked.of.replace('/', '.')].filter((part) => part !== '').join('.'),
+    emptyDraft,
+    isTyped,
+  )
+  const title = t('reception.title')
+  if (kept.draft === null)
+    return (
+      <Page title={title}>
+        <Reading />
+      </Page>
+    )
+  return (
+    <Reception
+      collection={collection}
+      draft={kept.draft}
+      set={kept.set}
+      kept={kept.kept}
+      drop={kept.drop}
+      openWhole={openWhole}
+      begunWith={asked}
+    />
+  )
+}
+
+type Props = PageProps & {
+  begunWith: { procedure: string; of: string }
+  draft: Draft
+  set: (change: Partial<Draft>) => void
+  kept: boolean
+  drop: () => void
+}
+
+function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWhole }: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const [firstKey] = useState(newKey)
+  const key = draft.key || firstKey
+  const set = useCallback((change: Partial<Draft>) => keep({ key, sentMs: null, ...change }), [keep, key])
+  const now = useNow()
+  const procedure = useQuery({
+    queryKey: ['procedure', draft.code],
+    queryFn: () => api.procedure(draft.code),
+    enabled: draft.code !== '',
+    staleTime: Infinity,
+  }).data
+  const { data: due, isLoading: dueLoading } = useDue(draft, now)
+  const saving = useSaveReception(collection, drop)
+  const form = useRef<HTMLFormElement>(null)
+  const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
+  const questions = questionsOf(collection, draft.code)
+  const roles = rolesOf(collection, draft.code)
+  const said = saidIn(collection, draft, now ?? 0)
+  const missing = missingPapers(procedure, draft)
+  const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
+  const minute = Math.floor((now ?? 0) / 60_000) * 60_000
+  const { preview, answeredFor, failed } = usePreviewState(
+    collection.id,
+    toValues(collection, draft, undefined, undefined, minute),
+    draft.code !== '' && now !== null,
+  )
+  const feeLoading = draft.code !== '' && !failed && answeredFor?.[fields.code] !== draft.code
+  const tickAll = async () => {
+    if (draft.code === '') return
+    set(withRequiredPapers(procedure ?? (await api.procedure(draft.code)), draft))
+  }
+  useKey(
+    (event) => event.key === tickAllKey,
+    () => void tickAll().catch(() => undefined),
+  )
+  const [lacking, setLacking] = useState(false)
+  const focus = (input: string) => form.current?.querySelector<HTMLElement>(`#${input}, [name="${input}"]`)?.focus()
+  const checkAndSave = async (print: boolean) => {
+    if (now === null) return
+    if (draft.what === '' || draft.person.name.trim() === '') {
+      setLacking(true)
+      return focus(draft.what === '' ? 'procedure' : 'person-name')
+    }
+    const [found, holders] = await Promise.all([
+      doubtsAbout(api, collection, draft, now),
+      client.query(holdersOf(api, draft.person.number)).catch(() => []),
+    ])
+    if (otherThan(draft.person.name, holders).length > 0) found.slips.push('otherName')
+    if (hasNew(found, doubts)) {
+      const unseen = found.open.find((name) => !doubts.open.includes(name))
+      setDoubts({ ...found, print })
+      return unseen === undefined ? undefined : focus(questionInput(unseen))
+    }
+    // A payment needs its amount, which the node may not know.
+    if (lacksAmount(draft.fee, preview?.fee ?? null)) return focus('fee-amount')
+    const sentMs = draft.sentMs ?? now
+    keep({ key, sentMs })
+    await saving.mutateAsync({ draft: { ...draft, key }, now: sentMs, print }).catch((error: unknown) => {
+      if (isKeyUsed(error)) set({ key: newKey() }) // she is told so, and may save this as another dossier
+    })
+  }
+  const busy = useRef(false) // `saving.isPending` comes too late for the second of two quick clicks
+  const submit = (print: boolean) => {
+    if (busy.current || saving.isSuccess) return
+    busy.current = true
+    void checkAndSave(print).finally(() => (busy.current = false))
+  }
+  useSaveKeys(() => submit(true))
+  const toStart = () => requestAnimationFrame(() => focus('procedure'))
+  const toPerson = () => requestAnimationFrame(() => focus('person-name'))
+  const fromPaper = ({ procedure: code, what = '', ...person }: FromPaper) => {
+    set({
+      person: { ...draft.person, ...person },
+      ...(code === undefined || code === draft.code ? {} : { ...chosen, asked: what, code, what }),
+    })
+    if (code === undefined && draft.what === '') toStart()
+    else toPerson()
+  }
+  useAskedFor(begunWith.procedure, draft, set, toPerson)
+  useAskedBy(begunWith.of, draft, set)
+  const startOver = () => {
+    set({ ...emptyDraft, key: newKey() })
+    setDoubts({ ...noDoubts, print: true })
+    toStart()
+  }
+  // Somebody else was picked, scanned or cleared, rather than one field typed in.
+  const isOther = ({ name, number, address }: Draft['person']) =>
+    address !== draft.person.address && (name !== draft.person.name || number !== draft.person.number)
+  const remarks = (
+    <p className={css.kept}>
+      {kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
+      {isTyped(draft) && (
+        <button type="button" className={css.why} onClick={startOver}>
+          {t('reception.clear')}
+        </button>
+      )}
+    </p>
+  )
+  const title = t('reception.title')
+  const heading = draft.what === '' ? title : `${title}: ${procedure?.short || draft.what}`
+  return (
+    <Page title={heading} tabTitle={title} actions={remarks} focus={false}>
+      {saving.isError && (
+        <div ref={bringIntoView}>
+          <ProblemNote error={saving.error} title={t('problem.notSaved')} />
+        </div>
+      )}
+      <DoubtsNote doubts={doubts} />
+      {asksForPapers && (
+        <MissingNote
+          papers={missing}
+          supplement={() => submit(true)}
+          tickAll={() => void tickAll()}
+          waive={() => set({ waived: true })}
+        />
+      )}
+      <Form ref={form} className={css.columns} onSubmit={() => submit(true)} enterSubmits={false} submitLabel={null}>
+        <div className={css.column}>
+          <PaperReader
+            wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
+            has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
+            onAccept={fromPaper}
+          />
+          <ProcedureFinder
+            label={t('reception.what')}
+            text={draft.asked}
+            onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
+            onPick={({ code, name }) => {
+              set({ ...chosen, asked: name, code, what: name })
+              toPerson()
+            }}
+            error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
+            autoFocus
+          />
+          <PersonCard
+            person={draft.person}
+            set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
+            hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
+            wrong={lacking && draft.person.name.trim() === ''}
+          />
+          <SharedNumber name={draft.person.name} number={draft.person.number} />
+          <Similar collection={collection} draft={draft} />
+          {questions.length > 0 && (
+            <AsksCard
+              questions={questions}
+              said={said}
+              set={(field, typed) => set({ said: { ...draft.said, [field]: typed } })}
+              known={knownIn(collection, draft, now ?? 0)}
+              open={unanswered(questions, said).flatMap(({ field }) =>
+                doubts.open.filter((name) => name === field.name),
+              )}
+              warnings={preview?.warnings ?? []}
+              roles={roles}
+              role={roleOf(roles, draft.role, draft.person, now ?? 0)}
+              setRole={(role) => set({ role })}
+              print={doubts.print}
+              goOn={() => submit(doubts.print)}
+            />
+          )}
+        </div>
+        <div className={css.column}>
+          {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
+          {draft.what !== '' && (
+            <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
+          )}
+          {draft.what !== '' && collection.fee !== undefined && (
+            <FeeCard
+              collection={collection}
+              draft={draft.fee}
+              set={(fee) => set({ fee })}
+              preview={preview}
+              loading={feeLoading}
+              rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
+            />
+          )}
+          <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
+            {findField(collection, declinedField) !== undefined && (
+              <Checkbox
+                label={t('hamlets.notices.declined')}
+                checked={draft.declined}
+                onChange={() => set({ declined: !draft.declined })}
+              />
+            )}
+            <DoubtsHint doubts={doubts} />
+            <div className={css.buttons}>
+              {/* The second half of a double click must not answer the warning that the first half raised. */}
+              <Button
+                type="submit"
+                size="sm"
+                aria-keyshortcuts="Control+Enter"
+                onClick={(event) => event.detail > 1 && event.preventDefault()}
+              >
+                {saving.isPending
+                  ? t('record.saving')
+                  : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')}
+              </Button>
+              <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
+                {t('reception.saveOnly')}
+              </Button>
+            </div>
+            <button
+              type="button"
+              className={css.again}
+              onClick={() => openWhole(toValues(collection, { ...draft, waived: true }, procedure, due, now ?? 0))}
+            >
+              {t('reception.whole')}
+            </button>
+          </Card>
+        </div>
+      </Form>
+    </Page>
+  )
+}
+
+/** What another procedure asks anew. Answers stay, and count again wherever it asks the same. */
+const chosen = { variant: 0, here: [], waived: false, role: null, fee: noFee, term: null }
+
+function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
+  const api = useApi()
+  const found = useQuery({
+    queryKey: ['current procedure', asked],
+    queryFn: async () => {
+      const procedure = await api.procedure(asked)
+      return procedure.replaced_by === null ? procedure : api.procedure(procedure.replaced_by.code)
+    },
+    enabled: asked !== '',
+    staleTime: Infinity,
+  }).data
+  const begun = useRef(false)
+  useEffect(() => {
+    if (found === undefined || begun.current) return
+    begun.current = true
+    if (draft.code !== found.code) set({ ...chosen, asked: found.name, code: found.code, what: found.name })
+    toPerson()
+  }, [found, draft.code, set, toPerson])
+}
+
+/** Fills in whom a record is about, unless somebody is written there. */
+function useAskedBy(of: string, draft: Draft, set: Props['set']) {
+  const api = useApi()
+  const [collection = '', id = ''] = of.split('/')
+  const commune = useNode().data?.commune?.name
+  const found = useQuery({
+    queryKey: ['records', 'applicant', collection, id, commune],
+    queryFn: async () => {
+      const resident = collection === 'residents' ? (await api.household(collection, id)).person : undefined
+      return resident === undefined ? api.personOf(collection, id) : asApplicant(resident, commune)
+    },
+    enabled: id !== '',
+  }).data
+  const begun = useRef(false)
+  useEffect(() => {
+    if (found === undefined || begun.current) return
+    begun.current = true
+    if (draft.person.name === '') set({ person: knownPerson(found) })
+  }, [found, draft.person.name, set])
+}
+
+function useDue(draft: Draft, now: number | null) {
+  const api = useApi()
+  const received =
+    now === null ? null : draft.received === '' ? Math.floor(now / 60_000) * 60_000 : momentOf(draft.received, now)
+  return useQuery<DueAnswer>({
+    queryKey: ['due', draft.code, draft.term, received],
+    queryFn: () => api.due(askOf(draft, received ?? 0)),
+    enabled: draft.code !== '' && received !== null,
+    placeholderData: (last, query) =>
+      query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
+  })
+}
+
+/** The same person with the same request that is still open. */
+function Similar({ collection, draft }: { collection: Collection; draft: Draft }) {
+  const { t } = useWords()
+  const api = useApi()
+  const { name, number, phone } = draft.person
+  const asked = draft.what !== '' && name.trim() !== ''
+  const found = useQuery({
+    queryKey: ['records', collection.id, 'similar', draft.code, draft.what, name, number, phone],
+    queryFn: () => api.similar(collection.id, toValues(collection, draft, undefined, undefined, 0)),
+    enabled: asked,
+  }).data
+  if (!asked || found === undefined || found.length === 0) return null
+  return (
+    <Note tone="wait" title={t('reception.similar')}>
+      <ul className={css.odd}>
+        {found.map((record) => (
+          <li key={record.id}>
+            <Link to={paths.record(collection.id, record.id)}>
+              {String(record.values[collection.code ?? ''] ?? record.title)}, {showMoment(record.created_ms)}
+            </Link>
+          </li>
+        ))}
+      </ul>
+    </Note>
+  )
+}

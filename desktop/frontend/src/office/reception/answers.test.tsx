@@ -1,0 +1,232 @@
+import { screen, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import { PaperReader } from '../ai/PaperReader'
+import type { Api } from '../../base/api/client'
+import type { Collection, Procedure, Values } from '../../base/api/types'
+import { entriesOf, nextOf, readLine } from '../portal/entry'
+import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { openAnswers, unreadLines } from './answers'
+import { roleOf, rolesOf } from './applicant'
+import { CashPage } from './CashPage'
+import { DossierAnswers } from './DossierAnswers'
+import { DossierFee } from './DossierFee'
+import { nobody } from './person'
+import { ReceptionPage } from './ReceptionPage'
+import { emptyDraft, fields, type Draft } from './state'
+
+vi.mock('./print', () => ({ printHtml: vi.fn() }))
+vi.mock('../ai/picture', () => ({ pictureOf: () => Promise.resolve('AAAA') }))
+
+const words = (text: string) => ({ vi: text, en: text })
+const answer = { answer: true }
+const dossiers: Collection = {
+  ...boats,
+  id: 'dossiers',
+  fields: [
+    ...[...Object.values(fields), 'Ai', 'So', 'Phi'].map((name) => field(name, 'text')),
+    field('NgaySinh', 'date', { year: 'NamSinh' }),
+    field('NamSinh', 'integer'),
+    field('TenMe', 'text', answer),
+    field('SoMe', 'text', answer),
+    field('SinhNgay', 'date', answer),
+    field('Ben', 'code', { ...answer, list: 'Ben' }),
+  ],
+  person: { name: 'Ai', number: 'So', phone: '', address: '', email: '', born: 'NgaySinh' },
+  fee: { amount: 'Phi', paid: 'Luc', officer: 'Thu', receipt: 'BienLai', exemption: 'Mien', copies: '', pages: '' },
+  answers: {
+    lines: fields.said,
+    procedures: {
+      '1.1': {
+        applicant: [{ label: words('Mẹ'), name: 'TenMe', number: 'SoMe', born: '', sex: 'female' }],
+        questions: [
+          { id: 'born', field: 'SinhNgay', label: 'Trẻ sinh ngày', required: true },
+          { id: 'place', field: 'Ben', label: 'Nơi sinh', required: false },
+          { id: 'mother', field: 'TenMe', label: 'Họ tên mẹ', required: true, formerly: 'Tên mẹ' },
+          { id: 'mother_id', field: 'SoMe', label: 'Số của mẹ', required: false },
+        ],
+      },
+    },
+  },
+}
+const paper = (name: string, more = {}) => ({ name, kind: 'hand_in', copies: 1, note: '', ...more })
+const papers = [paper('Tờ khai'), paper('Giấy chứng sinh'), paper('Giấy kết hôn', { optional: true })]
+const birth = { code: '1.1', name: 'Khai sinh', short: '', fees: [], other_terms: [], cases: [{ name: '', papers }] }
+const mother = { ...nobody, name: 'Lò Thị Mai', number: '004196000123', born: '1996' }
+const saveKeys = '{Control>}{Enter}{/Control}'
+
+async function receive(draft: Partial<Draft>, more: Partial<Api> = {}) {
+  const kept = { ...emptyDraft, code: '1.1', what: 'Khai sinh', person: mother, said: { SinhNgay: '20/11' }, ...draft }
+  const api = fakeApi({
+    draft: () => Promise.resolve(kept),
+    procedure: () => Promise.resolve(birth as unknown as Procedure),
+    due: () => Promise.resolve({ due_ms: null, provisional: false, steps: [], term: null, values: {} }),
+    create: vi.fn((_: string, values: Values) => Promise.resolve(boat(values))),
+    ...more,
+  })
+  await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
+  await screen.findByLabelText('Tờ khai')
+  const saved = async () => {
+    await screen.findByText(/^Đã lưu [^n]/)
+    return vi.mocked(api.create).mock.calls[0]?.[1]
+  }
+  return { api, saved }
+}
+
+it('ticks the required papers by one key, and takes the mother and her year of birth from the applicant', async () => {
+  const { api, saved } = await receive({})
+  expect(screen.queryAllByRole('checkbox', { checked: true })).toEqual([])
+  await userEvent.type(screen.getByLabelText('Nơi sinh', { selector: 'input' }), 'ben h{Tab}')
+  await userEvent.keyboard(`{F4}${saveKeys}`)
+  expect(await saved()).toMatchObject({
+    GiayToDaNhan: ['Tờ khai', 'Giấy chứng sinh'],
+    TrangThaiHoSo: '2',
+    Ben: '02',
+    NamSinh: 1996,
+    SinhNgay: '2026-11-20',
+    TenMe: 'Lò Thị Mai',
+    SoMe: '004196000123',
+  })
+  expect(api.printSlip).toHaveBeenCalledWith('dossiers', 'b1', 'receipt')
+})
+
+it('offers the supplement slip for a missing paper, and saves the dossier as waiting', async () => {
+  const { api, saved } = await receive({ here: ['Tờ khai'] })
+  await userEvent.keyboard(saveKeys)
+  await screen.findByText('Còn thiếu: Giấy chứng sinh')
+  expect(api.create).not.toHaveBeenCalled()
+  await userEvent.keyboard(saveKeys)
+  const values = await saved()
+  expect(values).toMatchObject({ TrangThaiHoSo: '5', GiayToDaNhan: ['Tờ khai'], GiayToConThieu: ['Giấy chứng sinh'] })
+  expect(values?.NgayYeuCauBoSung).toBe(values?.NgayTiepNhan)
+  expect(api.printSlip).toHaveBeenCalledWith('dossiers', 'b1', 'missing')
+})
+
+it('warns once, and keeps an impossible day as it was typed', async () => {
+  const warnings = [{ check: 'id', message: words('Số sai'), fields: ['SoMe'] }]
+  const { saved } = await receive(
+    { waived: true, said: { born: '31/02/2026' }, fee: { ...emptyDraft.fee, paid: true, receipt: '17' } },
+    { preview: () => Promise.resolve({ warnings, fee: 16000, fee_basis: '' }) },
+  )
+  await screen.findByText(/^16\.000/)
+  await userEvent.keyboard(saveKeys)
+  await screen.findByText(/^Trẻ sinh ngày: máy không đọc được/)
+  screen.getByText('Số sai', { selector: 'li' })
+  await userEvent.keyboard(saveKeys)
+  expect(await saved()).toMatchObject({
+    NoiDungKhai: ['Trẻ sinh ngày: 31/02/2026'],
+    Phi: 16000,
+    Thu: 'Lò Thị Hòa',
+    BienLai: '17',
+  })
+})
+
+it.each([
+  [{ number: '004196000123' }, 'TenMe'],
+  [{ number: '004096000123' }, undefined],
+  [{ number: '004165000123' }, undefined],
+  [{ name: 'Vàng Thị Dợ' }, 'TenMe'],
+  [{ name: 'Vàng Thị Dợ', born: '1960' }, undefined],
+  [{ name: 'Vàng Mí Sính' }, undefined],
+])('takes the applicant %j for %s', (person, role) =>
+  expect(roleOf(rolesOf(dossiers, '1.1'), null, { ...nobody, ...person }, nodeState.now_ms)?.name).toBe(role),
+)
+
+const stored = boat({
+  MaTTHC: '1.1.000.00',
+  Ben: '02',
+  NamSinh: 1996,
+  Phi: 0,
+  NoiDungKhai: ['Trẻ sinh ngày: rằm tháng mười', 'Nơi sinh: Bến Hạ', 'Họ tên mẹ: để sau'],
+})
+
+it('shows what is open and what can’t be read, and saves only the answer that was typed', async () => {
+  expect(openAnswers(dossiers, boat({ MaTTHC: '1.1' }))).toEqual([])
+  const change = vi.fn<Api['change']>(() => Promise.resolve(stored))
+  await draw(<DossierAnswers collection={dossiers} record={stored} readOnly={false} />, { api: fakeApi({ change }) })
+  await screen.findByText('Trẻ sinh ngày: rằm tháng mười')
+  screen.getByText('Bến Hạ')
+  screen.getByText('Họ tên mẹ')
+  await userEvent.click(screen.getByRole('button', { name: 'Ghi câu trả lời' }))
+  await userEvent.type(within(screen.getByRole('dialog')).getByLabelText(/^Họ tên mẹ/), 'không có{Enter}')
+  expect(change.mock.calls[0]?.[2].values).toEqual({ TenMe: 'không có' })
+})
+
+it('puts the cursor in the amount when the fee is opened', async () => {
+  await receive({})
+  await userEvent.click(screen.getByRole('button', { name: 'Ghi mức phí' }))
+  expect(document.activeElement?.getAttribute('name')).toBe('fee-amount')
+})
+
+it('keeps the last keys when the window closes', async () => {
+  const keepDraft = vi.fn<Api['keepDraft']>(() => new Promise(() => undefined))
+  await receive({}, { keepDraft })
+  await userEvent.type(screen.getByLabelText('Địa chỉ'), 'Nà')
+  window.dispatchEvent(new Event('pagehide'))
+  expect(keepDraft.mock.lastCall?.[1]).toMatchObject({ person: { address: 'Nà' } })
+})
+
+it('copies no choice and no fee of 0 to the portal', () => {
+  const order = ['NgaySinh Sinh', 'NoiDungKhai', 'Phi'].map(readLine)
+  const entries = entriesOf(schema, dossiers, stored, order, () => '')
+  expect(entries.map(({ text }) => text)).toEqual(['1996', 'Bến Hạ', 'rằm tháng mười'])
+  const first = entries[0]?.key ?? ''
+  expect(nextOf(entries, new Set([first]), first)?.text).toBe('rằm tháng mười')
+})
+
+async function editFee(values: Values, button: string) {
+  const change = vi.fn<Api['change']>(() => Promise.resolve(stored))
+  await draw(<DossierFee collection={dossiers} record={boat(values)} readOnly={false} />, { api: fakeApi({ change }) })
+  await userEvent.click(screen.getByRole('button', { name: button }))
+  return async () => {
+    await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+    return change.mock.calls[0]?.[2].values
+  }
+}
+
+it('records a payment with the amount that was paid', async () => {
+  const save = await editFee({ Phi: 8000 }, 'Thu phí')
+  await userEvent.type(screen.getByLabelText('Số biên lai điện tử'), '0042')
+  expect(await save()).toEqual({
+    Phi: 8000,
+    Luc: expect.stringMatching(/^2026-11-23/) as string,
+    Thu: 'Lò Thị Hòa',
+    BienLai: '0042',
+  })
+})
+
+it('takes a payment back when the citizen turns out to be exempt', async () => {
+  const save = await editFee({ Phi: 8000, Luc: '2026-11-22T03:00:00Z', Thu: 'Sơn' }, 'Điều chỉnh phí')
+  await userEvent.type(screen.getByLabelText('Lý do miễn phí', { selector: 'input' }), 'Hộ nghèo')
+  expect(await save()).toEqual({ Phi: 0, Mien: 'Hộ nghèo', Luc: null, Thu: null })
+})
+
+it('asks for a straight photo when no QR code was read', async () => {
+  const api = fakeApi({
+    readPaper: () => Promise.resolve([]),
+    schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: 'suggestions' }] }),
+  })
+  await draw(<PaperReader wanted={['name']} has={() => ''} onAccept={() => undefined} />, { api })
+  await screen.findByRole('textbox')
+  const input = document.querySelector('input[type="file"]') as HTMLInputElement
+  await userEvent.upload(input, new File(['x'], 'card.jpg', { type: 'image/jpeg' }))
+  await screen.findByText(/chụp thẳng/)
+})
+
+it('does not repeat an answer whose stored line has an earlier label', () => {
+  const values = { MaTTHC: '1.1', TenMe: 'Lò Thị Mai', [fields.said]: ['Tên mẹ: Lò Thị Mai', 'Bà ngoại đi thay'] }
+  expect(unreadLines(dossiers, values)).toEqual(['Bà ngoại đi thay'])
+})
+
+it('names the payments that may make the day’s cash wrong', async () => {
+  const paid = { collection: 'dossiers', paid_ms: 0, officer: 'Hoa', amount: 4000, receipt: '' }
+  const payments = [
+    { ...paid, id: 'a', code: 'HS-1', repeats: '12/2026' },
+    { ...paid, id: 'b', code: 'HS-2', conflict: true },
+  ]
+  const cash = () => Promise.resolve({ total: 8000, takings: [], payments, damaged: 0 })
+  await draw(<CashPage schema={schema} />, { api: fakeApi({ cash, node: () => Promise.resolve(nodeState) }) })
+  expect(await screen.findByText(/HS-1.*12\/2026.*hai lần/)).toBeTruthy()
+  expect(screen.getByText(/HS-2.*hai máy/)).toBeTruthy()
+})

@@ -1,0 +1,40 @@
+// What is known of the applicant isn't asked again: if she is the child's mother, the mother's name is hers.
+import type { Collection } from '../../base/api/types'
+import { officeDay } from '../../base/format/time'
+import { questionnaireOf, type Said } from './answers'
+import { saysNone, type PersonDraft } from './person'
+
+export type Role = NonNullable<ReturnType<typeof questionnaireOf>>['applicant'][number]
+
+export const rolesOf = (collection: Collection, code: string) => questionnaireOf(collection, code)?.applicant ?? []
+
+/** Above this age, whoever registers a birth is more likely a grandparent. */
+const oldestParent = 45
+
+/** The fourth digit of an identity number gives the century and the sex, and the next two give the year. */
+function readNumber(number: string) {
+  const [, code, year] = /^\d{3}(\d)(\d{2})\d{6}$/.exec(number.replace(/[\s.]/g, '')) ?? []
+  if (code === undefined) return undefined
+  return { sex: Number(code) % 2 === 1 ? 'female' : 'male', year: 1900 + 100 * (Number(code) >> 1) + Number(year) }
+}
+
+/** The role that the officer has chosen, by its name's field, or with null the likeliest. */
+export function roleOf(roles: Role[], chosen: string | null, person: PersonDraft, nowMs: number): Role | undefined {
+  if (chosen !== null) return roles.find(({ name }) => name === chosen)
+  const card = readNumber(person.number)
+  const sex = card?.sex ?? (/ th[ịi] /iu.test(person.name) ? 'female' : / v[ăa]n /iu.test(person.name) ? 'male' : '')
+  const born = Number(/\d{4}$/.exec(person.born)?.[0] ?? card?.year ?? Infinity) // an unknown age rules nobody out
+  const young = Number(officeDay(nowMs).slice(0, 4)) - born <= oldestParent
+  return roles.find((role) => role.sex === '' || (role.sex === sex && young))
+}
+
+/** The answers that follow from the applicant's role. */
+export function knownAnswers(role: Role | undefined, person: PersonDraft): Said {
+  if (role === undefined) return {}
+  const known = [
+    [role.name, person.name],
+    [role.number, saysNone(person.number) ? 'không có' : person.number],
+    [role.born, person.born],
+  ] as const
+  return Object.fromEntries(known.filter(([field, text]) => field !== '' && text.trim() !== ''))
+}

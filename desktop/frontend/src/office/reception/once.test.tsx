@@ -1,0 +1,71 @@
+import { fireEvent, screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import { Problem } from '../../base/api/problem'
+import type { Collection, Person, Preview, Values } from '../../base/api/types'
+import { boat, boats, field } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { ReceptionPage } from './ReceptionPage'
+import { emptyDraft, fields } from './state'
+
+const dossiers: Collection = {
+  ...boats,
+  id: 'dossiers',
+  fields: [...Object.values(fields), 'Ai', 'So'].map((name) => field(name, 'text')),
+  person: { name: 'Ai', number: 'So', phone: '', address: '', email: '', born: '' },
+}
+const person = { name: 'Vàng Thị Mai', number: '004196000123', phone: '', address: '', born: '' }
+const kept = { ...emptyDraft, asked: 'việc riêng', what: 'việc riêng', person, key: 'kept' }
+
+async function open(failures: Problem[] = [], people: Person[] = []) {
+  const create = vi.fn((_: string, values: Values, _key: string) => {
+    const failure = failures.shift()
+    return failure === undefined ? Promise.resolve(boat(values)) : Promise.reject(failure)
+  })
+  const api = fakeApi({ create, draft: () => Promise.resolve(kept), people: () => Promise.resolve(people) })
+  await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
+  return { create, save: await screen.findByRole('button', { name: 'Chỉ lưu' }) }
+}
+
+it('saves once for two clicks that come before the page is drawn again', async () => {
+  const { create, save } = await open()
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), ' ')
+  fireEvent.click(save)
+  fireEvent.click(save)
+  await screen.findByText(/^Đã lưu/)
+  expect(create).toHaveBeenCalledTimes(1)
+})
+
+it('repeats a lost request with the key of its draft, and takes a new key after a conflict', async () => {
+  const { create, save } = await open([new Problem('unreachable', 0, ''), new Problem('conflict', 409, 'đã lưu')])
+  for (const times of [1, 2, 3]) {
+    await userEvent.click(save)
+    await vi.waitFor(() => expect(create).toHaveBeenCalledTimes(times))
+  }
+  expect(create.mock.calls.map(([, , key]) => key === 'kept')).toEqual([true, true, false])
+  expect(create.mock.calls[1]).toEqual(create.mock.calls[0])
+})
+
+it('stops once for a number that is recorded under another name', async () => {
+  const last = { collection: 'dossiers', id: 'r1', title: '' }
+  const { create, save } = await open([], [{ ...person, name: 'Lò Thị Hòa', email: '', times: 1, last_ms: 0, last }])
+  await screen.findByRole('link', { name: 'Lò Thị Hòa' })
+  await userEvent.dblClick(save)
+  await screen.findByText('Số căn cước này đã được ghi cho một người có tên khác.')
+  expect(save.closest('form')?.textContent).toContain('ở đầu trang. Nếu vẫn muốn lưu, bấm lưu lần nữa.')
+  expect(create).not.toHaveBeenCalled()
+  await userEvent.click(save)
+  await vi.waitFor(() => expect(create).toHaveBeenCalledTimes(1))
+})
+
+it("doesn't call a fee unknown before the node has answered", async () => {
+  let answer: (preview: Preview) => void = () => undefined
+  const answered = new Promise<Preview>((resolve) => (answer = resolve))
+  const api = fakeApi({ draft: () => Promise.resolve({ ...kept, code: '1.001193' }), preview: () => answered })
+  const collection = { ...dossiers, fee: { amount: 'Phi', exemption: 'Mien' } } as Collection
+  await draw(<ReceptionPage collection={collection} openWhole={() => undefined} />, { api })
+  await screen.findByText('Phí, lệ phí')
+  expect(screen.queryByText('Chưa rõ mức phí')).toBeNull()
+  answer({ warnings: [], fee: null, fee_basis: '' })
+  await screen.findByText('Chưa rõ mức phí')
+})

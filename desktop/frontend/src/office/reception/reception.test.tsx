@@ -1,0 +1,171 @@
+import { act, screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Collection, DueAnswer, Procedure, ProcedureFound, Values } from '../../base/api/types'
+import { boat, boats, field } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { ReceptionPage } from './ReceptionPage'
+
+const dossiers: Collection = {
+  ...boats,
+  id: 'dossiers',
+  fields: [
+    'MaTTHC',
+    'TenTTHC',
+    'NgayTiepNhan',
+    'NgayHenTra',
+    'GiayToDaNhan',
+    'GiayToConThieu',
+    'NoiDungKhai',
+    'Ai',
+  ].map((name) => field(name, 'text')),
+  person: { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' },
+}
+const asking: Collection = {
+  ...dossiers,
+  fields: [...dossiers.fields, field('TenTre', 'text', { answer: true }), field('NoiSinh', 'text', { answer: true })],
+  answers: {
+    lines: 'NoiDungKhai',
+    procedures: {
+      '1.1': {
+        applicant: [],
+        questions: [
+          { id: 'child', field: 'TenTre', label: 'Tên trẻ', required: true },
+          { id: 'place', field: 'NoiSinh', label: 'Nơi sinh', required: true },
+        ],
+      },
+    },
+  },
+}
+const births: ProcedureFound = {
+  code: '1.1',
+  name: 'Khai sinh',
+  short: '',
+  field: 'Hộ tịch',
+  most_used: true,
+  own: false,
+  province: false,
+}
+const whole: Procedure = {
+  ...births,
+  who: [],
+  term: null,
+  other_terms: [],
+  fees: [],
+  cases: [],
+  asks: [],
+  result: '',
+  help: '',
+  seen_with: [],
+  sources: {},
+  replaced_by: null,
+}
+const dueMs = Date.UTC(2026, 10, 23, 10)
+const due: DueAnswer = {
+  due_ms: dueMs,
+  provisional: false,
+  steps: [],
+  term: null,
+  values: { NgayHenTra: new Date(dueMs).toISOString() },
+}
+
+async function open(
+  answer: () => Promise<DueAnswer>,
+  asked = whole,
+  more: Parameters<typeof fakeApi>[0] = {},
+  collection = dossiers,
+) {
+  const create = vi.fn((_: string, values: Values) => Promise.resolve(boat(values)))
+  const api = fakeApi({
+    create,
+    due: answer,
+    procedure: () => Promise.resolve(asked),
+    procedures: (text) => Promise.resolve(text === 'khai sinh' ? [births] : []),
+    ...more,
+  })
+  await draw(<ReceptionPage collection={collection} openWhole={() => undefined} />, { api })
+  await userEvent.type(await screen.findByLabelText('Người dân cần gì?', { selector: 'input' }), 'khai sinh{Enter}')
+  return create
+}
+
+it('promises no date of a procedure that was chosen by mistake', async () => {
+  const create = await open(() => Promise.resolve(due))
+  expect(await screen.findByText(/17:00/)).toBeDefined()
+  const asked = screen.getByLabelText('Người dân cần gì?', { selector: 'input' })
+  await userEvent.clear(asked)
+  await userEvent.type(asked, 'việc riêng{Enter}')
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
+  expect(screen.queryByText(/17:00/)).toBeNull()
+  await userEvent.keyboard('{Control>}{Enter}{/Control}')
+  await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
+  expect(create.mock.calls[0]?.[1]).toMatchObject({ MaTTHC: 'KHAC', TenTTHC: 'việc riêng' })
+  expect(create.mock.calls[0]?.[1]).not.toHaveProperty('NgayHenTra')
+})
+
+it('does not call the term unknown while the date is being worked out', async () => {
+  await open(() => new Promise(() => undefined))
+  expect(await screen.findByText('Đang tải…')).toBeDefined()
+  expect(screen.queryByText(/chưa có thời hạn/)).toBeNull()
+})
+
+it('selects the chosen procedure on returning to it, so that typing replaces it', async () => {
+  await open(() => Promise.resolve(due))
+  await screen.findByText(/17:00/)
+  await userEvent.click(screen.getByLabelText('Họ tên', { selector: 'input' }))
+  const asked = screen.getByLabelText<HTMLInputElement>('Người dân cần gì?', { selector: 'input' })
+  act(() => asked.focus())
+  expect([asked.selectionStart, asked.selectionEnd]).toEqual([0, births.name.length])
+})
+
+it('waits for the due date, however fast one saves', async () => {
+  const waiting: ((due: DueAnswer) => void)[] = []
+  const create = await open(() => new Promise((resolve) => waiting.push(resolve)))
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
+  await userEvent.keyboard('{Control>}{Enter}{/Control}')
+  await vi.waitFor(() => {
+    for (const answer of waiting) answer(due)
+    expect(create).toHaveBeenCalled()
+  }, 5000)
+  expect(create.mock.calls[0]?.[1]).toMatchObject({ MaTTHC: '1.1', NgayHenTra: '2026-11-23T10:00:00.000Z' })
+})
+
+it('asks once for what the procedure has to know, and keeps what is left for later', async () => {
+  const create = await open(() => Promise.resolve(due), whole, {}, asking)
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
+  await userEvent.keyboard('{Control>}{Enter}{/Control}')
+  await vi.waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText(/^Tên trẻ/)))
+  await userEvent.keyboard('Lò Văn Páo')
+  expect(create).not.toHaveBeenCalled()
+  await userEvent.click(screen.getByRole('button', { name: 'Để sau, lưu và in' }))
+  await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
+  expect(create.mock.calls[0]?.[1]).toMatchObject({ TenTre: 'Lò Văn Páo', NoiDungKhai: ['Nơi sinh: để sau'] })
+})
+
+it('prints nothing where one only saves and leaves questions for later', async () => {
+  const printSlip = vi.fn(() => Promise.reject(new Error('nothing is to be printed')))
+  const create = await open(() => Promise.resolve(due), whole, { printSlip }, asking)
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
+  await userEvent.click(screen.getByRole('button', { name: 'Chỉ lưu' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Để sau, chỉ lưu' }))
+  await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
+  await screen.findByText(/^Đã lưu/)
+  expect(printSlip).not.toHaveBeenCalled()
+})
+
+it('takes an unsure procedure only when the officer chooses it', async () => {
+  await open(() => Promise.resolve(due), whole, {
+    procedures: () => Promise.resolve([{ ...births, unsure: true }]),
+  })
+  await screen.findByText(/^Máy không chắc/)
+  await userEvent.keyboard('{Enter}')
+  expect(screen.getByLabelText('Người dân cần gì?', { selector: 'input' })).toHaveProperty('value', 'khai sinh')
+  expect(document.querySelector('[data-first]')).toBeNull()
+  await userEvent.keyboard('{ArrowDown}{Enter}')
+  expect(await screen.findByRole('heading', { name: /: Khai sinh$/ })).toBeDefined()
+})
+
+it('says that the term and the papers of a procedure are unknown', async () => {
+  await open(() => Promise.resolve({ ...due, due_ms: null, values: {} }))
+  expect(await screen.findByText(/^Chưa rõ thủ tục này cần giấy tờ gì/)).toBeDefined()
+  expect(screen.getByText(/chưa có thời hạn/i)).toBeDefined()
+})

@@ -1,0 +1,52 @@
+// What reception's fields for the name and the telephone find: earlier visitors first, and then residents.
+import { useApi, useNode } from '../../base/api/queries'
+import { showDate } from '../../base/format/time'
+import { asApplicant, describe, joined } from '../../people/households/residents'
+import { useSeesResidents } from '../../people/households/rights'
+import { useSource } from '../../people/households/SourceLine'
+import { useWords } from '../../base/i18n'
+import type { PersonDraft } from './person'
+
+/** `resident` is the id of her record, if she was found in the list of households. */
+export type Found = PersonDraft & { about: string; resident?: string }
+
+export function usePeopleFinder() {
+  const { t } = useWords()
+  const api = useApi()
+  const commune = useNode().data?.commune?.name
+  const seesResidents = useSeesResidents()
+  const source = useSource('residents')
+  const find = async (text: string, signal: AbortSignal): Promise<Found[]> => {
+    if (text.length < 2 || text.includes('|')) return []
+    const [visitors, listed] = await Promise.all([
+      api.people(text, signal),
+      seesResidents ? api.findResidents(text, signal) : { residents: [] },
+    ])
+    const newcomers = listed.residents.filter(
+      ({ name, number }) => !visitors.some((known) => number !== '' && known.number === number && known.name === name),
+    )
+    return [
+      ...visitors.map((known) => ({
+        ...known,
+        about: joined(showDate(known.born), known.address, known.phone, known.number),
+      })),
+      ...newcomers.map((resident) => ({
+        ...asApplicant(resident, commune),
+        about: joined(describe(resident, t), t('residents.listed')),
+        resident: resident.id,
+      })),
+    ]
+  }
+  return {
+    find,
+    scope: seesResidents ? 'people and residents' : 'people',
+    keyOf: (found: Found) => found.resident ?? `${found.name}|${found.number}|${found.phone}|${found.address}`,
+    show: (found: Found) => (
+      <>
+        {found.name} <small>{found.about}</small>
+      </>
+    ),
+    // Many residents share a name, so Enter takes none that the officer hasn't marked.
+    unsure: { is: (found: Found) => found.resident !== undefined, hint: `${source} ${t('residents.askFirst')}` },
+  }
+}

@@ -1,0 +1,32 @@
+import type { ReactNode } from 'react'
+import type { Report } from '../../base/api/reports'
+import { useSeat } from '../../app/menu'
+import { showDay, showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import css from './reports.module.css'
+
+/** One line on how a report stands. */
+export function Facts({ report, children }: { report: Report; children?: ReactNode }) {
+  const { t } = useWords()
+  const province = useSeat() === 'province'
+  const late = report.due_ms < (useNow() ?? 0)
+  return (
+    <p className={css.facts}>
+      <span>
+        {report.asked_ms === 0 ? t('reports.unasked') : t('reports.asked', { day: showDay(report.asked_ms) })}
+      </span>
+      {!province && report.sent_ms > 0 && <span>{t('reports.sentAt', { at: showMoment(report.sent_ms) })}</span>}
+      {report.due_ms > 0 && (
+        <b data-late={late}>{t(late ? 'reports.overdue' : 'reports.due', { at: showMoment(report.due_ms) })}</b>
+      )}
+      {!province && report.reminded_ms > 0 && (
+        <b data-late>{t('reports.reminded', { at: showMoment(report.reminded_ms) })}</b>
+      )}
+      {province && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
+      {report.disaster && report.due_ms > 0 && <span>{t('reports.urgent')}</span>}
+      {report.closed && <span>{t('reports.closed')}</span>}
+      {children}
+    </p>
+  )
+}

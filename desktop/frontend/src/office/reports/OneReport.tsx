@@ -1,0 +1,213 @@
+// One report: an office checks it, and sends or prints it; the province sees the total and who is missing.
+import { Button, FileButton } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useRef, useState } from 'react'
+import { useApi, useRights } from '../../base/api/queries'
+import type { Report, ReportPage, Which } from '../../base/api/reports'
+import { useSeat } from '../../app/menu'
+import { useNotice } from '../../base/ui/notices'
+import { navigate, paths } from '../../base/ui/router'
+import { officeDay } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { PeriodPicker } from '../kpi/PeriodPicker'
+import { showPeriod } from '../kpi/periods'
+import { useNow } from '../../base/api/useNow'
+import { Note } from '../../base/ui/Note'
+import { Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { saveFile } from '../../base/ui/saveFile'
+import { CellCard, Communes, Sendings } from './cards'
+import { Facts } from './Facts'
+import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
+import { cellsOf, encoded, tally, useReport, useReportChange } from './queries'
+import css from './reports.module.css'
+import { SendButton, Warnings } from './SendButton'
+import { Sheets } from './Sheets'
+
+export function OneReport({ id }: { id: string }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const province = useSeat() === 'province'
+  const [which, setWhich] = useState<Which>({})
+  const [chosen, setChosen] = useState<string | null>(null)
+  const { data: page, error } = useReport(id, which)
+  const change = useReportChange(id)
+  const download = useMutation({
+    scope: { id },
+    mutationFn: async (name: string) => saveFile(await api.reportWorkbook(id, which), `${name.slice(0, 100)}.xlsx`),
+  })
+  const current = Object.keys(which).length === 0
+  const writes = useRights().may('write') && current
+  if (page === undefined)
+    return <Page title={t('reports.title')}>{error === null ? <Reading /> : <ProblemNote error={error} />}</Page>
+  const { report, editing } = page
+  const counts = tally(page)
+  const cells = cellsOf(page)
+  const failure = download.error ?? error
+  const types = editing && writes
+  const kind = periodicKindOf(id)
+  const lead = kind ? (
+    <PeriodicFacts kind={kind} report={report} />
+  ) : (
+    <Facts report={report}>
+      {editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}
+    </Facts>
+  )
+  const actions = kind ? (
+    <>
+      <ChoosePeriod kind={kind} report={report} />
+      <Button
+        variant="default"
+        loading={download.isPending}
+        onClick={() => download.mutate(`${report.title} ${report.from} ${report.to}`)}
+      >
+        {t('reports.periodic.excel')}
+      </Button>
+      <Button onClick={() => window.print()}>{t('reports.periodic.print')}</Button>
+    </>
+  ) : (
+    <>
+      {!current && (
+        <Button variant="subtle" onClick={() => setWhich({})}>
+          {t(province ? 'reports.toTotal' : 'reports.current')}
+        </Button>
+      )}
+      <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
+        {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
+      </Button>
+      {writes &&
+        (province ? (
+          <ProvinceActions id={id} page={page} change={change} />
+        ) : (
+          <OfficeActions id={id} page={page} change={change} />
+        ))}
+    </>
+  )
+  return (
+    <Page
+      title={report.title}
+      lead={lead}
+      actions={actions}
+      back={kind && { to: paths.reports, label: t('reports.title') }}
+      width="full"
+      className={css.page}
+      data-periodic={kind}
+    >
+      {editing && (
+        <ul className={css.legend}>
+          {counts.register > 0 && <li data-look="register">{t('reports.keyRegister')}</li>}
+          {!kind && <li data-look="last">{t(counts.last > 0 ? 'reports.keyLast' : 'reports.keyHand')}</li>}
+          <li data-look="typed">{t('reports.keyTyped')}</li>
+          <li data-look="sum">{t('reports.keySum')}</li>
+        </ul>
+      )}
+      {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
+      {failure !== null && <ProblemNote error={failure} />}
+      {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
+      <div className={css.columns}>
+        <Sheets
+          blocks={page.blocks}
+          chosen={chosen}
+          marked={page.findings?.map(({ ref }) => ref)}
+          onChoose={setChosen}
+          onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
+        />
+        <aside className={css.side}>
+          <Warnings page={page} />
+          {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
+          {cells.some(({ input }) => input !== undefined) && (
+            <CellCard
+              id={id}
+              cell={cells.find(({ ref }) => ref === chosen)}
+              onReset={types ? (reset) => change.mutate(() => api.fillReport(id, { reset })) : undefined}
+            />
+          )}
+          <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
+          <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
+        </aside>
+      </div>
+    </Page>
+  )
+}
+
+type PeriodicProps = { kind: PeriodicKind; report: Report }
+
+function PeriodicFacts({ kind, report }: PeriodicProps) {
+  const { t } = useWords()
+  const now = useNow()
+  return (
+    <p className={css.facts}>
+      <span>{showPeriod(report)}</span>
+      {now !== null && report.to >= officeDay(now) && <b>{t('reports.periodic.running')}</b>}
+      {kind === 'dossiers' && <span>{t('reports.periodic.compare')}</span>}
+      {kind === 'dossiers' && <span>{t('reports.periodic.twice')}</span>}
+    </p>
+  )
+}
+
+function ChoosePeriod({ kind, report }: PeriodicProps) {
+  const now = useNow()
+  const open = ({ period = '' }) => {
+    const [from = '', to = ''] = period.split('..')
+    navigate(paths.report(periodicId(kind, { from, to })), { replace: true })
+  }
+  return now !== null && <PeriodPicker period={report} asOfMs={now} ask={open} />
+}
+
+type Actions = { id: string; page: ReportPage; change: ReturnType<typeof useReportChange> }
+
+function OfficeActions({ id, page, change }: Actions) {
+  const { t } = useWords()
+  const api = useApi()
+  const say = useNotice()
+  const forget = useRef<() => void>(null)
+  if (!page.editing)
+    return (
+      <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>
+        {t(page.report.disaster ? 'reports.next' : 'reports.again')}
+      </Button>
+    )
+  const take = (file: File | null) => {
+    if (file !== null)
+      change.mutate(async () => api.fillReport(id, { workbook: await encoded(file, t) }), {
+        onSuccess: () => say(t('reports.taken')),
+      })
+    forget.current?.() // so that the same file can be chosen again
+  }
+  return (
+    <>
+      <FileButton accept=".xlsx" resetRef={forget} onChange={take}>
+        {(props) => (
+          <Button variant="default" {...props}>
+            {t('reports.fromExcel')}
+          </Button>
+        )}
+      </FileButton>
+      <SendButton id={id} page={page} saving={change.isPending} />
+    </>
+  )
+}
+
+function ProvinceActions({ id, page: { report }, change }: Actions) {
+  const { t } = useWords()
+  const api = useApi()
+  const say = useNotice()
+  return (
+    <>
+      {(report.closed || report.due_ms > 0) && (
+        <Button variant="default" onClick={() => change.mutate(() => api.closeReport(id, !report.closed))}>
+          {t(report.closed ? 'reports.reopen' : 'reports.close')}
+        </Button>
+      )}
+      {report.missing > 0 && (
+        <Button
+          loading={change.isPending}
+          onClick={() => change.mutate(() => api.remindReport(id), { onSuccess: () => say(t('reports.remindDone')) })}
+        >
+          {t('reports.remind', { n: report.missing })}
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,302 @@
+// The province's clerk drops a template, ties its rows and columns to what is counted, and sends it.
+import { Button, Checkbox, FileButton, NativeSelect, TextInput } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useRef, useState, type DragEvent } from 'react'
+import { useSendOnce } from '../../base/api/idempotency'
+import { useApi } from '../../base/api/queries'
+import type { Report, ReportCell, ReportLine, ReportOrder, Tie } from '../../base/api/reports'
+import { navigate, paths } from '../../base/ui/router'
+import { dayMs, readDay, readMoment, showDate, showDay, showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { useNow } from '../../base/api/useNow'
+import { CommunePicker } from '../../joining/province/CommunePicker'
+import { useJoined } from '../../joining/province/useJoined'
+import { DateField } from '../../base/ui/DateField'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { LineList } from './LineList'
+import { Picker } from './Picker'
+import { cellsOf, encoded, tally } from './queries'
+import css from './reports.module.css'
+import { Sheets } from './Sheets'
+import { nextWaiting, useTying, type Template } from './useTying'
+
+export function RequestPage() {
+  const { t } = useWords()
+  const now = useNow()
+  const forget = useRef<() => void>(null)
+  const files = useRef(0)
+  const [template, setTemplate] = useState<Template | null>(null)
+  const read = useMutation({
+    mutationFn: async (file: File) =>
+      setTemplate({ id: ++files.current, name: file.name, workbook: await encoded(file, t) }),
+  })
+  const take = (file: File | null | undefined) => {
+    if (file) read.mutate(file)
+    forget.current?.()
+  }
+  const drop = (event: DragEvent) => {
+    event.preventDefault()
+    take(event.dataTransfer.files[0])
+  }
+  const choose = (
+    <FileButton accept=".xlsx,.xls" resetRef={forget} onChange={take}>
+      {(props) => (
+        <Button variant={template ? 'default' : 'filled'} loading={read.isPending} {...props}>
+          {t('reports.template')}
+        </Button>
+      )}
+    </FileButton>
+  )
+  return (
+    <div className={css.dropArea} onDrop={drop} onDragOver={(event) => event.preventDefault()}>
+      <Page title={t('reports.request')} actions={choose} width="full" className={css.page}>
+        {read.isError && <ProblemNote error={read.error} />}
+        {template === null || now === null ? (
+          <p className={css.drop}>{t('reports.drop')}</p>
+        ) : (
+          <Tying key={template.id} template={template} now={now} />
+        )}
+      </Page>
+    </div>
+  )
+}
+
+/** What the picker shows: a line that was asked for, the next one that waits after some line, or nothing. */
+type Focus = { line: string; cell?: ReportCell } | { after: string | null } | null
+
+type Period = { from?: string; to?: string }
+
+function Tying({ template, now }: { template: Template; now: number }) {
+  const { t } = useWords()
+  const joined = useJoined().data ?? []
+  const [picked, setPicked] = useState<string>()
+  const [period, setPeriod] = useState<Period>({})
+  const [focus, setFocus] = useState<Focus>({ after: null })
+  const commune = picked ?? joined[0]?.code
+  const { page, ties, lines, error, counting, choose } = useTying(
+    template,
+    commune === undefined ? undefined : { commune, ...period },
+  )
+  if (page?.tying === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
+  const cells = cellsOf(page)
+  const lineOf = (key: string | undefined) => lines.find(({ tie }) => tie.line === key)
+  const clicked = focus !== null && 'line' in focus ? focus.cell : undefined
+  const line =
+    focus === null
+      ? undefined
+      : 'after' in focus
+        ? nextWaiting(lines, focus.after)
+        : (lineOf(focus.line) ?? (clicked && lineOfCell(clicked)))
+  const own = cells.filter(({ input }) => line !== undefined && input?.tie?.lines.includes(line.tie.line))
+  const open = (ref: string) => {
+    const cell = cells.find((other) => other.ref === ref)
+    const keys = (cell?.input?.tie?.lines ?? []).toReversed()
+    const row = lineOf(`row:${ref.replace(/[A-Z]+/, 'A')}`)?.tie.line
+    const key = keys.find((other) => lineOf(other)?.waits) ?? row ?? keys.find(lineOf)
+    if (cell) setFocus({ line: key ?? `cell:${ref}`, cell })
+  }
+  const counts = tally(page)
+  const listed = lines.filter(
+    ({ tie, table }) => tie.confirmed && tie.shows && !tie.hand && lineOf(table)?.tie.confirmed,
+  ).length
+  const waiting = lines.filter(({ waits }) => waits).length
+  return (
+    <>
+      <div className={css.progress}>
+        <p className={css.facts} role="status">
+          {counts.all > 0 && <span>{t('reports.willFill', { n: counts.register, of: counts.all })}</span>}
+          {listed > 0 && <span>{t('reports.tie.listed', { n: listed })}</span>}
+          {waiting > 0 && <b>{t('reports.tie.waiting', { n: waiting })}</b>}
+        </p>
+        {commune !== undefined && (
+          <NativeSelect
+            label={t('reports.tie.trialIn', { from: showDate(page.tying.from), to: showDate(page.tying.to) })}
+            value={commune}
+            data={joined.map(({ code, name }) => ({ value: code, label: name }))}
+            onChange={(event) => setPicked(event.currentTarget.value)}
+          />
+        )}
+      </div>
+      {error !== null && <ProblemNote error={error} />}
+      {page.tying.kept !== undefined && <Note tone="plain">{t('reports.tie.kept', { title: page.tying.kept })}</Note>}
+      {!page.computable && <Note tone="plain">{t('reports.notComputed')}</Note>}
+      <div className={css.columns} data-tying>
+        <div className={css.side}>
+          <Sheets
+            blocks={page.blocks}
+            chosen={clicked?.ref ?? null}
+            marked={own.map(({ ref }) => ref)}
+            reveal={clicked ? undefined : line?.tie.line}
+            onChoose={open}
+            anyCell
+          />
+          <LineList lines={lines} current={line?.tie.line} onOpen={(key) => setFocus({ line: key })} />
+        </div>
+        <aside className={css.side}>
+          {line && (
+            <Picker
+              line={line}
+              inherited={line.axis === 'row' || line.axis === 'column' ? lineOf(line.table)?.tie.register : undefined}
+              tying={page.tying}
+              cells={own.filter(({ input }) =>
+                input?.tie?.lines.every((key) => key === line.tie.line || !lineOf(key)?.waits),
+              )}
+              counting={counting}
+              onChange={(tie) => {
+                choose(tie)
+                setFocus({ line: tie.line, ...(clicked && { cell: clicked }) })
+              }}
+              onConfirm={(tie) => {
+                choose(tie)
+                setFocus({ after: tie.line })
+              }}
+              onClose={() => setFocus(null)}
+            >
+              {clicked && (
+                <LinesOfCell
+                  cell={cells.find(({ ref }) => ref === clicked.ref) ?? clicked}
+                  current={line}
+                  onOpen={(key) => setFocus({ line: key, cell: clicked })}
+                />
+              )}
+            </Picker>
+          )}
+          <Order
+            template={template}
+            report={page.report}
+            ties={ties}
+            waiting={waiting}
+            now={now}
+            onPeriod={setPeriod}
+          />
+        </aside>
+      </div>
+    </>
+  )
+}
+
+/** A cell as a line of its own, before the clerk has decided anything about it. */
+const lineOfCell = ({ ref, input }: ReportCell): ReportLine => ({
+  tie: { line: `cell:${ref}` },
+  axis: 'cell',
+  name: input?.name ?? ref,
+  table: input?.tie?.lines[0] ?? '',
+  shape: 'fixed',
+  types: input ? [input.type] : [],
+  chosen: false,
+  waits: false,
+  ...(input?.tie?.counts && { counts: input.tie.counts }),
+  ...(input?.tie?.trial !== undefined && { trial: input.tie.trial }),
+})
+
+const axes = ['table', 'row', 'column', 'cell'] as const
+
+/** Switches between the table, the row, the column and the cell itself, and says what they count together. */
+function LinesOfCell(props: { cell: ReportCell; current: ReportLine; onOpen: (key: string) => void }) {
+  const { t, label } = useWords()
+  const { cell, current, onOpen } = props
+  const keys = cell.input?.tie?.lines ?? [...new Set([current.tie.line, `cell:${cell.ref}`])]
+  const counts = cell.input?.tie?.counts
+  return (
+    <div>
+      <div className={css.axes}>
+        {axes.map((axis) => {
+          const key = keys.find((other) => other.startsWith(axis))
+          return (
+            key !== undefined && (
+              <Button
+                key={axis}
+                variant={axis === current.axis ? 'light' : 'subtle'}
+                aria-pressed={axis === current.axis}
+                onClick={() => onOpen(key)}
+              >
+                {t(`reports.tie.axis.${axis}`)}
+              </Button>
+            )
+          )
+        })}
+      </div>
+      {counts && current.axis !== 'cell' && <small>{t('reports.tie.cellCounts', { counts: label(counts) })}</small>}
+    </div>
+  )
+}
+
+type OrderProps = {
+  template: Template
+  report: Report
+  ties: Tie[]
+  /** How many lines aren't confirmed. */
+  waiting: number
+  now: number
+  onPeriod: (period: Period) => void
+}
+
+function Order({ template: { name: file, workbook }, report, ties, waiting, now, onPeriod }: OrderProps) {
+  const { t } = useWords()
+  const api = useApi()
+  const once = useSendOnce()
+  const named = (day: string) => (day !== '' ? showDate(day) : report.disaster ? showDay(now) : '')
+  const [title, setTitle] = useState((report.title || file.replace(/\.\w+$/, '')).slice(0, 300))
+  const [typed, setTyped] = useState({
+    from: named(report.from),
+    to: named(report.to),
+    due: report.disaster ? showMoment(now + dayMs) : '',
+  })
+  const [disaster, setDisaster] = useState(report.disaster)
+  const [communes, setCommunes] = useState<string[]>([])
+  const [tried, setTried] = useState(false)
+  const send = useMutation({
+    mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
+    onSuccess: ({ id }) => navigate(paths.report(id)),
+  })
+  const from = readDay(typed.from, now)
+  const to = readDay(typed.to, now)
+  const due = readMoment(typed.due, 'deadline', now)
+  const submit = () => {
+    setTried(true)
+    if (from !== null && to !== null && due !== null)
+      send.mutate({ workbook, ties, title, from, to, due, disaster, communes })
+  }
+  const type = (texts: typeof typed) => {
+    setTyped(texts)
+    const [first, last] = [readDay(texts.from, now), readDay(texts.to, now)]
+    if (first !== null && last !== null && first <= last) onPeriod({ from: first, to: last })
+  }
+  const date = (name: keyof typeof typed, value: string | null) => ({
+    kind: name === 'due' ? ('deadline' as const) : ('day' as const),
+    typed: typed[name],
+    onType: (text: string) => type({ ...typed, [name]: text }),
+    error: tried && value === null && t(name === 'due' ? 'reports.needMoment' : 'reports.needDay'),
+  })
+  return (
+    <Form
+      className={css.form}
+      mutation={send}
+      dirty={ties.some(({ edited }) => edited) && send.isIdle}
+      submitLabel={t('reports.requestDo')}
+      onSubmit={submit}
+    >
+      <TextInput
+        label={t('reports.name')}
+        maxLength={300}
+        value={title}
+        onChange={(event) => setTitle(event.currentTarget.value)}
+      />
+      <DateField label={t('reports.from')} {...date('from', from)} />
+      <DateField label={t('reports.to')} {...date('to', to)} />
+      <DateField label={t('reports.deadline')} {...date('due', due)} />
+      <CommunePicker value={communes} onChange={setCommunes} />
+      <Checkbox
+        label={t('reports.daily')}
+        checked={disaster}
+        onChange={(event) => setDisaster(event.currentTarget.checked)}
+      />
+      {waiting > 0 && <Note tone="wait">{t('reports.tie.unconfirmed', { n: waiting })}</Note>}
+      <small>{t('reports.tie.older')}</small>
+    </Form>
+  )
+}

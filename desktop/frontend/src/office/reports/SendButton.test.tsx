@@ -1,0 +1,18 @@
+import { fireEvent, screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import type { ReportPage } from '../../base/api/reports'
+import { draw, fakeApi } from '../../testkit/render'
+import { SendButton } from './SendButton'
+
+it('says which number cells hold words, since no sum includes them', async () => {
+  const cells = [
+    { name: 'Số tiền', kind: 'number', origin: 'typed', value: '1200,5' },
+    { name: 'Ghi chú', kind: 'text', origin: 'typed', value: 'đang chờ' },
+    { name: 'Chỉ tiêu', kind: 'number', origin: 'empty', value: '85% trở lên' },
+    { name: 'Đã xử lý', kind: 'number', origin: 'typed', value: 'ba' },
+  ].map((input) => ({ input }))
+  const page = { report: { to: '2026-12-14' }, blocks: [{ rows: [{ cells }] }], computable: true }
+  await draw(<SendButton id="r" page={page as unknown as ReportPage} saving={false} />, { api: fakeApi() })
+  fireEvent.click(screen.getByRole('button', { name: 'Gửi tỉnh' }))
+  expect(await screen.findByText(/^1 ô số đang ghi bằng chữ, như ô “Đã xử lý”/)).toBeDefined()
+})

@@ -1,0 +1,213 @@
+// A workbook's tables as the clerk laid them out, with the cells to fill in.
+import { Button } from '@mantine/core'
+import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
+import type { ReportBlock, ReportCell } from '../../base/api/reports'
+import { useWords } from '../../base/i18n'
+import css from './reports.module.css'
+
+type Handlers = {
+  chosen: string | null
+  onChoose: (ref: string) => void
+  /** Left out: nothing can be typed. */
+  onType?: ((cells: Record<string, string>) => Promise<unknown>) | undefined
+  /** Cells that aren't inputs can be chosen too. */
+  anyCell?: boolean
+  /** Cells to point out: the line that is being tied, or those that fail a check. */
+  marked?: string[] | undefined
+}
+
+type Props = Handlers & {
+  blocks: ReportBlock[]
+  /** Whenever this changes, the first marked cell is scrolled into view. */
+  reveal?: string | undefined
+}
+
+export function Sheets({ blocks, reveal, ...handlers }: Props) {
+  const frame = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (reveal !== undefined && matchMedia('(min-width: 901px)').matches)
+      frame.current?.querySelector('[data-marked]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }, [reveal])
+  const { t } = useWords()
+  const { onType } = handlers
+  return (
+    <section ref={frame} className={css.sheets} tabIndex={0} aria-label={t('reports.title')} data-sheets>
+      {blocks.map(({ sheet, boxed, rows, next_row: next }, i) => (
+        <Fragment key={i}>
+          {i > 0 && sheet !== blocks[i - 1]?.sheet && <h2>{sheet}</h2>}
+          {boxed ? <Table rows={rows} {...handlers} /> : <Lines rows={rows} {...handlers} />}
+          {onType !== undefined && next !== undefined && (
+            <div className={css.addRow}>
+              <Button variant="subtle" onClick={() => void onType({ [next]: '' }).catch(shownAbove)}>
+                {t('reports.addRow')}
+              </Button>
+            </div>
+          )}
+        </Fragment>
+      ))}
+    </section>
+  )
+}
+
+/** The page says what went wrong, and what was typed stays in its cell. */
+const shownAbove = () => undefined
+
+function lookOf({ input, sum, blocked }: ReportCell) {
+  if (input?.tie !== undefined) return input.origin === 'register' ? 'tied' : input.tie.counts ? 'proposed' : undefined
+  return input?.origin ?? (sum === true ? 'sum' : blocked === true ? 'blocked' : undefined)
+}
+
+const looks = (cell: ReportCell, { chosen, marked }: Handlers) => ({
+  'data-cell': cell.ref,
+  'data-look': lookOf(cell),
+  'data-marked': marked?.includes(cell.ref) || undefined,
+  'data-kind': cell.input?.kind,
+  'data-bold': cell.bold,
+  'data-words': cell.words,
+  'data-chosen': cell.ref === chosen || undefined,
+})
+
+function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
+  return (
+    <table>
+      <tbody>
+        {rows.map(({ cells }, i) => (
+          <tr key={cells[0]?.ref ?? i}>
+            {cells.map((cell) =>
+              cell.head === true && cell.text !== '' ? (
+                <th key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} scope="col">
+                  {cell.text}
+                </th>
+              ) : (
+                <td key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} {...looks(cell, handlers)}>
+                  <Content cell={cell} {...handlers} />
+                </td>
+              ),
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}
+
+function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
+  return rows.map(({ cells }, i) => (
+    <div key={i} className={css.line}>
+      {cells.map((cell) => (
+        <div key={cell.ref} style={{ flexGrow: cell.cols }} {...looks(cell, handlers)}>
+          <Content cell={cell} {...handlers} anyCell={false} />
+        </div>
+      ))}
+    </div>
+  ))
+}
+
+function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell: ReportCell }) {
+  const { label } = useWords()
+  const [typed, setTyped] = useState<string | null>(null)
+  const { input, ref } = cell
+  if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : cell.text}</span>
+  if (input === undefined || onType === undefined) {
+    const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined
+    const text = trial ?? (cell.text === '' && input?.origin === 'register' ? '✓' : cell.text)
+    return (
+      <button
+        type="button"
+        name={ref}
+        aria-label={`${input?.name ?? ref} ${text}`}
+        onClick={() => onChoose(ref)}
+        onKeyDown={move}
+      >
+        {text}
+      </button>
+    )
+  }
+  const keep = (value: string) =>
+    void onType({ [ref]: value }).then(() => setTyped((now) => (now === value ? null : now)), shownAbove)
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
+    if (event.key === 'Enter' && typed === null && input.origin === 'last') keep(input.value) // confirms it
+    if (input.choices === undefined || event.key === 'Enter') move(event)
+    if (event.key === 'Enter' && typed !== null && document.activeElement === event.currentTarget) keep(typed)
+  }
+  const onPaste = (event: ClipboardEvent<HTMLElement>) => {
+    const text = event.clipboardData.getData('text').replace(/\r?\n$/, '')
+    if (!/[\t\n]/.test(text) || event.currentTarget.closest('td') === null) return
+    event.preventDefault()
+    setTyped(null)
+    void onType(spread(text, event.currentTarget)).catch(shownAbove)
+  }
+  return (
+    <>
+      {cell.text !== '' && input.kind === 'text' && cell.text !== input.value && <span>{input.name}</span>}
+      <input
+        name={ref}
+        aria-label={input.name}
+        aria-invalid={input.fault !== undefined}
+        title={input.fault && label(input.fault)}
+        autoComplete="off"
+        size={1}
+        list={input.choices ? `choices-${ref}` : undefined}
+        style={{ minWidth: `${Math.min(Math.max(input.value.length + 3, input.kind === 'text' ? 14 : 6), 40)}ch` }}
+        value={typed ?? input.value}
+        onChange={(event) => setTyped(event.currentTarget.value)}
+        onFocus={(event) => {
+          event.currentTarget.select()
+          onChoose(ref)
+        }}
+        onBlur={() => typed !== null && keep(typed)}
+        onKeyDown={onKeyDown}
+        onPaste={onPaste}
+      />
+      {input.choices && (
+        <datalist id={`choices-${ref}`}>
+          {input.choices.map((choice) => (
+            <option key={choice} value={choice} />
+          ))}
+        </datalist>
+      )}
+    </>
+  )
+}
+
+const columnOf = (ref: string | null) => /^\d*[A-Z]+/.exec(ref ?? '')?.[0]
+
+const steps: Record<string, number> = { ArrowUp: -1, ArrowLeft: -1, ArrowDown: 1, ArrowRight: 1, Enter: 1 }
+
+/** Enter and the arrows move as in Excel; left and right only while the whole value is selected. */
+function move(event: KeyboardEvent<HTMLElement>) {
+  const { key, currentTarget: own } = event
+  const step = steps[key]
+  const sideways = key === 'ArrowLeft' || key === 'ArrowRight'
+  const busy =
+    own instanceof HTMLInputElement
+      ? sideways && (own.selectionStart !== 0 || own.selectionEnd !== own.value.length)
+      : key === 'Enter'
+  if (step === undefined || busy || event.nativeEvent.isComposing) return
+  const all = [...(own.closest('[data-sheets]')?.querySelectorAll<HTMLElement>('[name]') ?? [])]
+  const line = sideways
+    ? all
+    : all.filter((other) => columnOf(other.getAttribute('name')) === columnOf(own.getAttribute('name')))
+  const next = line[line.indexOf(own) + step] ?? all[all.indexOf(own) + step]
+  event.preventDefault()
+  next?.focus()
+}
+
+/** Lays cells copied in Excel over the table, from one cell on. What falls on a sum or a label is left out. */
+function spread(text: string, from: HTMLElement): Record<string, string> {
+  const cells: Record<string, string> = {}
+  let row: Element | null = from.closest('tr')
+  for (const line of text.split(/\r?\n/)) {
+    let cell =
+      [...(row?.children ?? [])].find(
+        (td) => columnOf(td.getAttribute('data-cell')) === columnOf(from.getAttribute('name')),
+      ) ?? null
+    for (const value of line.split('\t')) {
+      const name = cell?.querySelector('input')?.name
+      if (name !== undefined) cells[name] = value
+      cell = cell?.nextElementSibling ?? null
+    }
+    row = row?.nextElementSibling ?? null
+  }
+  return cells
+}

@@ -1,0 +1,156 @@
+// What stands beside a report: the records behind a cell, the sendings, the communes.
+import { useInfiniteQuery } from '@tanstack/react-query'
+import { useApi } from '../../base/api/queries'
+import type { ReportCell, ReportCommune, ReportPage } from '../../base/api/reports'
+import { Link, paths } from '../../base/ui/router'
+import { showDay, showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { TickMark } from '../../base/ui/Tick'
+import css from './reports.module.css'
+
+export function CellCard({
+  id,
+  cell,
+  onReset,
+}: {
+  id: string
+  cell: ReportCell | undefined
+  onReset: ((ref: string) => void) | undefined
+}) {
+  const { t, label } = useWords()
+  if (cell?.input === undefined) return <p className={css.facts}>{t('reports.choose')}</p>
+  const { name, value, counts, counted, last } = cell.input
+  return (
+    <ul className={css.card} data-card="cell">
+      <li>
+        <h2>{value === '' ? name : `${name}: ${value}`}</h2>
+        <small>{counts ? label(counts) : t('reports.byHand')}</small>
+        {last !== undefined && <small>{t('reports.last', { value: last })}</small>}
+      </li>
+      {counted !== undefined && counted !== value && (
+        <li>
+          {t('reports.counted', { value: counted })}{' '}
+          {onReset && (
+            <button type="button" className={css.link} onClick={() => onReset(cell.ref)}>
+              {t('reports.reset')}
+            </button>
+          )}
+        </li>
+      )}
+      {counts && <Rows id={id} cell={cell.ref} />}
+    </ul>
+  )
+}
+
+function Rows({ id, cell }: { id: string; cell: string }) {
+  const { t } = useWords()
+  const api = useApi()
+  const found = useInfiniteQuery({
+    queryKey: ['records', 'report-rows', id, cell],
+    queryFn: ({ pageParam }) => api.reportRows(id, cell, pageParam),
+    initialPageParam: 0,
+    getNextPageParam: ({ left, next }) => (left > 0 ? next : null),
+  })
+  const pages = found.data?.pages ?? []
+  const hidden = pages.reduce((sum, page) => sum + page.hidden, 0)
+  return (
+    <>
+      {pages
+        .flatMap(({ rows }) => rows)
+        .map(({ task, received_ms: received, resolved_ms: resolved }) => (
+          <li key={task.id}>
+            <Link to={paths.record(task.collection, task.id)}>
+              {[task.who, task.about].filter(Boolean).join(' · ') || task.code}
+            </Link>
+            <small>
+              {[
+                received !== null && t('reports.received', { day: showDay(received) }),
+                resolved !== null && t('reports.resolved', { day: showDay(resolved) }),
+              ]
+                .filter(Boolean)
+                .join(', ')}
+            </small>
+          </li>
+        ))}
+      {hidden > 0 && <li>{t('reports.hidden', { n: hidden })}</li>}
+      {found.hasNextPage && (
+        <li>
+          <button type="button" className={css.link} onClick={() => void found.fetchNextPage()}>
+            {t('reports.more', { n: pages.at(-1)?.left ?? 0 })}
+          </button>
+        </li>
+      )}
+      {found.isError && (
+        <li>
+          <ProblemNote error={found.error} />
+        </li>
+      )}
+    </>
+  )
+}
+
+export function Sendings({
+  page: { sendings },
+  shown,
+  onOpen,
+}: {
+  page: ReportPage
+  shown: number | undefined
+  onOpen: (sending: number) => void
+}) {
+  const { t } = useWords()
+  if (!sendings) return null
+  const rows = sendings.map(({ at_ms: at, by, tick, final }, i) => (
+    <li key={i} aria-current={shown === i + 1}>
+      <button type="button" className={css.link} onClick={() => onOpen(i + 1)}>
+        {t('reports.sending', { n: i + 1, at: showMoment(at) })}
+      </button>
+      <small>{final ? `${by} · ${t('reports.isFinal')}` : by}</small>
+      <TickMark tick={tick} />
+    </li>
+  ))
+  return (
+    <ul className={css.card} data-card="sendings">
+      <li>
+        <h2>{t('reports.sendings')}</h2>
+      </li>
+      {rows.reverse()}
+    </ul>
+  )
+}
+
+export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: string) => void }) {
+  const { t } = useWords()
+  const all = [...(page.communes ?? [])].sort((a, b) => a.name.localeCompare(b.name, 'vi'))
+  const lacks = (c: ReportCommune) => c.missing || c.sent_ms === 0
+  const standing = (c: ReportCommune) => [
+    c.sent_ms > 0 && t('reports.sentAt', { at: showMoment(c.sent_ms) }),
+    c.final && t('reports.isFinal'),
+    c.missing && c.reminded_ms > c.sent_ms && t('reports.reminded', { at: showMoment(c.reminded_ms) }),
+    c.missing && t(c.arrived ? 'reports.arrived' : 'reports.onWay'),
+  ]
+  const groups = [
+    [page.report.disaster ? 'missingToday' : 'missing', all.filter(lacks)],
+    ['have', all.filter((c) => !lacks(c))],
+  ] as const
+  return groups.map(([title, communes]) => (
+    <ul key={title} className={css.card} data-card={title} hidden={communes.length === 0}>
+      <li>
+        <h2>{t(`reports.${title}`, { n: communes.length })}</h2>
+      </li>
+      {communes.map((c) => (
+        <li key={c.code}>
+          {c.sent_ms === 0 ? (
+            c.name
+          ) : (
+            <button type="button" className={css.link} onClick={() => onOpen(c.code)}>
+              {c.name}
+            </button>
+          )}
+          <small>{standing(c).filter(Boolean).join(' · ')}</small>
+        </li>
+      ))}
+    </ul>
+  ))
+}

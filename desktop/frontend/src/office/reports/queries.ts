@@ -1,0 +1,62 @@
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { base64Of } from '../../base/api/base64'
+import { Problem } from '../../base/api/problem'
+import { useApi } from '../../base/api/queries'
+import type { ReportPage, Which } from '../../base/api/reports'
+import type { Translate } from '../../base/i18n'
+
+export function useReports(enabled = true) {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', 'reports'], queryFn: () => api.reports(), enabled })
+}
+
+export function useReport(id: string, which: Which) {
+  const api = useApi()
+  return useQuery({
+    queryKey: ['records', 'report', id, which],
+    queryFn: () => api.report(id, which),
+    placeholderData: keepPreviousData,
+  })
+}
+
+/** Runs a report's changes one after another, and shows the report that each answers with. */
+export function useReportChange(id: string) {
+  const client = useQueryClient()
+  const queryKey = ['records', 'report', id, {}]
+  return useMutation({
+    scope: { id },
+    mutationFn: (call: () => Promise<ReportPage>) => call(),
+    onSuccess: async (page) => {
+      await client.cancelQueries({ queryKey, exact: true }) // it may have been read before the change
+      client.setQueryData(queryKey, page)
+    },
+    onError: () => client.invalidateQueries({ queryKey }),
+  })
+}
+
+export const cellsOf = (page: ReportPage) => page.blocks.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells))
+
+/** How many of the cells that take a figure come from where. */
+export function tally(page: ReportPage) {
+  const figures = cellsOf(page).flatMap(({ input }) =>
+    input?.kind === 'number' || input?.kind === 'rate' ? [input.origin] : [],
+  )
+  const count = (origin: string) => figures.filter((own) => own === origin).length
+  return { all: figures.length, register: count('register'), last: count('last'), empty: count('empty') }
+}
+
+/** The names of the number cells that the officer has answered in words, which no sum includes. */
+export const answeredInWords = (page: ReportPage) =>
+  cellsOf(page).flatMap(({ input }) =>
+    input?.kind === 'number' && input.origin === 'typed' && !input.fault && !/^-?\d+(,\d+)?$/.test(input.value)
+      ? [input.name]
+      : [],
+  )
+
+const maxBytes = 512 << 10
+
+/** A workbook as JSON carries it. */
+export async function encoded(file: File, t: Translate): Promise<string> {
+  if (file.size > maxBytes) throw new Problem('too_large', 413, t('reports.tooLarge'))
+  return base64Of(file)
+}

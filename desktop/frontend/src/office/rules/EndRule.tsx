@@ -1,0 +1,56 @@
+// Ends a rule after a day, or withdraws it.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import type { Rule } from '../../base/api/asks'
+import { useApi } from '../../base/api/queries'
+import { useSend } from '../asks/queries'
+import { officeDay, readDay, showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { DateField } from '../../base/ui/DateField'
+import { FormDialog } from '../../base/ui/Form'
+
+export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string; dated: boolean; now: number }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [opened, setOpened] = useState(false)
+  const [typed, setTyped] = useState(showDate(officeDay(now)))
+  const end = useSend(
+    (until: string | null) => api.endRule(rule.id, until),
+    () => setOpened(false),
+  )
+  const last = readDay(typed, now)
+  return (
+    <>
+      <Button variant="default" onClick={() => setOpened(true)}>
+        {t('rules.end')}
+      </Button>
+      <FormDialog
+        opened={opened}
+        onClose={() => setOpened(false)}
+        title={title}
+        mutation={end}
+        disabled={dated && last === null}
+        submitLabel={t(dated ? 'rules.endAfter' : 'rules.withdraw')}
+        onSubmit={() => end.mutate(dated ? last : null)}
+        actions={
+          dated && (
+            <Button variant="default" disabled={end.isPending} onClick={() => end.mutate(null)}>
+              {t('rules.withdraw')}
+            </Button>
+          )
+        }
+      >
+        <p>{t('rules.endHint')}</p>
+        {dated && (
+          <DateField
+            label={t('rules.until')}
+            data-autofocus
+            typed={typed}
+            onType={setTyped}
+            error={last === null && t('form.dateHint')}
+          />
+        )}
+      </FormDialog>
+    </>
+  )
+}

@@ -1,0 +1,183 @@
+// A rule on the left, and on the right what it changes for one citizen.
+import { Button, Select } from '@mantine/core'
+import { useState } from 'react'
+import type { RuleTrial } from '../../base/api/asks'
+import type { Field } from '../../base/api/types'
+import { useLeaveGuard } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import css from '../asks/asks.module.css'
+import { useSaveKeys } from '../../base/ui/useSaveKeys'
+import { FieldInput, inputId } from '../../feature/fields/FieldInput'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import offices from '../../server/offices/offices.module.css'
+import { CommunePicker } from '../../joining/province/CommunePicker'
+import { useJoined } from '../../joining/province/useJoined'
+import { ProcedureFinder, type Choice } from '../reception/ProcedureFinder'
+import { listOf } from '../../base/schema/fields'
+import { LeaveDialog } from '../../base/ui/LeaveDialog'
+import { Note } from '../../base/ui/Note'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Table, type Column } from '../../base/ui/Table'
+import { kindName } from './describe'
+import { useRuleForm, type RuleFormProps } from './useRuleForm'
+
+export function RuleForm(props: RuleFormProps) {
+  const { schema, collection, kind, old, close } = props
+  const { t } = useWords()
+  const form = useRuleForm(props)
+  const communes = (useJoined().data ?? []).filter(
+    ({ code }) => form.communes.length === 0 || form.communes.includes(code),
+  )
+  const guard = useLeaveGuard(form.dirty)
+  const [closing, setClosing] = useState(false)
+  const cancel = () => (form.dirty ? setClosing(true) : close())
+  useSaveKeys(form.submit)
+  useShortcuts({ Escape: cancel })
+  const input = (field: Field) => (
+    <div key={field.name} data-wide={field.type === 'multiline' || field.type === 'list'}>
+      <FieldInput
+        collection={collection}
+        field={field}
+        list={listOf(schema, field)}
+        typed={form.draft[field.name] ?? ''}
+        onType={form.type}
+        error={form.errors[field.name]}
+      />
+    </div>
+  )
+  const fillIn = ({ code, name }: Choice) => {
+    form.type('Ma', code)
+    form.type('Ten', name)
+  }
+  const title = `${t(form.replaces === '' ? 'rules.new' : 'rules.edit')}: ${kindName(kind.id, t)}`
+  return (
+    <Page title={title} width="full">
+      <div className={css.halves}>
+        <Card>
+          {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
+          {kind.id === 'own_procedures' && old === null && (
+            <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
+          )}
+          <div className={css.fields}>{form.fields.rule.map(input)}</div>
+          <CommunePicker value={form.communes} onChange={form.setCommunes} />
+        </Card>
+        <Card title={t('rules.example')}>
+          <div className={css.fields}>
+            <Select
+              label={t('rules.at')}
+              placeholder={communes[0]?.name ?? ''}
+              searchable
+              openOnFocus={false}
+              data={communes.map(({ code, name }) => ({ value: code, label: name }))}
+              onChange={(commune) => form.setWhere({ ...form.where, commune: commune ?? '' })}
+            />
+            {form.fields.example.map(input)}
+          </div>
+          {['office_days', 'office_hours'].includes(kind.id) && (
+            <FindProcedure
+              label={t('rules.procedure')}
+              hint={t('rules.anyProcedure')}
+              onPick={({ code }) => form.setWhere({ ...form.where, procedure: code })}
+            />
+          )}
+          <div className={css.buttons}>
+            <Button variant={form.tried === undefined ? 'filled' : 'default'} onClick={form.tryOut}>
+              {t('rules.try')}
+            </Button>
+            <Button disabled={form.tried === undefined || form.sending} onClick={form.submit}>
+              {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
+            </Button>
+            {form.replaces === '' && (
+              <Button
+                variant="default"
+                title={t('roadmap.sendRuleHint')}
+                disabled={form.tried === undefined || form.sending}
+                onClick={form.inWaves}
+              >
+                {t('roadmap.sendRule')}
+              </Button>
+            )}
+            <Button variant="default" onClick={cancel}>
+              {t('form.cancel')}
+            </Button>
+          </div>
+          {form.problem !== null && <ProblemNote error={form.problem} />}
+          <div aria-live="polite" className={css.stack}>
+            {form.tried === undefined ? (
+              <p className={offices.soft}>
+                {t(Object.keys(form.errors).length > 0 ? 'rules.correct' : 'rules.tryFirst')}
+              </p>
+            ) : (
+              <Trial trial={form.tried} />
+            )}
+          </div>
+        </Card>
+      </div>
+      <LeaveDialog
+        guard={closing ? { asking: true, stay: () => setClosing(false), leave: close } : guard}
+        onStay={() => document.getElementById(inputId('basis'))?.focus()}
+      />
+    </Page>
+  )
+}
+
+function FindProcedure({ label, hint, onPick }: { label: string; hint: string; onPick: (choice: Choice) => void }) {
+  const [text, setText] = useState('')
+  const pick = (choice: Choice) => {
+    setText(choice.name)
+    onPick(choice)
+  }
+  return <ProcedureFinder label={label} description={hint} text={text} onText={setText} onPick={pick} />
+}
+
+function Trial({ trial }: { trial: RuleTrial }) {
+  const { t, label } = useWords()
+  const example = (
+    <p className={offices.soft}>{t('rules.visit', { commune: trial.commune, at: showMoment(trial.received_ms) })}</p>
+  )
+  const columns: Column<RuleTrial['lines'][number]>[] = [
+    { id: 'what', header: t('asks.text'), value: (line) => label(line.label) },
+    {
+      id: 'before',
+      header: t('rules.before'),
+      width: '38%',
+      cell: ({ before }) => <span className={css.said}>{label(before) || '–'}</span>,
+    },
+    {
+      id: 'after',
+      header: t('rules.after'),
+      width: '38%',
+      cell: ({ before, after }) =>
+        before.vi === after.vi ? <small>{t('rules.same')}</small> : <b className={css.said}>{label(after) || '–'}</b>,
+    },
+  ]
+  if (trial.slip !== '')
+    return (
+      <>
+        {example}
+        <iframe className={css.slip} title={t('rules.kind.slip_forms')} sandbox="" srcDoc={trial.slip} />
+      </>
+    )
+  return (
+    <>
+      {example}
+      {trial.lines.every(({ before, after }) => before.vi === after.vi) && (
+        <Note tone="wait">{t('rules.noChange')}</Note>
+      )}
+      <Table
+        data-trial
+        label={t('rules.example')}
+        columns={columns}
+        rows={trial.lines}
+        rowKey={(line) => line.label.vi}
+      />
+      <ol className={offices.soft}>
+        {trial.steps.map((step, i) => (
+          <li key={i}>{label(step)}</li>
+        ))}
+      </ol>
+    </>
+  )
+}

@@ -1,0 +1,47 @@
+// How many offices have a rule as it now stands, and behind that, which.
+import { useState } from 'react'
+import type { Rule } from '../../base/api/asks'
+import { Link, paths } from '../../base/ui/router'
+import shell from '../../app/shell.module.css'
+import css from '../asks/asks.module.css'
+import { useWords } from '../../base/i18n'
+import { useJoined } from '../../joining/province/useJoined'
+import { Dialog } from '../../base/ui/Dialog'
+
+const groups = ['queued', 'arrived', 'own', 'applied'] as const
+
+export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
+  const { t } = useWords()
+  const joined = useJoined().data
+  const [opened, setOpened] = useState(false)
+  if (joined === undefined) return null
+  const of = (group: (typeof groups)[number]) => joined.filter(({ code }) => rule[group].includes(code))
+  const all = rule.applied.length + rule.arrived.length + of('queued').length
+  return (
+    <>
+      <button type="button" className={shell.inNote} onClick={() => setOpened(true)}>
+        {t('rules.have', { n: rule.applied.length, of: all })}
+      </button>
+      <small>{t(rule.everyone ? 'rules.everyone' : 'rules.some')}</small>
+      {rule.own.length > 0 && <small>{t('rules.ownCount', { n: rule.own.length })}</small>}
+      <Dialog size={900} opened={opened} onClose={() => setOpened(false)} title={title}>
+        {opened &&
+          groups
+            .filter((group) => of(group).length > 0)
+            .map((group) => (
+              <section key={group} data-group={group}>
+                <b>{`${t(`rules.group.${group}`)} (${of(group).length})`}</b>
+                <ul className={css.names}>
+                  {of(group).map(({ code, name }) => (
+                    <li key={code}>
+                      <Link to={paths.office(code)}>{name}</Link>
+                    </li>
+                  ))}
+                </ul>
+              </section>
+            ))}
+        {rule.everyone && <p>{t('rules.later')}</p>}
+      </Dialog>
+    </>
+  )
+}

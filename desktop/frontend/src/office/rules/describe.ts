@@ -1,0 +1,58 @@
+// A rule in words, by the fields of its kind.
+import type { Rule, RuleKind } from '../../base/api/asks'
+import type { Field, Schema } from '../../base/api/types'
+import { valueText } from '../../feature/fields/FieldValue'
+import { showDate } from '../../base/format/time'
+import { pick, type Language, type Translate } from '../../base/i18n'
+import { isDayKind } from '../../base/schema/fields'
+
+/** The collections are named for an office's own settings, so rules have names of their own. */
+const named = [
+  'own_procedures',
+  'office_days',
+  'office_hours',
+  'terms',
+  'copy_fees',
+  'pension_rules',
+  'slip_forms',
+  'code_items',
+] as const
+
+export function kindName(id: string, t: Translate): string {
+  const known = named.find((name) => name === id)
+  return known === undefined ? id : t(`rules.kind.${known}`)
+}
+
+export function describe(schema: Schema, kind: RuleKind, rule: Rule, language: Language, t: Translate) {
+  const collection = schema.collections.find(({ id }) => id === kind.id)
+  const said = (collection?.fields ?? [])
+    .filter(({ name, type }) => kind.fields.includes(name) && type !== 'multiline')
+    .map((field) => ({ field, text: valueText(schema, field, rule.values[field.name], language, t) }))
+    .filter(({ text }) => text !== null)
+  const title = said.find(({ field }) => field.name === collection?.title && kind.id !== 'office_hours')
+  const unit = ({ form }: Field) => (form === 'hours' ? ` ${t('rules.workingHours')}` : '')
+  const facts = said
+    .filter((one) => one !== title)
+    .map(({ field, text }) =>
+      isDayKind(kind, field)
+        ? t(rule.values[field.name] === true ? 'record.dayKind.worked' : 'record.dayKind.off')
+        : `${pick(field.label, language)}: ${text ?? ''}${unit(field)}`,
+    )
+  return { title: title?.text ?? kindName(kind.id, t), facts: facts.join(' · ') }
+}
+
+export function standing(
+  kind: RuleKind,
+  { from, until }: Rule,
+  today: string,
+): 'withdrawn' | 'coming' | 'over' | 'holds' {
+  if (until !== '' && until < from) return 'withdrawn'
+  if (today < from) return 'coming'
+  const last = kind.one_day ? from : until
+  return last !== '' && last < today ? 'over' : 'holds'
+}
+
+export function days(kind: RuleKind, { from, until }: Rule, t: Translate): string {
+  if (kind.one_day) return showDate(from)
+  return until < from ? t('rules.since', { day: showDate(from) }) : `${showDate(from)} – ${showDate(until)}`
+}

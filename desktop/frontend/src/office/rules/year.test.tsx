@@ -1,0 +1,56 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type { Calendar } from '../../base/api/types'
+import { draw, fakeApi } from '../../testkit/render'
+import { ConfirmYear, YearReminder } from './ConfirmYear'
+
+/** Years up to `lastKnown` are announced. Each year has two days off. */
+const calendars =
+  (lastKnown: number): Api['calendar'] =>
+  (year) => {
+    const days: Calendar['days'] = ['01-24', '01-25'].map((day) => ({
+      day: `${year}-${day}`,
+      work: false,
+      name: { vi: 'Tết', en: 'Tết' },
+      basis: 'Bộ luật Lao động',
+      confidence: '?',
+      from: 'country',
+    }))
+    return Promise.resolve({ year, known: year <= lastKnown, days, weeks: [] })
+  }
+
+it('confirms the first open year with the corrected days, once each is in that year and has a basis', async () => {
+  const confirmYear = vi.fn<Api['confirmYear']>(() => new Promise(() => {}))
+  await draw(<ConfirmYear year={null} close={vi.fn()} />, { api: fakeApi({ calendar: calendars(2027), confirmYear }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Bỏ ngày 24/01/2028' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Thêm ngày' }))
+  await userEvent.keyboard('5/2/2029')
+  const confirm = screen.getByRole('button', { name: /^Xác nhận lịch năm 2028/ })
+  await userEvent.click(confirm)
+  expect(screen.getByText('Cần một ngày của năm 2028')).toBeDefined()
+  expect(confirmYear).not.toHaveBeenCalled()
+
+  const last = (label: string) => screen.getAllByLabelText(label).at(-1) as HTMLElement
+  await userEvent.clear(last('Ngày'))
+  await userEvent.type(last('Ngày'), '5/2')
+  await userEvent.selectOptions(last('Nghỉ hay làm'), 'work')
+  await userEvent.type(last('Dịp'), 'Làm bù')
+  await userEvent.type(screen.getByLabelText(/^Căn cứ/), 'TB 1')
+  await userEvent.click(confirm)
+  expect(confirmYear).toHaveBeenCalledWith(2028, {
+    basis: 'TB 1',
+    days: [
+      { day: '2028-01-25', name: 'Tết', work: false },
+      { day: '2028-02-05', name: 'Làm bù', work: true },
+    ],
+  })
+})
+
+it('reminds in the autumn of a next year that is only proposed', async () => {
+  const begin = vi.fn()
+  await draw(<YearReminder begin={begin} />, { api: fakeApi({ calendar: calendars(2026) }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Xem và xác nhận' }))
+  expect(begin).toHaveBeenCalledWith(2027)
+})

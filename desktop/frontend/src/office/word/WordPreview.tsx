@@ -1,0 +1,55 @@
+// The preview of the Word file that a record, a form's unsaved values or a list would give.
+import { useDebouncedValue } from '@mantine/hooks'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useApi } from '../../base/api/queries'
+import type { WordSource } from '../../base/api/word'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import css from './word.module.css'
+import { WordSheets } from './WordSheets'
+
+/** How long typing must pause before the preview follows it. */
+const pauseMs = 300
+
+export function useWordPreview(source: WordSource) {
+  const api = useApi()
+  const [settled] = useDebouncedValue(JSON.stringify(source), pauseMs)
+  return useQuery({
+    queryKey: ['records', source.collection, 'word', settled],
+    queryFn: ({ signal }) => api.wordPreview(JSON.parse(settled) as WordSource, signal),
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  })
+}
+
+/** It follows its props, so a form can pass its values at every key press. `useSaveWord` saves the same file. */
+export function WordPreview(source: WordSource) {
+  return <PreviewOf query={useWordPreview(source)} />
+}
+
+export function PreviewOf({ query }: { query: ReturnType<typeof useWordPreview> }) {
+  const { t, label } = useWords()
+  const file = query.data
+  if (query.isError) return <ProblemNote error={query.error} title={t('word.notMade')} />
+  if (file === undefined) return <Reading />
+  return (
+    <div className={css.preview} aria-busy={query.isFetching} data-word-template={file.template}>
+      {file.unknown.length > 0 && (
+        <Note tone="wait" title={t('word.unknown')}>
+          <Braced names={file.unknown} />
+        </Note>
+      )}
+      {file.changed !== undefined && (
+        <Note tone="wait">{t('word.changed', { names: file.changed.map((name) => label(name)).join(', ') })}</Note>
+      )}
+      <WordSheets content={file.content} />
+      <small>{t('word.approximate')}</small>
+    </div>
+  )
+}
+
+export function Braced({ names }: { names: string[] }) {
+  return <span className={css.names}>{names.map((name) => `{{${name}}}`).join(', ')}</span>
+}

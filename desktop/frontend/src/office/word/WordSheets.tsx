@@ -1,0 +1,54 @@
+// The pages of a Word file, approximately as Word shows them, scaled to the width that is there.
+import { useElementSize } from '@mantine/hooks'
+import { useEffect, useState } from 'react'
+import { bytesOf } from '../../base/api/base64'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import css from './word.module.css'
+
+/** An A4 page in CSS pixels, until the file's own size is known. */
+const a4 = { width: 796, height: 1125 }
+
+/**
+ * `content` is the file, or its base64. It is drawn in a frame that may run no script, so neither the file's styles nor
+ * anything else in it can reach the page.
+ */
+export function WordSheets({ content }: { content: string | Blob }) {
+  const { t } = useWords()
+  const { ref, width: room } = useElementSize<HTMLDivElement>()
+  const [body, setBody] = useState<HTMLElement | null>(null)
+  const [size, setSize] = useState(a4)
+  const [failed, setFailed] = useState(false)
+  useEffect(() => {
+    if (body === null) return undefined
+    let current = true
+    import('./render')
+      .then(({ draw }) => draw(typeof content === 'string' ? bytesOf(content) : content))
+      .then((nodes) => {
+        if (!current) return
+        body.replaceChildren(...nodes)
+        setSize({ width: body.offsetWidth || a4.width, height: body.offsetHeight + 2 })
+        setFailed(false)
+      })
+      .catch(() => current && setFailed(true))
+    return () => {
+      current = false
+    }
+  }, [body, content])
+  const scale = room > 0 ? Math.min(1, room / size.width) : 1
+  return (
+    <div ref={ref} className={css.sheets} data-word-sheets>
+      {failed && <Note tone="wait">{t('word.notDrawn')}</Note>}
+      <div hidden={failed} style={{ width: size.width * scale, height: size.height * scale }}>
+        <iframe
+          title={t('word.preview')}
+          sandbox="allow-same-origin"
+          srcDoc={'<!doctype html><html lang="vi"><body></body></html>'}
+          tabIndex={-1}
+          style={{ ...size, transform: `scale(${scale})` }}
+          onLoad={(event) => setBody(event.currentTarget.contentDocument?.body ?? null)}
+        />
+      </div>
+    </div>
+  )
+}

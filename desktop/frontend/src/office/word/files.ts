@@ -1,0 +1,27 @@
+// Saving Word files.
+import { useMutation } from '@tanstack/react-query'
+import { bytesOf } from '../../base/api/base64'
+import { useApi } from '../../base/api/queries'
+import type { WordFile, WordSource } from '../../base/api/word'
+import { useNotice } from '../../base/ui/notices'
+import { useWords } from '../../base/i18n'
+import { saveFile } from '../../base/ui/saveFile'
+
+const mediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
+
+export const saveWordFile = ({ content, name }: WordFile) =>
+  saveFile(new Blob([bytesOf(content)], { type: mediaType }), name)
+
+/** Makes a Word file, and gives it to the browser's downloads. `hint` follows the notice. */
+export function useSaveWord(hint?: string) {
+  const { t } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  return useMutation({
+    mutationFn: (source: WordSource) => api.wordFile(source),
+    onSuccess: (file) => {
+      saveWordFile(file)
+      notice(t(file.skipped > 0 ? 'word.savedWithout' : 'word.saved', { name: file.name, n: file.skipped }), hint)
+    },
+  })
+}

@@ -1,0 +1,218 @@
+// A list on its way into the households' registers: drop it, name it, see what it would change, import.
+import { Button, NativeSelect, TextInput } from '@mantine/core'
+import { useState, type DragEvent } from 'react'
+import type { ListPreview } from '../../../base/api/householdLists'
+import { useRights } from '../../../base/api/queries'
+import type { Schema } from '../../../base/api/types'
+import { Link, paths, useLeaveGuard } from '../../../base/ui/router'
+import { showCount } from '../../../base/format/number'
+import { readDay, showDate, showMoment } from '../../../base/format/time'
+import { useWords } from '../../../base/i18n'
+import { useNow } from '../../../base/api/useNow'
+import { FileChooser } from '../../../feature/sheets/FileChooser'
+import { Meter } from '../../../base/ui/Meter'
+import sheetsCss from '../../../feature/sheets/sheets.module.css'
+import { DateField } from '../../../base/ui/DateField'
+import { Dialog } from '../../../base/ui/Dialog'
+import { Form } from '../../../base/ui/Form'
+import { Note } from '../../../base/ui/Note'
+import { Card, Page } from '../../../base/ui/Page'
+import { ProblemNote } from '../../../base/ui/ProblemNote'
+import { Reading } from '../../../base/ui/Reading'
+import { useSeesResidents } from '../rights'
+import { ListColumns, ListWords } from './ListColumns'
+import { ListLines } from './ListLines'
+import css from './lists.module.css'
+import { useListImport, type ListImport } from './useListImport'
+
+export function ListImportPage({ schema }: { schema: Schema }) {
+  const { t } = useWords()
+  const { may, known } = useRights()
+  const seesResidents = useSeesResidents()
+  if (seesResidents && may('write')) return <Steps schema={schema} />
+  return (
+    <Page title={t('lists.title')} back={{ to: paths.households, label: t('benefits.menu') }}>
+      {known ? <Note tone="plain">{t('lists.noRight')}</Note> : <Reading />}
+    </Page>
+  )
+}
+
+function Steps({ schema }: { schema: Schema }) {
+  const { t, label } = useWords()
+  const steps = useListImport()
+  const { file, preview, work, error } = steps
+  const guard = useLeaveGuard(work.isPending)
+  const imported = work.data ?? null
+  const asks = preview?.words.some(({ answer }) => answer === '') === true
+  const drop = (event: DragEvent) => {
+    event.preventDefault()
+    steps.pick(event.dataTransfer.files[0])
+  }
+  const chooser = <FileChooser pick={steps.pick} first={preview === undefined} disabled={work.isPending} />
+  return (
+    <div className={sheetsCss.dropArea} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <Page
+        title={t('lists.title')}
+        lead={file?.name ?? t('lists.lead')}
+        back={{ to: paths.households, label: t('benefits.menu') }}
+        actions={preview !== undefined && chooser}
+      >
+        {error !== null && <ProblemNote error={error} title={t('sheets.unreadable')} />}
+        {preview === undefined && steps.reading && <Reading />}
+        {preview === undefined && !steps.reading && (
+          <div className={sheetsCss.drop}>
+            <strong>{t('sheets.drop')}</strong>
+            <p>{t('lists.kindsHint')}</p>
+            {chooser}
+          </div>
+        )}
+        {imported !== null && <Imported preview={imported} />}
+        {imported === null && preview !== undefined && (
+          <div className={css.stack} aria-busy={steps.reading}>
+            <AboutList key={file?.id} preview={preview} steps={steps} />
+            <fieldset className={css.stack} disabled={work.isPending}>
+              {preview.problem !== undefined && <Note tone={asks ? 'wait' : 'bad'}>{label(preview.problem)}</Note>}
+              {preview.notes.map((note) => (
+                <Note key={note.vi} tone="wait">
+                  {label(note)}
+                </Note>
+              ))}
+              <ListWords schema={schema} preview={preview} steps={steps} />
+              {!asks && <ListLines preview={preview} steps={steps} />}
+              <ListColumns preview={preview} steps={steps} />
+            </fieldset>
+          </div>
+        )}
+      </Page>
+      <Dialog opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')}>
+        <p>{t('lists.stoppedHint')}</p>
+        <span className={sheetsCss.buttons}>
+          <Button data-autofocus onClick={guard.stay}>
+            {t('form.leaveNo')}
+          </Button>
+          <Button variant="default" onClick={guard.leave}>
+            {t('sheets.leaveYes')}
+          </Button>
+        </span>
+      </Dialog>
+    </div>
+  )
+}
+
+function Imported({ preview }: { preview: ListPreview }) {
+  const { t } = useWords()
+  return (
+    <div className={css.stack}>
+      <Note tone="plain" title={t('lists.done')} alert>
+        <div>
+          <Button component={Link} to={paths.households} autoFocus>
+            {t('lists.open')}
+          </Button>
+        </div>
+      </Note>
+      <ListLines preview={preview} />
+    </div>
+  )
+}
+
+const kinds = ['residents', 'poverty', 'payments'] as const
+const yearsOffered = 8
+
+/** What the list is, whose it is and of when, with the button that imports it. */
+function AboutList({ preview, steps }: { preview: ListPreview; steps: ListImport }) {
+  const { t, language } = useWords()
+  const now = useNow() ?? 0
+  const { choices, choose, work } = steps
+  const [source, setSource] = useState(preview.source)
+  const [typed, setTyped] = useState(showDate(choices.date ?? preview.date))
+  const [tried, setTried] = useState(false)
+  const today = readDay(showMoment(now).slice(0, 'dd/mm/yyyy'.length), now) ?? ''
+  const pastDay = (text: string) => {
+    const day = readDay(text, now)
+    return day !== null && day >= '2000' && day <= today ? day : null
+  }
+  const date = pastDay(typed)
+  // The date decides who is gone, and whether a newer list exists, so it needs a new preview.
+  const type = (text: string) => {
+    setTyped(text)
+    const day = /\d{4}$/.test(text) ? pastDay(text) : null
+    if (day !== null && day !== choices.date) choose({ date: day })
+  }
+  const submit = () => {
+    setTried(true)
+    if (date === null || source.trim() === '') return
+    if (date === (choices.date ?? preview.date)) work.mutate({ preview, source, date })
+    else choose({ date })
+  }
+  const years = Array.from({ length: yearsOffered }, (_, i) => String(Number(today.slice(0, 4)) - i))
+  const finished = preview.saves === 0 && preview.problem === undefined
+  return (
+    <Card>
+      <Form
+        onSubmit={submit}
+        mutation={work}
+        enterSubmits={false}
+        disabled={preview.saves === 0 || steps.reading}
+        submitLabel={t(work.data === null ? 'sheets.goOn' : 'lists.import')}
+        busyLabel={t('lists.importing')}
+        actions={
+          work.isPending ? (
+            <Meter progress={work.progress} stop={work.stop} />
+          ) : (
+            <span className={css.quiet} role="status">
+              {steps.reading
+                ? t('sheets.reading')
+                : finished
+                  ? t('lists.already')
+                  : preview.problem === undefined &&
+                    t(`lists.size.${preview.kind}`, {
+                      households: showCount(preview.counts.households, language),
+                      people: showCount(preview.counts.people, language),
+                    })}
+            </span>
+          )
+        }
+      >
+        <fieldset className={css.fields} disabled={work.isPending}>
+          <NativeSelect
+            label={t('lists.kind')}
+            data={kinds.map((value) => ({ value, label: t(`lists.kinds.${value}`) }))}
+            value={choices.kind ?? preview.kind}
+            onChange={(event) => choose({ kind: kinds[event.currentTarget.selectedIndex] ?? 'residents', take: [] })}
+          />
+          {preview.kind === 'poverty' && (
+            <NativeSelect
+              label={t('lists.year')}
+              data={[...new Set([...years, String(preview.year)])]}
+              value={choices.year ?? preview.year}
+              onChange={(event) => choose({ year: Number(event.currentTarget.value) })}
+            />
+          )}
+          <TextInput
+            label={t('lists.source')}
+            placeholder={t('lists.sourceHint')}
+            maxLength={200}
+            autoFocus
+            value={source}
+            error={tried && source.trim() === '' && t('lists.noSource')}
+            onChange={(event) => setSource(event.currentTarget.value)}
+          />
+          <DateField
+            label={t('lists.date')}
+            typed={typed}
+            onType={type}
+            error={(tried || /\d{4}$/.test(typed)) && date === null && t('lists.noDate')}
+          />
+        </fieldset>
+        {work.data === null && (
+          <Note tone="wait" title={t('sheets.stopped')} alert>
+            {t('lists.stoppedHint')}
+          </Note>
+        )}
+        {preview.date !== '' && !finished && work.isIdle && (
+          <p className={css.quiet}>{t('lists.before', { date: showDate(preview.date) })}</p>
+        )}
+      </Form>
+    </Card>
+  )
+}

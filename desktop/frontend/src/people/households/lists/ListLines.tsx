@@ -1,0 +1,154 @@
+// Who is new, changed or gone in a list, and which rows are held back or refused.
+import { Checkbox, NativeSelect } from '@mantine/core'
+import { useState } from 'react'
+import type { ListLine, ListPreview } from '../../../base/api/householdLists'
+import { showCount } from '../../../base/format/number'
+import { showDate } from '../../../base/format/time'
+import { useWords } from '../../../base/i18n'
+import { Card } from '../../../base/ui/Page'
+import { Table, type Column } from '../../../base/ui/Table'
+import css from './lists.module.css'
+import type { ListImport } from './useListImport'
+
+/** Those that need a look come first. */
+const outcomes = ['died', 'held', 'unmatched', 'refused', 'gone', 'changed', 'new', 'noted'] as const
+type Outcome = (typeof outcomes)[number]
+
+/** Without `steps` the list is imported, and nothing can be chosen any more. */
+export function ListLines({ preview, steps }: { preview: ListPreview; steps?: ListImport }) {
+  const { t, label, language } = useWords()
+  const [picked, setPicked] = useState<Outcome>()
+  const { counts } = preview
+  const present = outcomes.filter((outcome) => counts[outcome] > 0)
+  const shown = picked !== undefined && present.includes(picked) ? picked : present[0]
+  if (shown === undefined && counts.unchanged === 0) return null
+  const lines = preview.lines.filter(({ outcome }) => outcome === shown)
+  const taken = steps?.choices.take ?? []
+  const take = (ids: string[], checked: boolean) =>
+    steps?.choose({ take: [...taken.filter((id) => !ids.includes(id)), ...(checked ? ids : [])] })
+  const explain = ({ outcome, reason, changes }: ListLine) => [
+    ...(reason === undefined ? [] : [label(reason)]),
+    ...changes.map(({ field, before, after }) =>
+      outcome === 'new' && label(before) === ''
+        ? `${label(field)}: ${label(after)}`
+        : `${label(field)}: ${label(before) || t('sheets.empty')} → ${label(after) || t('sheets.empty')}`,
+    ),
+  ]
+  const columns: Column<ListLine>[] = [
+    {
+      id: 'name',
+      header: t('lists.name'),
+      width: '22%',
+      value: ({ name }) => name,
+      detail: ({ head }) => head !== undefined && t('lists.householdOf', { head }),
+    },
+    { id: 'born', header: t('lists.born'), width: 'fit', value: ({ born }) => showDate(born) },
+    { id: 'hamlet', header: t('lists.hamlet'), width: '16%', value: ({ hamlet }) => hamlet, sortable: 'asc' },
+    {
+      id: 'row',
+      header: t('lists.row'),
+      width: 'fit',
+      value: ({ row, sheet }) => [row, preview.sheets.length > 1 && sheet].filter(Boolean).join(' · '),
+    },
+    {
+      id: 'why',
+      header: t('lists.details'),
+      value: (line) => explain(line).join(' '),
+      cell: (line) => explain(line).map((text) => <div key={text}>{text}</div>),
+    },
+  ]
+  const takeable = lines.flatMap((line) => line.take ?? [])
+  const takeLabel = t(shown === 'died' ? 'lists.recordDeath' : 'lists.take')
+  if (takeable.length > 0 && steps !== undefined)
+    columns.push({
+      id: 'take',
+      header: takeLabel,
+      kind: 'actions',
+      width: 'fit',
+      cell: ({ take: id }) =>
+        id !== undefined && (
+          <Checkbox
+            size="xs"
+            label={takeLabel}
+            checked={taken.includes(id)}
+            onChange={(event) => take([id], event.currentTarget.checked)}
+          />
+        ),
+    })
+  const hints: Partial<Record<Outcome, string>> = {
+    gone: t(`lists.goneHint.${preview.kind}`),
+    held: t('lists.heldHint'),
+    unmatched: t('lists.unmatchedHint'),
+    ...(steps === undefined ? {} : { died: t(`lists.diedHint.${preview.kind}`) }),
+  }
+  const hint = shown === undefined ? undefined : hints[shown]
+  const asksAbsent = shown === 'gone' || preview.notes.length > 0 || steps?.choices.absent !== undefined
+  return (
+    <Card flush aria-label={t('lists.result')}>
+      <div className={css.counts}>
+        {present.map((outcome) => (
+          <button
+            key={outcome}
+            type="button"
+            data-outcome={outcome}
+            aria-pressed={outcome === shown}
+            onClick={() => setPicked(outcome)}
+          >
+            <b>{showCount(counts[outcome], language)}</b> {t(`lists.outcomes.${outcome}`)}
+          </button>
+        ))}
+        {counts.unchanged > 0 && (
+          <span>
+            <b>{showCount(counts.unchanged, language)}</b> {t('lists.outcomes.unchanged')}
+          </span>
+        )}
+      </div>
+      {(hint !== undefined || asksAbsent) && (
+        <div className={css.options}>
+          {hint !== undefined && <p className={css.quiet}>{hint}</p>}
+          {steps !== undefined && takeable.length > 1 && (
+            <Checkbox
+              size="xs"
+              label={t(shown === 'died' ? 'lists.recordDeaths' : 'lists.takeAll')}
+              checked={takeable.every((id) => taken.includes(id))}
+              onChange={(event) => take(takeable, event.currentTarget.checked)}
+            />
+          )}
+          {steps !== undefined && asksAbsent && <Absent steps={steps} />}
+        </div>
+      )}
+      {shown !== undefined && (
+        <div className={css.lines}>
+          <Table
+            key={shown}
+            plain
+            exportable
+            label={`${t('lists.title')}: ${t(`lists.outcomes.${shown}`)}`}
+            columns={columns}
+            rows={lines}
+            rowKey={(_, index) => index}
+            footer={counts[shown] > lines.length && t('lists.first', { n: showCount(lines.length, language) })}
+          />
+        </div>
+      )}
+    </Card>
+  )
+}
+
+function Absent({ steps: { choices, choose } }: { steps: ListImport }) {
+  const { t } = useWords()
+  return (
+    <NativeSelect
+      size="xs"
+      label={t('lists.absent.label')}
+      data={[
+        { value: '', label: t('lists.absent.auto') },
+        ...(['gone', 'stay'] as const).map((value) => ({ value, label: t(`lists.absent.${value}`) })),
+      ]}
+      value={choices.absent ?? ''}
+      onChange={({ currentTarget: { value } }) =>
+        value === 'gone' || value === 'stay' ? choose({ absent: value }) : choose({}, 'absent')
+      }
+    />
+  )
+}

@@ -1,0 +1,90 @@
+// A person: how they are reached, and all that they have here.
+import { Button } from '@mantine/core'
+import { useState } from 'react'
+import { useNode, usePersonOf } from '../../base/api/queries'
+import type { Schema, Task } from '../../base/api/types'
+import { navigate, paths } from '../../base/ui/router'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import { Decisions } from '../duplicates/Decisions'
+import { MergeWith } from '../duplicates/MergeWith'
+import { useDuplicateRights } from '../duplicates/queries'
+import { showDate } from '../../base/format/time'
+import { PersonsHousehold } from '../households/HouseholdPanel'
+import { useWords } from '../../base/i18n'
+import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
+import { receives } from '../../office/reception/state'
+import { ExportTasks } from '../../feature/sheets/ExportTasks'
+import { Tasks } from '../../office/today/Tasks'
+import { Page } from '../../base/ui/Page'
+import { SharedNumber } from './SharedNumber'
+
+/** The address names one of the person's records, and so nothing of theirs. */
+export function PersonPage({ schema, collection, id }: { schema: Schema; collection: string; id: string }) {
+  const { t } = useWords()
+  const person = usePersonOf(collection, id)
+  const node = useNode().data
+  const [asked, setAsked] = useState(false)
+  const [merging, setMerging] = useState(false)
+  const { decides } = useDuplicateRights()
+  const receiving = schema.collections.find(receives)
+  const receive = () => receiving !== undefined && navigate(paths.receiveFor(receiving.id, collection, id))
+  useShortcuts(asked ? {} : { Escape: () => navigate(paths.home), n: receive })
+  const data = person.data
+  if (data === undefined)
+    return (
+      <Page title={t('person.page')} query={person}>
+        {() => null}
+      </Page>
+    )
+  const facts = [
+    data.born === '' ? '' : t('person.born', { born: showDate(data.born) }),
+    data.phone,
+    data.number,
+    data.address,
+    data.email,
+  ]
+  const done = (task: Task) => task.due?.done === true
+  return (
+    <Page
+      title={data.name}
+      tabTitle={t('person.page')}
+      lead={facts.filter((fact) => fact !== '').join(' · ')}
+      actions={
+        <>
+          <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
+          {node !== undefined && node.role !== 'province' && (
+            <Button variant="default" onClick={() => setAsked(true)}>
+              {t('privacy.request')}
+            </Button>
+          )}
+          {decides && (
+            <Button variant="default" onClick={() => setMerging(true)}>
+              {t('duplicates.mergeWith')}
+            </Button>
+          )}
+          {receiving !== undefined && node?.read_only === false && (
+            <Button onClick={receive} aria-keyshortcuts="n">
+              {t('reception.title')}
+            </Button>
+          )}
+        </>
+      }
+    >
+      {asked && <CitizenRequest collection={collection} id={id} name={data.name} close={() => setAsked(false)} />}
+      <SharedNumber name={data.name} number={data.number} />
+      <Tasks
+        ofOne
+        schema={schema}
+        title={t('person.open')}
+        tasks={data.tasks.filter((task) => !done(task))}
+        empty={t('person.nothing')}
+      />
+      {data.tasks.some(done) && (
+        <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />
+      )}
+      <PersonsHousehold collection={collection} id={id} number={data.number} />
+      <Decisions of={`${collection}/${id}`} />
+      {merging && <MergeWith of={`${collection}/${id}`} onClose={() => setMerging(false)} />}
+    </Page>
+  )
+}

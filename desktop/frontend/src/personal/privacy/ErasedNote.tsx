@@ -1,0 +1,9 @@
+import type { Rec } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+
+/** Says why a record's personal fields are empty. */
+export function ErasedNote({ record }: { record: Rec }) {
+  const { t } = useWords()
+  return (record.erased?.length ?? 0) > 0 && <Note tone="plain">{t('privacy.erased')}</Note>
+}

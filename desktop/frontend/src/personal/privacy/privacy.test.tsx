@@ -1,0 +1,45 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Candidate } from '../../base/api/privacy'
+import { draw, fakeApi } from '../../testkit/render'
+import { CitizenRequest } from './CitizenRequest'
+import { ErasurePage } from './ErasurePage'
+
+const text = (words: string) => ({ vi: words, en: words })
+const summary = { register: text('Hồ sơ'), at_ms: 0, status: text('Đã trả') }
+const own: Candidate = { ...summary, ref: 'dossiers/1', number: 'A1', match: 'same', sure: true }
+const namesake: Candidate = { ...summary, ref: 'dossiers/2', number: 'A2', match: 'namesake', sure: false }
+const found = () => Promise.resolve({ records: [own, namesake] })
+
+it('orders what the preview shows, without the namesake', async () => {
+  const erase = vi.fn(() => Promise.resolve({ records: 1, orders: ['AB'] }))
+  const planned = { ...own, fields: [text('Chủ hồ sơ')], files: 2, open: false, derived: false }
+  const api = fakeApi({
+    erasures: () => Promise.resolve({ requests: [], terms: [], expired: [], orders: [] }),
+    searchErasure: found,
+    planErasure: () => Promise.resolve({ records: [planned], refused: [], mark: 'm' }),
+    erase,
+  })
+  await draw(<ErasurePage />, { api })
+  await userEvent.type(screen.getByLabelText('Số hồ sơ hoặc số định danh'), '004190000001{Enter}')
+  await userEvent.click(await screen.findByRole('button', { name: 'Xem trước…' }))
+  expect(await screen.findByText('Chủ hồ sơ')).toBeDefined()
+  await userEvent.type(screen.getByLabelText(/Lý do/), 'theo đơn')
+  await userEvent.type(screen.getByLabelText(/Mật khẩu của bạn/), 'mật khẩu{Enter}')
+  expect(await screen.findByText(/Đã xóa dữ liệu cá nhân của 1 hồ sơ/)).toBeDefined()
+  expect(erase).toHaveBeenCalledWith({ records: [own.ref], mark: 'm', reason: 'theo đơn', password: 'mật khẩu' })
+})
+
+it('includes a namesake in the extract once the officer ticks her', async () => {
+  const facts = [{ label: text('Địa chỉ'), value: 'Bản Mới' }]
+  const records = [{ register: text('Hồ sơ'), deleted: false, facts, withheld: [] }]
+  const personExtract = vi.fn(() => Promise.resolve({ records }))
+  await draw(<CitizenRequest collection="dossiers" id="1" name="Lò Thị Mẫu" close={vi.fn()} />, {
+    api: fakeApi({ personHoldings: found, personExtract }),
+  })
+  await userEvent.click(await screen.findByRole('checkbox', { name: 'Hồ sơ A2' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Xem bản cung cấp dữ liệu' }))
+  expect(await screen.findAllByText('Địa chỉ: Bản Mới')).toHaveLength(2) // on the screen and on paper
+  expect(personExtract).toHaveBeenCalledWith('dossiers', '1', [own.ref, namesake.ref])
+})

@@ -1,0 +1,40 @@
+// What a restricted record's page says about who, and which machine, can read it.
+import { Group } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useApi } from '../../base/api/queries'
+import type { Rec } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { OpenPage } from '../../machine/settings/OpenPage'
+import { Note } from '../../base/ui/Note'
+import { Waiting } from './Waiting'
+
+export function RestrictedNote({ record }: { record: Rec }) {
+  const { t } = useWords()
+  const api = useApi()
+  const { data } = useQuery({
+    queryKey: ['restricted', record.id, record.version],
+    queryFn: () => api.recordEncryption(record.id),
+    refetchInterval: (query) => (query.state.data?.encrypts === true ? 10_000 : false),
+  })
+  const others = data?.marked.filter(({ self }) => !self) ?? []
+  return (
+    <>
+      {record.locked === true ? (
+        <Note tone="wait" title={t('restricted.locked')}>
+          {data !== undefined && t(others.length > 0 ? 'restricted.lockedHint' : 'restricted.lockedNoKey')}
+          {others.map((machine) => (
+            <Group key={machine.device} gap="sm">
+              {machine.name}
+              <OpenPage machine={machine} />
+            </Group>
+          ))}
+        </Note>
+      ) : (
+        <Note tone="plain" title={t('links.secret')}>
+          {t('links.secretHint')} {data?.encrypts === true && t('restricted.encrypted')}
+        </Note>
+      )}
+      <Waiting machines={data?.waiting ?? []} />
+    </>
+  )
+}

@@ -1,9 +1,0 @@
-import type { Rec } from '../api/types'
-import { useWords } from '../i18n'
-import { Note } from '../ui/Note'
-
-/** Says why a record's personal fields are empty. */
-export function ErasedNote({ record }: { record: Rec }) {
-  const { t } = useWords()
-  return (record.erased?.length ?? 0) > 0 && <Note tone="plain">{t('privacy.erased')}</Note>
-}

@@ -1,4 +1,0 @@
-import { paths } from '../app/router'
-
-/** The address of the list of one commune's machines, where each can be replaced. */
-export const machinesOf = (commune: string) => `${paths.setting('lost')}?q=${encodeURIComponent(commune)}`

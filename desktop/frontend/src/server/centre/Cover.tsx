@@ -1,0 +1,64 @@
+// What the centre's figures cover, and as of when: of one province, or of all.
+import type { Cover } from '../../base/api/centre'
+import type { Reach } from '../../base/api/figures'
+import { showCount } from '../../base/format/number'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import css from '../../office/kpi/kpi.module.css'
+
+function useCoverWords() {
+  const { t, language } = useWords()
+  const communes = ({ heard, communes: all }: Cover) => ({
+    n: showCount(heard, language),
+    all: showCount(all, language),
+  })
+  const doubts = ({ missing, unsent }: Reach, cover: Cover, one: boolean) => {
+    const silent = missing.filter(({ connected }) => !connected).map(({ name }) => name)
+    return [
+      silent.length > 0 &&
+        (one ? t('centre.cover.silent') : t('centre.cover.silentOnes', { names: silent.join(', ') })),
+      cover.behind > 0 &&
+        (cover.since_ms > 0
+          ? t('centre.cover.behindSince', { n: cover.behind, at: showMoment(cover.since_ms) })
+          : t('centre.cover.behind', { n: cover.behind })),
+      unsent > 0 && t('centre.cover.unsent', { n: showCount(unsent, language) }),
+      cover.unread > 0 && t('centre.cover.unread', { n: cover.unread }),
+      cover.differs && t('centre.cover.differs'),
+    ].filter((doubt) => doubt !== false)
+  }
+  return { t, communes, doubts }
+}
+
+/** One province in a line of its table; empty but at the centre. */
+export function useCoverText() {
+  const { t, communes, doubts } = useCoverWords()
+  return (reach: Reach) => {
+    const { cover } = reach
+    if (cover === undefined) return ''
+    if (cover.provinces === 0) return t('centre.cover.nothing')
+    return [
+      t('centre.cover.one', { ...communes(cover), at: showMoment(cover.as_of_ms) }),
+      ...doubts(reach, cover, true),
+    ].join('; ')
+  }
+}
+
+export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cover; children?: string | undefined }) {
+  const { t, communes, doubts } = useCoverWords()
+  const open = doubts(reach, cover, false)
+  return (
+    <p
+      className={css.reach}
+      data-coverage={open.length === 0 && cover.heard === cover.communes ? 'complete' : 'incomplete'}
+    >
+      {cover.provinces === 0
+        ? t('centre.cover.none')
+        : t('centre.cover.all', {
+            provinces: cover.provinces,
+            ...communes(cover),
+            at: showMoment(cover.as_of_ms),
+          })}{' '}
+      {children} {open.length > 0 && <b className={css.doubt}>{open.join('; ')}.</b>}
+    </p>
+  )
+}

@@ -1,0 +1,113 @@
+// When an office is expected, how long it may be silent, and whom to call.
+import { Button, Checkbox, NumberInput, TextInput } from '@mantine/core'
+import { useState } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { Expected, Office } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Form } from '../../base/ui/Form'
+import { Card } from '../../base/ui/Page'
+import css from './offices.module.css'
+import { useChange } from './useOffices'
+import { expectedText, weekdays } from './words'
+
+export function ContractForm({ office, proposed }: { office: Office; proposed: Expected | null }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [form, setForm] = useState(office.expected)
+  const save = useChange((body: Expected) => api.expectOffice(office.code, body))
+  const set = (part: Partial<Expected>) => setForm((before) => ({ ...before, ...part }))
+  const number = (value: string | number, otherwise: number) => (typeof value === 'number' ? value : otherwise)
+  const submit = () => {
+    // Entering only a telephone number must not stop the learning of habits.
+    const same = (['days', 'from', 'to', 'silent_hours'] as const).every((key) => form[key] === office.expected[key])
+    const noted = form.phone !== office.expected.phone || form.note !== office.expected.note
+    save.mutate(same && noted && !office.set ? { ...form, usual: true } : form)
+  }
+  const followHabit = () => {
+    const body = { ...form, ...proposed, phone: form.phone, note: form.note, usual: true }
+    save.mutate(body)
+    setForm({ ...body, usual: false })
+  }
+  const actions = (
+    <>
+      {office.set && (
+        <Button
+          variant="default"
+          title={proposed === null ? undefined : expectedText(proposed, t)}
+          onClick={followHabit}
+        >
+          {t('offices.habit')}
+        </Button>
+      )}
+      <span role="status">{save.isSuccess && t('offices.saved')}</span>
+    </>
+  )
+  return (
+    <Card title={t('offices.contract')}>
+      <Form mutation={save} actions={actions} onSubmit={submit}>
+        <p className={css.soft}>
+          {t(`offices.contractHow.${office.set ? 'set' : proposed === null ? 'usual' : 'habit'}`)}
+        </p>
+        <fieldset className={css.days}>
+          <legend>{t('offices.onDays')}</legend>
+          {weekdays.map((day, n) => (
+            <Checkbox
+              key={day}
+              size="xs"
+              styles={{ label: { paddingInlineStart: 5 } }}
+              label={t(`offices.shortDays.${day}`)}
+              aria-label={t(`offices.days.${day}`)}
+              checked={((form.days >> n) & 1) === 1}
+              onChange={() => set({ days: form.days ^ (1 << n) })}
+            />
+          ))}
+        </fieldset>
+        <div className={css.fields}>
+          <NumberInput
+            size="xs"
+            label={t('offices.from')}
+            suffix={` ${t('offices.hourUnit')}`}
+            min={0}
+            max={23}
+            value={form.from}
+            onChange={(value) => set({ from: number(value, form.from) })}
+          />
+          <NumberInput
+            size="xs"
+            label={t('offices.to')}
+            suffix={` ${t('offices.hourUnit')}`}
+            min={1}
+            max={24}
+            value={form.to}
+            onChange={(value) => set({ to: number(value, form.to) })}
+          />
+          <NumberInput
+            size="xs"
+            label={t('offices.silent')}
+            suffix={` ${t('offices.hourUnit')}`}
+            min={1}
+            max={2160}
+            value={form.silent_hours}
+            onChange={(value) => set({ silent_hours: number(value, form.silent_hours) })}
+          />
+        </div>
+        <TextInput
+          size="xs"
+          label={t('offices.phone')}
+          type="tel"
+          maxLength={40}
+          value={form.phone}
+          onChange={(event) => set({ phone: event.currentTarget.value })}
+        />
+        <TextInput
+          size="xs"
+          label={t('offices.note')}
+          placeholder={t('offices.noteHint')}
+          maxLength={200}
+          value={form.note}
+          onChange={(event) => set({ note: event.currentTarget.value })}
+        />
+      </Form>
+    </Card>
+  )
+}

@@ -1,0 +1,171 @@
+// Works and storms that the administrator knows of. While one lasts, its offices raise no alarm.
+import { Button, NativeSelect, TextInput } from '@mantine/core'
+import { useState } from 'react'
+import { useSendOnce } from '../../base/api/idempotency'
+import { useApi } from '../../base/api/queries'
+import type { Office, ProvinceOffices } from '../../base/api/types'
+import type { Notice } from '../../base/api/watch'
+import { readMoment, showMoment, showSince } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { DateField } from '../../base/ui/DateField'
+import { FormDialog } from '../../base/ui/Form'
+import { ManyChoices } from '../../base/ui/ManyChoices'
+import { Card } from '../../base/ui/Page'
+import css from './offices.module.css'
+import { useChange } from './useOffices'
+import { namesText, supplies } from './words'
+
+const kinds = ['power', 'line', 'storm', 'works'] as const
+
+/** A notice as it is typed. */
+type Draft = Omit<Notice, 'from_ms' | 'until_ms'> & { from: string; until: string }
+
+export function Notices({ province }: { province: ProvinceOffices }) {
+  const { t } = useWords()
+  const { notices, offices, now_ms: now } = province
+  const [draft, setDraft] = useState<Draft | null>(null)
+  const [opened, setOpened] = useState(false)
+  // What was typed before Esc comes back.
+  const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) => {
+    if (draft === null || draft.id !== rest.id)
+      setDraft({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
+    setOpened(true)
+  }
+  const shown = notices.filter(
+    ({ id, until_ms: until }) =>
+      until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id),
+  )
+  return (
+    <Card
+      flush
+      title={t('watch.notices')}
+      aside={
+        <Button
+          size="compact-sm"
+          variant="default"
+          onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}
+        >
+          {t('watch.announce')}
+        </Button>
+      }
+    >
+      <ul className={css.lines}>
+        {shown.map((notice) => (
+          <li key={notice.id}>
+            <button type="button" className={css.link} onClick={() => open(notice)}>
+              {t(`watch.kind.${notice.kind}`)}: {showSince(notice.from_ms, now)} – {showSince(notice.until_ms, now)}
+            </button>
+            <p className={css.soft}>
+              {namesText(
+                offices.filter(({ code }) => notice.communes.includes(code)),
+                t,
+              )}
+            </p>
+          </li>
+        ))}
+        {shown.length === 0 && <li className={css.soft}>{t('watch.noNotices')}</li>}
+      </ul>
+      {opened && draft !== null && (
+        <NoticeForm draft={draft} setDraft={setDraft} offices={offices} now={now} close={() => setOpened(false)} />
+      )}
+    </Card>
+  )
+}
+
+type FormProps = {
+  draft: Draft
+  setDraft: (draft: Draft | null) => void
+  offices: Office[]
+  now: number
+  close: () => void
+}
+
+function NoticeForm({ draft, setDraft, offices, now, close }: FormProps) {
+  const { t } = useWords()
+  const api = useApi()
+  const once = useSendOnce()
+  const [tried, setTried] = useState(false)
+  const save = useChange((body: Notice) => once(body, (key) => api.announce(body, key)))
+  const withdraw = useChange(api.withdrawNotice)
+  const done = { onSuccess: () => setDraft(null) }
+  const set = (part: Partial<Draft>) => setDraft({ ...draft, ...part })
+  const { from, until, ...rest } = draft
+  const msOf = (typed: string, kind: 'moment' | 'deadline') => Date.parse(readMoment(typed, kind, now) ?? '')
+  const notice = { ...rest, from_ms: msOf(from, 'moment'), until_ms: msOf(until, 'deadline') }
+  const unread = (ms: number) => tried && Number.isNaN(ms) && t('watch.badMoment')
+  const submit = () => {
+    setTried(true)
+    if (!Number.isNaN(notice.from_ms + notice.until_ms)) save.mutate(notice, done)
+  }
+  const choices = [
+    ...offices.map((office) => ({ value: office.code, label: office.name, all: [office] })),
+    ...(['feeder', 'line'] as const).flatMap((by) =>
+      supplies(offices, by).map((name) => ({
+        value: `${by}/${name}`,
+        label: `${t(`watch.${by}`)}: ${name}`,
+        all: offices.filter(({ site }) => site[by] === name),
+      })),
+    ),
+    { value: 'all', label: t('watch.wholeProvince'), all: offices },
+  ]
+  const choose = (values: string[]) =>
+    set({
+      communes: [
+        ...new Set(
+          choices.filter(({ value }) => values.includes(value)).flatMap(({ all }) => all.map(({ code }) => code)),
+        ),
+      ],
+    })
+  const remove = draft.id !== undefined && (
+    <Button variant="default" loading={withdraw.isPending} onClick={() => withdraw.mutate(draft.id ?? '', done)}>
+      {t('watch.withdraw')}
+    </Button>
+  )
+  return (
+    <FormDialog
+      title={t('watch.notices')}
+      onClose={close}
+      busy={save.isPending}
+      error={save.error ?? withdraw.error}
+      actions={remove}
+      onSubmit={submit}
+    >
+      <NativeSelect
+        label={t('watch.what')}
+        data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))}
+        value={draft.kind}
+        onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })}
+        data-autofocus
+      />
+      <ManyChoices
+        label={t('watch.where')}
+        description={t('watch.whereHint')}
+        data={choices}
+        value={draft.communes}
+        onChange={choose}
+        hidePickedOptions
+        openOnFocus={false}
+      />
+      <DateField
+        kind="moment"
+        label={t('offices.from')}
+        typed={from}
+        onType={(typed) => set({ from: typed })}
+        error={unread(notice.from_ms)}
+      />
+      <DateField
+        kind="deadline"
+        label={t('offices.to')}
+        typed={until}
+        onType={(typed) => set({ until: typed })}
+        error={unread(notice.until_ms)}
+      />
+      <TextInput
+        label={t('watch.text')}
+        maxLength={200}
+        value={draft.text}
+        onChange={(e) => set({ text: e.currentTarget.value })}
+      />
+    </FormDialog>
+  )
+}

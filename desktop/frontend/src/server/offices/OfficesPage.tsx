@@ -1,0 +1,183 @@
+// The first page of a province's administrator: what needs a hand, who is silent and why, and all
+// offices at a glance.
+import { Button, NativeSelect } from '@mantine/core'
+import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react'
+import type { Office, ProvinceOffices } from '../../base/api/types'
+import { Link, paths } from '../../base/ui/router'
+import { Awaited } from '../../office/asks/cards'
+import { useShortcuts } from '../../base/ui/shortcuts'
+import find from '../../office/find/find.module.css'
+import { useWords } from '../../base/i18n'
+import { OpenDataReminder } from '../../citizens/opendata/Reminder'
+import { unprotectedMachines } from '../../machine/protection/offices'
+import { sortRows } from '../../base/ui/columns'
+import { whenUncovered } from '../../base/ui/focus'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { Table } from '../../base/ui/Table'
+import { TableExport } from '../../base/ui/TableExport'
+import { useShown } from './address'
+import { BackupsNote } from './BackupsNote'
+import { byName, officeColumns } from './columns'
+import { UnsentGraph } from './graphs'
+import { Needs } from './Needs'
+import { Notices } from './Notices'
+import css from './offices.module.css'
+import { Quiet } from './Quiet'
+import { needsHand, readSearch } from './search'
+import { colourings, Tiles } from './Tiles'
+import { useOffices } from './useOffices'
+import { heapOf } from './words'
+
+export function OfficesPage() {
+  const { t } = useWords()
+  const offices = useOffices()
+  if (offices.isError) return <ProblemNote error={offices.error} />
+  if (offices.data === undefined) return <Reading />
+  if (offices.data.offices.length > 0) return <Province province={offices.data} />
+  return (
+    <Page title={t('offices.none')} tabTitle={t('offices.title')}>
+      <Needs province={offices.data} />
+      <p className={css.soft}>{t('offices.noneHint')}</p>
+      <div>
+        <Button component={Link} to={paths.communes}>
+          {t('offices.invite')}
+        </Button>
+      </div>
+    </Page>
+  )
+}
+
+function Province({ province }: { province: ProvinceOffices }) {
+  const { t } = useWords()
+  const [shown, change] = useShown()
+  const bar = useRef<HTMLInputElement>(null)
+  useShortcuts({ '/': () => bar.current?.focus() })
+  useEffect(() => whenUncovered(() => bar.current?.focus({ preventScroll: true })), [])
+  const { offices, now_ms: now } = province
+  const columns = useMemo(() => officeColumns(now, t), [now, t])
+  const found = useMemo(() => {
+    const fits = readSearch(shown.q)
+    return sortRows(byName(offices.filter((office) => fits(office, now))), columns, {
+      column: shown.sort,
+      desc: shown.desc,
+    })
+  }, [offices, columns, now, shown.q, shown.sort, shown.desc])
+  const onKey = (event: KeyboardEvent) => {
+    if (event.nativeEvent.isComposing) return
+    if (shown.q === '' && event.key === '/') event.preventDefault() // it only leads here
+    if (event.key === 'Escape') change({ q: '' })
+    if (event.key === 'ArrowDown') {
+      event.preventDefault()
+      document.querySelector<HTMLElement>('[data-row]')?.focus()
+    }
+  }
+  return (
+    <Page
+      title={t('offices.title')}
+      lead={<Sentence offices={offices} />}
+      width="full"
+      focus={false}
+      className={css.page}
+    >
+      <div className={css.top}>
+        <label className={find.bar}>
+          <kbd aria-hidden="true">/</kbd>
+          <input
+            ref={bar}
+            name="find"
+            type="search"
+            autoComplete="off"
+            aria-label={t('offices.find')}
+            aria-keyshortcuts="/"
+            placeholder={t('offices.hint')}
+            value={shown.q}
+            onChange={(event) => change({ q: event.currentTarget.value })}
+            onKeyDown={onKey}
+          />
+        </label>
+      </div>
+      {shown.q.trim() !== '' || shown.view === 'table' ? (
+        <Card
+          flush
+          title={<span role="status">{t('offices.found', { n: found.length })}</span>}
+          aside={
+            <span className={css.tools}>
+              {found.length > 0 && <TableExport title={t('offices.title')} columns={columns} rows={found} />}
+              <Button size="compact-sm" variant="subtle" onClick={() => change({ q: '', view: 'tiles' })}>
+                {t('offices.clear')}
+              </Button>
+            </span>
+          }
+        >
+          <Table
+            plain
+            label={t('offices.title')}
+            columns={columns}
+            rows={found}
+            empty={t('offices.nothing')}
+            rowKey={({ code }) => code}
+            href={({ code }) => paths.office(code)}
+            rowProps={(office) => ({ 'data-heap': heapOf(office) })}
+            sort={{ column: shown.sort, desc: shown.desc }}
+            onSort={({ column, desc }) => change({ sort: column, desc })}
+          />
+        </Card>
+      ) : (
+        <div className={css.columns}>
+          <div className={css.left}>
+            <BackupsNote offices={offices} show={(q) => change({ q })} />
+            <Needs province={province} />
+            <OpenDataReminder />
+            <Quiet province={province} show={(q) => change({ q })} />
+            <Awaited />
+          </div>
+          <div className={css.right}>
+            <Card
+              flush
+              title={t('offices.count', { n: offices.length })}
+              aside={
+                <NativeSelect
+                  size="xs"
+                  aria-label={t('offices.by')}
+                  value={shown.by}
+                  onChange={(event) => change({ by: event.currentTarget.value })}
+                  data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
+                />
+              }
+            >
+              <Tiles offices={offices} now={now} by={shown.by} />
+              <p className={css.under}>
+                <button type="button" className={css.link} onClick={() => change({ view: 'table' })}>
+                  {t('offices.table')}
+                </button>
+                <Link to={paths.communes}>{t('offices.notJoined')}</Link>
+              </p>
+            </Card>
+            <UnsentGraph days={province.unsent} />
+            <Notices province={province} />
+          </div>
+        </div>
+      )}
+    </Page>
+  )
+}
+
+/** How the province is, in one breath. */
+function Sentence({ offices }: { offices: Office[] }) {
+  const { t } = useWords()
+  const count = (is: (office: Office) => boolean) => offices.filter(is).length
+  const well = count((office) => heapOf(office) === 'well')
+  const unprotected = count((office) => unprotectedMachines(office) > 0)
+  const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
+    const n = count((office) => office.state === state && !needsHand(office))
+    return n === 0 ? [] : [t(`offices.sum.${state}`, { n })]
+  })
+  return (
+    <p className={css.sentence}>
+      {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
+      {rest.join(' ')} {unprotected > 0 && t('protect.province.open', { n: unprotected })}
+    </p>
+  )
+}

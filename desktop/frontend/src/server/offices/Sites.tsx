@@ -1,0 +1,113 @@
+// Region, feeder and line: of one office in a form, or of all from a table.
+import { Autocomplete, Button, FileButton, NativeSelect } from '@mantine/core'
+import { useRef, useState } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { Office } from '../../base/api/types'
+import type { Site } from '../../base/api/watch'
+import { useWords } from '../../base/i18n'
+import { Part } from '../../machine/settings/Part'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { saveFile } from '../../base/ui/saveFile'
+import { Table, type Column } from '../../base/ui/Table'
+import { csv } from './columns'
+import css from './offices.module.css'
+import { useChange, useOffices } from './useOffices'
+import { regionText, supplies } from './words'
+
+export function SiteForm({ office }: { office: Office }) {
+  const { t } = useWords()
+  const api = useApi()
+  const offices = useOffices().data?.offices ?? []
+  const [site, setSite] = useState(office.site)
+  const save = useChange((body: Site) => api.setSite(office.code, body))
+  return (
+    <Card title={t('settings.sites')}>
+      <Form
+        mutation={save}
+        onSubmit={() => save.mutate(site)}
+        submitLabel={t('watch.saveSite')}
+        submitProps={{ variant: 'default' }}
+        actions={<span role="status">{save.isSuccess && t('offices.saved')}</span>}
+      >
+        <div className={css.fields}>
+          <NativeSelect
+            size="xs"
+            label={t('offices.column.region')}
+            data={[0, 1, 2, 3].map((n) => ({ value: String(n), label: regionText(n) || '–' }))}
+            value={String(site.region)}
+            onChange={(e) => setSite({ ...site, region: Number(e.currentTarget.value) })}
+          />
+          {(['feeder', 'line'] as const).map((by) => (
+            <Autocomplete
+              key={by}
+              size="xs"
+              label={t(`watch.${by}`)}
+              maxLength={60}
+              data={supplies(offices, by)}
+              value={site[by]}
+              onChange={(name) => setSite({ ...site, [by]: name })}
+            />
+          ))}
+        </div>
+      </Form>
+    </Card>
+  )
+}
+
+export function SitesPage() {
+  const { t } = useWords()
+  const take = useChange(useApi().importSites)
+  const offices = useOffices().data?.offices ?? []
+  const forget = useRef<() => void>(null)
+  const head = [
+    t('watch.code'),
+    t('offices.column.name'),
+    t('offices.column.region'),
+    t('watch.feeder'),
+    t('watch.line'),
+  ]
+  const rows = offices.map(({ code, name, site }) => [code, name, regionText(site.region), site.feeder, site.line])
+  const columns = head.map((header, n): Column<string[]> => ({
+    id: header,
+    header,
+    primary: n === 1,
+    sortable: 'asc',
+    value: (row) => row[n],
+  }))
+  const chosen = (file: File | null) => {
+    if (file !== null) take.mutate(file)
+    forget.current?.() // so that the same file can be chosen again after a correction
+  }
+  return (
+    <Part title={t('settings.sites')} hint={t('settings.sitesHint')}>
+      <div className={css.left}>
+        <p>{t('watch.tableHow')}</p>
+        <div className={css.row}>
+          <FileButton resetRef={forget} onChange={chosen} accept=".xlsx,.xls,.csv,.txt">
+            {(props) => (
+              <Button {...props} loading={take.isPending}>
+                {t('watch.import')}
+              </Button>
+            )}
+          </FileButton>
+          <Button
+            variant="default"
+            onClick={() => saveFile(new Blob([csv([head, ...rows])], { type: 'text/csv' }), 'khu-vuc.csv')}
+          >
+            {t('watch.template')}
+          </Button>
+        </div>
+        {take.isError && <ProblemNote error={take.error} />}
+        {take.isSuccess && (
+          <Note tone="plain" title={t('watch.imported', { n: take.data.taken })} alert>
+            {take.data.elsewhere > 0 && t('watch.elsewhere', { n: take.data.elsewhere })}
+          </Note>
+        )}
+        <Table label={t('settings.sites')} columns={columns} rows={rows} rowKey={(row) => row[0] ?? ''} />
+      </div>
+    </Part>
+  )
+}

@@ -1,0 +1,101 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { beforeEach, expect, it, vi } from 'vitest'
+import type { Expected, OfficeHistory, ProvinceCommunes, ProvinceOffices } from '../../base/api/types'
+import { office } from '../../testkit/offices'
+import { draw, fakeApi } from '../../testkit/render'
+import { toExport } from '../../base/ui/columns'
+import { officeColumns } from './columns'
+import { OfficePage } from './OfficePage'
+import { OfficesPage } from './OfficesPage'
+
+const now = Date.UTC(2026, 11, 23, 5)
+const dayMs = 86_400_000
+const fridays: Expected = { days: 16, from: 7, to: 9, silent_hours: 190, phone: '0206 000 512', note: 'Xe máy thứ Sáu' }
+const coBa = office('Xã Cô Ba', {
+  state: 'silent',
+  last_ms: now - 8 * dayMs,
+  expected: fridays,
+  needs: [{ kind: 'silent', device: '', machine: '', since_ms: now - dayMs, value: 0, days: null }],
+})
+const province: ProvinceOffices = {
+  now_ms: now,
+  unsent: [0, 4, 2],
+  silences: [],
+  notices: [],
+  offices: [office('Xã Bảo Lâm'), coBa, office('Xã Bảo Lạc', { state: 'late', last_ms: now - dayMs, unsent: 4 })],
+}
+
+beforeEach(() => history.replaceState(null, '', '/'))
+
+it('begins with what needs a hand, its reason and one button', async () => {
+  await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(province) }) })
+  const row = await screen.findByRole('row', { name: /Xã Cô Ba/ })
+  expect(within(row).getByText('Mất liên lạc 8 ngày; thường kết nối thứ Sáu, 7–9 giờ')).toBeDefined()
+  expect(within(row).getByRole('link', { name: 'Gọi 0206 000 512' }).getAttribute('href')).toBe('tel:0206000512')
+  expect(screen.getByText('1 xã bình thường.')).toBeDefined()
+})
+
+it('leads to the offices that wait to be certified', async () => {
+  const invited = { communes: [{ state: 'waits', name: 'Xã Cô Ba' }, { state: 'invited' }] } as ProvinceCommunes
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [] }),
+    province: () => Promise.resolve(invited),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByText('1 văn phòng đang chờ chứng nhận')
+  expect(screen.getByRole('link', { name: 'Chứng nhận' }).getAttribute('href')).toBe('/communes')
+})
+
+it('finds by a line that stays in the address, by the keyboard alone', async () => {
+  await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(province) }) })
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Tìm xã')))
+  await userEvent.keyboard('/trễ')
+  expect(await screen.findByText('Tìm thấy 1 xã')).toBeDefined()
+  expect(new URLSearchParams(location.search).get('q')).toBe('trễ')
+  await userEvent.keyboard('{ArrowDown}')
+  expect(document.activeElement?.textContent).toBe('Xã Bảo Lạc')
+})
+
+it('gives Excel numbers and moments, not their words', () => {
+  const columns = officeColumns(now, ((key: string) => key) as never)
+  const { rows } = toExport([{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }], columns)
+  expect(rows[0]).toEqual(expect.arrayContaining(['Xã Thử', 42, now - 1]))
+})
+
+it('shows one office, and takes when it is expected', async () => {
+  const one: OfficeHistory = { now_ms: now, office: coBa, proposed: null, touched: [now - 8 * dayMs], machines: [] }
+  const expectOffice = vi.fn(() => Promise.resolve(undefined))
+  await draw(<OfficePage commune="01" />, {
+    api: fakeApi({ office: () => Promise.resolve(one), offices: () => Promise.resolve(province), expectOffice }),
+  })
+  await userEvent.click(await screen.findByLabelText('thứ Hai'))
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  expect(await screen.findByText('Đã lưu.')).toBeDefined()
+  expect(expectOffice).toHaveBeenCalledExactlyOnceWith('Xã Cô Ba', { ...fridays, days: 17 })
+})
+
+it('never says that nothing needs a hand while nobody is reachable or the server has no backup', async () => {
+  const needs = [{ kind: 'unreachable' as const, since_ms: now - dayMs, communes: [] }]
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs }),
+    backupAge: () => Promise.resolve({ warning: 'none' as const }),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('row', { name: /Không xã nào kết nối được/ })
+  await screen.findByRole('row', { name: /Máy chủ chưa có bản sao lưu nào/ })
+  expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
+})
+
+it('does not say that nothing needs a hand before all answers have come', async () => {
+  let answerBackup: (age: { warning: '' }) => void = () => {}
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs: [] }),
+    backupAge: () => new Promise((resolve) => (answerBackup = resolve)),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('heading', { name: 'Cần xử lý' })
+  expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
+  answerBackup({ warning: '' })
+  await screen.findByText('Không có việc gì cần xử lý.')
+})

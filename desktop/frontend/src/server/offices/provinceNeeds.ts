@@ -1,0 +1,57 @@
+// What needs attention at the province as a whole. These rows come before the offices' own.
+import { useQuery } from '@tanstack/react-query'
+import { useApi, useRights } from '../../base/api/queries'
+import type { ProvinceOffices } from '../../base/api/types'
+import { paths } from '../../base/ui/router'
+import { showDay, showSince } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { namesText } from './words'
+
+export type ProvinceNeed = { id: string; who: string; text: string; detail?: string; to: string; action: string }
+
+const refetchInterval = 30_000
+
+/** Returns what the province itself needs, or null while no need is known and some answers are still to come. */
+export function useProvinceNeeds({ offices, needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
+  const { t } = useWords()
+  const api = useApi()
+  const enabled = useRights().may('manage')
+  const ofMembers = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval })
+  const ofProvince = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled })
+  const ofBackup = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval })
+  const [members, communes, backup] = [ofMembers.data, ofProvince.data?.communes, ofBackup.data]
+  const loading = ofMembers.isLoading || ofProvince.isLoading || ofBackup.isLoading
+  const [who, whole] = [t('attention.server'), t('attention.whole')]
+  const rows: ProvinceNeed[] = []
+
+  const steps = t('members.steps')
+  if (members?.state === 'lost' || members?.state === 'removed' || members?.state === 'short')
+    rows.push({
+      id: 'members',
+      who,
+      text: t(`members.group.${members.state}`),
+      to: paths.setting('members'),
+      action: steps,
+    })
+  else if (members !== undefined && members.centre !== null)
+    rows.push({ id: 'centre', who, text: t('members.noCentre'), to: paths.setting('centre'), action: steps })
+
+  for (const { kind, since_ms: since, communes: codes } of needs ?? []) {
+    const names = offices.filter(({ code }) => codes.includes(code)).map(({ name }) => name)
+    const values = { since: showSince(since, now), n: codes.length, names: names.join(', ') }
+    const [text, detail] = [t(`attention.${kind}`, values), t(`attention.${kind}Do`, values)]
+    rows.push({ id: kind, who: whole, text, detail, to: paths.communes, action: t('offices.open') })
+  }
+
+  const waiting = communes?.filter(({ state }) => state === 'waits') ?? []
+  if (waiting.length > 0) {
+    const [text, detail] = [t('invite.waiting', { n: waiting.length }), namesText(waiting, t)]
+    rows.push({ id: 'waiting', who: whole, text, detail, to: paths.communes, action: t('invite.certify') })
+  }
+
+  if (backup !== undefined && backup.warning !== '') {
+    const text = t(`daily.warning.server.${backup.warning}`, { day: showDay(backup.last_ms ?? 0) })
+    rows.push({ id: 'backup', who, text, to: paths.setting('backup'), action: t('daily.setUp') })
+  }
+  return loading && rows.length === 0 ? null : rows
+}

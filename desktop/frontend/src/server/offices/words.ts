@@ -1,0 +1,136 @@
+// How an office is, in words.
+import type { Expected, Office, OfficeNeed, ProvinceOffices } from '../../base/api/types'
+import type { Silence } from '../../base/api/watch'
+import { showDay, showSince } from '../../base/format/time'
+import type { Translate } from '../../base/i18n'
+import { needsHand } from './search'
+
+/** The bits of a contract's days, from the lowest. */
+export const weekdays = ['mon', 'tue', 'wed', 'thu', 'fri', 'sat', 'sun'] as const
+
+const yearMinutes = 366 * 24 * 60
+const workDays = 0b0011111
+const everyDay = 0b1111111
+
+/** "3 ngày", "5 giờ": without the "ago" of other ages. */
+export function spanText(hours: number, t: Translate): string {
+  return hours >= 48
+    ? t('offices.daysLong', { n: Math.floor(hours / 24) })
+    : t('offices.hours', { n: Math.max(1, Math.floor(hours)) })
+}
+
+export function daysText(days: number, t: Translate): string {
+  if (days === everyDay) return t('offices.everyDay')
+  if (days === workDays) return t('offices.workDays')
+  return weekdays
+    .filter((_, n) => (days >> n) & 1)
+    .map((day) => t(`offices.days.${day}`))
+    .join(', ')
+}
+
+export function expectedText(e: Expected, t: Translate): string {
+  if (e.days === 0) return t('offices.expected.any', { silent: spanText(e.silent_hours, t) })
+  return t('offices.expected.days', { days: daysText(e.days, t), from: e.from, to: e.to })
+}
+
+export function needText(need: OfficeNeed, office: Office, now: number, t: Translate): string {
+  const value = Math.abs(need.value)
+  const last = need.last_ms ?? 0
+  switch (need.kind) {
+    case 'lost':
+      return t(last > need.since_ms ? 'watch.need.lostCalls' : 'watch.need.lost', {
+        since: showSince(need.since_ms, now),
+        last: showSince(last, now),
+      })
+    case 'replace':
+      return t(need.value > 0 ? 'replace.need' : 'replace.needNone')
+    case 'missing':
+      return t('watch.need.missing', { last: showSince(last, now) })
+    case 'version':
+      return t('watch.need.version', { value, version: need.version ?? '' })
+    case 'silent':
+      if (office.last_ms === null) return t('offices.neverIn')
+      return t('offices.need.silent', {
+        age: spanText((now - office.last_ms) / 3_600_000, t),
+        expected: expectedText(office.expected, t),
+      })
+    case 'disk':
+      return need.days === null
+        ? t('offices.need.disk', { value })
+        : t('offices.need.diskDays', { value, days: need.days })
+    case 'clock':
+      if (value > yearMinutes) return t('watch.need.clockYear', { year: showDay(now + need.value * 60_000).slice(-4) })
+      return t(need.value > 0 ? 'offices.need.clockAhead' : 'offices.need.clockBehind', { value })
+    default:
+      return t(`offices.need.${need.kind}`, { value })
+  }
+}
+
+export function lastText(
+  { connected, last_ms: last }: Pick<Office, 'connected' | 'last_ms'>,
+  now: number,
+  t: Translate,
+): string {
+  if (connected) return t('offices.now')
+  return last === null ? t('offices.never') : showSince(last, now)
+}
+
+/** Days since something, as a column shows it. */
+export function dayText(ms: number | null, t: Translate): string {
+  return ms === null ? t('offices.unknown') : showDay(ms)
+}
+
+/** What a tile's colour says. */
+export type Heap = 'well' | 'wait' | 'bad' | 'quiet'
+
+const heapOfState: Record<Office['state'], Heap> = {
+  well: 'well',
+  due: 'well',
+  late: 'wait',
+  explained: 'wait',
+  silent: 'bad',
+  cut: 'quiet',
+  new: 'quiet',
+}
+
+export const heapOf = (office: Office): Heap => (needsHand(office) ? 'bad' : heapOfState[office.state])
+
+export const oldestText = (office: Office, now: number, t: Translate): string =>
+  office.oldest_ms === null ? '' : spanText((now - office.oldest_ms) / 3_600_000, t)
+
+export const regionText = (region: number): string => 'I'.repeat(region)
+
+/** The names of the offices' feeders, or of their lines. */
+export const supplies = (offices: Office[], by: 'feeder' | 'line'): string[] =>
+  [...new Set(offices.map(({ site }) => site[by]))].filter((name) => name !== '').sort()
+
+/** How many are named; the rest is counted. */
+const named = 3
+
+export function namesText(all: { name: string }[], t: Translate): string {
+  const names = all.slice(0, named).map(({ name }) => name.replace(/^(Xã|Phường) /, ''))
+  return names.join(', ') + (all.length > named ? ` ${t('offices.others', { n: all.length - named })}` : '')
+}
+
+/** A reason in a word, what it rests on, and how sure it is. */
+export function silenceText(
+  { cause, name, sure, over, first_ms: first, last_ms: last }: Silence,
+  { notices, now_ms: now }: ProvinceOffices,
+  t: Translate,
+) {
+  const notice = notices.find(({ id }) => id === name)
+  const at = [...new Set([showSince(first, now), showSince(last, now)])].join(' – ')
+  const [chip, ...why] =
+    cause === 'notice'
+      ? [
+          t(`watch.kind.${notice?.kind ?? 'works'}`),
+          notice?.text ?? '',
+          t('watch.until', { at: showSince(notice?.until_ms ?? now, now) }),
+        ]
+      : [t(`watch.cause.${cause}`), t('watch.since', { at }), t(`watch.why.${cause}`, { name })]
+  return {
+    chip,
+    why: [...why, over ? t('watch.over') : ''].filter((text) => text !== '').join('; '),
+    sure: t(`watch.sure.${sure}`),
+  }
+}

@@ -1,0 +1,111 @@
+// An office's own place on the roadmap, and its word on what has come in a wave.
+import { TextInput } from '@mantine/core'
+import { useState } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { OfficeNews } from '../../base/api/roadmap'
+import { useMenu } from '../../app/menu'
+import { Link } from '../../base/ui/router'
+import { useOfficeAsks, useSend } from '../../office/asks/queries'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import offices from '../offices/offices.module.css'
+import { Form } from '../../base/ui/Form'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import css from './roadmap.module.css'
+import { bounds, checkOf, titleOf } from './words'
+
+export function OfficeRoadmap() {
+  const { t, label } = useWords()
+  const { data, error, isLoading } = useOfficeAsks()
+  const { later } = useMenu({ page: 'roadmap' })
+  if (isLoading) return <Reading />
+  const road = data?.roadmap
+  const lacks = (road?.lacks ?? []).flatMap((lack) => {
+    const check = checkOf(road?.phases ?? [], lack)
+    return check === undefined ? [] : [{ check, since: lack.since }]
+  })
+  return (
+    <Page title={t('roadmap.title')}>
+      {error !== null ? <ProblemNote error={error} /> : road === undefined && <p>{t('roadmap.unplaced')}</p>}
+      <ol className={css.phases}>
+        {road?.phases.map((phase, i) => (
+          <li key={i} aria-current={road.phase === i + 1 && 'step'}>
+            <h2>{`${i + 1} · ${label(phase.label)}`}</h2>
+            {road.phase === i + 1 && (
+              <small>
+                {[t('roadmap.here'), road.since === '' ? '' : t('roadmap.since', { day: showDate(road.since) })].join(
+                  ' ',
+                )}
+              </small>
+            )}
+          </li>
+        ))}
+      </ol>
+      {road !== undefined && road.news.length > 0 && (
+        <Card title={t('roadmap.news')}>
+          <p className={offices.soft}>{t('roadmap.newsHint')}</p>
+          {road.news.map((news) => (
+            <News key={news.id} news={news} />
+          ))}
+        </Card>
+      )}
+      {lacks.length > 0 && (
+        <Card title={t('roadmap.lacks')}>
+          {lacks.map(({ check, since }) => (
+            <p key={check.id}>
+              {`${label(check.label)}: ${bounds(check, t)}`}{' '}
+              <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>
+            </p>
+          ))}
+        </Card>
+      )}
+      {later.length > 0 && (
+        <p className={css.later}>
+          {t('roadmap.later')}
+          {later.map((page) => (
+            <Link key={page.to} to={page.to}>
+              {page.label}
+            </Link>
+          ))}
+        </p>
+      )}
+    </Page>
+  )
+}
+
+function News({ news }: { news: OfficeNews }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [text, setText] = useState('')
+  const tell = useSend(
+    (words: string) => api.tellTrouble(news.id, words),
+    () => setText(''),
+  )
+  const told = news.trouble !== ''
+  return (
+    <Form
+      inline
+      mutation={tell}
+      disabled={!told && text.trim() === ''}
+      submitLabel={t(told ? 'roadmap.fine' : 'roadmap.tell')}
+      submitProps={{ variant: 'default' }}
+      onSubmit={() => tell.mutate(told ? '' : text)}
+    >
+      <b>{titleOf(news, t)}</b>
+      {told ? (
+        t('roadmap.told', { text: news.trouble })
+      ) : (
+        <TextInput
+          flex={1}
+          maxLength={300}
+          aria-label={t('roadmap.trouble')}
+          placeholder={t('roadmap.trouble')}
+          value={text}
+          onChange={(e) => setText(e.currentTarget.value)}
+        />
+      )}
+    </Form>
+  )
+}

@@ -1,0 +1,15 @@
+import { useQuery } from '@tanstack/react-query'
+import { useApi, useWrite } from '../../base/api/queries'
+
+/** The roadmap moves by days. */
+const lookMs = 60_000
+
+export function useRoadmap(enabled = true) {
+  const api = useApi()
+  return useQuery({ queryKey: ['roadmap'], queryFn: api.roadmap, refetchInterval: lookMs, staleTime: 0, enabled })
+}
+
+export function useOrder() {
+  const api = useApi()
+  return useWrite(['roadmap'], api.steerRoadmap)
+}

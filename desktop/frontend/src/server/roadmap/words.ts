@@ -1,0 +1,61 @@
+// The roadmap's checks and events, as sentences.
+import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from '../../base/api/roadmap'
+import { pick, type Language, type Translate } from '../../base/i18n'
+import { regionText } from '../offices/words'
+
+export const checkOf = (phases: Phase[], { check }: Lack) =>
+  phases.flatMap(({ needs, proof }) => [...needs, ...proof]).find(({ id }) => id === check)
+
+export function bounds({ at_least, at_most }: PhaseCheck, t: Translate): string {
+  return [
+    at_least === undefined ? '' : t('roadmap.atLeast', { n: at_least }),
+    at_most === undefined ? '' : t('roadmap.atMost', { n: at_most }),
+  ]
+    .filter(Boolean)
+    .join(', ')
+}
+
+/** A value is rounded away from its bound, so that 89.6 doesn't read as the 90 that it lacks. */
+export function lackText(phases: Phase[], lack: Lack, t: Translate, language: Language): string {
+  const check = checkOf(phases, lack)
+  if (check === undefined) return lack.check
+  const value =
+    lack.value === null ? t('roadmap.unknown') : (check.at_least === undefined ? Math.ceil : Math.floor)(lack.value)
+  return `${pick(check.label, language)}: ${value}, ${bounds(check, t)}`
+}
+
+export function titleOf({ kind, title }: { kind: string; title: string }, t: Translate): string {
+  const known = (['release', 'rule', 'phase', 'register'] as const).find((one) => one === kind)
+  return known === undefined ? title : t(`roadmap.kind.${known}`, { title })
+}
+
+function traitText(trait: string, t: Translate): string {
+  const [name, ...rest] = trait.split(':')
+  const known = (['memory', 'system', 'region', 'line'] as const).find((one) => one === name)
+  return known === undefined
+    ? trait
+    : t(`roadmap.trait.${known}`, { value: known === 'region' ? regionText(Number(rest[0])) : rest.join(':') })
+}
+
+export const nameOf = (page: Roadmap, code: string) => page.communes.find((c) => c.code === code)?.name ?? code
+
+export function eventText(page: Roadmap, { kind }: Rollout, e: RolloutEvent, t: Translate, language: Language): string {
+  const reason = kind === 'release' && Object.hasOwn(page.reasons, e.why ?? '') ? page.reasons[e.why ?? ''] : undefined
+  const values = {
+    wave: e.wave ?? 0,
+    n: e.count ?? 0,
+    of: e.of ?? 0,
+    why: reason === undefined ? (e.why ?? '') : pick(reason, language),
+  }
+  const traits = (e.traits ?? []).map((trait) => traitText(trait, t)).join(', ')
+  if (e.what === 'fault') return `${nameOf(page, e.commune ?? '')}: ${values.why}${traits === '' ? '' : ` (${traits})`}`
+  if (e.what === 'opened' && e.wave === 1) return t('roadmap.event.first')
+  if (e.what === 'stopped' && values.n === 0) return t('roadmap.event.changed')
+  if (e.what === 'back' && kind === 'register') return t('roadmap.register.back')
+  const what = (['planned', 'opened', 'paused', 'resumed', 'done', 'back', 'stopped'] as const).find(
+    (one) => one === e.what,
+  )
+  return what === undefined
+    ? e.what
+    : [t(`roadmap.event.${what}`, values), traits === '' ? '' : t('roadmap.common', { traits })].join(' ').trim()
+}

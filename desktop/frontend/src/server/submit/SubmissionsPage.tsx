@@ -1,0 +1,157 @@
+// Where a province sends dossiers, what is under way, and what each adapter assumes.
+import { NativeSelect, TextInput } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState, type ChangeEvent } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { Submissions, SubmitOverview } from '../../base/api/submissions'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Part } from '../../machine/settings/Part'
+import { useSetting } from '../../machine/settings/queries'
+import { FieldGrid, Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Card, Loaded } from '../../base/ui/Page'
+import { SourceMark } from '../../base/ui/SourceMark'
+import { Table, type Column } from '../../base/ui/Table'
+import { StateChip, states } from './state'
+import css from './submit.module.css'
+
+type Adapters = Submissions['adapters']
+
+/** Offered in the form; the node has no default. */
+const usualWaitS = 1800
+
+export function SubmissionsPage() {
+  const { t } = useWords()
+  return (
+    <Part title={t('settings.submissions')} hint={t('settings.submissionsHint')}>
+      <Loaded query={useSetting('submissions', 10_000)}>
+        {({ adapters, province }) => (
+          <>
+            {province === undefined && <Note tone="plain">{t('submit.atProvince')}</Note>}
+            {province !== undefined && <Settings adapters={adapters} overview={province} />}
+            {province !== undefined && <UnderWay overview={province} />}
+            {adapters.map((adapter) => (
+              <Assumptions key={adapter.id} adapter={adapter} />
+            ))}
+          </>
+        )}
+      </Loaded>
+    </Part>
+  )
+}
+
+function Settings({ adapters, overview }: { adapters: Adapters; overview: SubmitOverview }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const cache = useQueryClient()
+  const { settings, contact_ms: contact } = overview
+  const trouble = label(overview.trouble)
+  const [form, setForm] = useState({
+    password: '',
+    ...settings,
+    wait_s: String(settings.wait_s === 0 ? usualWaitS : settings.wait_s),
+  })
+  const save = useMutation({
+    mutationFn: () => api.setSubmissions({ ...form, wait_s: Number(form.wait_s) }),
+    onSuccess: () => cache.invalidateQueries({ queryKey: ['office'] }),
+  })
+  const field = (name: keyof typeof form) => ({
+    label: t(`submit.form.${name}`),
+    value: form[name],
+    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
+      setForm({ ...form, [name]: e.currentTarget.value }),
+  })
+  const answered = contact !== 0 && trouble === ''
+  const status = answered ? t('submit.answered', { at: showMoment(contact) }) : save.isSuccess && t('officers.saved')
+  return (
+    <Card title={t(settings.adapter === '' ? 'submit.isOff' : 'submit.isOn')}>
+      <Form onSubmit={() => save.mutate()} mutation={save} actions={<span role="status">{status}</span>}>
+        <NativeSelect
+          {...field('adapter')}
+          data={[
+            { value: '', label: t('submit.none') },
+            ...adapters.map(({ id, title }) => ({ value: id, label: `${label(title)} (${id})` })),
+          ]}
+        />
+        {form.adapter !== '' && (
+          <FieldGrid>
+            <TextInput {...field('sign_in')} placeholder="https://" />
+            <TextInput {...field('address')} placeholder="https://" />
+            <TextInput {...field('user')} autoComplete="off" />
+            <TextInput
+              {...field('password')}
+              type="password"
+              autoComplete="new-password"
+              placeholder={settings.user === '' ? '' : t('alarms.kept')}
+            />
+            <TextInput {...field('unit')} />
+            <TextInput {...field('wait_s')} type="number" min={2} max={604_800} />
+          </FieldGrid>
+        )}
+        {form.adapter !== '' && <p className={css.soft}>{t('submit.waitHint')}</p>}
+        {trouble !== '' && (
+          <Note tone="wait" title={t('submit.trouble', { at: showMoment(contact) })}>
+            {trouble}
+          </Note>
+        )}
+      </Form>
+    </Card>
+  )
+}
+
+function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOverview }) {
+  const { t } = useWords()
+  const counted = states.filter((state) => (counts[state] ?? 0) > 0)
+  if (counted.length === 0 && waiting === 0) return null
+  const columns: Column<SubmitOverview['open'][number]>[] = [
+    { id: 'office', header: t('submit.column.office'), value: ({ office }) => office, sortable: 'asc' },
+    { id: 'code', header: t('submit.column.code'), value: ({ code }) => code },
+    { id: 'state', header: t('submit.column.state'), kind: 'badge', cell: ({ state }) => <StateChip state={state} /> },
+    { id: 'at', header: t('submit.column.at'), kind: 'moment', value: ({ at_ms }) => at_ms || null },
+  ]
+  return (
+    <Card title={t('submit.dossiers')} aside={t('submit.waiting', { n: waiting })} flush>
+      <ul className={css.counts}>
+        {counted.map((state) => (
+          <li key={state} data-state={state}>
+            <b>{counts[state]}</b> <StateChip state={state} />
+          </li>
+        ))}
+      </ul>
+      {open.length > 0 && (
+        <Table label={t('submit.dossiers')} columns={columns} rows={open} rowKey={({ code }) => code} plain />
+      )}
+    </Card>
+  )
+}
+
+function Assumptions({ adapter }: { adapter: Adapters[number] }) {
+  const { t, label } = useWords()
+  const columns: Column<Adapters[number]['assumes'][number]>[] = [
+    { id: 'assumes', header: t('submit.column.assumes'), value: ({ says }) => label(says) },
+    {
+      id: 'source',
+      header: t('submit.column.source'),
+      cell: ({ confidence }) => <SourceMark source={null} confidence={confidence} />,
+      detail: ({ source }) => source,
+    },
+    {
+      id: 'dated',
+      header: t('submit.column.dated'),
+      width: 'fit',
+      value: ({ source, dated }) => (source === '' ? t('submit.looked', { dated }) : dated),
+    },
+  ]
+  return (
+    <Card title={label(adapter.title)} aside={adapter.id} data-adapter={adapter.id} flush>
+      <Table
+        label={label(adapter.title)}
+        columns={columns}
+        rows={adapter.assumes}
+        rowKey={({ says }) => says.vi}
+        plain
+      />
+    </Card>
+  )
+}

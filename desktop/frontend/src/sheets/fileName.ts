@@ -1,6 +1,0 @@
-import type { Format } from '../api/sheets'
-import { folded } from '../format/fold'
-
-/** A name that every file system takes. */
-export const fileName = (title: string, format: Format) =>
-  `${(folded(title).match(/[a-z0-9]+/g) ?? []).join('-')}.${format}`
