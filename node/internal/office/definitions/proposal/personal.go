@@ -20,7 +20,8 @@ var (
 	sensitiveWords = regexp.MustCompile(`\b(?:dan toc|ton giao|benh|suc khoe|khuyet tat|hon nhan|tai khoan|so tk|` +
 		`so the|bhyt|bhxh|email|thu nhap|nam sinh|sinh nam)\b`)
 	personWords = regexp.MustCompile(`^(?:ten |ho ten )?(?:nguoi|chu|ong|ba|cha|me|vo|chong|can bo|doi tuong|nnt|` +
-		`khach hang|hoi vien|dang vien|giao vien|dai dien)\b`)
+		`khach hang|hoi vien|dang vien|giao vien|dai dien)\b|\b(?:truong (?:nhom|thon|ban|xom)|(?:nhom|to) truong|` +
+		`phu trach|cho|boi)$`)
 	// categoryWords begin the heading of a column that sorts the rows into kinds.
 	categoryWords = regexp.MustCompile(`^(?:loai|phan loai|xep loai|muc|nhom|hang|cap|khoi|lop|gioi tinh|linh vuc|` +
 		`nguon|hinh thuc|don vi tinh|dvt|ky|quy|thang|dot|khu vuc|vung|xu dong)\b`)
@@ -29,10 +30,10 @@ var (
 		`cau|kenh|ho chua|co quan|don vi|san pham|thiet bi|tai san|cay trong|vat nuoi|thon|xa)$|` +
 		`^(?:so )?(?:thua|to|to ban do|thua dat|lo|khoanh|tieu khu|hieu|quyet dinh|qd|van ban)(?: so)?$`)
 	// timeWords is a heading that doesn't say of what its dates or years are.
-	timeWords = regexp.MustCompile(`^(?: ?(?:ngay|thang|nam|nu))+$`)
+	timeWords = regexp.MustCompile(`^(?: ?(?:ngay|thang|nam|nu|\w{1,2}\b))+$`)
 	// eventWords is the heading of the dates or years of something other than a birth.
 	eventWords = regexp.MustCompile(`\b(?:ngay|nam|han|thoi gian|thoi diem|ky|thang)\b`)
-	lifeWords  = regexp.MustCompile(`\b(?:sinh|ns|chet|mat|tu tran|qua doi)\b`)
+	lifeWords  = regexp.MustCompile(`\b(?:sinh|ns|sn|ntns|chet|mat|tu tran|qua doi)\b`)
 )
 
 // familyNames are the most common ones, with the words that begin names in the highlands. They keep their accents,
@@ -73,7 +74,27 @@ func isName(c sheet.Cell) bool {
 	return slices.ContainsFunc(familyNames, isFamily) && (isCapitalised(c) || shouts(c.Text) == 1)
 }
 
-func identifiesPerson(c sheet.Cell) bool { return isName(c) || longNumber.MatchString(c.Text) }
+// titledName matches a name behind a form of address, as in "anh Inh".
+var titledName = regexp.MustCompile(`(?:^|\PL)(?i:ông|bà|anh|chị|cô|chú|bác|cụ|đ/c|đồng chí) \p{Lu}`)
+
+// identifiesPerson reports whether a name or a long number stands anywhere in a cell.
+func identifiesPerson(c sheet.Cell) bool {
+	if isName(c) || longNumber.MatchString(c.Text) || titledName.MatchString(c.Text) {
+		return true
+	}
+	words := nameWords(c.Text)
+	for i := 1; i < len(words); i++ {
+		if pair := (sheet.Cell{Text: words[i-1] + " " + words[i]}); isCapitalised(pair) && isName(pair) {
+			return true
+		}
+	}
+	return false
+}
+
+// isOfThings reports whether the heading says that a column is about things or kinds, rather than people.
+func (c column) isOfThings() bool {
+	return (thingWords.MatchString(c.words) || categoryWords.MatchString(c.words)) && !personWords.MatchString(c.words)
+}
 
 func most(cells []sheet.Cell, is func(sheet.Cell) bool) bool {
 	return 2*len(slices.DeleteFunc(slices.Clone(cells), is)) < len(cells)
@@ -89,10 +110,12 @@ func (c column) holdsNames(cells []sheet.Cell) bool {
 // mayBeNames reports whether recurring values must not become choices, which the definition would carry to every
 // commune.
 func (c column) mayBeNames(cells []sheet.Cell) bool {
-	if categoryWords.MatchString(c.words) || sensitiveWords.MatchString(c.words) || thingWords.MatchString(c.words) {
-		return false
+	if sensitiveWords.MatchString(c.words) {
+		return false // Its choices, such as ethnic groups, name nobody.
 	}
-	return slices.ContainsFunc(cells, identifiesPerson) || most(cells, isCapitalised)
+	isShouted := func(cell sheet.Cell) bool { return shouts(cell.Text) == 1 && len(nameWords(cell.Text)) > 1 }
+	return personWords.MatchString(c.words) || slices.ContainsFunc(cells, identifiesPerson) ||
+		!c.isOfThings() && (most(cells, isCapitalised) || most(cells, isShouted))
 }
 
 // holdsIdentifiers reports whether a column of numbers identifies, rather than counts. Amounts are shorter, or round.
@@ -112,8 +135,7 @@ func (c column) isPersonal(k kind) bool {
 	mayBeBirths := lifeWords.MatchString(c.words) || timeWords.MatchString(c.words) || !eventWords.MatchString(c.words)
 	switch k {
 	case kindText:
-		isOfThings := thingWords.MatchString(c.words) || categoryWords.MatchString(c.words)
-		return !isOfThings || slices.ContainsFunc(cells, identifiesPerson)
+		return !c.isOfThings() || slices.ContainsFunc(cells, identifiesPerson)
 	case kindDate:
 		return mayBeBirths
 	case kindYear:

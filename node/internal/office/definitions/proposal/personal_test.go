@@ -29,6 +29,12 @@ func TestAColumnIsJudgedByItsCellsWhateverItsHeading(t *testing.T) {
 		{"Người nộp", "Vu Duc Thu|Dang Minh Mau|Bui Ngoc Du", "name!"},
 		{"Thu", "Lò Văn Thử|Lò Văn Thử|Vi Thị Mẫu|Vi Thị Mẫu", "name!"},
 		{"Đứng tên", "Blúp Thử|Blúp Thử|Arất Mẫu|Arất Mẫu", "text!"},
+		{"Người nộp", "BLÚP THỬ|BLÚP THỬ|ARẤT MẪU|ARẤT MẪU", "text!"},
+		{"Nhóm trưởng", "Blúp Thử|Blúp Thử|Arất Mẫu|Arất Mẫu", "text!"},
+		{"Ai thu", "anh Inh|anh Inh|chị Mẫu|chị Mẫu", "text!"},
+		{"Cấp cho", "Blúp Thử|Arất Mẫu|Blúp Dụ", "text!"},
+		{"Tình trạng", "Đã giao cho Lò Văn Inh|Đã giao cho Lò Văn Inh|Chưa giao|Chưa giao", "text!"},
+		{"Ngày tháng năm SN", births, "date!"},
 		{"Tên", "Thử|Mẫu|Dụ", "text!"},
 		{"Ở tại", "Số 5, ngõ 2|cạnh chợ|Km 4", "text!"},
 		{"Liên hệ", "912000001|912000002|912000003", "text!"},
@@ -66,6 +72,7 @@ func TestAColumnOfStatesBecomesAStatus(t *testing.T) {
 		{"Đến nay", "Hoàn thành|Đang làm|Chưa làm", "Chưa làm, Đang làm, Hoàn thành closes"},
 		{"Trạng thái", "Đã nộp||Chưa nộp", "Chưa rõ, Chưa nộp, Đã nộp closes"},
 		{"Trạng thái", "Đã nộp|Đã nộp", "Chưa rõ, Đã nộp closes"},
+		{"Trạng thái", "Đã nhận|Đã quá hạn|Hoàn thành 50%|Đã xong", "Hoàn thành 50%, Đã nhận, Đã quá hạn, Đã xong closes"},
 		{"Trạng thái", "Tốt|Hỏng|Tốt", "Tốt, Hỏng"},
 	} {
 		content := listWith(c.heading, c.cells)

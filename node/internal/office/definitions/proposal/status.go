@@ -22,13 +22,15 @@ const (
 )
 
 var stageWords = map[int]*regexp.Regexp{
-	stageWaiting:  regexp.MustCompile(`^(?:chưa|chờ|mới)(?: |$)`),
-	stageWorking:  regexp.MustCompile(`^(?:đang|tạm dừng|đã (?:tiếp nhận|giao|chuyển)|đã .* một phần)(?: |$)`),
-	stageFinished: regexp.MustCompile(`^(?:đã|hoàn thành|xong|hủy|huỷ|từ chối)(?: |$)`),
+	stageWaiting: regexp.MustCompile(`^(?:chưa|chờ|mới)(?: |$)`),
+	stageFinished: regexp.MustCompile(`^(?:(?:đã )?(?:hoàn thành|hoàn tất|xong|hủy|huỷ|từ chối)$|đã (?:nộp|thu|trả|chi|` +
+		`cấp|đóng|miễn|thanh toán|giải quyết|xử lý|thực hiện|khắc phục|di dời|nghiệm thu|kết thúc)(?: đủ| xong)?$)`),
+	// An unknown step isn't taken for the last one, since a finished record is out of sight.
+	stageWorking: regexp.MustCompile(`^(?:đang|đã|tạm dừng|quá hạn)(?: |$)`),
 }
 
 func stageOf(state string) int {
-	for _, stage := range []int{stageWaiting, stageWorking, stageFinished} {
+	for _, stage := range []int{stageWaiting, stageFinished, stageWorking} {
 		if stageWords[stage].MatchString(strings.ToLower(state)) {
 			return stage
 		}
