@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/people/households"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -136,6 +137,7 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 	for _, h := range hits {
 		names := h.c.Details(h.as)
 		disclosed := DisclosedRecord{Register: h.c.Label, Deleted: h.Deleted, Withheld: []node.Text{}}
+		disclosed.Facts = []DisclosedFact{}
 		if h.isSubject() || h.isDocument() {
 			names = append(names, h.disclosed()...)
 			for _, f := range h.c.PersonalFields() {
@@ -149,7 +151,11 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 		if err != nil {
 			return nil, err
 		}
-		disclosed.Facts = append(append(s.facts(h.record, names), classes...), h.mentionsOf(h.name)...)
+		for _, fact := range slices.Concat(s.facts(h.record, names), classes, h.mentionsOf(h.name)) {
+			if !slices.Contains(disclosed.Facts, fact) {
+				disclosed.Facts = append(disclosed.Facts, fact)
+			}
+		}
 		all = append(all, disclosed)
 	}
 	return all, nil
@@ -172,6 +178,9 @@ func (s *Service) writeOut(f *schema.Field, value any) string {
 	case int64:
 		if f.Type == schema.Datetime {
 			return time.UnixMilli(v).In(s.cfg.Pack().Zone()).Format("02/01/2006")
+		}
+		if f.Type == schema.Money && v != 0 {
+			return reception.Money(v)
 		}
 	case []string:
 		var items []string
@@ -235,8 +244,19 @@ type ErasureRequest struct {
 
 // Requests returns the requests with records that aren't erased yet, the oldest first.
 func (s *Service) Requests() ([]ErasureRequest, error) {
+	orders, err := s.cfg.Erasures.Orders()
+	if err != nil {
+		return nil, err
+	}
+	// A household can get a new head, so only an order shows that its former one was erased.
+	orderedMS := map[crdt.RecordID]int64{}
+	for _, o := range orders {
+		for _, rule := range o.Rules {
+			orderedMS[rule.Record] = max(orderedMS[rule.Record], o.AtMS)
+		}
+	}
 	var stored []engine.Placed
-	err := s.cfg.Engine.EachPlaced(requests, func(r engine.Placed) error {
+	err = s.cfg.Engine.EachPlaced(requests, func(r engine.Placed) error {
 		stored = append(stored, r)
 		return nil
 	})
@@ -247,7 +267,8 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 		refs, _ := r.Values[fieldRecords].([]string)
 		for _, ref := range refs {
 			// A record that hasn't arrived yet, or can't be read, is listed once it can be.
-			if held, err := s.get(ref); err == nil && !held.erased() {
+			if held, err := s.get(ref); err == nil && !held.erased() &&
+				(!held.c.Privacy.Reusable || orderedMS[held.ID] < r.MadeMS) {
 				request.Records = append(request.Records, s.summary(held))
 			}
 		}

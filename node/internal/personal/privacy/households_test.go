@@ -140,3 +140,18 @@ func TestAPreparedDossierIsAsSurelyHersAsItsResident(t *testing.T) {
 	}
 	equal(t, "hers and her namesake's", []string{matches[hers], matches[other]}, []string{matchSame, matchNamesake})
 }
+
+func TestARequestEndsWhenItsHouseholdIsErased(t *testing.T) {
+	o := newOffice(t)
+	household, resident, _, _ := o.head(number)
+	check(t, o.PassOn(t.Context(), admin, resident, []string{resident, household}, seesAll))
+	check(t, o.erase("theo đơn", resident))
+	equal(t, "the requests before that", len(enginetest.Must(o.Requests())), 1)
+	check(t, o.erase("theo đơn", household))
+	equal(t, "the requests", len(enginetest.Must(o.Requests())), 0)
+}
+
+func TestANoticeCutsItsListBetweenRecords(t *testing.T) {
+	equal(t, "a short list", joinWithin([]string{"Hồ sơ 1", "Văn bản 2"}, 18), "Hồ sơ 1, Văn bản 2")
+	equal(t, "a long list", joinWithin([]string{"Hồ sơ 1", "Văn bản 2"}, 17), "Hồ sơ 1, …")
+}

@@ -235,14 +235,23 @@ func (s *Service) announce(ctx context.Context, by auth.Officer, reason string, 
 	for _, r := range plan.Records {
 		numbers = append(numbers, strings.TrimSpace(r.Register.VI+" "+r.Number))
 	}
-	about := fmt.Sprintf("%d hồ sơ: %.270s", len(numbers), strings.Join(numbers, ", "))
+	about := fmt.Sprintf("%d hồ sơ: %s", len(numbers), joinWithin(numbers, 270))
 	if err := s.cfg.Audit(ctx, acts.Act{Kind: acts.Erase, By: by.Name, About: about, Why: reason}); err != nil {
 		return err
 	}
 	return s.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
-		VI: fmt.Sprintf("%.100s đã ra lệnh xóa vĩnh viễn dữ liệu cá nhân của %d hồ sơ (%.120s). Lý do: %s",
-			by.Name, len(numbers), strings.Join(numbers, ", "), reason),
-		EN: fmt.Sprintf("%.100s ordered personal data erased for good. Records: %d (%.120s). Reason: %s",
-			by.Name, len(numbers), strings.Join(numbers, ", "), reason),
+		VI: fmt.Sprintf("%.100s đã ra lệnh xóa vĩnh viễn dữ liệu cá nhân của %d hồ sơ (%s). Lý do: %s",
+			by.Name, len(numbers), joinWithin(numbers, 120), reason),
+		EN: fmt.Sprintf("%.100s ordered personal data erased for good. Records: %d (%s). Reason: %s",
+			by.Name, len(numbers), joinWithin(numbers, 120), reason),
 	}})
+}
+
+// joinWithin joins as many whole items as fit into some characters, and marks that others are left out.
+func joinWithin(items []string, limit int) string {
+	text := strings.Join(items, ", ")
+	for n := len(items) - 1; n >= 0 && utf8.RuneCountInString(text) > limit; n-- {
+		text = strings.Join(append(items[:n:n], "…"), ", ")
+	}
+	return text
 }
