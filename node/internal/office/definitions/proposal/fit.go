@@ -38,7 +38,12 @@ func (cfg Config) fit(ctx context.Context, d definitions.Definition, list import
 
 func makeOptional(f *definitions.Field) { f.Required = false }
 
-func makeText(f *definitions.Field) { f.Type, f.Unit, f.Choices = definitions.Text, "", nil }
+func makeText(f *definitions.Field) {
+	if f.Unit != "" { // Only a number has one.
+		f.Label = shorten(f.Label+" ("+f.Unit+")", definitions.MaxLabel)
+	}
+	f.Type, f.Unit, f.Choices = definitions.Text, "", nil
+}
 
 func makeMultiline(f *definitions.Field) { f.Type, f.Unit, f.Choices = definitions.Multiline, "", nil }
 
