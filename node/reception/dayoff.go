@@ -83,7 +83,9 @@ func redate(c *schema.Collection, values map[string]any, off time.Time, calendar
 		return 0, err
 	}
 	next, err := byTerm(c, values, off, calendar)
-	if err != nil || dayOf(next) > dayOf(was) && dayOf(first) <= dayOf(was) {
+	works, differs := usual.Exception(off)
+	counted := differs && !works // A confirmed day that was proposed before moves no term.
+	if err != nil || !counted && dayOf(next) > dayOf(was) && dayOf(first) <= dayOf(was) {
 		return next.UnixMilli(), err
 	}
 	if dayOf(was) != dayOf(off) {

@@ -2,8 +2,10 @@ package rules
 
 import (
 	"context"
+	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
@@ -25,7 +27,8 @@ type YearDay struct {
 }
 
 // ConfirmYear sends a year's days to all communes, where they replace the proposed days and an earlier confirmation.
-// Each day is a rule, and a commune gets them together or not at all. The year stays confirmed while one of them holds.
+// Each day is a rule, and a commune gets them together or not at all. The earlier ones are withdrawn after that, so the
+// year stays confirmed, and a retry completes an interrupted call.
 func (b *Book) ConfirmYear(ctx context.Context, by string, year int, days []YearDay, basis string) error {
 	if err := b.checkYear(year, days); err != nil {
 		return err
@@ -56,7 +59,11 @@ func (b *Book) ConfirmYear(ctx context.Context, by string, year int, days []Year
 	}
 	out := stored.Outbox(by)
 	for _, commune := range b.Communes {
-		out.Add(downlink.ScopeOf(commune.Code), append(withdrawals[commune.Code], changes...)...)
+		scope := downlink.ScopeOf(commune.Code)
+		out.Add(scope, changes...)
+		for some := range slices.Chunk(withdrawals[commune.Code], crdt.MaxRecords) {
+			out.Add(scope, some...)
+		}
 	}
 	return out.Send(ctx, b.SaveIn)
 }
@@ -78,8 +85,8 @@ func (b *Book) checkYear(year int, days []YearDay) error {
 		}
 		seen[day.Day] = true
 	}
-	if len(days) == 0 {
-		return node.Errorf(node.Invalid, "Lịch cần có ít nhất một ngày.", "a calendar needs at least one day")
+	if len(days) == 0 || len(days) > crdt.MaxRecords {
+		return node.Errorf(node.Invalid, "Lịch cần có từ 1 đến %d ngày.", "a calendar needs 1 to %d days", crdt.MaxRecords)
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
 	"github.com/vungxa/vungxa/node/rules"
@@ -56,4 +57,18 @@ func TestConfirmYearRefusesABadCalendarAndSavesNothing(t *testing.T) {
 		enginetest.Refused(t, name, err, node.Invalid)
 	}
 	enginetest.Equal(t, "the number of rules", len(f.listed()), 0)
+}
+
+func TestTheLongestCalendarCanBeReplacedAsAWhole(t *testing.T) {
+	f := newFixture(t)
+	daysFrom := func(month time.Month, n int) (days []string) {
+		for day := range n {
+			days = append(days, time.Date(2028, month, 1+day, 0, 0, 0, 0, time.UTC).Format(time.DateOnly))
+		}
+		return days
+	}
+	enginetest.Check(t, f.confirmYear(2028, daysFrom(time.January, crdt.MaxRecords)...))
+	enginetest.Check(t, f.confirmYear(2028, daysFrom(time.May, crdt.MaxRecords)...))
+	enginetest.Equal(t, "the days", f.confirmedDays(), daysFrom(time.May, crdt.MaxRecords))
+	enginetest.Refused(t, "one day more", f.confirmYear(2028, daysFrom(time.May, crdt.MaxRecords+1)...), node.Invalid)
 }

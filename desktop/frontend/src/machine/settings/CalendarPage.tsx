@@ -43,7 +43,7 @@ export function CalendarPage() {
       <NativeSelect
         size="xs"
         aria-label={t('care.year')}
-        data={[thisYear - 1, thisYear, thisYear + 1].map(String)}
+        data={[thisYear - 1, thisYear, thisYear + 1, thisYear + 2].map(String)}
         value={year}
         onChange={(event) => setPicked(Number(event.currentTarget.value))}
       />

@@ -136,16 +136,6 @@ export function RulesPage({ schema }: { schema: Schema }) {
   return (
     <Page title={heading} lead={t(inOffice ? 'rules.aboutOffice' : 'rules.about')} actions={actions} width="full">
       {writes && <YearReminder begin={(year) => setCalendar({ year })} />}
-      <Table
-        exportable
-        label={heading}
-        columns={columns}
-        rows={rows}
-        error={see.error}
-        empty={t(data.rules.length === 0 ? 'rules.none' : 'asks.none')}
-        rowKey={({ rule }) => rule.id}
-        rowProps={({ rule, state }) => ({ 'data-rule': rule.kind, 'data-state': state })}
-      />
       {inOffice &&
         rows
           .filter(({ kind, past }) => kind.one_day && !past)
@@ -156,6 +146,16 @@ export function RulesPage({ schema }: { schema: Schema }) {
               day={{ id: rule.record, version: rule.id, values: rule.values }}
             />
           ))}
+      <Table
+        exportable
+        label={heading}
+        columns={columns}
+        rows={rows}
+        error={see.error}
+        empty={t(data.rules.length === 0 ? 'rules.none' : 'asks.none')}
+        rowKey={({ rule }) => rule.id}
+        rowProps={({ rule, state }) => ({ 'data-rule': rule.kind, 'data-state': state })}
+      />
     </Page>
   )
 }
