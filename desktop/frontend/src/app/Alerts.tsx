@@ -8,7 +8,7 @@ import { DuplicateNumbers } from '../office/numbering/Notes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { Note } from '../base/ui/Note'
-import { useSession } from './session'
+import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
 
 export function Alerts({ live }: { live: boolean }) {

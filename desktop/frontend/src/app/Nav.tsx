@@ -11,10 +11,10 @@ import { Icon } from '../base/ui/icons'
 import { LanguageSwitch } from '../base/ui/LanguageSwitch'
 import { useMenu } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
-import { useSession } from './session'
+import { useSession } from '../base/ui/session'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
-import { Standing } from './Standing'
+import { Standing } from '../feature/network/Standing'
 
 export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { t } = useWords()

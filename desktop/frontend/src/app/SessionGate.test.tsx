@@ -4,7 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import { Problem } from '../base/api/problem'
 import { readSession, writeSession, type StoredSession } from '../base/api/session'
 import { draw, fakeApi } from '../testkit/render'
-import { useSession } from './session'
+import { useSession } from '../base/ui/session'
 import { SessionGate, type Phase } from './SessionGate'
 
 const hoa = { id: 'o1', name: 'Lò Thị Hòa' }

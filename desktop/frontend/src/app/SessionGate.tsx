@@ -20,7 +20,7 @@ import { Steps } from '../machine/signin/Steps'
 import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
 import { navigate, paths } from '../base/ui/router'
-import { SessionProvider } from './session'
+import { SessionProvider } from '../base/ui/session'
 
 export type Phase =
   | { kind: 'out'; reason: 'none' | 'signedOut' }

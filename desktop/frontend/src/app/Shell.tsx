@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccentKey } from '../office/ai/AccentKey'
-import { useCentreWords } from '../server/centre/level'
+import { useCentreWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
 import { Alerts } from './Alerts'
 import { HelpDialog } from './HelpDialog'

@@ -5,7 +5,7 @@ import { writeSession, type StoredSession } from '../base/api/session'
 import { nodeState } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
 import { useLiveUpdates } from './live'
-import { SessionProvider } from './session'
+import { SessionProvider } from '../base/ui/session'
 
 function Page() {
   const live = useLiveUpdates()

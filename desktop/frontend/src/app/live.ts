@@ -6,7 +6,7 @@ import { follow } from '../base/api/events'
 import { sendInSession, sessionHeader } from '../base/api/inSession'
 import { inOneTab } from '../base/api/tabs'
 import { currentLanguage } from '../base/i18n'
-import { useSession } from './session'
+import { useSession } from '../base/ui/session'
 
 const gatherMs = 200
 const longestMs = 1600

@@ -1,4 +1,4 @@
-// Words of the sheets for hamlets. What the sheets themselves say is always Vietnamese, and stands in src/people/hamlets.
+// Words of the sheets for hamlets. What the sheets themselves say is always Vietnamese, and stands in src/office/hamlets.
 export const hamletsVi = {
   print_one: 'In cho {{count}} thôn',
   print_other: 'In cho {{count}} thôn',

@@ -6,7 +6,7 @@ import type { OpenData, Publication, PublicationChoice } from '../../base/api/op
 import { useApi, useWrite } from '../../base/api/queries'
 import { showDay, showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Part } from '../../machine/settings/Part'
+import { Part } from '../../base/ui/Part'
 import { Chip } from '../../base/ui/Chip'
 import { Form, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'

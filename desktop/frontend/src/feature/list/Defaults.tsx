@@ -2,7 +2,7 @@
 import type { Field, Values } from '../../base/api/types'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../record/RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { fromTyped, listOf, toTyped } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'

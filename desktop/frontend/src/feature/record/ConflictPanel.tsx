@@ -12,7 +12,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { TickMark } from '../../base/ui/Tick'
 import css from './record.module.css'
-import type { CollectionProps } from './RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { fieldText } from './said'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }

@@ -6,7 +6,7 @@ import type { Rec } from '../../base/api/types'
 import { navigate } from '../../base/ui/router'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { RecordPage } from './RecordPage'
+import { RecordPage } from '../../app/record/RecordPage'
 
 const page = <RecordPage schema={schema} collection={boats} id="b1" editing={false} />
 const deletion = { officer: 'Vàng A Páo', device_name: 'Hộp xã', at_ms: Date.UTC(2026, 10, 23, 9, 30) }

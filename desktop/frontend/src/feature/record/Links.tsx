@@ -10,7 +10,7 @@ import { conclusions, unrecordedConclusions } from './conclusions'
 import { DeriveButton } from './Derive'
 import css from './links.module.css'
 import { OfferToClose } from './OfferToClose'
-import type { CollectionProps } from './RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import page from './record.module.css'
 
 export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {

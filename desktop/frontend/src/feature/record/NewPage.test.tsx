@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { Collection, Field } from '../../base/api/types'
 import { boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { NewPage } from './RecordPage'
+import { NewPage } from '../../app/record/RecordPage'
 
 /** A register with one field, which is like the first of that type in the test pack. */
 function registerOf(id: string, name: string, type: Field['type']): Collection {

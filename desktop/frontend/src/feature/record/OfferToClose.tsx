@@ -5,7 +5,7 @@ import type { Links, Move, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useTakeStep } from './NextSteps'
-import type { CollectionProps } from './RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 
 const incoming = 'documents'
 

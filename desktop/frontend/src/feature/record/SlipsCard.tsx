@@ -6,7 +6,7 @@ import type { Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { printHtml } from '../../office/reception/print'
+import { printHtml } from '../../base/ui/print'
 import css from './record.module.css'
 
 /** The form that a citizen gets at the counter. */

@@ -11,7 +11,7 @@ import { pick, useWords } from '../../base/i18n'
 import { findField, listOf, nextStatuses } from '../../base/schema/fields'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { DueWords, NextSteps } from './NextSteps'
-import type { CollectionProps } from './RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { TakeBackButton } from './TakeBack'
 import css from './record.module.css'
 

@@ -1,9 +1,9 @@
 // The file's columns beside the fields proposed for them, and the questions that the file leaves open.
 import { Autocomplete, Checkbox, NativeSelect } from '@mantine/core'
-import { useSuggests } from '../../office/ai/switches'
+import { useSuggests } from '../../base/api/switches'
 import type { Choices, Preview, PreviewColumn } from '../../base/api/sheets'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../record/RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField, listOf } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'

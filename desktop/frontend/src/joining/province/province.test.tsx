@@ -7,7 +7,7 @@ import { draw, fakeApi } from '../../testkit/render'
 import { CommunesPage } from './CommunesPage'
 import { JoinPage } from './JoinPage'
 
-vi.mock('../../office/reception/print', () => ({ printHtml: vi.fn() }))
+vi.mock('../../base/ui/print', () => ({ printHtml: vi.fn() }))
 
 const commune = (name: string, state: ProvinceCommune['state']): ProvinceCommune => ({
   code: name,

@@ -5,7 +5,7 @@ import type { Peer } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
-import { contactText, lineState } from './line'
+import { contactText, lineState } from '../../feature/network/line'
 
 export function DemoPage() {
   const { t } = useWords()

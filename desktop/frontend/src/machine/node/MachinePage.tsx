@@ -8,9 +8,9 @@ import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { carriersText } from '../../base/ui/Tick'
 import { Checks, Facts } from './Checks'
-import { contactText, lineState, refuserOf } from './line'
+import { contactText, lineState, refuserOf } from '../../feature/network/line'
 import { roleText } from './role'
-import { ageText } from './age'
+import { ageText } from '../../feature/network/age'
 import { useNow } from '../../base/api/useNow'
 
 export function MachinePage() {

@@ -5,8 +5,8 @@ import type { Acts } from '../../base/api/types'
 import { folded } from '../../base/format/fold'
 import { useWords, type Translate } from '../../base/i18n'
 import { Table, type Column } from '../../base/ui/Table'
-import { Part } from './Part'
-import { useSetting } from './queries'
+import { Part } from '../../base/ui/Part'
+import { useSetting } from '../../base/api/settings'
 import css from './settings.module.css'
 
 export function ActsPage() {

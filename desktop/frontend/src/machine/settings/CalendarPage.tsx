@@ -11,8 +11,8 @@ import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { Table, type Column } from '../../base/ui/Table'
-import { Part } from './Part'
-import { useCalendar, useOfficeDay, useThisYear } from './queries'
+import { Part } from '../../base/ui/Part'
+import { useCalendar, useOfficeDay, useThisYear } from '../../base/api/settings'
 
 type Day = Calendar['days'][number]
 

@@ -10,7 +10,7 @@ import { Form, FormDialog } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
-import { useSetting } from './queries'
+import { useSetting } from '../../base/api/settings'
 import { RecoveryKey } from './RecoveryKey'
 import css from './settings.module.css'
 

@@ -13,8 +13,8 @@ import { DateField } from '../../base/ui/DateField'
 import { Form } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { Part } from './Part'
-import { useCalendar, useOfficeDay, useThisYear } from './queries'
+import { Part } from '../../base/ui/Part'
+import { useCalendar, useOfficeDay, useThisYear } from '../../base/api/settings'
 import css from './settings.module.css'
 import {
   describeHours,

@@ -14,8 +14,8 @@ import { Table, type Column } from '../../base/ui/Table'
 import { AddMachine } from './AddMachine'
 import { FirewallNote } from './FirewallNote'
 import { OpenPage } from './OpenPage'
-import { Part } from './Part'
-import { useSetting } from './queries'
+import { Part } from '../../base/ui/Part'
+import { useSetting } from '../../base/api/settings'
 
 export function MachinesPage() {
   const { t } = useWords()

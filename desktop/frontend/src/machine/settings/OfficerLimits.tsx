@@ -5,7 +5,7 @@ import { byFolded } from '../../base/format/fold'
 import { useKeepsHouseholds } from '../../people/households/rights'
 import { useWords } from '../../base/i18n'
 import { ManyChoices } from '../../base/ui/ManyChoices'
-import { useSetting } from './queries'
+import { useSetting } from '../../base/api/settings'
 import { provinceRights, separateRights, withheldAtFirst } from './rights'
 import css from './settings.module.css'
 

@@ -9,8 +9,8 @@ import { Chip } from '../../base/ui/Chip'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
-import { Part } from './Part'
-import { useSetting } from './queries'
+import { Part } from '../../base/ui/Part'
+import { useSetting } from '../../base/api/settings'
 import css from './settings.module.css'
 
 const lookMs = 2_000

@@ -5,7 +5,7 @@ import type { Api } from '../../base/api/client'
 import type { OfficeOfficer, Session } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
-import { SettingsPage } from './SettingsPage'
+import { SettingsPage } from '../../app/settings/SettingsPage'
 
 const both = (vi: string) => ({ vi, en: vi })
 const office = {

@@ -7,7 +7,7 @@ import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { AccentProposal } from './AccentProposal'
 import css from './ai.module.css'
-import { useSuggests } from './switches'
+import { useSuggests } from '../../base/api/switches'
 
 type TextField = HTMLInputElement | HTMLTextAreaElement
 

@@ -6,7 +6,7 @@ import type { Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
-import { useSuggests } from './switches'
+import { useSuggests } from '../../base/api/switches'
 
 /** A request of its own, so that the list never waits for the model. Undefined until known, and when switched off. */
 export function useDelays(of: { collection: string; id: string }[]): Delays | undefined {

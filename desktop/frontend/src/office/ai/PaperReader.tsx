@@ -13,7 +13,7 @@ import { Table, type Column } from '../../base/ui/Table'
 import css from './ai.module.css'
 import { pictureOf } from './picture'
 import { Suggested, SuggestionMark } from './Suggested'
-import { useSuggests } from './switches'
+import { useSuggests } from '../../base/api/switches'
 
 type Kind = PaperField['field']
 

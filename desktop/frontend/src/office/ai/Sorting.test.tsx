@@ -6,7 +6,7 @@ import type { Schema } from '../../base/api/types'
 import { boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { SortingSuggestion } from './Sorting'
-import { switchesRegister } from './switches'
+import { switchesRegister } from '../../base/api/switches'
 
 const collection = { ...boats, fields: [field('LinhVuc', 'text'), field('BoPhan', 'code', { list: 'BoPhan' })] }
 const suggested = { score: 0.9, why: { vi: 'vì', en: 'because' } }

@@ -8,13 +8,13 @@ import type { Rec, Value, Values } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { valueText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../../feature/record/RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField, listOf } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
 import { Suggested, SuggestionMark } from './Suggested'
-import { useSuggests } from './switches'
+import { useSuggests } from '../../base/api/switches'
 
 /** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
 export const petitions = {

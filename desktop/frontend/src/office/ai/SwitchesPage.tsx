@@ -3,11 +3,11 @@ import { Checkbox } from '@mantine/core'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
-import { Part } from '../../machine/settings/Part'
+import { Part } from '../../base/ui/Part'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
 import { useDelays } from './Delay'
-import { fields, switchesRegister, useSwitches } from './switches'
+import { fields, switchesRegister, useSwitches } from '../../base/api/switches'
 
 export function SwitchesPage() {
   const { t, label } = useWords()

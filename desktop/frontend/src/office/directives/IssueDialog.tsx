@@ -11,7 +11,7 @@ import { showPeriod } from '../kpi/periods'
 import { useAtProvince, useDirectives, useFigures } from '../kpi/queries'
 import { useFigureWords } from '../kpi/words'
 import { useNow } from '../../base/api/useNow'
-import { CommunePicker } from '../../joining/province/CommunePicker'
+import { CommunePicker } from '../../feature/network/CommunePicker'
 import { DateField } from '../../base/ui/DateField'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
 

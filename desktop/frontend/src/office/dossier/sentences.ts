@@ -3,10 +3,10 @@ import type { Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { lowerFirst } from '../../base/format/text'
 import { pick, type Language, type Translate } from '../../base/i18n'
-import type { CollectionProps } from '../../feature/record/RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
-import { states } from '../../server/submit/state'
+import { states } from '../submit/state'
 import { fields, noHour, statuses } from './dossier'
 
 /** `earlier` holds the saves before the one that is told, newest first. */

@@ -1,7 +1,7 @@
 // Tổng quan: the pack's sets of figures, for any period.
 import { Button } from '@mantine/core'
 import { useNode, useRights } from '../../base/api/queries'
-import { useAtCentre } from '../../server/centre/level'
+import { useAtCentre } from '../../feature/network/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { Unserved } from '../../people/households/Unserved'
 import { useWords } from '../../base/i18n'

@@ -1,6 +1,6 @@
 // What figures cover: as of when, and which machines are missing since when.
 import type { Card, Reach } from '../../base/api/figures'
-import { CoverLine } from '../../server/centre/Cover'
+import { CoverLine } from './Cover'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { CoverageLine } from './Coverage'

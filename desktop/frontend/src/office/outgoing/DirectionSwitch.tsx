@@ -2,7 +2,7 @@
 import { navigate, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
-import type { CollectionProps } from '../../feature/record/RecordPage'
+import type { CollectionProps } from '../../app/record/RecordPage'
 import { documentRegisters } from './proposals'
 
 export function DirectionSwitch({ schema, collection }: CollectionProps) {

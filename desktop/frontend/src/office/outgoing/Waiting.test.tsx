@@ -1,7 +1,7 @@
 import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
 import type { Api } from '../../base/api/client'
-import { SessionProvider, type SessionControl } from '../../app/session'
+import { SessionProvider, type SessionControl } from '../../base/ui/session'
 import { boat, boats, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { WaitingDocuments } from './Waiting'

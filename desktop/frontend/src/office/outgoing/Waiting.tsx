@@ -2,7 +2,7 @@
 import { useRights, useSearchPage } from '../../base/api/queries'
 import type { Schema, Search } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
-import { useSession } from '../../app/session'
+import { useSession } from '../../base/ui/session'
 import { useWords } from '../../base/i18n'
 import css from '../today/today.module.css'
 import { textIn } from '../../base/schema/fields'

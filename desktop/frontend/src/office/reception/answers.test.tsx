@@ -16,7 +16,7 @@ import { nobody } from './person'
 import { ReceptionPage } from './ReceptionPage'
 import { emptyDraft, fields, type Draft } from './state'
 
-vi.mock('./print', () => ({ printHtml: vi.fn() }))
+vi.mock('../../base/ui/print', () => ({ printHtml: vi.fn() }))
 vi.mock('../ai/picture', () => ({ pictureOf: () => Promise.resolve('AAAA') }))
 
 const words = (text: string) => ({ vi: text, en: text })

@@ -7,7 +7,7 @@ import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { feeValues } from './payment'
-import { printHtml } from './print'
+import { printHtml } from '../../base/ui/print'
 import { deadlineOf, fields, filled, momentOf, toValues, type Draft } from './state'
 
 /** Of what the due date is asked. */

@@ -5,7 +5,7 @@ import { Link, paths } from '../../base/ui/router'
 import shell from '../../app/shell.module.css'
 import css from '../asks/asks.module.css'
 import { useWords } from '../../base/i18n'
-import { useJoined } from '../../joining/province/useJoined'
+import { useJoined } from '../../feature/network/useJoined'
 import { Dialog } from '../../base/ui/Dialog'
 
 const groups = ['queued', 'arrived', 'own', 'applied'] as const

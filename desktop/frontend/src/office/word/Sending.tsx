@@ -5,7 +5,7 @@ import type { WordHolder, WordTemplate, WordUploaded } from '../../base/api/word
 import { useNotice } from '../../base/ui/notices'
 import shell from '../../app/shell.module.css'
 import { useWords } from '../../base/i18n'
-import { CommunePicker } from '../../joining/province/CommunePicker'
+import { CommunePicker } from '../../feature/network/CommunePicker'
 import { Dialog } from '../../base/ui/Dialog'
 import { FormDialog } from '../../base/ui/Form'
 import { Table, type Column } from '../../base/ui/Table'

@@ -6,14 +6,14 @@ import { useApi } from '../../base/api/queries'
 import type { Alarms, Channels } from '../../base/api/watch'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Part } from '../../machine/settings/Part'
+import { Part } from '../../base/ui/Part'
 import { FieldGrid, Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import css from './offices.module.css'
-import { useChange } from './useOffices'
+import { useChange } from '../../feature/network/useOffices'
 
 export function AlarmsPage() {
   const { t } = useWords()

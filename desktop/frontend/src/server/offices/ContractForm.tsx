@@ -7,7 +7,7 @@ import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
 import css from './offices.module.css'
-import { useChange } from './useOffices'
+import { useChange } from '../../feature/network/useOffices'
 import { expectedText, weekdays } from './words'
 
 export function ContractForm({ office, proposed }: { office: Office; proposed: Expected | null }) {

@@ -9,7 +9,7 @@ import { CutForm } from '../../joining/province/CutForm'
 import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { useChange } from './useOffices'
+import { useChange } from '../../feature/network/useOffices'
 
 export function ReportLost({ machine }: { machine: OfficeMachine }) {
   const { t } = useWords()

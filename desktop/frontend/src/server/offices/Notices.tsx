@@ -12,7 +12,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { Card } from '../../base/ui/Page'
 import css from './offices.module.css'
-import { useChange } from './useOffices'
+import { useChange } from '../../feature/network/useOffices'
 import { namesText, supplies } from './words'
 
 const kinds = ['power', 'line', 'storm', 'works'] as const

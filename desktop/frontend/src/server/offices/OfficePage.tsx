@@ -18,7 +18,7 @@ import { PointGraphs, TimelineGraph, TouchedGraph } from './graphs'
 import { ReportLost } from './Lost'
 import css from './offices.module.css'
 import { SiteForm } from './Sites'
-import { useOffices } from './useOffices'
+import { useOffices } from '../../feature/network/useOffices'
 import { heapOf, lastText, needText, oldestText, silenceText } from './words'
 
 const lookMs = 20_000

@@ -2,7 +2,7 @@
 // mounted behind the sign-in page, hidden: the same officer finds the half-written
 // form again, another officer finds nothing of it.
 import { createContext, useContext } from 'react'
-import type { StoredSession } from '../base/api/session'
+import type { StoredSession } from '../api/session'
 
 export type SessionControl = {
   session: StoredSession

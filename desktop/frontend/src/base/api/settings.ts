@@ -1,7 +1,7 @@
 // What both a settings page and its row in the index read. The page reads it again whenever the node's records change.
 import { useQuery } from '@tanstack/react-query'
-import { useApi, useNode } from '../../base/api/queries'
-import { officeDay } from '../../base/format/time'
+import { useApi, useNode } from './queries'
+import { officeDay } from '../format/time'
 
 /** Today in office time, such as "2026-11-23". Empty until the node has answered. */
 export function useOfficeDay(): string {

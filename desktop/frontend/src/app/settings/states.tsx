@@ -1,16 +1,16 @@
 // How each setting stands now, in a few words for its row. A row says nothing until its answer has come.
-import { fields as switches, useSwitches } from '../../office/ai/switches'
+import { fields as switches, useSwitches } from '../../base/api/switches'
 import { useNode, useSearchPage } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { showDate, showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useOffices } from '../../server/offices/useOffices'
+import { useOffices } from '../../feature/network/useOffices'
 import { useOrder } from '../../office/portal/order'
-import { useProtection } from '../protection/notices'
+import { useProtection } from '../../machine/protection/notices'
 import { standing } from '../../office/rules/describe'
 import { Chip } from '../../base/ui/Chip'
-import { useCalendar, useOfficeDay, useSetting, useThisYear } from './queries'
-import { describeHours } from './week'
+import { useCalendar, useOfficeDay, useSetting, useThisYear } from '../../base/api/settings'
+import { describeHours } from '../../machine/settings/week'
 
 export function OfficersState() {
   const { t } = useWords()

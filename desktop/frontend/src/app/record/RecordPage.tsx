@@ -22,9 +22,9 @@ import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { WordButton } from '../../office/word/WordDialog'
-import { DeleteButton, useFocusAfterDeletion } from './Deletion'
-import { takePrefill } from './prefill'
-import { RecordForm } from './RecordForm'
+import { DeleteButton, useFocusAfterDeletion } from '../../feature/record/Deletion'
+import { takePrefill } from '../../feature/record/prefill'
+import { RecordForm } from '../../feature/record/RecordForm'
 import { RecordView } from './RecordView'
 
 export type CollectionProps = { schema: Schema; collection: Collection }

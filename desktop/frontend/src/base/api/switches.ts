@@ -1,5 +1,5 @@
 // Which kinds of suggestion the office uses. The switches are the fields of one record.
-import { useSchema, useSearchPage } from '../../base/api/queries'
+import { useSchema, useSearchPage } from './queries'
 
 export const switchesRegister = 'suggestions'
 

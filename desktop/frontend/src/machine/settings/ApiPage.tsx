@@ -6,8 +6,8 @@ import { descriptionPath, type Content, type Description, type Operation, type S
 import { useApi } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
-import { Part } from '../settings/Part'
-import settings from '../settings/settings.module.css'
+import { Part } from '../../base/ui/Part'
+import settings from './settings.module.css'
 import { Loaded } from '../../base/ui/Page'
 import css from './programs.module.css'
 

@@ -1,9 +1,9 @@
 // Whom the office wants to see, and what the head of her hamlet is told: her name, her year of birth, and whether a
 // result is ready. Nothing here may name a procedure or a paper.
 import type { Calendar, Rec, Values } from '../../base/api/types'
-import { fields, momentOf, statuses, textOf } from '../../office/dossier/dossier'
+import { fields, momentOf, statuses, textOf } from '../dossier/dossier'
 import { dayMs, officeDay, showDate } from '../../base/format/time'
-import { declinedField } from '../../office/reception/state'
+import { declinedField } from '../reception/state'
 import { isConflicted } from '../../base/schema/fields'
 
 /** Codes of the list LoiNhan: her result is ready, or the office needs something from her. */

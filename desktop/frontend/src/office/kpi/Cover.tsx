@@ -4,7 +4,7 @@ import type { Reach } from '../../base/api/figures'
 import { showCount } from '../../base/format/number'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import css from '../../office/kpi/kpi.module.css'
+import css from './kpi.module.css'
 
 function useCoverWords() {
   const { t, language } = useWords()

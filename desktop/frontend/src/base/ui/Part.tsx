@@ -1,8 +1,8 @@
 // A page of the settings: the shared frame, with the way back to their index.
 import type { ReactNode } from 'react'
-import { paths } from '../../base/ui/router'
-import { useWords } from '../../base/i18n'
-import { Page } from '../../base/ui/Page'
+import { paths } from './router'
+import { useWords } from '../i18n'
+import { Page } from './Page'
 
 type Props = { title: string; hint?: string; action?: ReactNode; narrow?: boolean; children: ReactNode }
 

@@ -1,13 +1,13 @@
 // One sentence about the line, and one about what hasn't arrived yet. Never more than the node knows.
-import type { NodeState } from '../base/api/types'
-import { showCount } from '../base/format/number'
-import { showSince } from '../base/format/time'
-import { useWords, type Translate } from '../base/i18n'
-import { lineState, refuserOf } from '../machine/node/line'
-import { ageText } from '../machine/node/age'
-import { hasProvince } from '../base/api/hasProvince'
-import { useNow } from '../base/api/useNow'
-import { Link, paths } from '../base/ui/router'
+import type { NodeState } from '../../base/api/types'
+import { showCount } from '../../base/format/number'
+import { showSince } from '../../base/format/time'
+import { useWords, type Translate } from '../../base/i18n'
+import { lineState, refuserOf } from './line'
+import { ageText } from './age'
+import { hasProvince } from '../../base/api/hasProvince'
+import { useNow } from '../../base/api/useNow'
+import { Link, paths } from '../../base/ui/router'
 
 /** An old save is told of by its age from here on. */
 const oldMs = 86_400_000

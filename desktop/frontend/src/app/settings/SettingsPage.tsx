@@ -3,15 +3,15 @@ import { useApart, useNode, useRights, useSearchPage } from '../../base/api/quer
 import type { Collection, Schema } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
-import { useAtCentre } from '../../server/centre/level'
+import { useAtCentre } from '../../feature/network/level'
 import { useWords } from '../../base/i18n'
-import { Checklist } from '../protection/Checklist'
+import { Checklist } from '../../machine/protection/Checklist'
 import { Directory, type DirectoryRow } from '../../base/ui/Directory'
 import { Note } from '../../base/ui/Note'
 import { Reading } from '../../base/ui/Reading'
 import { SourceMark } from '../../base/ui/SourceMark'
 import { groups, isPart, partOfRegister, parts, type NodeKind } from './parts'
-import css from './settings.module.css'
+import css from '../../machine/settings/settings.module.css'
 import { RegisterState, RulesState } from './states'
 
 export function SettingsPage({ schema, part }: { schema: Schema; part: string | undefined }) {
