@@ -9,6 +9,7 @@ import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { Note } from '../base/ui/Note'
 import { useSession } from '../base/ui/session'
+import noteCss from '../base/ui/note.module.css'
 import css from './shell.module.css'
 
 export function Alerts({ live }: { live: boolean }) {
@@ -43,7 +44,7 @@ export function Alerts({ live }: { live: boolean }) {
         <Note tone="plain">
           <p>
             {t('password.byCode')}{' '}
-            <button type="button" className={css.inNote} onClick={askPassword}>
+            <button type="button" className={noteCss.inNote} onClick={askPassword}>
               {t('header.setPassword')}
             </button>
           </p>

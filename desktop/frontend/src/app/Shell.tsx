@@ -7,12 +7,13 @@ import { useWords } from '../base/i18n'
 import { Alerts } from './Alerts'
 import { HelpDialog } from './HelpDialog'
 import { useLiveUpdates } from './live'
-import { useSeat, useSupervises } from './menu'
+import { useSupervises } from './menu'
 import { Nav } from './Nav'
 import { navigate, paths, RouteContext, type Route } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
+import { useSeat } from '../base/api/seat'
 
 export function Shell() {
   const { t } = useWords()

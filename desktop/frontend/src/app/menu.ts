@@ -2,6 +2,7 @@
 import { useReadsAccessLog } from '../machine/access/columns'
 import { useApart, useInboxCounts, useNode, useRights, useSchema, useSticks } from '../base/api/queries'
 import type { Collection } from '../base/api/types'
+import { useSeat, type Seat } from '../base/api/seat'
 import { useOfficeAsks, useWaitingAsks } from '../office/asks/queries'
 import { sentRecords, useAtCentre } from '../feature/network/level'
 import { usePensionCounts } from '../people/households/findings'
@@ -29,8 +30,6 @@ export type Entry = {
 
 /** A pinned row is in every seat's menu. A later one waits for a later phase of the roadmap, unless it has work. */
 type Row = Entry & { shown: boolean; pinned?: boolean; later?: boolean }
-
-type Seat = 'officer' | 'leader' | 'province'
 
 const entries = 6
 
@@ -69,13 +68,6 @@ export function useSupervises(): boolean {
 export function useSeesOnlyFigures(): boolean {
   const { may, known } = useRights()
   return useNode().data?.role === 'province' && known && !may('read') && !may('manage')
-}
-
-/** A leader who also works at the counter has an officer's menu. */
-export function useSeat(): Seat {
-  const { roles } = useRights()
-  if (useNode().data?.role === 'province') return 'province'
-  return roles.includes('lanh-dao') && !roles.includes('mot-cua') ? 'leader' : 'officer'
 }
 
 /** Every place that this officer can go to, in the order of "other registers". */

@@ -5,6 +5,7 @@ import { usePathname } from 'wouter/use-browser-location'
 import { AccessPage } from '../machine/access/AccessPage'
 import { useNode, useRights, useSchema } from '../base/api/queries'
 import type { Heap, Schema } from '../base/api/types'
+import { useSeat } from '../base/api/seat'
 import { AsksPage } from '../office/asks/AsksPage'
 import { useAtCentre } from '../feature/network/level'
 import { CopiesPage } from '../office/copies/CopiesPage'
@@ -49,9 +50,9 @@ import { RemindersPage } from '../office/today/Reminders'
 import { TodayPage } from '../office/today/TodayPage'
 import { Loaded, Page } from '../base/ui/Page'
 import { Reading } from '../base/ui/Reading'
-import { useHasOffices, useHasToday, useMenu, useSeat, useSeesOnlyFigures, useSupervises } from './menu'
+import { useHasOffices, useHasToday, useMenu, useSeesOnlyFigures, useSupervises } from './menu'
 import { OtherPage } from './OtherPage'
-import { navigate, paths, type Route } from '../base/ui/router'
+import { navigate, paths, type PageName, type Route } from '../base/ui/router'
 
 const routes = [
   route('home', '/', () => <Home />),
@@ -114,16 +115,13 @@ const routes = [
   route('demo', '/demo', () => <Demo />),
 ]
 
-/** The names by which the menu and the frame know which page is open. */
-export type PageName = (typeof routes)[number]['page'] | 'unknown'
-
 type Params = Record<string, string | undefined>
 
-function route<Name extends string, Path extends string>(
-  page: Name,
+function route<Path extends string>(
+  page: PageName,
   path: Path,
   draw: (params: StringRouteParams<Path>) => ReactNode,
-): { page: Name; path: string; draw: (params: Params) => ReactNode } {
+): { page: PageName; path: string; draw: (params: Params) => ReactNode } {
   return { page, path, draw: (params) => draw(params as StringRouteParams<Path>) }
 }
 
@@ -222,7 +220,12 @@ function Machine() {
 }
 
 function Roadmap() {
-  return <Loaded query={useNode()}>{({ role }) => (role === 'province' ? <RoadmapPage /> : <OfficeRoadmap />)}</Loaded>
+  const { later } = useMenu({ page: 'roadmap' })
+  return (
+    <Loaded query={useNode()}>
+      {({ role }) => (role === 'province' ? <RoadmapPage /> : <OfficeRoadmap later={later} />)}
+    </Loaded>
+  )
 }
 
 function Demo() {

@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
-import type { Collection, Rec, Schema, Values } from '../../base/api/types'
+import type { Collection, CollectionProps, Rec, Values } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -26,8 +26,6 @@ import { DeleteButton, useFocusAfterDeletion } from '../../feature/record/Deleti
 import { takePrefill } from '../../feature/record/prefill'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { RecordView } from './RecordView'
-
-export type CollectionProps = { schema: Schema; collection: Collection }
 
 function useSaved() {
   const { t } = useWords()

@@ -2,11 +2,10 @@
 import { useState } from 'react'
 import { ReadersPanel } from '../../machine/access/ReadersPanel'
 import { petitions, SavedSorting } from '../../office/ai/Sorting'
-import type { Collection, Field, Rec, Schema } from '../../base/api/types'
+import type { Collection, CollectionProps, Field, Rec } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { WordingButton } from '../../office/copies/WordingDialog'
 import { ResidentNote } from '../../people/duplicates/ResidentNote'
-import { FieldValue } from '../../feature/fields/FieldValue'
 import { showMoment } from '../../base/format/time'
 import { HouseholdPanel, showsHousehold } from '../../people/households/HouseholdPanel'
 import { textOf } from '../../office/dossier/dossier'
@@ -15,22 +14,21 @@ import { useWords } from '../../base/i18n'
 import { NumberNote } from '../../office/numbering/Notes'
 import { DossierAnswers } from '../../office/reception/DossierAnswers'
 import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
-import { isConflicted, isDayKind, isEmpty, layout } from '../../base/schema/fields'
+import { isConflicted, isEmpty, layout } from '../../base/schema/fields'
 import { SubmissionCard } from '../../office/submit/SubmissionCard'
 import { Icon } from '../../base/ui/icons'
 import { ErasedNote } from '../../personal/privacy/ErasedNote'
-import { TickSteps } from '../../base/ui/Tick'
 import { DeletedNote } from '../../feature/record/Deletion'
 import { FilesPanel } from '../../feature/record/FilesPanel'
 import { HistoryPanel } from '../../feature/record/HistoryPanel'
 import { ConflictPanel } from '../../feature/record/ConflictPanel'
 import { Links } from '../../feature/record/Links'
-import type { CollectionProps } from './RecordPage'
 import css from '../../feature/record/record.module.css'
 import { PromisedDates } from '../../office/rules/PromisedDates'
 import { SignatureNote } from '../../feature/record/SignatureNote'
 import { SlipsCard } from '../../feature/record/SlipsCard'
 import { StatusMoves } from '../../feature/record/StatusMoves'
+import { Fact, Ticks } from '../../feature/record/Facts'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
@@ -141,59 +139,7 @@ function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boo
   )
 }
 
-export function Fact({
-  schema,
-  field,
-  record,
-  flags,
-}: {
-  schema: Schema
-  field: Field
-  record: Rec
-  flags: Rec['flags']
-}) {
-  const { t, label } = useWords()
-  const dayKind = isDayKind({ id: record.collection }, field)
-  const value = record.values[field.name]
-  return (
-    <div
-      data-field={field.name}
-      data-wide={field.type === 'multiline' || field.type === 'list'}
-      data-conflict={record.conflicts.includes(field.name)}
-    >
-      <dt>{dayKind ? t('record.dayKind.label') : label(field.label)}</dt>
-      <dd>
-        {dayKind ? (
-          t(value === true ? 'record.dayKind.worked' : 'record.dayKind.off')
-        ) : (
-          <FieldValue schema={schema} field={field} value={value} />
-        )}
-        {record.conflicts.includes(field.name) && (
-          <span className={css.conflictMark}>
-            <Icon name="conflict" /> {t('conflict.mark')}
-          </span>
-        )}
-        {flags.map((flag) => (
-          <span key={flag.check} className={css.flag}>
-            <Icon name="warning" /> {label(flag.message)}
-          </span>
-        ))}
-      </dd>
-    </div>
-  )
-}
-
-export function Ticks({ record }: { record: Rec }) {
-  const { t } = useWords()
-  return (
-    <section className={css.card} aria-label={t('tick.title')} data-tick={record.tick}>
-      <h2>{t('tick.title')}</h2>
-      <TickSteps tick={record.tick} carried={record.carried} />
-    </section>
-  )
-}
-
-export function Flags({ flags }: Pick<Rec, 'flags'>) {
+function Flags({ flags }: Pick<Rec, 'flags'>) {
   const { t, label } = useWords()
   if (flags.length === 0) return null
   return (

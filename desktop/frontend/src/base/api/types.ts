@@ -116,3 +116,6 @@ export type LinkProgress = Schemas['LinkProgress']
 export type Reminders = Schemas['Reminders']
 export type Reminder = Schemas['Reminder']
 export type FieldProblem = { location: string; message: string }
+
+/** What every component of a register is given. */
+export type CollectionProps = { schema: Schema; collection: Collection }

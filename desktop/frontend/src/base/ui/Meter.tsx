@@ -2,7 +2,7 @@ import { Button } from '@mantine/core'
 import type { Progress } from '../api/sheets'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
-import css from '../../feature/sheets/sheets.module.css'
+import css from './meter.module.css'
 
 export function Meter({ progress: { done, total }, stop }: { progress: Progress; stop: () => void }) {
   const { t, language } = useWords()

@@ -4,7 +4,9 @@ import { createContext, useCallback, useContext, useEffect, useState, type Ancho
 import { Link as RouterLink } from 'wouter'
 import { navigate as go } from 'wouter/use-browser-location'
 import type { Heap } from '../api/types'
-import type { PageName } from '../../app/routes'
+
+/** The names by which the menu and the frame know which page is open. */
+export type PageName = keyof typeof paths | 'unknown'
 
 /** The open page, with the parameters of its address. */
 export type Route = { page: PageName; collection?: string; id?: string; part?: string }

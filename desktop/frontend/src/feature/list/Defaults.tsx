@@ -1,8 +1,7 @@
 // What applies in a register of settings until the office has set its own.
-import type { Field, Values } from '../../base/api/types'
+import type { CollectionProps, Field, Values } from '../../base/api/types'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { fromTyped, listOf, toTyped } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'

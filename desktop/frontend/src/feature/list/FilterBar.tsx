@@ -3,11 +3,11 @@ import { Button, NativeSelect, Select } from '@mantine/core'
 import { useState } from 'react'
 import { SuggestionMark } from '../../office/ai/Suggested'
 import { useNode, useWithheld } from '../../base/api/queries'
+import type { CollectionProps } from '../../base/api/types'
 import { useAtCentre } from '../network/level'
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
 import { useSuccessors } from '../network/useJoined'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField } from '../../base/schema/fields'
 import {
   countFilters,

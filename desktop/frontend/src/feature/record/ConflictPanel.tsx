@@ -1,7 +1,7 @@
 // The conflicts of a record: every surviving value with who wrote it, where and when, and the choice.
 import { Button } from '@mantine/core'
 import { useSaveValues } from '../../base/api/queries'
-import type { Field, Rec, Sibling, Value } from '../../base/api/types'
+import type { CollectionProps, Field, Rec, Sibling, Value } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { isConflicted } from '../../base/schema/fields'
@@ -12,7 +12,6 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { TickMark } from '../../base/ui/Tick'
 import css from './record.module.css'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { fieldText } from './said'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }

@@ -1,6 +1,6 @@
 // Where a record came from, and what came from it.
 import { useLinks } from '../../base/api/queries'
-import type { LinkGroup, Links as Linked, Rec, Schema } from '../../base/api/types'
+import type { CollectionProps, LinkGroup, Links as Linked, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { linksTo } from '../../base/schema/fields'
@@ -10,7 +10,6 @@ import { conclusions, unrecordedConclusions } from './conclusions'
 import { DeriveButton } from './Derive'
 import css from './links.module.css'
 import { OfferToClose } from './OfferToClose'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import page from './record.module.css'
 
 export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {

@@ -1,11 +1,10 @@
 // An incoming document whose tasks are all done offers to be closed.
 import { Button, Group } from '@mantine/core'
 import { useLinks, useReadOnly, useRecord } from '../../base/api/queries'
-import type { Links, Move, Rec } from '../../base/api/types'
+import type { CollectionProps, Links, Move, Rec } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { useTakeStep } from './NextSteps'
-import type { CollectionProps } from '../../app/record/RecordPage'
 
 const incoming = 'documents'
 

@@ -4,7 +4,7 @@ import type { Ask } from '../../base/api/asks'
 import { useApi, useRights } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
-import shell from '../../app/shell.module.css'
+import noteCss from '../../base/ui/note.module.css'
 import { useWords } from '../../base/i18n'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -63,7 +63,7 @@ function Reply({ ask }: { ask: Ask }) {
   if (!ask.open && !adding && text === '')
     return (
       <p>
-        <button type="button" className={shell.inNote} onClick={() => setAdding(true)}>
+        <button type="button" className={noteCss.inNote} onClick={() => setAdding(true)}>
           {t('asks.add')}
         </button>
       </p>

@@ -1,7 +1,7 @@
 // Above every page of an office: the province's answers, and what it waits for.
 import { useApi, useRights } from '../../base/api/queries'
 import { Link, paths, useRoute } from '../../base/ui/router'
-import shell from '../../app/shell.module.css'
+import noteCss from '../../base/ui/note.module.css'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -32,7 +32,7 @@ export function FromProvince() {
         <Note tone="plain" title={t('asks.help.answerTo', { text: brief(answered.text) })}>
           <p className={css.said}>
             {answered.answer}{' '}
-            <button type="button" className={shell.inNote} onClick={() => read.mutate(answered.id)}>
+            <button type="button" className={noteCss.inNote} onClick={() => read.mutate(answered.id)}>
               {t('asks.read')}
             </button>
           </p>

@@ -1,10 +1,9 @@
 // The copies of a day, newest first, and what they add up to.
-import type { Rec } from '../../base/api/types'
+import type { CollectionProps, Rec } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { valueText } from '../../feature/fields/FieldValue'
 import { showDate, showStoredMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField } from '../../base/schema/fields'
 import { Chip } from '../../base/ui/Chip'
 import { Icon } from '../../base/ui/icons'

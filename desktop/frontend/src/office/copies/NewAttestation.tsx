@@ -1,10 +1,9 @@
 // The entry that is being made in the book of signatures or of transactions. The pack says what it asks for.
 import { useState } from 'react'
-import type { Rec, Values } from '../../base/api/types'
+import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { useSession } from '../../base/ui/session'
 import { FieldInput, inputId } from '../../feature/fields/FieldInput'
 import { FormErrors } from '../../feature/record/FormErrors'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { useRecordForm } from '../../feature/record/useRecordForm'
 import { findField, listOf } from '../../base/schema/fields'
 import { Form } from '../../base/ui/Form'

@@ -2,12 +2,11 @@
 // is in Vietnamese, whatever the page speaks.
 import { useEffect } from 'react'
 import { createPortal } from 'react-dom'
-import type { Field, Rec } from '../../base/api/types'
+import type { CollectionProps, Field, Rec } from '../../base/api/types'
 import { valueText } from '../../feature/fields/FieldValue'
 import { showCount } from '../../base/format/number'
 import { showDate, showMoment, showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField } from '../../base/schema/fields'
 import css from './register.module.css'
 import { usePrintOnce } from '../../base/ui/Paper'

@@ -13,8 +13,7 @@ import { useTakeBack } from '../../feature/record/TakeBack'
 import { Icon } from '../../base/ui/icons'
 import { useRecordWord } from '../word/WordDialog'
 import { ControlSlip } from './ControlSlip'
-import { awaitsPapers, isUnsigned, movesOf } from './dossier'
-import type { DossierProps } from './DossierPage'
+import { awaitsPapers, isUnsigned, movesOf, type DossierProps } from './dossier'
 
 const down = <Icon name="down" size={12} />
 

@@ -6,9 +6,8 @@ import { showStoredMoment } from '../../base/format/time'
 import { pick, useWords, type Language, type Translate } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
-import { fields, isDropped, momentOf, moves, punctuality, textOf } from './dossier'
+import { fields, isDropped, momentOf, moves, punctuality, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
-import type { DossierProps } from './DossierPage'
 
 /** An empty name is written in by hand. */
 type Handover = { from: string; to: string; atMs: number | null; note: string; judged: boolean }

@@ -18,22 +18,19 @@ import { Links } from '../../feature/record/Links'
 import { useProcedure } from '../../feature/record/MissingPapers'
 import { useTakeStep } from '../../feature/record/NextSteps'
 import shared from '../../feature/record/record.module.css'
-import type { CollectionProps } from '../../app/record/RecordPage'
-import { Fact, Ticks } from '../../app/record/RecordView'
 import { SignatureNote } from '../../feature/record/SignatureNote'
+import { Fact, Ticks } from '../../feature/record/Facts'
 import { findField, isConflicted, isEmpty, layout } from '../../base/schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
 import { Actions, PrintMenu } from './Actions'
-import { fields, isOpen, momentOf, moves, papersOf, textOf } from './dossier'
+import { fields, isOpen, momentOf, moves, papersOf, textOf, type DossierProps } from './dossier'
 import css from './dossier.module.css'
 import { MissingCard, ReceivedCard } from './Papers'
 import { Progress } from './Progress'
 import { Story } from './Story'
 import { useDeadline, useWhen } from './useWhen'
-
-export type DossierProps = CollectionProps & { record: Rec }
 
 export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
   const { t, label, language } = useWords()

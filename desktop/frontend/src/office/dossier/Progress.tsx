@@ -17,9 +17,9 @@ import {
   signatureRequest,
   statuses,
   textOf,
+  type DossierProps,
 } from './dossier'
 import css from './dossier.module.css'
-import type { DossierProps } from './DossierPage'
 import { useDeadline, useWhen } from './useWhen'
 
 type Stage = { id: string; name: string; detail: string | null; reached: boolean }

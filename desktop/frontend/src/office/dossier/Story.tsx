@@ -4,9 +4,9 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Card, Loaded } from '../../base/ui/Page'
 import css from './dossier.module.css'
-import type { DossierProps } from './DossierPage'
 import { sentenceOf } from './sentences'
 import { useWhen } from './useWhen'
+import type { DossierProps } from './dossier'
 
 export function Story({ schema, collection, record }: DossierProps) {
   const { t, language } = useWords()

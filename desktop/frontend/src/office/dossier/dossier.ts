@@ -1,8 +1,10 @@
 // What the dossier's page reads from a record, by the names of the built-in pack.
-import type { Move, Rec } from '../../base/api/types'
+import type { CollectionProps, Move, Rec } from '../../base/api/types'
 import { officeDay } from '../../base/format/time'
 import { fields as atReception } from '../reception/state'
 import { textIn } from '../../base/schema/fields'
+
+export type DossierProps = CollectionProps & { record: Rec }
 
 export const fields = {
   ...atReception,

@@ -1,9 +1,8 @@
 // One save of a dossier, told in a plain sentence.
-import type { Saved, Wrote } from '../../base/api/types'
+import type { CollectionProps, Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { lowerFirst } from '../../base/format/text'
 import { pick, type Language, type Translate } from '../../base/i18n'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
 import { states } from '../submit/state'

@@ -1,12 +1,11 @@
 // Prints what a list of households, residents or payees finds, with one sheet for each hamlet.
 import { useMutation } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
-import type { Rec } from '../../base/api/types'
+import type { CollectionProps, Rec } from '../../base/api/types'
 import { textOf } from '../dossier/dossier'
 import { valueText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { mostRows, readAll } from '../../feature/list/Register'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField } from '../../base/schema/fields'
 import { isNarrowed, toSearch, type ListState } from '../../base/schema/search'
 import { ProblemNote } from '../../base/ui/ProblemNote'

@@ -2,8 +2,8 @@
 import { navigate, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { documentRegisters } from './proposals'
+import type { CollectionProps } from '../../base/api/types'
 
 export function DirectionSwitch({ schema, collection }: CollectionProps) {
   const { t, label } = useWords()

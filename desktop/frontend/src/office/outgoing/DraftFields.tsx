@@ -1,12 +1,11 @@
 // The fields of the drafting form. Those that most documents leave as they are stay folded.
 import { Select, TagsInput, Textarea } from '@mantine/core'
 import { useState } from 'react'
-import type { Rec, Values } from '../../base/api/types'
+import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { FieldInput, inputId } from '../../feature/fields/FieldInput'
 import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import shared from '../../feature/record/record.module.css'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField, listOf, splitLines } from '../../base/schema/fields'
 import { Icon } from '../../base/ui/icons'
 import { Card } from '../../base/ui/Page'

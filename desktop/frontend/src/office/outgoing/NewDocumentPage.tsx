@@ -2,11 +2,10 @@
 // With &kind=GM, a meeting gives its invitation instead of the notice of its conclusions.
 import { useState } from 'react'
 import { useLinks, useRecord } from '../../base/api/queries'
-import type { Rec, Values } from '../../base/api/types'
+import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useSession } from '../../base/ui/session'
 import { useWords } from '../../base/i18n'
-import type { CollectionProps } from '../../app/record/RecordPage'
 import { findField, textIn } from '../../base/schema/fields'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'

@@ -4,13 +4,13 @@ import { useState } from 'react'
 import officer from '../../../../../deploy/papers/can-bo.md?raw'
 import helper from '../../../../../deploy/papers/nguoi-ho-tro.md?raw'
 import province from '../../../../../deploy/papers/quan-tri-tinh.md?raw'
-import { useSeat } from '../../app/menu'
 import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
 import { Page } from '../../base/ui/Page'
 import { OnPaper } from '../../base/ui/Paper'
 import { Marked } from './Marked'
 import css from './papers.module.css'
+import { useSeat } from '../../base/api/seat'
 
 const papers = { officer, helper, province }
 type Reader = keyof typeof papers

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react'
 import type { Report } from '../../base/api/reports'
-import { useSeat } from '../../app/menu'
 import { showDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
+import { useSeat } from '../../base/api/seat'
 import css from './reports.module.css'
 
 /** One line on how a report stands. */

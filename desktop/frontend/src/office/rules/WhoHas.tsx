@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import type { Rule } from '../../base/api/asks'
 import { Link, paths } from '../../base/ui/router'
-import shell from '../../app/shell.module.css'
+import noteCss from '../../base/ui/note.module.css'
 import css from '../asks/asks.module.css'
 import { useWords } from '../../base/i18n'
 import { useJoined } from '../../feature/network/useJoined'
@@ -19,7 +19,7 @@ export function WhoHas({ rule, title }: { rule: Rule; title: string }) {
   const all = rule.applied.length + rule.arrived.length + of('queued').length
   return (
     <>
-      <button type="button" className={shell.inNote} onClick={() => setOpened(true)}>
+      <button type="button" className={noteCss.inNote} onClick={() => setOpened(true)}>
         {t('rules.have', { n: rule.applied.length, of: all })}
       </button>
       <small>{t(rule.everyone ? 'rules.everyone' : 'rules.some')}</small>

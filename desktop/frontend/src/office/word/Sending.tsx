@@ -3,7 +3,7 @@ import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { WordHolder, WordTemplate, WordUploaded } from '../../base/api/word'
 import { useNotice } from '../../base/ui/notices'
-import shell from '../../app/shell.module.css'
+import noteCss from '../../base/ui/note.module.css'
 import { useWords } from '../../base/i18n'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { Dialog } from '../../base/ui/Dialog'
@@ -67,7 +67,7 @@ export function Holders({ template, holders = [] }: WordUploaded) {
   ]
   return (
     <>
-      <button type="button" className={shell.inNote} onClick={() => setOpened(true)}>
+      <button type="button" className={noteCss.inNote} onClick={() => setOpened(true)}>
         {t('word.have', { n: count('arrived'), of: holders.length })}
       </button>
       {count('older') > 0 && <small>{t('word.olderCount', { n: count('older') })}</small>}

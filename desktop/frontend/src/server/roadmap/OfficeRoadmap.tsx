@@ -3,7 +3,6 @@ import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { OfficeNews } from '../../base/api/roadmap'
-import { useMenu } from '../../app/menu'
 import { Link } from '../../base/ui/router'
 import { useOfficeAsks, useSend } from '../../office/asks/queries'
 import { showDate } from '../../base/format/time'
@@ -16,10 +15,10 @@ import { Reading } from '../../base/ui/Reading'
 import css from './roadmap.module.css'
 import { bounds, checkOf, titleOf } from './words'
 
-export function OfficeRoadmap() {
+/** `later` has the menu's entries that wait for a later phase. */
+export function OfficeRoadmap({ later }: { later: { to: string; label: string }[] }) {
   const { t, label } = useWords()
   const { data, error, isLoading } = useOfficeAsks()
-  const { later } = useMenu({ page: 'roadmap' })
   if (isLoading) return <Reading />
   const road = data?.roadmap
   const lacks = (road?.lacks ?? []).flatMap((lack) => {

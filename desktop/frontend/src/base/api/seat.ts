@@ -1,0 +1,11 @@
+import { useNode, useRights } from './queries'
+
+/** Whose work the pages are arranged for. */
+export type Seat = 'officer' | 'leader' | 'province'
+
+/** A leader who also works at the counter has an officer's menu. */
+export function useSeat(): Seat {
+  const { roles } = useRights()
+  if (useNode().data?.role === 'province') return 'province'
+  return roles.includes('lanh-dao') && !roles.includes('mot-cua') ? 'leader' : 'officer'
+}

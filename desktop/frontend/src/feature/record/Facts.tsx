@@ -1,0 +1,52 @@
+// What every record's page shows: a field with its value and warnings, and how far the record has travelled.
+import type { Field, Rec, Schema } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { isDayKind } from '../../base/schema/fields'
+import { Icon } from '../../base/ui/icons'
+import { TickSteps } from '../../base/ui/Tick'
+import { FieldValue } from '../fields/FieldValue'
+import css from './record.module.css'
+
+type FactProps = { schema: Schema; field: Field; record: Rec; flags: Rec['flags'] }
+
+export function Fact({ schema, field, record, flags }: FactProps) {
+  const { t, label } = useWords()
+  const dayKind = isDayKind({ id: record.collection }, field)
+  const value = record.values[field.name]
+  return (
+    <div
+      data-field={field.name}
+      data-wide={field.type === 'multiline' || field.type === 'list'}
+      data-conflict={record.conflicts.includes(field.name)}
+    >
+      <dt>{dayKind ? t('record.dayKind.label') : label(field.label)}</dt>
+      <dd>
+        {dayKind ? (
+          t(value === true ? 'record.dayKind.worked' : 'record.dayKind.off')
+        ) : (
+          <FieldValue schema={schema} field={field} value={value} />
+        )}
+        {record.conflicts.includes(field.name) && (
+          <span className={css.conflictMark}>
+            <Icon name="conflict" /> {t('conflict.mark')}
+          </span>
+        )}
+        {flags.map((flag) => (
+          <span key={flag.check} className={css.flag}>
+            <Icon name="warning" /> {label(flag.message)}
+          </span>
+        ))}
+      </dd>
+    </div>
+  )
+}
+
+export function Ticks({ record }: { record: Rec }) {
+  const { t } = useWords()
+  return (
+    <section className={css.card} aria-label={t('tick.title')} data-tick={record.tick}>
+      <h2>{t('tick.title')}</h2>
+      <TickSteps tick={record.tick} carried={record.carried} />
+    </section>
+  )
+}
