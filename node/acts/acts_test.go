@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestEveryKindOfEventIsInThePacksCodeList(t *testing.T) {
@@ -18,32 +18,32 @@ func TestEveryKindOfEventIsInThePacksCodeList(t *testing.T) {
 		acts.Officer, acts.OfficerCode, acts.Export, acts.Backup, acts.Restore, acts.Keys, acts.Update, acts.Token,
 		acts.TokenRevoked, acts.Failed,
 	} {
-		enginetest.Equal(t, kind+" has a label", enginetest.Pack(t).CodeLists[acts.Kinds].Has(kind), true)
+		testkit.Equal(t, kind+" has a label", testkit.Pack(t).CodeLists[acts.Kinds].Has(kind), true)
 	}
 }
 
 func TestEventsReachTheOfficesOtherMachinesAndAreListedNewestFirst(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	box, laptop := w.Box("00001"), w.Laptop("00001")
 	atBox, atLaptop := &acts.Log{Engine: box, Where: "box"}, &acts.Log{Engine: laptop, Where: "laptop"}
-	enginetest.Check(t, atLaptop.Note(t.Context(), acts.Act{Kind: acts.Backup, By: "Hoa"}))
+	testkit.Check(t, atLaptop.Note(t.Context(), acts.Act{Kind: acts.Backup, By: "Hoa"}))
 	w.Advance(time.Minute)
 	event := acts.Act{Kind: acts.Cut, By: "Lan", About: "Máy 2", Why: "Bị mất", Device: "abc", Where: "elsewhere"}
-	enginetest.Check(t, atBox.Note(t.Context(), event))
+	testkit.Check(t, atBox.Note(t.Context(), event))
 	w.Sync(box, laptop)
 
-	list := enginetest.Must(atLaptop.List())
+	list := testkit.Must(atLaptop.List())
 	// The log, not the caller, says where and when an event happened.
 	event.Record, event.Scope, event.AtMS, event.Where = list[0].Record, "c/00001", w.Now().UnixMilli(), "box"
-	enginetest.Equal(t, "the newest", list[0], event)
-	enginetest.Equal(t, "the older", list[1].Kind, acts.Backup)
+	testkit.Equal(t, "the newest", list[0], event)
+	testkit.Equal(t, "the older", list[1].Kind, acts.Backup)
 }
 
 func TestAnOrdinarySaveCannotAddChangeOrDeleteAnEvent(t *testing.T) {
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	log := &acts.Log{Engine: box}
-	enginetest.Check(t, log.Note(t.Context(), acts.Act{Kind: acts.Export, By: "Lan"}))
-	id := enginetest.Must(log.List())[0].Record
+	testkit.Check(t, log.Note(t.Context(), acts.Act{Kind: acts.Export, By: "Lan"}))
+	id := testkit.Must(log.List())[0].Record
 	for name, change := range map[string]engine.Change{
 		"adding":   {Values: map[string]any{"Viec": acts.Backup}},
 		"changing": {Record: &id, Values: map[string]any{"NguoiLam": "Hoa"}},
@@ -51,13 +51,13 @@ func TestAnOrdinarySaveCannotAddChangeOrDeleteAnEvent(t *testing.T) {
 	} {
 		change.Collection = acts.Collection
 		_, err := box.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: []engine.Change{change}})
-		enginetest.Refused(t, name, err, node.Forbidden)
+		testkit.Refused(t, name, err, node.Forbidden)
 	}
 }
 
 func TestAnEventIsKeptForAConsoleUserWhoseNameIsTooLongForAnEntry(t *testing.T) {
-	log := &acts.Log{Engine: enginetest.New(t).Box("00001")}
+	log := &acts.Log{Engine: testkit.NewWorld(t).Box("00001")}
 	name := "console:" + strings.Repeat("ễ", 19)
-	enginetest.Check(t, log.Note(t.Context(), acts.Act{Kind: acts.Backup, By: name}))
-	enginetest.Equal(t, "by", enginetest.Must(log.List())[0].By, name)
+	testkit.Check(t, log.Note(t.Context(), acts.Act{Kind: acts.Backup, By: name}))
+	testkit.Equal(t, "by", testkit.Must(log.List())[0].By, name)
 }

@@ -8,13 +8,13 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const residentName = "Sùng Thị Dấuvết"
 
 func (a *answer) namesResident() bool {
-	return strings.Contains(string(enginetest.Must(json.Marshal(a.json))), residentName)
+	return strings.Contains(string(testkit.Must(json.Marshal(a.json))), residentName)
 }
 
 func TestResidentsAreSeenOnlyWithTheRightThatAnAdministratorGives(t *testing.T) {
@@ -31,17 +31,17 @@ func TestResidentsAreSeenOnlyWithTheRightThatAnAdministratorGives(t *testing.T) 
 		{"POST", "/api/v0/find", fieldValues{"q": "dauvet"}},
 	}
 	for _, door := range doors {
-		enginetest.Equal(t, door.path+" with the right", b.ask(door.method, door.path, door.body).namesResident(), true)
-		enginetest.Equal(t, door.path+" without it", lan.ask(door.method, door.path, door.body).namesResident(), false)
+		testkit.Equal(t, door.path+" with the right", b.ask(door.method, door.path, door.body).namesResident(), true)
+		testkit.Equal(t, door.path+" without it", lan.ask(door.method, door.path, door.body).namesResident(), false)
 	}
 	for path, body := range map[string]any{
 		"/export":  fieldValues{"search": fieldValues{}, "format": "csv"},
 		"/records": fieldValues{"values": fieldValues{"HoTen": "Vàng Thị Mỷ"}},
 	} {
 		refusal := lan.ask("POST", "/api/v0/collections/residents"+path, body).is(403)
-		enginetest.Equal(t, path+" says what to do", strings.Contains(fmt.Sprint(refusal.json), "Cài đặt, Cán bộ"), true)
+		testkit.Equal(t, path+" says what to do", strings.Contains(fmt.Sprint(refusal.json), "Cài đặt, Cán bộ"), true)
 	}
-	enginetest.Equal(t, "the change feed", b.ask("GET", "/api/v0/changes", nil).is(200).namesResident(), false)
+	testkit.Equal(t, "the change feed", b.ask("GET", "/api/v0/changes", nil).is(200).namesResident(), false)
 	token := fieldValues{"name": "kho", "rights": []string{"read"}, "collections": []string{"residents"}}
 	lan.ask("POST", "/api/v0/office/tokens", token).is(422)
 
@@ -61,12 +61,12 @@ func TestTheInboxCountsOnlyConflictsThatTheOfficerCanOpen(t *testing.T) {
 		record := b.put(collection, fieldValues{field: "An"})
 		o.carry(o.engine, laptop)
 		b.edit(record, fieldValues{field: "Bình"}).is(200)
-		id := enginetest.Must(crdt.ParseRecordID(record.ID))
+		id := testkit.Must(crdt.ParseRecordID(record.ID))
 		change := engine.Change{Collection: collection, Record: &id, Values: map[string]any{field: "Cúc"}}
-		enginetest.Must(laptop.Save(t.Context(), engine.Save{Officer: "Vàng A Páo", Changes: []engine.Change{change}}))
+		testkit.Must(laptop.Save(t.Context(), engine.Save{Officer: "Vàng A Páo", Changes: []engine.Change{change}}))
 		o.carry(laptop, o.engine)
 	}
 	conflicts := func(b *tab) any { return b.ask("GET", "/api/v0/inbox/counts", nil).is(200).json["conflicts"] }
-	enginetest.Equal(t, "with the right", conflicts(b), any(2.0))
-	enginetest.Equal(t, "without it", conflicts(lan), any(1.0))
+	testkit.Equal(t, "with the right", conflicts(b), any(2.0))
+	testkit.Equal(t, "without it", conflicts(lan), any(1.0))
 }

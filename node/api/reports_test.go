@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/reports/stock"
@@ -16,7 +16,7 @@ import (
 // withRequests is an office's engine with the requests and templates that another machine got from the province.
 type withRequests struct {
 	Engine
-	box *enginetest.Node
+	box *testkit.Node
 }
 
 func (e withRequests) EachPlaced(collection string, f func(engine.Placed) error) error {
@@ -31,13 +31,13 @@ func (e withRequests) Get(ctx context.Context, collection string, id crdt.Record
 }
 
 func TestASpecialistCannotReadOtherFieldsDossiersInAReportsList(t *testing.T) {
-	nodes := enginetest.New(t)
+	nodes := testkit.NewWorld(t)
 	hub, box := nodes.Province("03646"), nodes.Box("03646")
 	o := newOffice(t, func(c *Config) { c.Engine = withRequests{c.Engine, box} })
 	province := &reports.Desk{Engine: hub, Pack: o.cfg.Pack, Now: nodes.Now, SaveIn: hub.SaveIn}
 	request := func(sketch string, ties ...sources.Tie) (path string) {
-		id := enginetest.Must(province.Request(t.Context(), "tinh", reports.Order{
-			Template: enginetest.Must(stock.Bytes(sketch)), Ties: ties, Title: "Thử", From: "2026-11-01",
+		id := testkit.Must(province.Request(t.Context(), "tinh", reports.Order{
+			Template: testkit.Must(stock.Bytes(sketch)), Ties: ties, Title: "Thử", From: "2026-11-01",
 			To: "2026-11-30", Due: nodes.Now().AddDate(0, 0, 3), Communes: []crdt.Scope{"c/03646"},
 		}))
 		nodes.Sync(hub, box)

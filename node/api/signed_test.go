@@ -3,7 +3,7 @@ package api
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestAChangeToASignedDossierAsksOnlyTheCallerThatWantsIt(t *testing.T) {
@@ -16,7 +16,7 @@ func TestAChangeToASignedDossierAsksOnlyTheCallerThatWantsIt(t *testing.T) {
 	change := fieldValues{"version": clerk.fresh(r).Version, "values": fieldValues{"ChuHoSo": "Lò Thị Khác"}}
 	change["keep_signature"] = true
 	refusal := clerk.ask("PATCH", r.path(), change).is(422).json["errors"].([]any)[0].(map[string]any)
-	enginetest.Equal(t, "the error's place", refusal["location"], "keep_signature")
+	testkit.Equal(t, "the error's place", refusal["location"], "keep_signature")
 	clerk.fresh(r).has(t, fieldValues{"TrangThaiHoSo": "9"})
 
 	delete(change, "keep_signature") // as a client from before that field

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/asks"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -33,9 +33,9 @@ func (m *machine) BackUpAgain(context.Context) string {
 
 // fixture is a province with two communes, and the box of the first.
 type fixture struct {
-	*enginetest.World
+	*testkit.World
 	t        *testing.T
-	hub, box *enginetest.Node
+	hub, box *testkit.Node
 	province *asks.Province
 	office   *asks.Office
 	machine  *machine
@@ -43,9 +43,9 @@ type fixture struct {
 
 func newFixture(t *testing.T) *fixture {
 	t.Parallel()
-	f := &fixture{World: enginetest.New(t), t: t, machine: &machine{outcome: asks.BackedUp}}
+	f := &fixture{World: testkit.NewWorld(t), t: t, machine: &machine{outcome: asks.BackedUp}}
 	f.hub, f.box = f.Province("00001", "00002"), f.Box("00001")
-	pack := enginetest.Pack(t)
+	pack := testkit.Pack(t)
 	f.province = &asks.Province{Reader: asks.Reader{Records: f.hub, Pack: pack, Now: f.Now}, SaveIn: f.hub.SaveIn}
 	f.office = &asks.Office{
 		Reader: asks.Reader{Records: f.box, Pack: pack, Now: f.Now}, Engine: f.box, Machine: f.machine, Device: "box",
@@ -59,7 +59,7 @@ func (f *fixture) send(kind, text string, to ...places.Commune) (string, error) 
 
 func (f *fixture) sync() { f.Sync(f.hub, f.box) }
 
-func (f *fixture) counts(id string) map[string]int { return enginetest.Must(f.province.Ask(id)).Counts }
+func (f *fixture) counts(id string) map[string]int { return testkit.Must(f.province.Ask(id)).Counts }
 
 func TestSendRefusesAnIncompleteAskAndSavesNothing(t *testing.T) {
 	f := newFixture(t)
@@ -74,124 +74,124 @@ func TestSendRefusesAnIncompleteAskAndSavesNothing(t *testing.T) {
 		"a long text":      {asks.Ask{Kind: asks.Message, Text: strings.Repeat("ạ", 2001), Due: today}, both},
 	} {
 		_, err := f.province.Send(t.Context(), c.ask, c.to)
-		enginetest.Refused(t, name, err, node.Invalid)
+		testkit.Refused(t, name, err, node.Invalid)
 	}
-	enginetest.Equal(t, "records", len(f.hub.All(asks.Collection)), 0)
+	testkit.Equal(t, "records", len(f.hub.All(asks.Collection)), 0)
 }
 
 func TestAQuestionIsQueuedThenArrivesThenIsAnswered(t *testing.T) {
 	f := newFixture(t)
-	id := enginetest.Must(f.send(asks.Question, "Có điện chưa?", both...))
-	enginetest.Equal(t, "at first", f.counts(id), "map[queued:2]")
+	id := testkit.Must(f.send(asks.Question, "Có điện chưa?", both...))
+	testkit.Equal(t, "at first", f.counts(id), "map[queued:2]")
 	f.sync()
-	enginetest.Equal(t, "after a contact", f.counts(id), "map[arrived:1 queued:1]")
-	enginetest.Refused(t, "a blank answer", f.office.Reply(t.Context(), "Hoa", id, " "), node.Invalid)
-	enginetest.Refused(t, "an unknown ask", f.office.Reply(t.Context(), "Hoa", "none", "Có"), node.NotFound)
-	enginetest.Check(t, f.office.Reply(t.Context(), "Hoa", id, "Có rồi"))
+	testkit.Equal(t, "after a contact", f.counts(id), "map[arrived:1 queued:1]")
+	testkit.Refused(t, "a blank answer", f.office.Reply(t.Context(), "Hoa", id, " "), node.Invalid)
+	testkit.Refused(t, "an unknown ask", f.office.Reply(t.Context(), "Hoa", "none", "Có"), node.NotFound)
+	testkit.Check(t, f.office.Reply(t.Context(), "Hoa", id, "Có rồi"))
 	f.sync()
-	enginetest.Equal(t, "after the answer", f.counts(id), "map[answered:1 queued:1]")
+	testkit.Equal(t, "after the answer", f.counts(id), "map[answered:1 queued:1]")
 
-	answered := enginetest.Must(f.province.Asks("00001"))[0]
-	enginetest.Equal(t, "the answer", answered.Offices[0].Replies[0].Text, "Có rồi")
-	enginetest.Equal(t, "open for the commune that answered", answered.Open, false)
-	enginetest.Equal(t, "open for the other", enginetest.Must(f.province.Asks("00002"))[0].Open, true)
+	answered := testkit.Must(f.province.Asks("00001"))[0]
+	testkit.Equal(t, "the answer", answered.Offices[0].Replies[0].Text, "Có rồi")
+	testkit.Equal(t, "open for the commune that answered", answered.Open, false)
+	testkit.Equal(t, "open for the other", testkit.Must(f.province.Asks("00002"))[0].Open, true)
 }
 
 func TestAnAskIsOverdueFromMidnightInVietnam(t *testing.T) {
 	f := newFixture(t)
-	id := enginetest.Must(f.send(asks.Message, "Nghỉ lễ", both...))
+	id := testkit.Must(f.send(asks.Message, "Nghỉ lễ", both...))
 	f.Advance(14*time.Hour + 29*time.Minute)
-	enginetest.Equal(t, "overdue at 23:59", enginetest.Must(f.province.Ask(id)).Overdue, false)
+	testkit.Equal(t, "overdue at 23:59", testkit.Must(f.province.Ask(id)).Overdue, false)
 	f.Advance(time.Minute)
-	enginetest.Equal(t, "overdue at 00:00", enginetest.Must(f.province.Ask(id)).Overdue, true)
-	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", id))
-	enginetest.Equal(t, "overdue once withdrawn", enginetest.Must(f.province.Ask(id)).Overdue, false)
+	testkit.Equal(t, "overdue at 00:00", testkit.Must(f.province.Ask(id)).Overdue, true)
+	testkit.Check(t, f.province.Withdraw(t.Context(), "Lan", id))
+	testkit.Equal(t, "overdue once withdrawn", testkit.Must(f.province.Ask(id)).Overdue, false)
 }
 
 func TestAnInterruptedAskIsCompletedByARetryAfterARestart(t *testing.T) {
 	f := newFixture(t)
 	f.hub.FailAfter(1)
 	_, err := f.send(asks.Log, "", both...)
-	enginetest.Refused(t, "the first attempt", err, node.Unavailable)
+	testkit.Refused(t, "the first attempt", err, node.Unavailable)
 	f.sync()
-	enginetest.Must(f.office.Work(t.Context())) // The commune that got it replies meanwhile.
+	testkit.Must(f.office.Work(t.Context())) // The commune that got it replies meanwhile.
 	f.sync()
 
 	f.hub.Restart()
 	f.Advance(time.Hour)
-	id := enginetest.Must(f.province.Send(t.Context(), asks.Ask{Kind: asks.Log, Due: today, By: "Minh"}, both))
-	enginetest.Equal(t, "asks", len(enginetest.Must(f.province.Asks(""))), 1)
-	enginetest.Equal(t, "offices", f.counts(id), "map[answered:1 queued:1]")
-	enginetest.Equal(t, "the author of the late copy", enginetest.Must(f.province.Asks("00002"))[0].By, "Lan")
+	id := testkit.Must(f.province.Send(t.Context(), asks.Ask{Kind: asks.Log, Due: today, By: "Minh"}, both))
+	testkit.Equal(t, "asks", len(testkit.Must(f.province.Asks(""))), 1)
+	testkit.Equal(t, "offices", f.counts(id), "map[answered:1 queued:1]")
+	testkit.Equal(t, "the author of the late copy", testkit.Must(f.province.Asks("00002"))[0].By, "Lan")
 }
 
 func TestTheSameAskIsNewOnlyOnceTheEarlierOneIsOver(t *testing.T) {
 	f := newFixture(t)
-	question, log := enginetest.Must(f.send(asks.Question, "Ổn không?", both...)), enginetest.Must(f.send(asks.Log, "",
+	question, log := testkit.Must(f.send(asks.Question, "Ổn không?", both...)), testkit.Must(f.send(asks.Log, "",
 		both...))
 	f.sync()
-	enginetest.Check(t, f.office.Reply(t.Context(), "Hoa", question, "Ổn"))
+	testkit.Check(t, f.office.Reply(t.Context(), "Hoa", question, "Ổn"))
 	f.sync()
-	enginetest.Equal(t, "a question that one office still owes",
-		enginetest.Must(f.send(asks.Question, " Ổn không? ", both...)), question)
-	enginetest.Equal(t, "a second request for a log is new", enginetest.Must(f.send(asks.Log, "", both...)) != log,
+	testkit.Equal(t, "a question that one office still owes",
+		testkit.Must(f.send(asks.Question, " Ổn không? ", both...)), question)
+	testkit.Equal(t, "a second request for a log is new", testkit.Must(f.send(asks.Log, "", both...)) != log,
 		true)
-	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", question))
-	enginetest.Equal(t, "a withdrawn question is new",
-		enginetest.Must(f.send(asks.Question, "Ổn không?", both...)) != question, true)
+	testkit.Check(t, f.province.Withdraw(t.Context(), "Lan", question))
+	testkit.Equal(t, "a withdrawn question is new",
+		testkit.Must(f.send(asks.Question, "Ổn không?", both...)) != question, true)
 }
 
 func TestAMachineSendsItsLogOnceAndIgnoresAWithdrawnRequest(t *testing.T) {
 	f := newFixture(t)
-	log, backup := enginetest.Must(f.send(asks.Log, "", both[0])), enginetest.Must(f.send(asks.Backup, "", both[0]))
-	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", backup))
+	log, backup := testkit.Must(f.send(asks.Log, "", both[0])), testkit.Must(f.send(asks.Backup, "", both[0]))
+	testkit.Check(t, f.province.Withdraw(t.Context(), "Lan", backup))
 	f.sync()
-	enginetest.Refused(t, "an officer's reply to it", f.office.Reply(t.Context(), "Hoa", log, "Xong"), node.Invalid)
-	enginetest.Must(f.office.Work(t.Context()))
-	enginetest.Must(f.office.Work(t.Context()))
+	testkit.Refused(t, "an officer's reply to it", f.office.Reply(t.Context(), "Hoa", log, "Xong"), node.Invalid)
+	testkit.Must(f.office.Work(t.Context()))
+	testkit.Must(f.office.Work(t.Context()))
 	f.sync()
-	replies := enginetest.Must(f.province.Ask(log)).Offices[0].Replies
-	enginetest.Equal(t, "replies", len(replies), 1)
-	enginetest.Equal(t, "the machine's version", replies[0].Machine.Version, "1.2.3")
-	enginetest.Equal(t, "backups", f.machine.attempts, 0)
+	replies := testkit.Must(f.province.Ask(log)).Offices[0].Replies
+	testkit.Equal(t, "replies", len(replies), 1)
+	testkit.Equal(t, "the machine's version", replies[0].Machine.Version, "1.2.3")
+	testkit.Equal(t, "backups", f.machine.attempts, 0)
 }
 
 func TestAFailedBackupIsTriedOnceAndSettledWhenAPersonMakesOne(t *testing.T) {
 	f := newFixture(t)
 	f.machine.backupMS, f.machine.outcome = 1000, asks.Unplugged
-	id := enginetest.Must(f.send(asks.Backup, "", both[0]))
+	id := testkit.Must(f.send(asks.Backup, "", both[0]))
 	f.sync()
-	enginetest.Must(f.office.Work(t.Context()))
-	enginetest.Equal(t, "waits for a person", enginetest.Must(f.office.Work(t.Context())), true)
+	testkit.Must(f.office.Work(t.Context()))
+	testkit.Equal(t, "waits for a person", testkit.Must(f.office.Work(t.Context())), true)
 	f.sync()
-	enginetest.Equal(t, "after the failure", f.counts(id), "map[failed:1]")
+	testkit.Equal(t, "after the failure", f.counts(id), "map[failed:1]")
 
 	f.machine.backupMS = 500 // Another backup counts even if the clock was put back.
-	enginetest.Must(f.office.Work(t.Context()))
+	testkit.Must(f.office.Work(t.Context()))
 	f.sync()
-	enginetest.Equal(t, "after a person's backup", f.counts(id), "map[answered:1]")
-	enginetest.Equal(t, "attempts", f.machine.attempts, 1)
+	testkit.Equal(t, "after a person's backup", f.counts(id), "map[answered:1]")
+	testkit.Equal(t, "attempts", f.machine.attempts, 1)
 }
 
 func TestARequestForHelpGoesUpAndACorrectedAnswerIsUnreadAgain(t *testing.T) {
 	f, ctx := newFixture(t), t.Context()
-	state := func() string { return enginetest.Must(f.office.Helps(ctx, "hoa"))[0].State }
-	enginetest.Refused(t, "a blank request", f.office.AskHelp(ctx, "hoa", "Hoa", "/", " "), node.Invalid)
-	enginetest.Check(t, f.office.AskHelp(ctx, "hoa", "Hoa", "/reports", "Không in được"))
-	enginetest.Equal(t, "before a contact", state(), "saved")
+	state := func() string { return testkit.Must(f.office.Helps(ctx, "hoa"))[0].State }
+	testkit.Refused(t, "a blank request", f.office.AskHelp(ctx, "hoa", "Hoa", "/", " "), node.Invalid)
+	testkit.Check(t, f.office.AskHelp(ctx, "hoa", "Hoa", "/reports", "Không in được"))
+	testkit.Equal(t, "before a contact", state(), "saved")
 	f.sync()
-	enginetest.Equal(t, "after a contact", state(), "asked")
-	id := enginetest.Must(f.province.Helps("00001"))[0].ID
-	enginetest.Refused(t, "reading before there is an answer", f.office.MarkRead(ctx, "hoa", id), node.NotFound)
+	testkit.Equal(t, "after a contact", state(), "asked")
+	id := testkit.Must(f.province.Helps("00001"))[0].ID
+	testkit.Refused(t, "reading before there is an answer", f.office.MarkRead(ctx, "hoa", id), node.NotFound)
 
 	for _, answer := range []string{"Thay mực", "Thay giấy"} { // The clock stands still between the two.
-		enginetest.Check(t, f.province.Answer(ctx, "Lan", id, answer))
+		testkit.Check(t, f.province.Answer(ctx, "Lan", id, answer))
 		f.sync()
-		enginetest.Equal(t, "after "+answer, state(), "arrived")
-		enginetest.Refused(t, "another officer reading it", f.office.MarkRead(ctx, "minh", id), node.NotFound)
-		enginetest.Check(t, f.office.MarkRead(ctx, "hoa", id))
-		enginetest.Equal(t, "once read", state(), "read")
+		testkit.Equal(t, "after "+answer, state(), "arrived")
+		testkit.Refused(t, "another officer reading it", f.office.MarkRead(ctx, "minh", id), node.NotFound)
+		testkit.Check(t, f.office.MarkRead(ctx, "hoa", id))
+		testkit.Equal(t, "once read", state(), "read")
 	}
-	enginetest.Equal(t, "another officer's requests", len(enginetest.Must(f.office.Helps(ctx, "minh"))), 0)
-	enginetest.Equal(t, "another commune's requests", len(enginetest.Must(f.province.Helps("00002"))), 0)
+	testkit.Equal(t, "another officer's requests", len(testkit.Must(f.office.Helps(ctx, "minh"))), 0)
+	testkit.Equal(t, "another commune's requests", len(testkit.Must(f.province.Helps("00002"))), 0)
 }

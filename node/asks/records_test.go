@@ -3,12 +3,12 @@ package asks
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, requests.Check(pack))
-	enginetest.Check(t, replies.Check(pack))
-	enginetest.Check(t, helpRequests.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, requests.Check(pack))
+	testkit.Check(t, replies.Check(pack))
+	testkit.Check(t, helpRequests.Check(pack))
 }

@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestAnOfficerWhoSeesHouseholdsAnswersARequestWithoutSeparateRights(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "box")
-	enginetest.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	box, _ := stoppable(t, dir)
 	page := signIn(t, box)
 	dossier := map[string]any{"values": map[string]any{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Mẫu"}}
@@ -27,7 +27,7 @@ func TestAnOfficerWhoSeesHouseholdsAnswersARequestWithoutSeparateRights(t *testi
 	hoa.secret, _ = hoa.ask("POST", "session", map[string]any{"code": code})["secret"].(string)
 	person := "collections/dossiers/records/" + own + "/person/"
 	chosen := map[string]any{"records": []string{"dossiers/" + own, "dossiers/" + deleted}}
-	enginetest.Equal(t, "records offered", len(hoa.ask("GET", person+"holdings", nil)["records"].([]any)), 2)
-	enginetest.Equal(t, "records shown", len(hoa.ask("POST", person+"extract", chosen)["records"].([]any)), 2)
+	testkit.Equal(t, "records offered", len(hoa.ask("GET", person+"holdings", nil)["records"].([]any)), 2)
+	testkit.Equal(t, "records shown", len(hoa.ask("POST", person+"extract", chosen)["records"].([]any)), 2)
 	hoa.ask("POST", person+"erasure-request", chosen)
 }

@@ -11,13 +11,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // gets sends a request whose answer may be a refusal, and checks its status. A token replaces the session.
 func (b *browser) gets(status int, method, path string, body any) {
 	b.t.Helper()
-	r := enginetest.Must(http.NewRequest(method, b.url+path, bytes.NewReader(enginetest.Must(json.Marshal(body)))))
+	r := testkit.Must(http.NewRequest(method, b.url+path, bytes.NewReader(testkit.Must(json.Marshal(body)))))
 	r.Header.Set("Content-Type", "application/json")
 	if b.cookie == nil {
 		r.Header.Set("Authorization", "Bearer "+b.secret)
@@ -25,9 +25,9 @@ func (b *browser) gets(status int, method, path string, body any) {
 		r.Header.Set("X-Vungxa-Session", b.secret)
 		r.AddCookie(b.cookie)
 	}
-	answer := enginetest.Must(http.DefaultClient.Do(r))
-	enginetest.Check(b.t, answer.Body.Close())
-	enginetest.Equal(b.t, method+" "+path, answer.StatusCode, status)
+	answer := testkit.Must(http.DefaultClient.Do(r))
+	testkit.Check(b.t, answer.Body.Close())
+	testkit.Equal(b.t, method+" "+path, answer.StatusCode, status)
 }
 
 // hires adds an officer, who signs in and sets a password.

@@ -21,7 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -30,7 +30,7 @@ import (
 // stoppable runs a node until stop is called or the test ends.
 func stoppable(t *testing.T, dir string) (d *daemon.Daemon, stop func()) {
 	t.Helper()
-	d = enginetest.Must(daemon.New(dir, inviting()))
+	d = testkit.Must(daemon.New(dir, inviting()))
 	ctx, cancel := context.WithCancel(context.Background())
 	ended := make(chan error, 1)
 	go func() { ended <- errors.Join(d.Run(ctx), d.Close()) }()
@@ -91,8 +91,8 @@ func (s *raftStore) ApplySegments(index uint64, segments []*wire.Segment) error 
 // inRaft reports whether a copy of a server's Raft directory has a word.
 func inRaft(t *testing.T, dir, word string) bool {
 	t.Helper()
-	s, ring := &raftStore{word: word}, enginetest.Must(keyring.Open(dir, rand.Reader))
-	enginetest.Check(t, hub.Drain(hub.Config{
+	s, ring := &raftStore{word: word}, testkit.Must(keyring.Open(dir, rand.Reader))
+	testkit.Check(t, hub.Drain(hub.Config{
 		Dir: copyOf(t, filepath.Join(dir, home.DirRaft)), Store: s, Items: s,
 		Sealer: home.RaftSealer{Keys: ring.Keys()}, Log: inviting().Log,
 	}))
@@ -102,8 +102,8 @@ func inRaft(t *testing.T, dir, word string) bool {
 func copyOf(t *testing.T, dir string) string {
 	t.Helper()
 	to := filepath.Join(t.TempDir(), "copy")
-	enginetest.Check(t, os.CopyFS(to, os.DirFS(dir)))
-	enginetest.Check(t, filepath.WalkDir(to, func(name string, _ fs.DirEntry, err error) error {
+	testkit.Check(t, os.CopyFS(to, os.DirFS(dir)))
+	testkit.Check(t, filepath.WalkDir(to, func(name string, _ fs.DirEntry, err error) error {
 		return errors.Join(err, os.Chmod(name, 0o700))
 	}))
 	return to
@@ -115,11 +115,11 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	const word, kept = "uaggamarker", "kapimarker" // The search index has them in lower case.
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dirs := map[string]string{"box": filepath.Join(t.TempDir(), "box"), "province": filepath.Join(t.TempDir(), "hub")}
-	enginetest.Must(daemon.Found(t.Context(), dirs["box"], founding(), foundingOptions()))
-	config := enginetest.Must(daemon.ReadConfig(dirs["box"]))
+	testkit.Must(daemon.Found(t.Context(), dirs["box"], founding(), foundingOptions()))
+	config := testkit.Must(daemon.ReadConfig(dirs["box"]))
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
-	enginetest.Check(t, config.Write(dirs["box"]))
-	enginetest.Must(daemon.FoundProvince(t.Context(), dirs["province"], daemon.ProvinceFounding{
+	testkit.Check(t, config.Write(dirs["box"]))
+	testkit.Must(daemon.FoundProvince(t.Context(), dirs["province"], daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
@@ -128,7 +128,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	for _, name := range []string{"away", "stick"} {
 		code, address := page.invited()
 		n := newcomer(t)
-		enginetest.Must(n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, page.agreeing))
+		testkit.Must(n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, page.agreeing))
 		dirs[name] = n.Dir
 	}
 	province, stopProvince := stoppable(t, dirs["province"])
@@ -138,22 +138,22 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	scan := schema.File{Hash: putFile(t, box, "scan of Q"+word), Size: 20, Type: "text/plain", Name: word + ".txt"}
 	write := func(d *daemon.Daemon, id *crdt.RecordID, values map[string]any) crdt.RecordID {
 		change := engine.Change{Collection: "dossiers", Record: id, Values: values}
-		return enginetest.Must(d.Engine().Save(t.Context(), engine.Save{
+		return testkit.Must(d.Engine().Save(t.Context(), engine.Save{
 			Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{change},
 		}))[0]
 	}
 	id := write(box, nil, map[string]any{"ChuHoSo": "Q" + word, "MaTTHC": "1.001193", "TepDinhKem": []string{scan.Item()}})
 	write(box, nil, map[string]any{"ChuHoSo": "O" + kept, "MaTTHC": "1.001193"})
-	enginetest.Check(t, box.Engine().PutDraft("hoa", "dossiers."+id.String(), []byte(word)))
+	testkit.Check(t, box.Engine().PutDraft("hoa", "dossiers."+id.String(), []byte(word)))
 	patiently(t, "the scan, at the laptop and the province", func() error {
-		if !enginetest.Must(away.Attachments().Has(scan.Hash)) || !enginetest.Must(province.Attachments().Has(scan.Hash)) {
+		if !testkit.Must(away.Attachments().Has(scan.Hash)) || !testkit.Must(province.Attachments().Has(scan.Hash)) {
 			return errors.New("not yet")
 		}
 		return nil
 	})
 	stopAway()
-	enginetest.Equal(t, "Raft's files have the word before", inRaft(t, dirs["province"], word), true)
-	enginetest.Equal(t, "the search finds the word before", len(found(t, dirs["away"], word)) > 0, true)
+	testkit.Equal(t, "Raft's files have the word before", inRaft(t, dirs["province"], word), true)
+	testkit.Equal(t, "the search finds the word before", len(found(t, dirs["away"], word)) > 0, true)
 	away = office(t, dirs["away"])
 	write(away, &id, map[string]any{"DiaChi": "Bản " + word, "Phi": int64(8000)})
 	closed(t, away)
@@ -188,34 +188,34 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 		return errors.Join(err, purged(box), purged(province))
 	})
 	feed, _ := json.Marshal(page.ask("GET", "changes", nil))
-	enginetest.Equal(t, "the change feed has the erased and the kept word",
+	testkit.Equal(t, "the change feed has the erased and the kept word",
 		[]bool{bytes.Contains(feed, []byte(word)), bytes.Contains(feed, []byte(kept))}, []bool{false, true})
 
 	byStick, drive := office(t, dirs["stick"]), t.TempDir()
 	to := []string{byStick.ClaimsOf().Device.String()}
 	closed(t, byStick)
-	enginetest.Must(box.ExportStick(t.Context(), daemon.StickOrder{Path: drive, To: to}))
+	testkit.Must(box.ExportStick(t.Context(), daemon.StickOrder{Path: drive, To: to}))
 	backUp(t, box, backups)
 	stopAway()
 	stopBox()
 	stopProvince()
 
 	// Nothing runs for the drive's reader, so it obeys no order: it holds exactly what the drive had.
-	byStick = enginetest.Must(daemon.New(dirs["stick"], inviting()))
-	enginetest.Must(byStick.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
-	enginetest.Check(t, byStick.Close())
+	byStick = testkit.Must(daemon.New(dirs["stick"], inviting()))
+	testkit.Must(byStick.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
+	testkit.Check(t, byStick.Close())
 	dirs["later backup"] = filepath.Join(t.TempDir(), "restored")
-	enginetest.Must(restore(dirs["later backup"], backups, key))
+	testkit.Must(restore(dirs["later backup"], backups, key))
 	for name, dir := range dirs {
-		enginetest.Equal(t, name+" has the erased word in", found(t, dir, word), []string{})
-		enginetest.Equal(t, name+" has the kept word", len(found(t, dir, kept)) > 0, true)
+		testkit.Equal(t, name+" has the erased word in", found(t, dir, word), []string{})
+		testkit.Equal(t, name+" has the kept word", len(found(t, dir, kept)) > 0, true)
 	}
-	enginetest.Equal(t, "Raft's files have the erased word", inRaft(t, dirs["province"], word), false)
+	testkit.Equal(t, "Raft's files have the erased word", inRaft(t, dirs["province"], word), false)
 
 	// A machine that is put back to before the order obeys it at its first contact.
 	stoppable(t, dirs["box"])
 	restored, stopRestored := stoppable(t, oldImage)
 	patiently(t, "the restored machine's purge", func() error { return purged(restored) })
 	stopRestored()
-	enginetest.Equal(t, "the restored machine has the word in", strings.Join(found(t, oldImage, word), " "), "")
+	testkit.Equal(t, "the restored machine has the word in", strings.Join(found(t, oldImage, word), " "), "")
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // The province loses its disk after a revocation. The office is offline until the restored province has signed a
@@ -20,18 +20,18 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 	const scope = "c/01290"
 	t.Cleanup(http.DefaultClient.CloseIdleConnections)
 	dir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	enginetest.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
-	province := enginetest.Must(daemon.New(dir, inviting()))
+	province := testkit.Must(daemon.New(dir, inviting()))
 	ctx, stop := context.WithCancel(t.Context())
 	ended := make(chan error, 1)
 	go func() { ended <- errors.Join(province.Run(ctx), province.Close()) }()
 
-	enginetest.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	config := enginetest.Must(daemon.ReadConfig(officeDir))
+	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
+	config := testkit.Must(daemon.ReadConfig(officeDir))
 	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
-	enginetest.Check(t, config.Write(officeDir))
+	testkit.Check(t, config.Write(officeDir))
 	office := running(t, officeDir)
 	laptop := second(t, signIn(t, office))
 	stolen, hub := laptop.ClaimsOf().Device, province.ClaimsOf().Device.String()
@@ -42,7 +42,7 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 
 	beforeTheft := saveText(t, laptop, "sau khi sao lưu")
 	wantTick(t, laptop, beforeTheft, engine.Province)
-	enginetest.Must(province.Revoke(t.Context(), "Mẫu", api.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
+	testkit.Must(province.Revoke(t.Context(), "Mẫu", api.RevokeOrder{Machine: stolen.String(), Reason: "mất"}))
 	revokedIn := func(d *daemon.Daemon, afterEpoch uint64) func() error {
 		return func() error {
 			if at := d.Engine().Authority(scope).CutSince(stolen); at.Index == 0 || at.Epoch < afterEpoch {
@@ -52,12 +52,12 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 		}
 	}
 	eventually(t, "the revocation at the office", revokedIn(office, 0))
-	enginetest.Check(t, office.Cut(hub, true))
+	testkit.Check(t, office.Cut(hub, true))
 	stop()
-	enginetest.Check(t, <-ended)
+	testkit.Check(t, <-ended)
 
 	dir = filepath.Join(t.TempDir(), "restored")
-	enginetest.Must(restore(dir, backups, key))
+	testkit.Must(restore(dir, backups, key))
 	restored := running(t, dir)
 	eventually(t, "a checkpoint of the restored province", func() error { return restored.Decide(scope) })
 	epoch := restored.Engine().Authority(scope).Newest.Epoch
@@ -70,15 +70,15 @@ func TestRestoredProvinceGetsItsRevocationBackFromTheOffice(t *testing.T) {
 		t.Error("the office isn't listed as unheard since the restore")
 	}
 
-	enginetest.Check(t, office.Cut(hub, false))
+	testkit.Check(t, office.Cut(hub, false))
 	eventually(t, "the repeated revocation", revokedIn(restored, epoch))
 	eventually(t, "the repeated revocation at the office", revokedIn(office, epoch))
 	eventually(t, "the laptop's last honest save", func() error { return says(restored, beforeTheft) })
-	enginetest.Check(t, says(office, beforeTheft))
-	enginetest.Equal(t, "what needs attention", unheard(), "<nil>")
+	testkit.Check(t, says(office, beforeTheft))
+	testkit.Equal(t, "what needs attention", unheard(), "<nil>")
 
 	later := saveText(t, office, "sau khi khôi phục")
 	wantTick(t, office, later, engine.Province)
-	enginetest.Check(t, restored.Decide(scope))
+	testkit.Check(t, restored.Decide(scope))
 	wantTick(t, office, later, engine.Covered)
 }

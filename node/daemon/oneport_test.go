@@ -11,22 +11,22 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // `make one-port` does the same with real firewalls and proxies.
 func TestOfficeJoinsByWebSocketAndFollowsAnAnnouncement(t *testing.T) {
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
-	enginetest.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	joinPort := &url.URL{Scheme: "http", Host: enginetest.Must(daemon.ReadConfig(provinceDir)).Join}
+	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
+	joinPort := &url.URL{Scheme: "http", Host: testkit.Must(daemon.ReadConfig(provinceDir)).Join}
 	province, office := running(t, provinceDir), running(t, officeDir)
 	announceNewProxy := func() string {
 		front := httptest.NewTLSServer(httputil.NewSingleHostReverseProxy(joinPort))
 		t.Cleanup(front.Close)
-		enginetest.Must(province.Addresses(t.Context(), addresses.AddressRequest{Addresses: []string{front.URL}}))
+		testkit.Must(province.Addresses(t.Context(), addresses.AddressRequest{Addresses: []string{front.URL}}))
 		return front.URL
 	}
 

@@ -10,17 +10,17 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "province")
-	enginetest.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "12", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
-	config := enginetest.Must(daemon.ReadConfig(dir))
+	config := testkit.Must(daemon.ReadConfig(dir))
 	config.Public = "127.0.0.1:0"
-	enginetest.Check(t, config.Write(dir))
+	testkit.Check(t, config.Write(dir))
 	province := running(t, dir)
 	province.Engine().Figures().Wait()
 	admin, site := signIn(t, province), ""
@@ -35,7 +35,7 @@ func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {
 		t.Helper()
 		status, page := fetchPublic(t, "GET", site+"/so-lieu/", admin)
 		_, front := fetchPublic(t, "GET", site+"/", admin)
-		enginetest.Equal(t, "served and linked", []bool{status == http.StatusOK, strings.Contains(front, "so-lieu/")},
+		testkit.Equal(t, "served and linked", []bool{status == http.StatusOK, strings.Contains(front, "so-lieu/")},
 			[]bool{want, want})
 		return page
 	}
@@ -49,13 +49,13 @@ func TestOpenDataIsOnThePublicSideOnlyWhileItIsPublished(t *testing.T) {
 	wantOut(false)
 	admin.gets(409, "POST", "open-data/publications", object{"choice": choice, "digest": "another"})
 	status := admin.ask("POST", "open-data/publications", object{"choice": choice, "digest": digest})
-	if !strings.HasSuffix(wantOut(true), string(enginetest.Must(base64.StdEncoding.DecodeString(encoded)))) {
+	if !strings.HasSuffix(wantOut(true), string(testkit.Must(base64.StdEncoding.DecodeString(encoded)))) {
 		t.Error("the public page isn't the previewed one")
 	}
 	id := status["publications"].([]any)[0].(map[string]any)["id"].(string)
 	admin.ask("DELETE", "open-data/publications/"+id, nil)
 	wantOut(false)
-	events := fmt.Sprint(enginetest.Must((&acts.Log{Engine: province.Engine()}).List()))
+	events := fmt.Sprint(testkit.Must((&acts.Log{Engine: province.Engine()}).List()))
 	if !strings.Contains(events, "Công bố "+digest) || !strings.Contains(events, "Thu hồi "+digest) {
 		t.Errorf("the audit log has %s", events)
 	}

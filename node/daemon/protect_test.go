@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -23,26 +23,26 @@ import (
 func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 	dir, request := filepath.Join(t.TempDir(), "office"), founding()
 	_, err := daemon.Found(t.Context(), dir, request, options())
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	d := office(t, dir)
 	save(t, d, 0, 3)
 	want, oldKey := shown(t, d), dataKey(t, dir)
 	closed(t, d)
 	attached := attachTo(t, dir)
 	code, err := keyring.NewSheet(rand.Reader)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	sheet, err := keyring.SheetSecret(code)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 
 	cuts := map[string]string{"finished": dir}
 	daemon.OnRotationStep(func(step string) {
 		cuts[step] = filepath.Join(t.TempDir(), "cut")
-		nodetest.Must(t, os.CopyFS(cuts[step], os.DirFS(dir)))
+		testkit.Check(t, os.CopyFS(cuts[step], os.DirFS(dir)))
 	})
 	err = daemon.Protect(t.Context(), dir, options(), daemon.ProtectRequest{Sheet: sheet, Password: request.Password},
 		func() {})
 	daemon.OnRotationStep(func(string) {})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 
 	outcomes := map[bool]int{}
 	for step, cut := range cuts {
@@ -51,7 +51,7 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 		locked := node.CodeOf(err) == node.Unauthenticated && protection.MayBeLocked(cut)
 		if locked {
 			gate := protection.NewGate(cut, opts.Now)
-			nodetest.Must(t, gate.Unlock(protection.UnlockRequest{Code: code}))
+			testkit.Check(t, gate.Unlock(protection.UnlockRequest{Code: code}))
 			opts.Secrets = <-gate.Opened()
 			d, err = daemon.OpenOffice(cut, opts)
 		}
@@ -64,9 +64,9 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 		wantSound(t, d)
 		closed(t, d)
 		config, err := daemon.ReadConfig(cut)
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		ring, err := keyring.ReadOnly(cut, sheet)
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		slots := ring.Protection()
 		if config.Protected != locked || slots.Has(keyring.Sheet) != locked || slots.Has(keyring.Beside) == locked ||
 			(ring.Keys() == oldKey) == locked || slots.Rotating || protection.MayBeLocked(cut) != locked {
@@ -74,9 +74,9 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 		}
 		if locked { // The helper opens the key file without a secret.
 			ring, err = keyring.Open(cut, rand.Reader, sheet)
-			nodetest.Must(t, err)
+			testkit.Check(t, err)
 			_, err = ring.Add(keyring.BesideSecret(), "")
-			nodetest.Must(t, err)
+			testkit.Check(t, err)
 		}
 		wantAttached(t, cut, attached)
 		outcomes[locked]++
@@ -89,21 +89,21 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *testing.T) {
 	const password = "mùa lúa chín vàng"
 	code, err := keyring.NewSheet(rand.Reader)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	sheet, err := keyring.SheetSecret(code)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	dir, opts := filepath.Join(t.TempDir(), "province"), options()
 	_, err = daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: "một câu dài của tỉnh", Sheet: sheet,
 		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, opts)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	if _, err := daemon.New(dir, opts); node.CodeOf(err) != node.Unauthenticated {
 		t.Fatalf("without a password: %v", err)
 	}
 	opts.Secrets = []keyring.Secret{keyring.TypedPassword(password)}
 	d, err := daemon.New(dir, opts)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	defer closed(t, d)
 	if !d.Protected() {
 		t.Error("the stricter rules don't apply")
@@ -113,11 +113,11 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "office")
 	_, err := daemon.Found(t.Context(), dir, founding(), options())
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	code, err := keyring.NewSheet(rand.Reader)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	sheet, err := keyring.SheetSecret(code)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	protect := func() error {
 		return daemon.Protect(t.Context(), dir, options(), daemon.ProtectRequest{Sheet: sheet}, func() {})
 	}
@@ -128,15 +128,15 @@ func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *test
 	state, err := json.Marshal(update.State{
 		Installed: *program("1.0.0"), Running: program("1.1.0"), Next: program("1.2.0"), Trial: true,
 	})
-	nodetest.Must(t, errors.Join(err, os.MkdirAll(filepath.Join(dir, updates.Dir), 0o700),
+	testkit.Check(t, errors.Join(err, os.MkdirAll(filepath.Join(dir, updates.Dir), 0o700),
 		os.WriteFile(filepath.Join(dir, updates.Dir, "state.json"), state, 0o600)))
 	if err := protect(); err == nil || node.CodeOf(err) != node.Conflict {
 		t.Fatalf("converting during a trial: %v", err)
 	}
 
 	shelf := daemon.ShelfOf(dir, options())
-	nodetest.Must(t, shelf.Prove())
-	nodetest.Must(t, protect())
+	testkit.Check(t, shelf.Prove())
+	testkit.Check(t, protect())
 	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {
 		t.Errorf("going back to 1.1.0: %v", err)
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -68,29 +68,29 @@ func plantMarkers(t *testing.T, office *daemon.Daemon) (dossier crdt.RecordID) {
 
 // fetchPublic returns a whole answer, with its headers.
 func fetchPublic(t *testing.T, method, address string, as *browser) (status int, answer string) {
-	request := enginetest.Must(http.NewRequest(method, address, nil))
+	request := testkit.Must(http.NewRequest(method, address, nil))
 	request.Header.Set("X-Vungxa-Session", as.secret)
 	request.AddCookie(as.cookie)
-	response := enginetest.Must(http.DefaultClient.Do(request))
+	response := testkit.Must(http.DefaultClient.Do(request))
 	defer response.Body.Close()
 	if len(response.Cookies()) > 0 {
 		t.Errorf("%s sets a cookie", address)
 	}
-	return response.StatusCode, fmt.Sprint(response.Header, string(enginetest.Must(io.ReadAll(response.Body))))
+	return response.StatusCode, fmt.Sprint(response.Header, string(testkit.Must(io.ReadAll(response.Body))))
 }
 
 func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
 	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
-	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
-	enginetest.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
-	config := enginetest.Must(daemon.ReadConfig(provinceDir))
+	testkit.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
+	config := testkit.Must(daemon.ReadConfig(provinceDir))
 	config.Public = "127.0.0.1:0"
-	enginetest.Check(t, config.Write(provinceDir))
-	config = enginetest.Must(daemon.ReadConfig(officeDir))
+	testkit.Check(t, config.Write(provinceDir))
+	config = testkit.Must(daemon.ReadConfig(officeDir))
 	config.Demo = true // An unprotected machine would refuse the households.
-	enginetest.Check(t, config.Write(officeDir))
+	testkit.Check(t, config.Write(officeDir))
 	province, office := running(t, provinceDir), running(t, officeDir)
 	dossier := plantMarkers(t, office)
 	joinProvince(t, province, office)
@@ -115,7 +115,7 @@ func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
 		return nil
 	})
 
-	values := enginetest.Must(office.Engine().Get(t.Context(), "dossiers", dossier)).Values
+	values := testkit.Must(office.Engine().Get(t.Context(), "dossiers", dossier)).Values
 	secrets := []string{publicMarker, dossier.String(), values["MaHoSo"].(string), values["MaTTHC"].(string)}
 	for path, want := range map[string]string{
 		link: "Theo tin của xã tính đến", link + "&lang=en": "being worked on", "/": "Tra cứu hồ sơ",
@@ -129,7 +129,7 @@ func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
 	}
 
 	var api struct{ Paths map[string]map[string]any }
-	enginetest.Check(t, json.Unmarshal(enginetest.Must(daemon.Spec()), &api))
+	testkit.Check(t, json.Unmarshal(testkit.Must(daemon.Spec()), &api))
 	api.Paths["/index.html"] = map[string]any{"get": nil}
 	for path, methods := range api.Paths {
 		for method := range methods {

@@ -14,19 +14,19 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 func TestAMachineThatIsNotProtectedRefusesResidents(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "box")
-	enginetest.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
+	testkit.Must(daemon.Found(t.Context(), dir, founding(), foundingOptions()))
 	d := office(t, dir)
 	change := households.Create("", households.Resident{Name: "Sùng Thị Chở"})
 	_, saved := households.Save(t.Context(), d.Engine(), d.Pack(), "hoa", change)
 	rows := []engine.Row{{Key: "1", Values: change.Values}}
 	_, previewed := d.Engine().Upsert(t.Context(), "hoa", households.Residents, rows, true)
-	enginetest.Equal(t, "the refusals", []error{saved, previewed}, []error{engine.ErrUnprotected, engine.ErrUnprotected})
+	testkit.Equal(t, "the refusals", []error{saved, previewed}, []error{engine.ErrUnprotected, engine.ErrUnprotected})
 }
 
 func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
@@ -35,17 +35,17 @@ func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
 	boxDir, provinceDir := filepath.Join(t.TempDir(), "box"), filepath.Join(t.TempDir(), "hub")
 	protected, opts := founding(), inviting()
 	protected.Password = "mùa lúa chín vàng"
-	protected.Sheet = enginetest.Must(keyring.SheetSecret(enginetest.Must(keyring.NewSheet(rand.Reader))))
+	protected.Sheet = testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))
 	opts.Secrets = []keyring.Secret{protected.Sheet}
-	enginetest.Must(daemon.Found(t.Context(), boxDir, protected, foundingOptions()))
-	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.Found(t.Context(), boxDir, protected, foundingOptions()))
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
 	box, province := runningWith(t, boxDir, opts), running(t, provinceDir)
 	joinProvince(t, province, box)
 	change := households.Create("", households.Resident{Name: name})
-	id := enginetest.Must(households.Save(t.Context(), box.Engine(), box.Pack(), "hoa", change))[0]
+	id := testkit.Must(households.Save(t.Context(), box.Engine(), box.Pack(), "hoa", change))[0]
 	register, _ := box.Pack().Collection(households.Residents)
 	eventually(t, "the safe copy", func() error {
 		held, err := province.Engine().GetHeld(register, id)
@@ -62,18 +62,18 @@ func TestAProvinceHoldsResidentsAndShowsThemNowhere(t *testing.T) {
 	}
 	for _, order := range []daemon.DumpOrder{{}, {Log: true}} {
 		keep := func(line any) error { answers = append(answers, line); return nil }
-		enginetest.Must(province.Dump(t.Context(), order, keep))
+		testkit.Must(province.Dump(t.Context(), order, keep))
 	}
-	shown := string(enginetest.Must(json.Marshal(answers)))
-	enginetest.Equal(t, "the name is shown", strings.Contains(shown, name), false)
-	enginetest.Equal(t, "the log's dump marks what it leaves out", strings.Contains(shown, `"withheld":true`), true)
+	shown := string(testkit.Must(json.Marshal(answers)))
+	testkit.Equal(t, "the name is shown", strings.Contains(shown, name), false)
+	testkit.Equal(t, "the log's dump marks what it leaves out", strings.Contains(shown, `"withheld":true`), true)
 	registers := fmt.Sprint(page.ask("GET", "schema", nil)["collections"])
-	enginetest.Equal(t, "the page knows the register", strings.Contains(registers, "id:residents"), false)
+	testkit.Equal(t, "the page knows the register", strings.Contains(registers, "id:residents"), false)
 	_, err := province.Engine().Search(t.Context(), engine.Query{Collection: households.Residents, Limit: 1})
-	enginetest.Refused(t, "a list", err, node.NotFound)
+	testkit.Refused(t, "a list", err, node.NotFound)
 	_, err = province.Engine().Get(t.Context(), households.Residents, id)
-	enginetest.Refused(t, "the record", err, node.NotFound)
+	testkit.Refused(t, "the record", err, node.NotFound)
 	_, err = province.Engine().History(t.Context(), households.Residents, id, "", 10)
-	enginetest.Refused(t, "its history", err, node.NotFound)
+	testkit.Refused(t, "its history", err, node.NotFound)
 	wantSound(t, province)
 }

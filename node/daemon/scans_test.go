@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/s3/s3test"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,7 +22,7 @@ func saveWithScan(t *testing.T, d *daemon.Daemon, content string) (crdt.RecordID
 	t.Helper()
 	scan := schema.File{Hash: putFile(t, d, content), Size: int64(len(content)), Type: "text/plain", Name: "scan.txt"}
 	values := map[string]any{"ChuHoSo": content, "MaTTHC": "1.001193", "TepDinhKem": []string{scan.Item()}}
-	ids := enginetest.Must(d.Engine().Save(t.Context(), engine.Save{
+	ids := testkit.Must(d.Engine().Save(t.Context(), engine.Save{
 		Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: "dossiers", Values: values}},
 	}))
 	return ids[0], scan.Hash
@@ -41,33 +41,33 @@ func awaitTrue(t *testing.T, what string, ask func(attach.Hash) (bool, error), h
 func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	bucket := s3test.New(t, time.Now)
 	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
-	enginetest.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
-	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+	testkit.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
+	testkit.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
 		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
 		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, foundingOptions()))
 	province, stopProvince := stoppable(t, provinceDir)
 	box := switchOn(t, boxDir)
 	joinProvince(t, province, box.Daemon)
-	enginetest.Must(province.Scans().Use(t.Context(), bucket.Bucket))
+	testkit.Must(province.Scans().Use(t.Context(), bucket.Bucket))
 
 	// During an outage the record and its file reach the server, but the office gets no receipt for the file.
 	bucket.Stop()
 	_, kept := saveWithScan(t, box.Daemon, "Lò Văn Một")
 	awaitTrue(t, "the file on the server", province.Attachments().HasLocal, kept)
-	enginetest.Equal(t, "the province confirms the file", enginetest.Must(province.AtProvince(kept)), false)
-	enginetest.Equal(t, "the office has a receipt", enginetest.Must(box.AtProvince(kept)), false)
+	testkit.Equal(t, "the province confirms the file", testkit.Must(province.AtProvince(kept)), false)
+	testkit.Equal(t, "the office has a receipt", testkit.Must(box.AtProvince(kept)), false)
 	bucket.Start()
 	awaitTrue(t, "the receipt", box.AtProvince, kept)
 
 	id, erased := saveWithScan(t, box.Daemon, "Lò Văn Hai")
 	awaitTrue(t, "the second receipt", box.AtProvince, erased)
 	check := func(d *daemon.Daemon) scanstore.CheckResult {
-		return enginetest.Must(d.Scans().Check(t.Context(), scanstore.CheckRequest{Read: true}))
+		return testkit.Must(d.Scans().Check(t.Context(), scanstore.CheckRequest{Read: true}))
 	}
-	enginetest.Equal(t, "the check", check(province), scanstore.CheckResult{Checked: 2})
+	testkit.Equal(t, "the check", check(province), scanstore.CheckResult{Checked: 2})
 	for _, h := range []attach.Hash{kept, erased} {
-		enginetest.Check(t, province.Attachments().Evict(h))
+		testkit.Check(t, province.Attachments().Evict(h))
 	}
 	wantSound(t, province)
 	key, backups := recoveryKey(t), filepath.Join(t.TempDir(), "backups")
@@ -78,7 +78,7 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
 	box.ask("POST", "erasures", order)
 	patiently(t, "the erasure", func() error {
-		if held := enginetest.Must(province.Attachments().Has(erased)); held {
+		if held := testkit.Must(province.Attachments().Has(erased)); held {
 			return errors.New("the province still has the file")
 		}
 		return province.Scans().DeleteErased(t.Context())
@@ -86,18 +86,18 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	box.stop()
 	stopProvince()
 
-	repaired := enginetest.Must(daemon.Repair(t.Context(), provinceDir, daemon.RepairOrder{}, restOptions()))
-	enginetest.Equal(t, "files that a repair finds lost", len(repaired.AttachedLost), 0)
+	repaired := testkit.Must(daemon.Repair(t.Context(), provinceDir, daemon.RepairOrder{}, restOptions()))
+	testkit.Equal(t, "files that a repair finds lost", len(repaired.AttachedLost), 0)
 
 	// The backup has the key but no files. It is from before the erasure, so it shows that the object is gone.
 	restoredDir := filepath.Join(t.TempDir(), "restored")
-	enginetest.Must(restore(restoredDir, backups, key))
+	testkit.Must(restore(restoredDir, backups, key))
 	restored := office(t, restoredDir)
-	enginetest.Equal(t, "the backup had the file", enginetest.Must(restored.Attachments().HasLocal(kept)), false)
-	enginetest.Equal(t, "the check after the restore", check(restored), scanstore.CheckResult{Checked: 2, Lost: 1})
-	file := enginetest.Must(restored.Attachments().Open(kept))
+	testkit.Equal(t, "the backup had the file", testkit.Must(restored.Attachments().HasLocal(kept)), false)
+	testkit.Equal(t, "the check after the restore", check(restored), scanstore.CheckResult{Checked: 2, Lost: 1})
+	file := testkit.Must(restored.Attachments().Open(kept))
 	defer file.Close()
 	var content strings.Builder
-	enginetest.Must(io.Copy(&content, file))
-	enginetest.Equal(t, "the file after the restore", content.String(), "Lò Văn Một")
+	testkit.Must(io.Copy(&content, file))
+	testkit.Equal(t, "the file after the restore", content.String(), "Lò Văn Một")
 }

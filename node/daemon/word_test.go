@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {
@@ -32,7 +32,7 @@ func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {
 	clerk.gets(404, "POST", restricted+"/word", none)
 	clerk.gets(404, "POST", restricted+"/word/preview", none)
 	clerk.gets(403, "POST", "word/templates", object{"content": ""})
-	enginetest.Equal(t, "the clerk's rows", pluck(clerk.ask("POST", petitions+"/word", all), "records"), "1")
+	testkit.Equal(t, "the clerk's rows", pluck(clerk.ask("POST", petitions+"/word", all), "records"), "1")
 	chairman.gets(200, "POST", restricted+"/word", none)
 	const outgoing = "collections/outgoing/records"
 	draft := withoutExport.ask("POST", outgoing, object{"values": object{"Loai": "TB", "TrichYeu": "a"}})

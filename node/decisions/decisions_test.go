@@ -9,28 +9,28 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 )
 
 const scope = "c/00001"
 
-func newBox(t *testing.T) (*enginetest.World, *enginetest.Node) {
+func newBox(t *testing.T) (*testkit.World, *testkit.Node) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	return w, w.Box("00001")
 }
 
 // checkpoint returns a checkpoint and its hash.
 func checkpoint(index uint64, prev crdt.Hash) (*crdt.Checkpoint, crdt.Hash) {
 	c := &crdt.Checkpoint{Scope: scope, At: crdt.Cite{Epoch: 1, Index: index}, Prev: prev, TimeMS: int64(index)}
-	return c, wire.CheckpointHash(enginetest.Must(wire.EncodeCheckpoint(c)))
+	return c, wire.CheckpointHash(testkit.Must(wire.EncodeCheckpoint(c)))
 }
 
 // load opens the checkpoints of a store as a starting node does.
 func load(s *store.Store) (book *decisions.Book, pending bool) {
 	book = &decisions.Book{Store: s}
-	return book, enginetest.Must(book.Load())
+	return book, testkit.Must(book.Load())
 }
 
 func TestNamesSortInTheOrderOfTheChain(t *testing.T) {
@@ -38,33 +38,33 @@ func TestNamesSortInTheOrderOfTheChain(t *testing.T) {
 	for _, at := range []crdt.Cite{{Epoch: 1, Index: 9}, {Epoch: 1, Index: 16}, {Epoch: 2, Index: 1}, {Epoch: 16}} {
 		names = append(names, decisions.Name(&crdt.Checkpoint{Scope: scope, At: at}))
 	}
-	enginetest.Equal(t, "sorted", slices.IsSorted(names), true)
+	testkit.Equal(t, "sorted", slices.IsSorted(names), true)
 }
 
 func TestWithLeavesTheOldAuthoritiesAloneAndRefusesAContradiction(t *testing.T) {
 	first, firstHash := checkpoint(1, crdt.Hash{})
-	one := enginetest.Must(decisions.Authorities(nil).With(first, firstHash))
-	two := enginetest.Must(one.With(checkpoint(2, firstHash)))
-	enginetest.Equal(t, "the newest of each", []uint64{one[scope].Newest.Index, two[scope].Newest.Index}, "[1 2]")
+	one := testkit.Must(decisions.Authorities(nil).With(first, firstHash))
+	two := testkit.Must(one.With(checkpoint(2, firstHash)))
+	testkit.Equal(t, "the newest of each", []uint64{one[scope].Newest.Index, two[scope].Newest.Index}, "[1 2]")
 	_, err := two.With(first, crdt.Hash{1})
-	enginetest.Equal(t, "another first checkpoint is a contradiction", errors.Is(err, crdt.ErrTwoFaced), true)
+	testkit.Equal(t, "another first checkpoint is a contradiction", errors.Is(err, crdt.ErrTwoFaced), true)
 }
 
 func TestAKeptCheckpointStaysPendingAcrossARestartUntilItIsObeyed(t *testing.T) {
 	_, box := newBox(t)
 	c, hash := checkpoint(1, crdt.Hash{})
-	enginetest.Check(t, box.Store.Update(func(tx *store.Tx) error {
+	testkit.Check(t, box.Store.Update(func(tx *store.Tx) error {
 		return errors.Join(decisions.Keep(tx, c, hash, nil), decisions.Progress(tx, c, []byte("half")))
 	}))
 	book, pending := load(box.Store)
-	enginetest.Equal(t, "pending", pending, true)
-	enginetest.Equal(t, "it counts", book.Authority(scope) != nil, false)
-	enginetest.Equal(t, "it resumes from", string(enginetest.Must(book.Pending())[0].From), "half")
+	testkit.Equal(t, "pending", pending, true)
+	testkit.Equal(t, "it counts", book.Authority(scope) != nil, false)
+	testkit.Equal(t, "it resumes from", string(testkit.Must(book.Pending())[0].From), "half")
 
-	enginetest.Check(t, book.Obeyed(c, enginetest.Must(book.Current().With(c, hash))))
+	testkit.Check(t, book.Obeyed(c, testkit.Must(book.Current().With(c, hash))))
 	book, pending = load(box.Store)
-	enginetest.Equal(t, "pending once obeyed", pending, false)
-	enginetest.Equal(t, "the newest", enginetest.Must(book.Newest(scope)).Hash, hash)
+	testkit.Equal(t, "pending once obeyed", pending, false)
+	testkit.Equal(t, "the newest", testkit.Must(book.Newest(scope)).Hash, hash)
 }
 
 func TestAFirstCheckpointReachesEveryRecordOfItsCommuneAndNoOthers(t *testing.T) {
@@ -73,19 +73,19 @@ func TestAFirstCheckpointReachesEveryRecordOfItsCommuneAndNoOthers(t *testing.T)
 	other.Create("petitions", map[string]any{"NoiDung": "Xã khác"})
 	change := engine.Change{Collection: "petitions", Values: map[string]any{"NoiDung": "Rác"}}
 	box.Write(change)
-	enginetest.Must(box.Save(t.Context(), engine.Save{
+	testkit.Must(box.Save(t.Context(), engine.Save{
 		Class: crdt.ClassRecords, Changes: slices.Repeat([]engine.Change{change}, decisions.Portion),
 	}))
 	w.Push(box, province)
 	w.Push(other, province)
 
 	book, _ := load(province.Store)
-	next := enginetest.Must(book.Reached(scope, &crdt.Authority{}, crdt.Reach{}))
+	next := testkit.Must(book.Reached(scope, &crdt.Authority{}, crdt.Reach{}))
 	var portions []int
-	for places := enginetest.Must(next(nil)); len(places) > 0; places = enginetest.Must(next(places[len(places)-1])) {
+	for places := testkit.Must(next(nil)); len(places) > 0; places = testkit.Must(next(places[len(places)-1])) {
 		portions = append(portions, len(places))
 	}
-	enginetest.Equal(t, "portions", portions, []int{decisions.Portion, 1})
+	testkit.Equal(t, "portions", portions, []int{decisions.Portion, 1})
 }
 
 func TestHiddenListsOnlyTheWritesOfARevokedMachine(t *testing.T) {
@@ -98,9 +98,9 @@ func TestHiddenListsOnlyTheWritesOfARevokedMachine(t *testing.T) {
 	box.Obey(laptop.Revocation())
 
 	book, _ := load(box.Store)
-	enginetest.Check(t, box.Store.View(func(tx *store.Tx) error {
-		record := enginetest.Must(tx.Record("petitions", id))
-		enginetest.Equal(t, "hidden without a checkpoint", len(decisions.Hidden(record, nil)), 0)
+	testkit.Check(t, box.Store.View(func(tx *store.Tx) error {
+		record := testkit.Must(tx.Record("petitions", id))
+		testkit.Equal(t, "hidden without a checkpoint", len(decisions.Hidden(record, nil)), 0)
 		hidden := decisions.Hidden(record, book.Current())
 		if len(hidden) != 1 || hidden[0].Dot.Log.Device != laptop.ID {
 			t.Errorf("got %+v, want the laptop's one write", hidden)

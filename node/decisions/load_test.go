@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/decisions"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -17,11 +17,11 @@ import (
 // days, in which two logs have grown.
 func BenchmarkLoad(b *testing.B) {
 	const checkpoints, batch = 10 * 250 * 9, 500
-	s := enginetest.Must(store.Open(b.TempDir(), store.Options{Keys: keyring.Keys{Data: [32]byte{1}}, Ballast: -1}))
+	s := testkit.Must(store.Open(b.TempDir(), store.Options{Keys: keyring.Keys{Data: [32]byte{1}}, Ballast: -1}))
 	defer s.Close()
 	var previous crdt.Hash
 	for first := uint64(1); first <= checkpoints; first += batch {
-		enginetest.Check(b, s.Update(func(tx *store.Tx) error {
+		testkit.Check(b, s.Update(func(tx *store.Tx) error {
 			for n := first; n < first+batch; n++ {
 				c := &crdt.Checkpoint{Scope: "c/00001", At: crdt.Cite{Epoch: 1, Index: n}, Prev: previous, TimeMS: 1}
 				for device := range byte(2) {
@@ -30,17 +30,17 @@ func BenchmarkLoad(b *testing.B) {
 					c.Witnesses = append(c.Witnesses, crdt.Witness{Log: log, Seq: n, TimeMS: 1})
 				}
 				previous = sha256.Sum256(fmt.Append(nil, n))
-				enginetest.Check(b, decisions.Keep(tx, c, previous, nil))
-				enginetest.Check(b, tx.DeleteLocal("flip", decisions.Name(c)))
+				testkit.Check(b, decisions.Keep(tx, c, previous, nil))
+				testkit.Check(b, tx.DeleteLocal("flip", decisions.Name(c)))
 			}
 			return nil
 		}))
 	}
-	enginetest.Must(s.Purge())
+	testkit.Must(s.Purge())
 	var book *decisions.Book
 	for b.Loop() {
 		book = &decisions.Book{Store: s}
-		enginetest.Must(book.Load())
+		testkit.Must(book.Load())
 	}
 	with := heap()
 	runtime.KeepAlive(book)

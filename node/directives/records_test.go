@@ -3,12 +3,12 @@ package directives
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, ofCommune.Check(pack))
-	enginetest.Check(t, ofProvince.Check(pack))
-	enginetest.Check(t, tasks.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, ofCommune.Check(pack))
+	testkit.Check(t, ofProvince.Check(pack))
+	testkit.Check(t, tasks.Check(pack))
 }

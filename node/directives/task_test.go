@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/directives"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestOnlyAnOfficesOwnOfficerGetsATask(t *testing.T) {
@@ -16,7 +16,7 @@ func TestOnlyAnOfficesOwnOfficerGetsATask(t *testing.T) {
 	if _, _, ok := office.OwnerTask("d1", "Công an xã", officers); ok {
 		t.Error("an owner who is no officer got a task")
 	}
-	province := &directives.Book{SaveIn: enginetest.New(t).Province("03646").SaveIn}
+	province := &directives.Book{SaveIn: testkit.NewWorld(t).Province("03646").SaveIn}
 	if _, _, ok := province.OwnerTask("d1", "Nguyễn Thị Lan", officers); ok {
 		t.Error("a province's directive made a task")
 	}

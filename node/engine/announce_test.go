@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
@@ -18,8 +18,8 @@ func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testi
 	scopes, key := []crdt.Scope{"c/00001", "c/00002", "c/00003"}, memlog.Key("hub")
 	dir := t.TempDir()
 	open := func() *engine.Bare {
-		return enginetest.Must(engine.OpenBare(dir, key, engine.Config{
-			Pack: enginetest.Pack(t), Role: identity.RoleHub, Scopes: scopes, Now: time.Now, Rand: rand.Reader,
+		return testkit.Must(engine.OpenBare(dir, key, engine.Config{
+			Pack: testkit.Pack(t), Role: identity.RoleHub, Scopes: scopes, Now: time.Now, Rand: rand.Reader,
 			RoleOf: func(crdt.Device) (identity.Role, bool) { return identity.RoleHub, true },
 		}))
 	}
@@ -27,17 +27,17 @@ func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testi
 	hub.Figures().Wait() // The first count wakes every scope when it ends.
 	var segments []*wire.Segment
 	for _, scope := range scopes[:2] {
-		office := enginetest.Must(memlog.New(key, string(scope), identity.RoleBox, scope))
-		saved := enginetest.Must(office.Save(scope, crdt.ClassRecords, "một"))
-		enginetest.Must(office.Heads(scope)) // It seals the log.
-		segments = append(segments, enginetest.Must(office.Segment(saved.Log, 0, 0)))
+		office := testkit.Must(memlog.New(key, string(scope), identity.RoleBox, scope))
+		saved := testkit.Must(office.Save(scope, crdt.ClassRecords, "một"))
+		testkit.Must(office.Heads(scope)) // It seals the log.
+		segments = append(segments, testkit.Must(office.Segment(saved.Log, 0, 0)))
 	}
 	woken := func(change func() error) (scopesWoken []crdt.Scope) {
 		var watches []<-chan struct{}
 		for _, scope := range scopes {
 			watches = append(watches, hub.ChangedIn(scope))
 		}
-		enginetest.Check(t, change())
+		testkit.Check(t, change())
 		for i, changed := range watches {
 			select {
 			case <-changed:
@@ -49,20 +49,20 @@ func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testi
 	}
 
 	before := hub.Position()
-	enginetest.Equal(t, "woken by saves", woken(func() error { return hub.ApplySegments(7, segments) }), scopes[:2])
-	enginetest.Equal(t, "transactions", hub.Position()-before, 1)
-	enginetest.Equal(t, "index", enginetest.Must(hub.Applied()), 7)
+	testkit.Equal(t, "woken by saves", woken(func() error { return hub.ApplySegments(7, segments) }), scopes[:2])
+	testkit.Equal(t, "transactions", hub.Position()-before, 1)
+	testkit.Equal(t, "index", testkit.Must(hub.Applied()), 7)
 	receipt := &identity.Receipt{
 		Signer: identity.DeviceOf(identity.Public(key)), Scope: scopes[0], HubEpoch: 1, Index: 7,
 		Heads: []identity.LogHead{{Log: segments[0].Log, Head: segments[0].Seal.Head()}},
 	}
-	enginetest.Check(t, receipt.Sign(func(message []byte) []byte { return ed25519.Sign(key, message) }))
-	enginetest.Equal(t, "woken by a receipt", woken(func() error { return hub.StoreReceipt(receipt) }), scopes[:1])
-	enginetest.Equal(t, "woken by a group", woken(func() error { return hub.StoreGroup([]byte("group")) }), scopes)
+	testkit.Check(t, receipt.Sign(func(message []byte) []byte { return ed25519.Sign(key, message) }))
+	testkit.Equal(t, "woken by a receipt", woken(func() error { return hub.StoreReceipt(receipt) }), scopes[:1])
+	testkit.Equal(t, "woken by a group", woken(func() error { return hub.StoreGroup([]byte("group")) }), scopes)
 
-	enginetest.Check(t, hub.Close())
+	testkit.Check(t, hub.Close())
 	hub = open()
-	enginetest.Equal(t, "receipts after a restart", len(enginetest.Must(hub.Receipts(scopes[0]))), 1)
-	enginetest.Equal(t, "the second save is held", enginetest.Must(hub.Holds(segments[1])), true)
-	enginetest.Check(t, hub.Close())
+	testkit.Equal(t, "receipts after a restart", len(testkit.Must(hub.Receipts(scopes[0]))), 1)
+	testkit.Equal(t, "the second save is held", testkit.Must(hub.Holds(segments[1])), true)
+	testkit.Check(t, hub.Close())
 }

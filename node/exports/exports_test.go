@@ -14,22 +14,22 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-func newBox(t *testing.T) *enginetest.Node {
+func newBox(t *testing.T) *testkit.Node {
 	t.Parallel()
-	return enginetest.New(t).Box("00001")
+	return testkit.NewWorld(t).Box("00001")
 }
 
 // export returns the rows of a CSV file of petitions, with the headings first.
-func export(t *testing.T, box *enginetest.Node, order exports.Order) (rows [][]string, written exports.Written) {
+func export(t *testing.T, box *testkit.Node, order exports.Order) (rows [][]string, written exports.Written) {
 	order.Query.Collection, order.Format = "petitions", sheet.CSV
-	list := enginetest.Must(order.List(enginetest.Pack(t), enginetest.Start))
+	list := testkit.Must(order.List(testkit.Pack(t), testkit.Start))
 	var file bytes.Buffer
-	written = enginetest.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
-	return enginetest.Must(csv.NewReader(&file).ReadAll()), written
+	written = testkit.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
+	return testkit.Must(csv.NewReader(&file).ReadAll()), written
 }
 
 func TestCodesAndFlagsAreWrittenAsLabelsInTheChosenLanguage(t *testing.T) {
@@ -37,10 +37,10 @@ func TestCodesAndFlagsAreWrittenAsLabelsInTheChosenLanguage(t *testing.T) {
 	id := box.Create("petitions", map[string]any{"NoiDung": "Rác, \"nhiều\"", "LinhVuc": "waste", "Khan": false})
 	columns := []string{"NoiDung", "LinhVuc", "Khan", "Khan"}
 	rows, _ := export(t, box, exports.Order{Columns: columns})
-	enginetest.Equal(t, "in Vietnamese, with the ID for an import", rows[1],
+	testkit.Equal(t, "in Vietnamese, with the ID for an import", rows[1],
 		[]string{"Rác, \"nhiều\"", "Rác thải", "Không", id.String()})
 	rows, _ = export(t, box, exports.Order{Columns: columns, English: true})
-	enginetest.Equal(t, "in English", rows[1][1:3], "[Waste No]")
+	testkit.Equal(t, "in English", rows[1][1:3], "[Waste No]")
 }
 
 func TestRestrictedRecordsAreCountedButLeftOutUnlessAskedFor(t *testing.T) {
@@ -48,15 +48,15 @@ func TestRestrictedRecordsAreCountedButLeftOutUnlessAskedFor(t *testing.T) {
 	box.Create("petitions", map[string]any{"NoiDung": "Đèn hỏng"})
 	box.Create("petitions", map[string]any{"NoiDung": "Kín", "HanChe": true})
 	rows, written := export(t, box, exports.Order{})
-	enginetest.Equal(t, "by default", written, exports.Written{Rows: 1, Secret: 1})
-	enginetest.Equal(t, "its text is in the file", strings.Contains(fmt.Sprint(rows), "Kín"), false)
+	testkit.Equal(t, "by default", written, exports.Written{Rows: 1, Secret: 1})
+	testkit.Equal(t, "its text is in the file", strings.Contains(fmt.Sprint(rows), "Kín"), false)
 	_, written = export(t, box, exports.Order{Restricted: true})
-	enginetest.Equal(t, "when asked for", written, exports.Written{Rows: 2})
+	testkit.Equal(t, "when asked for", written, exports.Written{Rows: 2})
 }
 
 func TestADayInAConditionMeansAllOfThatDayInVietnam(t *testing.T) {
 	box := newBox(t)
-	midnight := time.Date(2026, 11, 20, 0, 0, 0, 0, enginetest.Pack(t).Zone()).UnixMilli()
+	midnight := time.Date(2026, 11, 20, 0, 0, 0, 0, testkit.Pack(t).Zone()).UnixMilli()
 	const day = 86_400_000
 	for text, received := range map[string]any{
 		"before": midnight - 1, "first": midnight, "last": midnight + day - 1, "after": midnight + day, "undated": nil,
@@ -73,7 +73,7 @@ func TestADayInAConditionMeansAllOfThatDayInVietnam(t *testing.T) {
 		for _, row := range rows[1:] {
 			texts = append(texts, row[0])
 		}
-		enginetest.Equal(t, condition, slices.Sorted(slices.Values(texts)), want)
+		testkit.Equal(t, condition, slices.Sorted(slices.Values(texts)), want)
 	}
 }
 
@@ -86,7 +86,7 @@ func TestABadRequestIsRefused(t *testing.T) {
 		"an unknown field":      {Query: petitions, Where: []string{"none=1"}},
 		"no such day":           {Query: petitions, Where: []string{"NgayTiepNhan>=31/02/2026"}},
 	} {
-		if _, err := order.List(enginetest.Pack(t), enginetest.Start); node.CodeOf(err) == node.Internal {
+		if _, err := order.List(testkit.Pack(t), testkit.Start); node.CodeOf(err) == node.Internal {
 			t.Errorf("%s: got the error %v, want one for the user", name, err)
 		}
 	}
@@ -98,24 +98,24 @@ func TestAListLongerThanAPageIsWrittenWhole(t *testing.T) {
 	save := engine.Save{Class: crdt.ClassRecords, Changes: slices.Repeat([]engine.Change{petition}, crdt.MaxRecords)}
 	total := 0
 	for total <= engine.MaxPage {
-		total += len(enginetest.Must(box.Save(t.Context(), save)))
+		total += len(testkit.Must(box.Save(t.Context(), save)))
 	}
 	rows, _ := export(t, box, exports.Order{Columns: []string{"NoiDung"}})
 	ids := map[string]bool{}
 	for _, row := range rows[1:] {
 		ids[row[1]] = true
 	}
-	enginetest.Equal(t, "rows, and different records", []int{len(rows) - 1, len(ids)}, []int{total, total})
+	testkit.Equal(t, "rows, and different records", []int{len(rows) - 1, len(ids)}, []int{total, total})
 }
 
 func TestAShownTableHasLocalTimesAndRefusesARaggedRow(t *testing.T) {
 	table := exports.ShownTable{
 		Title: "Xã", Format: sheet.CSV, Columns: []exports.ShownColumn{{Heading: "Xã"}, {Heading: "Lúc", Moment: true}},
-		Rows: [][]any{{"Xã Thử", float64(enginetest.Start.UnixMilli())}},
+		Rows: [][]any{{"Xã Thử", float64(testkit.Start.UnixMilli())}},
 	}
 	var file strings.Builder
-	enginetest.Check(t, table.Write(&file, enginetest.Pack(t).Zone()))
-	enginetest.Equal(t, "the file has 09:30", strings.Contains(file.String(), "09:30"), true)
+	testkit.Check(t, table.Write(&file, testkit.Pack(t).Zone()))
+	testkit.Equal(t, "the file has 09:30", strings.Contains(file.String(), "09:30"), true)
 	table.Rows = [][]any{{"Xã Thử"}}
-	enginetest.Refused(t, "a short row", table.Write(io.Discard, time.UTC), node.Invalid)
+	testkit.Refused(t, "a short row", table.Write(io.Discard, time.UTC), node.Invalid)
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -39,37 +39,37 @@ figures:
 
 func TestDecimalsAndMoneyStayExactFromImportToFiguresAndExport(t *testing.T) {
 	t.Parallel()
-	world := enginetest.New(t)
-	world.Pack = enginetest.Must(packs.Commune(fstest.MapFS{"plots.yaml": {Data: []byte(plotsPack)}}))
+	world := testkit.NewWorld(t)
+	world.Pack = testkit.Must(packs.Commune(fstest.MapFS{"plots.yaml": {Data: []byte(plotsPack)}}))
 	plots, _ := world.Pack.Collection("plots")
-	load := func(box *enginetest.Node, content []byte) *imports.Report {
+	load := func(box *testkit.Node, content []byte) *imports.Report {
 		path := filepath.Join(t.TempDir(), "list")
-		enginetest.Check(t, os.WriteFile(path, content, 0o600))
-		job := imports.Job{File: imports.File(path), Collection: plots, Now: enginetest.Start}
-		return enginetest.Must(job.Run(t.Context(), imports.EngineSink{Engine: box, Collection: "plots"}))
+		testkit.Check(t, os.WriteFile(path, content, 0o600))
+		job := imports.Job{File: imports.File(path), Collection: plots, Now: testkit.Start}
+		return testkit.Must(job.Run(t.Context(), imports.EngineSink{Engine: box, Collection: "plots"}))
 	}
-	sums := func(box *enginetest.Node) []float64 {
-		q := figures.Query{Range: tally.DayOf(enginetest.Start).Month()}
-		values := enginetest.Must(box.Figures().Values(t.Context(), q, "plots.area", "plots.aid"))
+	sums := func(box *testkit.Node) []float64 {
+		q := figures.Query{Range: tally.DayOf(testkit.Start).Month()}
+		values := testkit.Must(box.Figures().Values(t.Context(), q, "plots.area", "plots.aid"))
 		return []float64{values[0].N, values[1].N}
 	}
 	box := world.Box("00001")
 	report := load(box, []byte("Tên;Diện tích (ha);Hỗ trợ (triệu đồng)\n"+
 		"a;0,1;1,5\nb;0.2 ha;2\nc;10,125;0,07\nambiguous;1.500;1\n"))
-	enginetest.Equal(t, "rows taken", report.Created, 3)
-	enginetest.Equal(t, "the sums", sums(box), []float64{10.425, 3570000})
+	testkit.Equal(t, "rows taken", report.Created, 3)
+	testkit.Equal(t, "the sums", sums(box), []float64{10.425, 3570000})
 	area, _ := world.Pack.Figure("plots.area")
-	enginetest.Equal(t, "the figure's unit", area.Unit, "decimal")
+	testkit.Equal(t, "the figure's unit", area.Unit, "decimal")
 
-	page := enginetest.Must(box.Search(t.Context(), engine.Query{Collection: "plots", SortField: "DienTich", Limit: 9,
+	page := testkit.Must(box.Search(t.Context(), engine.Query{Collection: "plots", SortField: "DienTich", Limit: 9,
 		Filters: []engine.Filter{{Field: "DienTich", Op: engine.From, Value: schema.Fixed(1500)}}}))
-	enginetest.Equal(t, "from 0,15 on", []any{page.Total, page.Items[0].Values["Ten"]}, "[2 b]")
+	testkit.Equal(t, "from 0,15 on", []any{page.Total, page.Items[0].Values["Ten"]}, "[2 b]")
 
 	for _, format := range []sheet.Format{sheet.CSV, sheet.XLSX} {
 		order := exports.Order{Query: engine.Query{Collection: "plots"}, Format: format}
 		var file bytes.Buffer
-		list := enginetest.Must(order.List(world.Pack, enginetest.Start))
-		enginetest.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
-		enginetest.Equal(t, string(format)+" rows that come back unchanged", load(box, file.Bytes()).Unchanged, 3)
+		list := testkit.Must(order.List(world.Pack, testkit.Start))
+		testkit.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
+		testkit.Equal(t, string(format)+" rows that come back unchanged", load(box, file.Bytes()).Unchanged, 3)
 	}
 }

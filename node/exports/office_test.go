@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -15,19 +15,19 @@ import (
 // keep returns the rows of a workbook, and keeps it for validation.
 func keep(t *testing.T, name string, file []byte) []sheet.Row {
 	testbook.Keep(t, "export-"+name, file)
-	return enginetest.Must(enginetest.Must(sheet.Open(sheet.Bytes(file), sheet.Hint{})).Sheets[0].Head())
+	return testkit.Must(testkit.Must(sheet.Open(sheet.Bytes(file), sheet.Hint{})).Sheets[0].Head())
 }
 
 func TestOfficeFilesOfEveryRegisterHaveTheirHeadings(t *testing.T) {
-	box, pack := newBox(t), enginetest.Pack(t)
+	box, pack := newBox(t), testkit.Pack(t)
 	box.Create("documents", map[string]any{"TrichYeu": " Về <trực> & \"tết\"\n_x0041_"})
 	box.Create("petitions", map[string]any{"NoiDung": "=1+1", "Khan": true})
 	write := func(name, collection string, columns ...string) {
 		order := exports.Order{Query: engine.Query{Collection: collection}, Columns: columns, Format: sheet.XLSX}
-		list := enginetest.Must(order.List(pack, enginetest.Start))
+		list := testkit.Must(order.List(pack, testkit.Start))
 		var file bytes.Buffer
-		written := enginetest.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
-		enginetest.Equal(t, name+" has headings above its rows", len(keep(t, name, file.Bytes())) > written.Rows, true)
+		written := testkit.Must(list.Write(t.Context(), box, &file, func(int, int) error { return nil }))
+		testkit.Equal(t, name+" has headings above its rows", len(keep(t, name, file.Bytes())) > written.Rows, true)
 	}
 	for _, c := range pack.Collections {
 		if write(c.ID, c.ID); c.Printed != nil {
@@ -45,5 +45,5 @@ func TestOfficeFilesOfAShownTableHaveTextsNumbersAndMoments(t *testing.T) {
 	if err := table.Write(&file, time.UTC); err != nil {
 		t.Fatal(err)
 	}
-	enginetest.Equal(t, "a row", keep(t, "shown", file.Bytes())[1].Filled(), "[Xã Thử 1.5 1970-01-01 00:00:00]")
+	testkit.Equal(t, "a row", keep(t, "shown", file.Bytes())[1].Filled(), "[Xã Thử 1.5 1970-01-01 00:00:00]")
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -19,17 +19,17 @@ import (
 // office imports into a real engine, as the page does.
 type office struct {
 	t *testing.T
-	*enginetest.Node
+	*testkit.Node
 }
 
 func newOffice(t *testing.T) office {
 	t.Parallel()
-	return office{t, enginetest.New(t).Box("00001")}
+	return office{t, testkit.NewWorld(t).Box("00001")}
 }
 
 func (o office) job(id, file string, choices imports.Choices) (imports.Job, imports.Memory) {
 	job, memory := jobFor(o.t, file, choices), imports.Memory{Engine: o.Node, Pack: pack(o.t)}
-	job.Collection, job.Remembered = collection(o.t, id), enginetest.Must(memory.Words())
+	job.Collection, job.Remembered = collection(o.t, id), testkit.Must(memory.Words())
 	return job, memory
 }
 
@@ -39,7 +39,7 @@ func (o office) take(id, file string, choices imports.Choices) string {
 	desk := &reception.Desk{Engine: o.Node, Pack: func() *schema.Pack { return pack(o.t) },
 		Now: func() time.Time { return job.Now }}
 	sink := imports.EngineSink{Engine: o.Node, Officer: "lan", Collection: id, Complete: desk.AddDeadlines}
-	r := enginetest.Must(job.Run(o.t.Context(), sink))
+	r := testkit.Must(job.Run(o.t.Context(), sink))
 	if err := memory.Remember(o.t.Context(), "lan", r.Learned); err != nil {
 		o.t.Fatal(err)
 	}
@@ -61,9 +61,9 @@ func TestZerosBeforeANumberMakeNoSecondRecord(t *testing.T) {
 	o, none := newOffice(t), imports.Choices{}
 	const head = "Số đến,Ngày đến,Trích yếu\n"
 	o.Create("documents", map[string]any{"So": "2/2026", "TrichYeu": "b"})
-	enginetest.Equal(t, "with zeros", o.take("documents", head+"01,05/01/2026,a\n002,05/01/2026,b\n", none), "1 1 0 0")
-	enginetest.Equal(t, "without", o.take("documents", head+"1,05/01/2026,a\n1,05/01/2027,c\n", none), "1 0 1 0")
-	enginetest.Equal(t, "numbers", o.all("documents", "So"), "[01/2026 1/2027 2/2026]")
+	testkit.Equal(t, "with zeros", o.take("documents", head+"01,05/01/2026,a\n002,05/01/2026,b\n", none), "1 1 0 0")
+	testkit.Equal(t, "without", o.take("documents", head+"1,05/01/2026,a\n1,05/01/2027,c\n", none), "1 0 1 0")
+	testkit.Equal(t, "numbers", o.all("documents", "So"), "[01/2026 1/2027 2/2026]")
 }
 
 // The keys are those that the first release gave these rows.
@@ -73,7 +73,7 @@ func TestRowsThatAreNowReadBetterKeepTheirRecords(t *testing.T) {
 		"3;Lê Thử;nt;1;4000\n"
 	for _, key := range []string{"row/62a09b445ea282b389f74a7c", "row/df6349e195478ea34bbce72f"} {
 		values := map[string]any{"NguoiYeuCau": "x", "GiayTo": "nt", "SoBan": int64(1)}
-		enginetest.Must(o.Upsert(t.Context(), "lan", "copies", []engine.Row{{Key: key, Values: values}}, false))
+		testkit.Must(o.Upsert(t.Context(), "lan", "copies", []engine.Row{{Key: key, Values: values}}, false))
 	}
 	job, _ := o.job("copies", file, imports.Choices{})
 	job.Found = func(e imports.RowError) error {
@@ -83,20 +83,20 @@ func TestRowsThatAreNowReadBetterKeepTheirRecords(t *testing.T) {
 		return nil
 	}
 	dry := imports.EngineSink{Engine: o.Node, Collection: "copies", Officer: "lan", Dry: true}
-	enginetest.Must(job.Run(t.Context(), dry))
-	enginetest.Equal(t, "after the upgrade", o.take("copies", file, imports.Choices{}), "1 2 0 0")
-	enginetest.Equal(t, "once more", o.take("copies", file, imports.Choices{}), "0 0 3 0")
-	enginetest.Equal(t, "fees", o.all("copies", "Phi"), "[4000 4000 8000]")
+	testkit.Must(job.Run(t.Context(), dry))
+	testkit.Equal(t, "after the upgrade", o.take("copies", file, imports.Choices{}), "1 2 0 0")
+	testkit.Equal(t, "once more", o.take("copies", file, imports.Choices{}), "0 0 3 0")
+	testkit.Equal(t, "fees", o.all("copies", "Phi"), "[4000 4000 8000]")
 }
 
 func TestAPetitionShowsTheNumberOfItsBookInEveryYear(t *testing.T) {
 	o := newOffice(t)
 	const head = "Số;Ngày nhận;Nội dung\n"
 	old := engine.Row{Key: "12", Values: map[string]any{"MaNguon": "12", "NoiDung": "a"}}
-	enginetest.Must(o.Upsert(t.Context(), "lan", "petitions", []engine.Row{old}, false))
-	enginetest.Equal(t, "as before", o.take("petitions", head+"12;5/1/2025;a\n", imports.Choices{}), "0 1 0 0")
-	enginetest.Equal(t, "next year", o.take("petitions", head+"12;5/1/2026;b\n", imports.Choices{}), "1 0 0 0")
-	enginetest.Equal(t, "its code", o.all("petitions", "MaPhanAnh")[0], "12/2026")
+	testkit.Must(o.Upsert(t.Context(), "lan", "petitions", []engine.Row{old}, false))
+	testkit.Equal(t, "as before", o.take("petitions", head+"12;5/1/2025;a\n", imports.Choices{}), "0 1 0 0")
+	testkit.Equal(t, "next year", o.take("petitions", head+"12;5/1/2026;b\n", imports.Choices{}), "1 0 0 0")
+	testkit.Equal(t, "its code", o.all("petitions", "MaPhanAnh")[0], "12/2026")
 }
 
 func TestAnUnknownWordIsAskedAboutOnceAndRemembered(t *testing.T) {
@@ -104,18 +104,18 @@ func TestAnUnknownWordIsAskedAboutOnceAndRemembered(t *testing.T) {
 	file := "Nội dung;Tình trạng;Hạn\n" + strings.Repeat("a;Xong;\n", 200) + "b;Treo;Sau Tết\nc;TREO;\n"
 	asked := func() string {
 		job, _ := o.job("tasks", file, imports.Choices{})
-		columns := enginetest.Must(job.Look()).Columns
+		columns := testkit.Must(job.Look()).Columns
 		return fmt.Sprint(columns[1].Unknown, columns[2].Unknown, len(columns[1].Known))
 	}
-	enginetest.Equal(t, "questions", asked(), "[Treo] [Sau Tết] 0")
+	testkit.Equal(t, "questions", asked(), "[Treo] [Sau Tết] 0")
 	answers := imports.Choices{Words: map[string]map[string]string{"TrangThai": {"Treo": "paused"},
 		"Han": {"Sau Tết": ""}}}
-	enginetest.Equal(t, "answered", o.take("tasks", file, answers), "3 0 0 0")
-	enginetest.Equal(t, "questions next time", asked(), "[] [] 1")
-	enginetest.Equal(t, "remembered", o.take("tasks", file, imports.Choices{}), "0 0 3 0")
+	testkit.Equal(t, "answered", o.take("tasks", file, answers), "3 0 0 0")
+	testkit.Equal(t, "questions next time", asked(), "[] [] 1")
+	testkit.Equal(t, "remembered", o.take("tasks", file, imports.Choices{}), "0 0 3 0")
 	other := imports.Choices{Words: map[string]map[string]string{imports.AnyField: {"treo": "Đang làm"}}}
 	o.take("tasks", "Nội dung;Tình trạng\nd;Treo\n", other)
-	enginetest.Equal(t, "corrected", o.all("import_words", "Nghia"), "[<nil> Đang làm]")
+	testkit.Equal(t, "corrected", o.all("import_words", "Nghia"), "[<nil> Đang làm]")
 }
 
 func TestAnImportedDossierGetsItsDeadlineAndKeepsIt(t *testing.T) {
@@ -128,5 +128,5 @@ func TestAnImportedDossierGetsItsDeadlineAndKeepsIt(t *testing.T) {
 		t.Errorf("due %v, and %s for an unknown procedure", day, due[1])
 	}
 	o.take("dossiers", head+"A;1.001193;Lê Văn Thử;05/11/2026 08:00;\n", imports.Choices{})
-	enginetest.Equal(t, "after a corrected row", o.all("dossiers", "NgayHenTra"), due)
+	testkit.Equal(t, "after a corrected row", o.all("dossiers", "NgayHenTra"), due)
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestAbbreviatedProceduresAreRecognised(t *testing.T) {
@@ -30,7 +30,7 @@ func TestAnUnknownProcedureIsReportedByItsCell(t *testing.T) {
 		";Hà Văn Ba;5/11/2026;Giấy khác\n", imports.Choices{})
 	sink := imports.EngineSink{Engine: o.Node, Officer: "lan", Collection: "dossiers"}
 	var got []string
-	for _, e := range enginetest.Must(job.Run(t.Context(), sink)).Faults {
+	for _, e := range testkit.Must(job.Run(t.Context(), sink)).Faults {
 		got = append(got, fmt.Sprintf("%d %s %s: %s", e.Row, e.Kind, e.Column, e.Value.Reveal()))
 	}
 	want := []string{"3 unknown-name Tên TTHC: Giấy lạ", "4 unknown-name Tên TTHC: Giấy khác"}

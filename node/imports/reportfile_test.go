@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 func TestOfficeFilesOfFindingsQuoteTheFaultyValue(t *testing.T) {
 	var file bytes.Buffer
-	report := enginetest.Must(imports.NewReportFile(&file, sheet.XLSX, false))
+	report := testkit.Must(imports.NewReportFile(&file, sheet.XLSX, false))
 	job := jobFor(t, "Mã hồ sơ,Họ và tên,Ngày tiếp nhận\nA1,Lò Văn Thử,31/02/2026\n", imports.Choices{})
 	job.Found = report.Add
 	_, err := job.Run(t.Context(), newShelf(job.Collection))
@@ -22,7 +22,7 @@ func TestOfficeFilesOfFindingsQuoteTheFaultyValue(t *testing.T) {
 		t.Fatal(err)
 	}
 	testbook.Keep(t, "import-findings", file.Bytes())
-	rows := enginetest.Must(enginetest.Must(sheet.Open(sheet.Bytes(file.Bytes()), sheet.Hint{})).Sheets[0].Head())
+	rows := testkit.Must(testkit.Must(sheet.Open(sheet.Bytes(file.Bytes()), sheet.Hint{})).Sheets[0].Head())
 	if !slices.ContainsFunc(rows, func(row sheet.Row) bool { return row.At(2).Text == "31/02/2026" }) {
 		t.Errorf("got %v", rows)
 	}

@@ -9,24 +9,24 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/inbox"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // The engine gives the inbox its view of the records, so these tests reach the inbox through the engine.
 
-func newOffice(t *testing.T) (w *enginetest.World, box, laptop *enginetest.Node) {
+func newOffice(t *testing.T) (w *testkit.World, box, laptop *testkit.Node) {
 	t.Parallel()
-	w = enginetest.New(t)
+	w = testkit.NewWorld(t)
 	return w, w.Box("00001"), w.Laptop("00001")
 }
 
 func petition(text string) map[string]any { return map[string]any{"NoiDung": text} }
 
 // items reads all items of a kind in pages of two.
-func items(t *testing.T, n *enginetest.Node, kind inbox.Kind) (all []inbox.Item) {
+func items(t *testing.T, n *testkit.Node, kind inbox.Kind) (all []inbox.Item) {
 	for cursor := ""; ; {
 		page, next, err := n.Inbox(t.Context(), kind, cursor, 2)
-		enginetest.Check(t, err)
+		testkit.Check(t, err)
 		if all, cursor = append(all, page...), next; next == "" {
 			return all
 		}
@@ -47,28 +47,28 @@ func TestEditsOfDeletedRecordsWaitUntilTheyAreRestoredOrDeletedAgain(t *testing.
 	w.Sync(box, laptop)
 
 	waiting := items(t, box, inbox.Edited)
-	enginetest.Equal(t, "items over three pages", len(waiting), 5)
-	enginetest.Equal(t, "who edited and who deleted", []crdt.Device{waiting[0].Device, waiting[0].Deletion.Device},
+	testkit.Equal(t, "items over three pages", len(waiting), 5)
+	testkit.Equal(t, "who edited and who deleted", []crdt.Device{waiting[0].Device, waiting[0].Deletion.Device},
 		[]crdt.Device{laptop.ID, box.ID})
-	enginetest.Equal(t, "counted up to a limit", enginetest.Must(box.Waiting(3)), inbox.Waiting{Edited: 3})
+	testkit.Equal(t, "counted up to a limit", testkit.Must(box.Waiting(3)), inbox.Waiting{Edited: 3})
 	box.Write(engine.Change{Collection: "petitions", Record: &ids[0], Restore: true})
 	box.Write(engine.Change{Collection: "petitions", Record: &ids[1], Delete: true})
-	enginetest.Equal(t, "items left", len(items(t, box, inbox.Edited)), 3)
+	testkit.Equal(t, "items left", len(items(t, box, inbox.Edited)), 3)
 }
 
 func TestRecordsWithOneNumberWaitUntilOnlyOneHasIt(t *testing.T) {
 	w, box, laptop := newOffice(t)
 	var ids []crdt.RecordID
-	for _, n := range []*enginetest.Node{box, laptop, laptop} {
+	for _, n := range []*testkit.Node{box, laptop, laptop} {
 		ids = append(ids, n.Create("dossiers",
 			map[string]any{"MaHoSo": "12/2026", "MaTTHC": "1.001193", "ChuHoSo": "Mẫu"}))
 	}
 	w.Sync(box, laptop)
-	enginetest.Equal(t, "with three", len(items(t, box, inbox.Number)), 3)
+	testkit.Equal(t, "with three", len(items(t, box, inbox.Number)), 3)
 	box.Edit("dossiers", ids[0], map[string]any{"MaHoSo": "13/2026"})
-	enginetest.Equal(t, "with two", len(items(t, box, inbox.Number)), 2)
+	testkit.Equal(t, "with two", len(items(t, box, inbox.Number)), 2)
 	box.Write(engine.Change{Collection: "dossiers", Record: &ids[1], Delete: true})
-	enginetest.Equal(t, "with one", len(items(t, box, inbox.Number)), 0)
+	testkit.Equal(t, "with one", len(items(t, box, inbox.Number)), 0)
 }
 
 func TestADismissedRefusalReturnsWithTheNextEditAndEndsWithAReceipt(t *testing.T) {
@@ -80,13 +80,13 @@ func TestADismissedRefusalReturnsWithTheNextEditAndEndsWithAReceipt(t *testing.T
 	if err != nil || len(list) != 1 || list[0].Title != "Kẹt" {
 		t.Fatalf("got %+v, %v; want only the save that the peer didn't take", list, err)
 	}
-	enginetest.Check(t, box.Dismiss(list[0].ID))
+	testkit.Check(t, box.Dismiss(list[0].ID))
 	box.Restart()
-	enginetest.Equal(t, "once dismissed", enginetest.Must(box.WaitingRefused(stuck, 10)), 0)
+	testkit.Equal(t, "once dismissed", testkit.Must(box.WaitingRefused(stuck, 10)), 0)
 	box.Edit("petitions", id, petition("Vẫn kẹt"))
-	enginetest.Equal(t, "after an edit", enginetest.Must(box.WaitingRefused(stuck, 10)), 1)
+	testkit.Equal(t, "after an edit", testkit.Must(box.WaitingRefused(stuck, 10)), 1)
 	w.Sync(box, w.Province("00001"))
-	enginetest.Equal(t, "after the province's receipt", enginetest.Must(box.WaitingRefused(stuck, 10)), 0)
+	testkit.Equal(t, "after the province's receipt", testkit.Must(box.WaitingRefused(stuck, 10)), 0)
 }
 
 func TestWhatARevokedMachineWroteWaitsWithItsValues(t *testing.T) {
@@ -104,10 +104,10 @@ func TestWhatARevokedMachineWroteWaitsWithItsValues(t *testing.T) {
 func TestAnUnknownKindCursorOrItemIsRefused(t *testing.T) {
 	_, box, _ := newOffice(t)
 	_, _, err := box.Inbox(t.Context(), "none", "", 1)
-	enginetest.Refused(t, "an unknown kind", err, node.NotFound)
+	testkit.Refused(t, "an unknown kind", err, node.NotFound)
 	for _, kind := range []inbox.Kind{inbox.Edited, inbox.Late, inbox.Number, inbox.Hidden} {
 		_, _, err := box.Inbox(t.Context(), kind, "?", 1)
-		enginetest.Refused(t, "a bad cursor for "+string(kind), err, node.Invalid)
+		testkit.Refused(t, "a bad cursor for "+string(kind), err, node.Invalid)
 	}
-	enginetest.Refused(t, "dismissing an unknown item", box.Dismiss("none"), node.NotFound)
+	testkit.Refused(t, "dismissing an unknown item", box.Dismiss("none"), node.NotFound)
 }

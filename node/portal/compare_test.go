@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -19,16 +19,16 @@ const (
 )
 
 type office struct {
-	*enginetest.Node
+	*testkit.Node
 	t    *testing.T
 	desk *reception.Desk
 }
 
 func newOffice(t *testing.T) office {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	box := w.Box("00001")
-	return office{box, t, &reception.Desk{Engine: box, Pack: func() *schema.Pack { return enginetest.Pack(t) },
+	return office{box, t, &reception.Desk{Engine: box, Pack: func() *schema.Pack { return testkit.Pack(t) },
 		Now: w.Now}}
 }
 
@@ -36,14 +36,14 @@ func newOffice(t *testing.T) office {
 func (o office) receive(more map[string]any) {
 	values := map[string]any{
 		"ChuHoSo": "Nông Văn Mẫu", "MaDoiTuong": "004090000001", "MaTTHC": "1.001193", "TenTTHC": "Đăng ký khai sinh",
-		"NgayTiepNhan": enginetest.Start.UnixMilli(), "TrangThaiHoSo": "2",
+		"NgayTiepNhan": testkit.Start.UnixMilli(), "TrangThaiHoSo": "2",
 	}
 	maps.Copy(values, more)
 	o.Create("dossiers", values)
 }
 
 func (o office) compare(rows ...string) *portal.Comparison {
-	return enginetest.Must(portal.Compare(o.t.Context(), o.desk, []byte(headings+strings.Join(rows, "\n"))))
+	return testkit.Must(portal.Compare(o.t.Context(), o.desk, []byte(headings+strings.Join(rows, "\n"))))
 }
 
 // proposed says for each line how its dossier was found, what is in doubt, and whether the first change is proposed.
@@ -69,8 +69,8 @@ func TestAMatchIsSureOnlyByNumberProcedureAndDay(t *testing.T) {
 		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,25/12/2026":       "[]", // more than 30 days later
 	} {
 		c := o.compare(code + "," + row + ",")
-		enginetest.Equal(t, row, proposed(c), want)
-		enginetest.Equal(t, row+" is missing", len(c.Missing) == 1, want == "[]")
+		testkit.Equal(t, row, proposed(c), want)
+		testkit.Equal(t, row+" is missing", len(c.Missing) == 1, want == "[]")
 	}
 }
 
@@ -79,16 +79,16 @@ func TestTwoRowsForOneDossierAreBothInDoubt(t *testing.T) {
 	o.receive(nil)
 	const twin = ",Nông Văn Mẫu,004090000001,Đăng ký khai sinh,23/11/2026,"
 	c := o.compare(code+twin, "H04.1-261123-0002"+twin)
-	enginetest.Equal(t, "lines", proposed(c), "[number/several/false number/several/false]")
+	testkit.Equal(t, "lines", proposed(c), "[number/several/false number/several/false]")
 }
 
 func TestSpellingIsNoDifferenceAndAnotherValueIsNotTakenUnasked(t *testing.T) {
 	o := newOffice(t)
 	o.receive(map[string]any{"MaTrenCong": code})
 	same := o.compare(strings.ToLower(code) + ",NONG VAN MAU,4090000001,Khai sinh,24/11/2026,Đã tiếp nhận")
-	enginetest.Equal(t, "rows that agree", same.Same, 1)
+	testkit.Equal(t, "rows that agree", same.Same, 1)
 	other := o.compare(code + ",Nông Văn Khác,,,,")
-	enginetest.Equal(t, "changes", other.Lines[0].Changes, "[{ChuHoSo Nông Văn Khác false}]")
+	testkit.Equal(t, "changes", other.Lines[0].Changes, "[{ChuHoSo Nông Văn Khác false}]")
 }
 
 func TestAStatusIsProposedOnlyIfItLeadsOn(t *testing.T) {
@@ -97,17 +97,17 @@ func TestAStatusIsProposedOnlyIfItLeadsOn(t *testing.T) {
 	o.receive(map[string]any{"MaTrenCong": code})
 	o.receive(map[string]any{"MaTrenCong": finished, "TrangThaiHoSo": "10"})
 	c := o.compare(code+",,,,,Đã giải quyết", finished+",,,,,Đang giải quyết")
-	enginetest.Equal(t, "lines", proposed(c), "[code//true code//false]")
+	testkit.Equal(t, "lines", proposed(c), "[code//true code//false]")
 }
 
 func TestAnUnknownWordForAStatusChangesNothingUntilTheOfficeDefinesIt(t *testing.T) {
 	o := newOffice(t)
 	o.receive(map[string]any{"MaTrenCong": code})
 	before := o.compare(code + ",,,,,Xong rồi")
-	enginetest.Equal(t, "words", before.Words, []portal.Word{{Text: "Xong rồi", Rows: 1}})
-	enginetest.Equal(t, "lines", len(before.Lines), 0)
+	testkit.Equal(t, "words", before.Words, []portal.Word{{Text: "Xong rồi", Rows: 1}})
+	testkit.Equal(t, "lines", len(before.Lines), 0)
 	o.Create("portal_words", map[string]any{"Chu": "xong roi", "TrangThai": "9"})
-	enginetest.Equal(t, "changes", o.compare(code + ",,,,,Xong rồi").Lines[0].Changes, "[{TrangThaiHoSo 9 true}]")
+	testkit.Equal(t, "changes", o.compare(code + ",,,,,Xong rồi").Lines[0].Changes, "[{TrangThaiHoSo 9 true}]")
 }
 
 func TestAListOfTooManyCellsIsRefused(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -25,24 +25,24 @@ const (
 type values = map[string]any
 
 func dossier(procedure string, more values) values {
-	all := values{"MaTTHC": procedure, "ChuHoSo": "Lò Thị Mai", "NgayTiepNhan": enginetest.Start.UnixMilli()}
+	all := values{"MaTTHC": procedure, "ChuHoSo": "Lò Thị Mai", "NgayTiepNhan": testkit.Start.UnixMilli()}
 	maps.Copy(all, more)
 	return all
 }
 
-func view(t *testing.T, n *enginetest.Node, id crdt.RecordID) *engine.View {
-	return enginetest.Must(n.Get(t.Context(), "dossiers", id))
+func view(t *testing.T, n *testkit.Node, id crdt.RecordID) *engine.View {
+	return testkit.Must(n.Get(t.Context(), "dossiers", id))
 }
 
 func wantValues(t *testing.T, v *engine.View, want values) {
 	t.Helper()
 	for name, value := range want {
-		enginetest.Equal(t, name, v.Values[name], value)
+		testkit.Equal(t, name, v.Values[name], value)
 	}
 }
 
 func TestAnswersAreRepeatedAsLinesForOlderPrograms(t *testing.T) {
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	id := box.Create("dossiers", dossier(birth, values{
 		"TenTre": "Lò Văn Páo", "GioiTinhTre": "nam", "NgaySinhTre": "2026-11-20", "DanTocTre": "08",
 	}))
@@ -54,7 +54,7 @@ func TestAnswersAreRepeatedAsLinesForOlderPrograms(t *testing.T) {
 }
 
 func TestStoredLinesAreReadAsAnswersAndLoseNothing(t *testing.T) {
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	stored := []string{
 		"Họ, chữ đệm, tên trẻ: Lò Văn Páo", "Giới tính: nữ", "Ngày sinh: rằm tháng mười", "Nơi sinh: để sau",
 		"Dân tộc: H'Mông", "Quê quán: Nà Mẫu", "Bà ngoại đi thay",
@@ -67,7 +67,7 @@ func TestStoredLinesAreReadAsAnswersAndLoseNothing(t *testing.T) {
 
 	version := view(t, box, id).Version
 	box.Edit("dossiers", id, values{"TenTre": "Lò Văn Páo", lines: stored})
-	enginetest.Equal(t, "the version after saving the same", view(t, box, id).Version, version)
+	testkit.Equal(t, "the version after saving the same", view(t, box, id).Version, version)
 
 	box.Edit("dossiers", id, values{"NoiSinh": "Ở nhà", "QueQuan": nil})
 	stored[3], stored[5] = "Nơi sinh: Ở nhà", "Quê quán: để sau"
@@ -78,10 +78,10 @@ func TestStoredLinesAreReadAsAnswersAndLoseNothing(t *testing.T) {
 func TestReleasedQuestionsKeepTheirTypesAndTheirLinesAreRead(t *testing.T) {
 	desk, _ := deskOf(t)
 	dossiers, _ := desk.Pack().Collection("dossiers")
-	for row := range strings.Lines(string(enginetest.Must(os.ReadFile("testdata/released-questions.tsv")))) {
+	for row := range strings.Lines(string(testkit.Must(os.ReadFile("testdata/released-questions.tsv")))) {
 		cells := strings.Split(strings.TrimSpace(row), "\t")
 		code, name, kind, label := cells[0], cells[1], cells[2], cells[3]
-		asks := enginetest.Must(desk.Procedure(code)).Asks
+		asks := testkit.Must(desk.Procedure(code)).Asks
 		i := slices.IndexFunc(asks, func(a procedures.Ask) bool { return a.Name == name && a.Type == kind })
 		if i < 0 {
 			t.Errorf("%s no longer asks for %s as a %s", code, name, kind)
@@ -99,7 +99,7 @@ func TestReleasedQuestionsKeepTheirTypesAndTheirLinesAreRead(t *testing.T) {
 }
 
 func TestOlderProgramCorrectsAnAnswerByItsLine(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	box := w.Box("00001")
 	id := box.Create("dossiers", dossier(birth, values{"TenTre": "Lò Văn Páo"}))
 	w.Advance(time.Minute)
@@ -115,7 +115,7 @@ func TestOfficersWhoAnswerOfflineBothKeepTheirAnswers(t *testing.T) {
 		"stored": {lines: []string{"Họ, chữ đệm, tên trẻ: Lò Văn Páo"}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := enginetest.New(t)
+			w := testkit.NewWorld(t)
 			box, laptop := w.Box("00001"), w.Laptop("00001")
 			id := box.Create("dossiers", dossier(birth, first))
 			w.Sync(box, laptop)
@@ -123,14 +123,14 @@ func TestOfficersWhoAnswerOfflineBothKeepTheirAnswers(t *testing.T) {
 			w.Advance(time.Minute)
 			laptop.Edit("dossiers", id, values{"NoiSinh": "Ở nhà"})
 			w.Sync(box, laptop)
-			for _, n := range []*enginetest.Node{box, laptop} {
+			for _, n := range []*testkit.Node{box, laptop} {
 				v := view(t, n, id)
 				wantValues(t, v, values{"TenTre": "Lò Văn Pảo", "QueQuan": "Nà Mẫu", "NoiSinh": "Ở nhà"})
 				wantValues(t, v, values{lines: []string{
 					"Họ, chữ đệm, tên trẻ: Lò Văn Pảo", "Giới tính: để sau", "Ngày sinh: để sau", "Nơi sinh: Ở nhà",
 					"Dân tộc: để sau", "Quê quán: Nà Mẫu",
 				}})
-				enginetest.Equal(t, "conflicts", len(v.Conflicts), 0)
+				testkit.Equal(t, "conflicts", len(v.Conflicts), 0)
 			}
 		})
 	}
@@ -145,14 +145,14 @@ func TestAnotherProcedureKeepsTheAnswersThatStillApply(t *testing.T) {
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {
-			box := enginetest.New(t).Box("00001")
+			box := testkit.NewWorld(t).Box("00001")
 			id := box.Create("dossiers", dossier(pension, first))
 			box.Edit("dossiers", id, values{"MaTTHC": pension + ".000.00.00.H14"}) // as the portal writes it
 			wantValues(t, view(t, box, id), answers)
 			box.Edit("dossiers", id, values{"MaTTHC": assistance})
 			v := view(t, box, id)
 			wantValues(t, v, values{"TenDuongSu": "Vàng Thị Dợ", "NamSinhDuongSu": int64(1948), "CheDoDangHuong": nil})
-			enginetest.Equal(t, "the first question", v.Values[lines].([]string)[0], "Thuộc diện nào: để sau")
+			testkit.Equal(t, "the first question", v.Values[lines].([]string)[0], "Thuộc diện nào: để sau")
 			box.Edit("dossiers", id, values{"MaTTHC": "KHAC"})
 			wantValues(t, view(t, box, id), values{"TenDuongSu": "Vàng Thị Dợ", "NamSinhDuongSu": int64(1948)})
 		})
@@ -160,7 +160,7 @@ func TestAnotherProcedureKeepsTheAnswersThatStillApply(t *testing.T) {
 }
 
 func TestCorrectingTheApplicantCorrectsHerAsTheMother(t *testing.T) {
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	id := box.Create("dossiers", dossier(birth, values{"TenMe": "Lò Thị Mai", "TenCha": "Lò Văn Sơn"}))
 	box.Edit("dossiers", id, values{"ChuHoSo": "Lò Thị Mài", "MaDoiTuong": "004196000123"})
 	wantValues(t, view(t, box, id), values{
@@ -169,7 +169,7 @@ func TestCorrectingTheApplicantCorrectsHerAsTheMother(t *testing.T) {
 }
 
 func TestOddAnswersAreSavedAndFlagged(t *testing.T) {
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	for _, c := range []struct {
 		procedure string
 		answers   values
@@ -194,7 +194,7 @@ func TestOddAnswersAreSavedAndFlagged(t *testing.T) {
 		var got []string
 		for _, flag := range view(t, box, box.Create("dossiers", dossier(c.procedure, c.answers))).Flags {
 			got = append(got, flag.Check)
-			enginetest.Equal(t, "advisory", flag.Advisory, true)
+			testkit.Equal(t, "advisory", flag.Advisory, true)
 		}
 		if strings.Join(got, " ") != c.want {
 			t.Errorf("%v is flagged by %q, want %q", c.answers, got, c.want)
@@ -202,16 +202,16 @@ func TestOddAnswersAreSavedAndFlagged(t *testing.T) {
 	}
 }
 
-func deskOf(t *testing.T) (*reception.Desk, *enginetest.Node) {
-	w := enginetest.New(t)
+func deskOf(t *testing.T) (*reception.Desk, *testkit.Node) {
+	w := testkit.NewWorld(t)
 	box := w.Box("00001")
-	return &reception.Desk{Engine: box, Pack: func() *schema.Pack { return enginetest.Pack(t) }, Now: w.Now}, box
+	return &reception.Desk{Engine: box, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: w.Now}, box
 }
 
 func TestYearOfBirthAloneIsKnownOnTheNextVisit(t *testing.T) {
 	desk, box := deskOf(t)
 	box.Create("dossiers", dossier(pension, values{"NamSinh": int64(1948)}))
-	enginetest.Equal(t, "born", enginetest.Must(desk.People(t.Context(), "lo thi mai", 1))[0].Born, "1948")
+	testkit.Equal(t, "born", testkit.Must(desk.People(t.Context(), "lo thi mai", 1))[0].Born, "1948")
 }
 
 func TestFeeFollowsFromProcedureAndAnswers(t *testing.T) {
@@ -221,7 +221,7 @@ func TestFeeFollowsFromProcedureAndAnswers(t *testing.T) {
 	want := func(amount int64, procedure string, answers values) {
 		t.Helper()
 		got := int64(unknown)
-		if quote := enginetest.Must(desk.Fee(dossiers, dossier(procedure, answers))); quote.Amount != nil {
+		if quote := testkit.Must(desk.Fee(dossiers, dossier(procedure, answers))); quote.Amount != nil {
 			got = *quote.Amount
 		}
 		if got != amount {
@@ -252,30 +252,30 @@ func TestFeeFollowsFromProcedureAndAnswers(t *testing.T) {
 
 func TestHouseholdsAreAskedTheSameAsOrganizationsForAFirstLandTitle(t *testing.T) {
 	desk, _ := deskOf(t)
-	household := enginetest.Must(desk.Procedure("1.013978"))
-	enginetest.Equal(t, "the number of questions", len(household.Asks), 8)
-	enginetest.Equal(t, "the questions", household.Asks, enginetest.Must(desk.Procedure("1.012753")).Asks)
-	enginetest.Equal(t, "the short name", household.Short, "Cấp sổ đỏ lần đầu")
+	household := testkit.Must(desk.Procedure("1.013978"))
+	testkit.Equal(t, "the number of questions", len(household.Asks), 8)
+	testkit.Equal(t, "the questions", household.Asks, testkit.Must(desk.Procedure("1.012753")).Asks)
+	testkit.Equal(t, "the short name", household.Short, "Cấp sổ đỏ lần đầu")
 }
 
 func TestFirstLandTitleInFullWordsIsTheHouseholds(t *testing.T) {
 	desk, _ := deskOf(t)
 	const words = "cấp giấy chứng nhận quyền sử dụng đất lần đầu"
 	for text, want := range map[string]string{words: "1.013978", words + " tổ chức": "1.012753"} {
-		enginetest.Equal(t, text, enginetest.Must(desk.Procedures(text, 5))[0].Code, want)
+		testkit.Equal(t, text, testkit.Must(desk.Procedures(text, 5))[0].Code, want)
 	}
 }
 
 func TestFirstLandTitleIsFoundByItsShortNameAndNeedsNoSurvey(t *testing.T) {
 	desk, _ := deskOf(t)
-	first := enginetest.Must(desk.Procedures("cap so do lan dau", 5))[0]
-	enginetest.Equal(t, "the first procedure", first.Code, "1.013978")
-	enginetest.Equal(t, "unsure", first.Unsure, false)
+	first := testkit.Must(desk.Procedures("cap so do lan dau", 5))[0]
+	testkit.Equal(t, "the first procedure", first.Code, "1.013978")
+	testkit.Equal(t, "unsure", first.Unsure, false)
 	survey := procedures.Paper{Name: "Mảnh trích đo bản đồ địa chính thửa đất (nếu có)", Optional: true}
-	optional := slices.ContainsFunc(enginetest.Must(desk.Procedure(first.Code)).Cases, func(c procedures.Case) bool {
+	optional := slices.ContainsFunc(testkit.Must(desk.Procedure(first.Code)).Cases, func(c procedures.Case) bool {
 		return slices.Contains(c.Papers, survey)
 	})
-	enginetest.Equal(t, "the survey is optional", optional, true)
+	testkit.Equal(t, "the survey is optional", optional, true)
 }
 
 func TestSlipNamesNoHourForADeadlineWithoutOne(t *testing.T) {
@@ -286,7 +286,7 @@ func TestSlipNamesNoHourForADeadlineWithoutOne(t *testing.T) {
 		24*time.Hour - time.Millisecond: "trong ngày 30/12/2026",
 		17 * time.Hour:                  "17:00 ngày 30/12/2026",
 	} {
-		slip := enginetest.Must(desk.Slip(dossiers, values{"NgayHenTra": day.Add(after).UnixMilli()}, "apology", ""))
-		enginetest.Equal(t, "the promised time", slip.Values["due"], want)
+		slip := testkit.Must(desk.Slip(dossiers, values{"NgayHenTra": day.Add(after).UnixMilli()}, "apology", ""))
+		testkit.Equal(t, "the promised time", slip.Values["due"], want)
 	}
 }

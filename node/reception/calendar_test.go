@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -20,7 +20,7 @@ func deskWithDaysOff(t *testing.T, content string, days ...string) *Desk {
 		records["province_rules"] = append(records["province_rules"], rule("office_days", day, "", content))
 	}
 	return &Desk{
-		Engine: records, Pack: func() *schema.Pack { return enginetest.Pack(t) },
+		Engine: records, Pack: func() *schema.Pack { return testkit.Pack(t) },
 		Now: func() time.Time { return beforeTet },
 	}
 }
@@ -38,7 +38,7 @@ func TestDueDatesCountWithProposedDaysUntilTheYearIsConfirmed(t *testing.T) {
 		"a confirmed year":          {deskWithDaysOff(t, confirmedDay, "2028-01-25", "2028-01-26"), "24/01", false},
 	} {
 		term := due.Term{Amount: 1, Unit: due.WorkingDays}
-		answer := enginetest.Must(due.Compute(term, beforeTet, enginetest.Must(c.desk.Calendar())))
+		answer := testkit.Must(due.Compute(term, beforeTet, testkit.Must(c.desk.Calendar())))
 		if got := answer.At.Format("02/01"); got != c.day || answer.Provisional != c.provisional {
 			t.Errorf("%s: due on %s, provisional %v", name, got, answer.Provisional)
 		}
@@ -46,21 +46,21 @@ func TestDueDatesCountWithProposedDaysUntilTheYearIsConfirmed(t *testing.T) {
 }
 
 func TestASlipMarksADateInAnUnconfirmedYear(t *testing.T) {
-	dossiers, _ := enginetest.Pack(t).Collection("dossiers")
+	dossiers, _ := testkit.Pack(t).Collection("dossiers")
 	values := map[string]any{
 		dossiers.KPI.Received: beforeTet.UnixMilli(), dossiers.KPI.Due: beforeTet.AddDate(0, 0, 10).UnixMilli(),
 	}
-	marked := enginetest.Must(deskWithDaysOff(t, "").Slip(dossiers, values, "receipt", "Hoa"))
-	enginetest.Equal(t, "the date", marked.Values["due"], "09:00 ngày 31/01/2028 (tạm tính, chờ lịch nghỉ năm 2028)")
+	marked := testkit.Must(deskWithDaysOff(t, "").Slip(dossiers, values, "receipt", "Hoa"))
+	testkit.Equal(t, "the date", marked.Values["due"], "09:00 ngày 31/01/2028 (tạm tính, chờ lịch nghỉ năm 2028)")
 
 	confirmed := deskWithDaysOff(t, confirmedDay, "2028-01-26")
-	plain := enginetest.Must(confirmed.Slip(dossiers, values, "receipt", "Hoa"))
-	enginetest.Equal(t, "the confirmed date", plain.Values["due"], "09:00 ngày 31/01/2028")
+	plain := testkit.Must(confirmed.Slip(dossiers, values, "receipt", "Hoa"))
+	testkit.Equal(t, "the confirmed date", plain.Values["due"], "09:00 ngày 31/01/2028")
 
 	record := &engine.View{Collection: dossiers.ID, Values: values}
-	enginetest.Equal(t, "outdated by the confirmation", enginetest.Must(confirmed.Outdated(record, marked)), false)
+	testkit.Equal(t, "outdated by the confirmation", testkit.Must(confirmed.Outdated(record, marked)), false)
 	values[dossiers.KPI.Due] = beforeTet.AddDate(0, 0, 11).UnixMilli()
-	enginetest.Equal(t, "outdated by a new date", enginetest.Must(confirmed.Outdated(record, marked)), true)
+	testkit.Equal(t, "outdated by a new date", testkit.Must(confirmed.Outdated(record, marked)), true)
 }
 
 func TestOnlyAConfirmedDayThatWasNotProposedMovesADate(t *testing.T) {

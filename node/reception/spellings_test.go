@@ -3,7 +3,7 @@ package reception_test
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestVisitorIsOnePersonHoweverHerNameIsDivided(t *testing.T) {
@@ -13,7 +13,7 @@ func TestVisitorIsOnePersonHoweverHerNameIsDivided(t *testing.T) {
 		box.Create("dossiers", dossier(pension, values{"ChuHoSo": name, "MaDoiTuong": "049153004444"}))
 	}
 	for _, typed := range spellings {
-		people := enginetest.Must(desk.People(t.Context(), typed, 5))
+		people := testkit.Must(desk.People(t.Context(), typed, 5))
 		if len(people) != 1 || people[0].Times != len(spellings) {
 			t.Errorf("%q finds %v; want one person with all dossiers", typed, people)
 		}

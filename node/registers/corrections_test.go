@@ -4,7 +4,7 @@ import (
 	"maps"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const birth, death, extract, parentage = "1.001193", "1.000656", "2.000635", "1.001022"
@@ -16,17 +16,17 @@ func TestReturningToAProcedureRestoresItsAnswers(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			r := newDossier(t, clerk)
-			enginetest.Check(t, r.edit(clerk, answers))
+			testkit.Check(t, r.edit(clerk, answers))
 			for _, wrong := range []string{death, extract} {
-				enginetest.Check(t, r.edit(clerk, values{"MaTTHC": wrong}))
+				testkit.Check(t, r.edit(clerk, values{"MaTTHC": wrong}))
 			}
 			r.has(values{"TenTre": nil, "NoiSinh": nil})
-			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": birth}))
+			testkit.Check(t, r.edit(clerk, values{"MaTTHC": birth}))
 			r.has(values{"TenTre": "Lò Văn Páo", "NoiSinh": "Ở nhà", "DanTocTre": "08"})
 
-			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": parentage}))
-			enginetest.Check(t, r.edit(clerk, values{"TenTre": nil})) // both procedures ask for it
-			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": birth, "NoiSinh": "Trạm y tế"}))
+			testkit.Check(t, r.edit(clerk, values{"MaTTHC": parentage}))
+			testkit.Check(t, r.edit(clerk, values{"TenTre": nil})) // both procedures ask for it
+			testkit.Check(t, r.edit(clerk, values{"MaTTHC": birth, "NoiSinh": "Trạm y tế"}))
 			r.has(values{"TenTre": nil, "NoiSinh": "Trạm y tế", "DanTocTre": "08"})
 		})
 	}
@@ -50,10 +50,10 @@ func TestUnpaidComputedFeeFollowsACorrectedProcedure(t *testing.T) {
 			maps.Copy(said, c.fee)
 			r := newRecord(t, "dossiers", said, clerk)
 			before := r.view().Values
-			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": c.to}))
+			testkit.Check(t, r.edit(clerk, values{"MaTTHC": c.to}))
 			r.has(values{"Phi": c.want})
-			needsRight := enginetest.Must(r.office(clerk).Desk.ChangesFee(r.c, before, r.view().Values))
-			enginetest.Equal(t, "needs the right to change fees", needsRight, false)
+			needsRight := testkit.Must(r.office(clerk).Desk.ChangesFee(r.c, before, r.view().Values))
+			testkit.Equal(t, "needs the right to change fees", needsRight, false)
 		})
 	}
 }

@@ -7,13 +7,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 func TestEditFromAnotherMachineConflictsWithTheSignedText(t *testing.T) {
-	w, pack := enginetest.New(t), enginetest.Pack(t)
+	w, pack := testkit.NewWorld(t), testkit.Pack(t)
 	box, laptop := w.Box("00001"), w.Laptop("00001")
 	c, _ := pack.Collection("outgoing")
 	id := box.Create(c.ID, map[string]any{"Loai": "TB", "TrichYeu": "Cũ", "NguoiKy": "Thử", "TrangThai": "submitted"})
@@ -22,28 +22,28 @@ func TestEditFromAnotherMachineConflictsWithTheSignedText(t *testing.T) {
 
 	desk := &reception.Desk{Engine: box.Engine, Pack: func() *schema.Pack { return pack }, Now: w.Now}
 	chairman := Office{Engine: box.Engine, Whole: box.Engine, Desk: desk, Me: auth.Officer{Roles: []string{"lanh-dao"}}}
-	v := enginetest.Must(box.Get(t.Context(), c.ID, id))
+	v := testkit.Must(box.Get(t.Context(), c.ID, id))
 	sign := engine.Change{Collection: c.ID, Record: &id, Seen: v.Version}
-	sign.Values = enginetest.Must(chairman.Move(v, v.Version, "sign", nil))
-	box.Write(enginetest.Must(chairman.Complete(t.Context(), c, sign))[0])
+	sign.Values = testkit.Must(chairman.Move(v, v.Version, "sign", nil))
+	box.Write(testkit.Must(chairman.Complete(t.Context(), c, sign))[0])
 	w.Sync(box, laptop)
 
-	v = enginetest.Must(box.Get(t.Context(), c.ID, id))
-	enginetest.Equal(t, "conflicts", slices.Sorted(slices.Values(v.Conflicts)), "[NoiDung TrichYeu]")
+	v = testkit.Must(box.Get(t.Context(), c.ID, id))
+	testkit.Equal(t, "conflicts", slices.Sorted(slices.Values(v.Conflicts)), "[NoiDung TrichYeu]")
 	_, err := chairman.Move(v, v.Version, "issue", nil)
-	enginetest.Refused(t, "issuing it", err, node.Conflict)
+	testkit.Refused(t, "issuing it", err, node.Conflict)
 }
 
 func TestSignedDocumentTakesFilesAndKeepsThem(t *testing.T) {
-	c, _ := enginetest.Pack(t).Collection("outgoing")
+	c, _ := testkit.Pack(t).Collection("outgoing")
 	stored := map[string]any{"TrangThai": "issued", "TepDinhKem": []string{"a"}}
-	enginetest.Check(t, c.RefuseFrozen(stored, map[string]any{"TepDinhKem": []string{"a", "b"}}, nil))
+	testkit.Check(t, c.RefuseFrozen(stored, map[string]any{"TepDinhKem": []string{"a", "b"}}, nil))
 	err := c.RefuseFrozen(stored, map[string]any{"TepDinhKem": []string{"b"}}, nil)
-	enginetest.Refused(t, "removing a file", err, node.Conflict)
+	testkit.Refused(t, "removing a file", err, node.Conflict)
 }
 
 func TestArrivalOfADocumentStaysInTheYearOfItsNumbers(t *testing.T) {
-	w, pack := enginetest.New(t), enginetest.Pack(t)
+	w, pack := testkit.NewWorld(t), testkit.Pack(t)
 	box := w.Box("00001")
 	c, _ := pack.Collection("documents")
 	desk := &reception.Desk{Engine: box.Engine, Pack: func() *schema.Pack { return pack }, Now: w.Now}
@@ -56,13 +56,13 @@ func TestArrivalOfADocumentStaysInTheYearOfItsNumbers(t *testing.T) {
 		_, err := clerk.Complete(t.Context(), c, engine.Change{Collection: c.ID, Record: &id, Values: arrival})
 		return err
 	}
-	enginetest.Refused(t, "with the machine's number", redate("7-1/2026", nil, -1), node.Invalid)
-	enginetest.Refused(t, "with a consecutive number", redate("8", "documents/2026", 1), node.Invalid)
+	testkit.Refused(t, "with the machine's number", redate("7-1/2026", nil, -1), node.Invalid)
+	testkit.Refused(t, "with a consecutive number", redate("8", "documents/2026", 1), node.Invalid)
 	for name, err := range map[string]error{
 		"another day":                  redate("9-1/2026", "documents/2026", 0),
 		"a number without a year":      redate("10", nil, -1),
 		"to one of two numbers' years": redate("11-1/2026", "documents/2025", -1),
 	} {
-		enginetest.Equal(t, name, err, nil)
+		testkit.Equal(t, name, err, nil)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -34,12 +34,12 @@ func (r *record) signatureFlagIs(want string) {
 			got = append([]string{flag.Check}, flag.Fields...)
 		}
 	}
-	enginetest.Equal(r.t, "the flag", got, want)
+	testkit.Equal(r.t, "the flag", got, want)
 }
 
 func (r *record) awaitsSignature(want bool) {
 	r.t.Helper()
-	enginetest.Equal(r.t, "it awaits a signature", len(r.c.Pending(r.view().Values)) > 0, want)
+	testkit.Equal(r.t, "it awaits a signature", len(r.c.Pending(r.view().Values)) > 0, want)
 }
 
 func TestAChangeToASignedDossierSendsItBackForSignature(t *testing.T) {
@@ -52,7 +52,7 @@ func TestAChangeToASignedDossierSendsItBackForSignature(t *testing.T) {
 	} {
 		t.Run(what, func(t *testing.T) {
 			r := signedDossier(t)
-			enginetest.Check(t, r.edit(clerk, change))
+			testkit.Check(t, r.edit(clerk, change))
 			r.has(values{"TrangThaiHoSo": "4", "NgayKetThucXuLy": nil})
 			r.awaitsSignature(true)
 			r.stepsAre("submit sign submit")
@@ -64,13 +64,13 @@ func TestAChangeToASignedDossierSendsItBackForSignature(t *testing.T) {
 
 func TestOtherChangesLeaveADossierReadyToHandOver(t *testing.T) {
 	r := signedDossier(t)
-	enginetest.Check(t, r.edit(clerk, values{"SoDienThoai": "0912345678", "MaKetQua": "12", "ChuHoSo": "VÀNG THỊ THỬ"}))
+	testkit.Check(t, r.edit(clerk, values{"SoDienThoai": "0912345678", "MaKetQua": "12", "ChuHoSo": "VÀNG THỊ THỬ"}))
 	r.has(values{"TrangThaiHoSo": "9"})
 	r.signatureFlagIs("")
 
 	r.undo(chairman) // It is then finished without a signature, so there is none to keep.
 	r.take(clerk, "finish", nil)
-	enginetest.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	testkit.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
 	r.has(values{"TrangThaiHoSo": "9"})
 	r.signatureFlagIs("")
 }
@@ -80,13 +80,13 @@ func TestKeepSignatureRefusesTheChangeSoThatTheOfficerIsAsked(t *testing.T) {
 	office := r.office(clerk)
 	office.KeepSignature = true
 	_, err := office.Complete(t.Context(), r.c, engine.Change{Record: &r.id, Values: values{"ChuHoSo": "Lò Thị Khác"}})
-	enginetest.Equal(t, "it is refused as signed", errors.Is(err, registers.ErrSigned), true)
+	testkit.Equal(t, "it is refused as signed", errors.Is(err, registers.ErrSigned), true)
 }
 
 func TestTakingTheChangeBackRestoresTheSignature(t *testing.T) {
 	r := signedDossier(t)
 	signed := r.view().Values
-	enginetest.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	testkit.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
 	r.undo(clerk)
 	for _, name := range []string{"ChuHoSo", "TrangThaiHoSo", "NgayKetThucXuLy", "TrinhKyLuc", "DaKyDuyet"} {
 		r.has(values{name: signed[name]})
@@ -106,16 +106,16 @@ func TestAChangeThatArrivesBySyncIsFlaggedUntilSomebodyDecides(t *testing.T) {
 			laptop.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
 			r.world.Sync(r.node, laptop)
 			r.signatureFlagIs("[changed-after-signing DiaChi]")
-			enginetest.Equal(t, "flagged in the list", r.listed(engine.Query{Flagged: true}), 1)
+			testkit.Equal(t, "flagged in the list", r.listed(engine.Query{Flagged: true}), 1)
 
-			enginetest.Check(t, r.edit(clerk, values{"MaKetQua": "12"}))
+			testkit.Check(t, r.edit(clerk, values{"MaKetQua": "12"}))
 			r.signatureFlagIs("[changed-after-signing DiaChi]")
-			enginetest.Check(t, r.edit(clerk, values{"DiaChi": nil})) // as it was signed
+			testkit.Check(t, r.edit(clerk, values{"DiaChi": nil})) // as it was signed
 			r.signatureFlagIs("")
 			r.awaitsSignature(false)
 
 			r.node.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
-			enginetest.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác"})) // She accepts it.
+			testkit.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác"})) // She accepts it.
 			r.awaitsSignature(true)
 		})
 	}
@@ -126,7 +126,7 @@ func TestAfterTheHandOverACorrectionIsSavedAndALateArrivalIsFlagged(t *testing.T
 	r.take(clerk, "hand-over", nil)
 	r.node.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
 	r.signatureFlagIs("[changed-after-hand-over DiaChi]")
-	enginetest.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác", "ChuHoSo": "Lò Thị Khác"}))
+	testkit.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác", "ChuHoSo": "Lò Thị Khác"}))
 	r.has(values{"TrangThaiHoSo": "10"})
 	r.signatureFlagIs("")
 }
@@ -134,7 +134,7 @@ func TestAfterTheHandOverACorrectionIsSavedAndALateArrivalIsFlagged(t *testing.T
 func TestADossierThatAnEarlierReleaseSignedGoesBackToo(t *testing.T) {
 	r := signedDossier(t)
 	r.node.Edit(r.c.ID, r.id, values{"DaKyDuyet": nil})
-	enginetest.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	testkit.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
 	r.awaitsSignature(true)
 }
 
@@ -142,15 +142,15 @@ func TestALeaderCannotSignWhatChangedAfterSheLooked(t *testing.T) {
 	for field, refused := range map[string]bool{"ChuHoSo": true, "MaKetQua": false} {
 		r := submittedDossier(t)
 		seen := r.view().Version
-		enginetest.Check(t, r.edit(clerk, values{field: "Khác"}))
-		writes := enginetest.Must(r.office(chairman).Move(r.view(), seen, "sign", nil))
+		testkit.Check(t, r.edit(clerk, values{field: "Khác"}))
+		writes := testkit.Must(r.office(chairman).Move(r.view(), seen, "sign", nil))
 		_, err := r.office(chairman).Complete(t.Context(), r.c, engine.Change{Record: &r.id, Seen: seen, Values: writes})
-		enginetest.Equal(t, "refused after a change of "+field, err != nil && node.CodeOf(err) == node.Conflict, refused)
+		testkit.Equal(t, "refused after a change of "+field, err != nil && node.CodeOf(err) == node.Conflict, refused)
 	}
 }
 
 func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
-	pack := enginetest.Pack(t)
+	pack := testkit.Pack(t)
 	for _, c := range pack.Collections {
 		approves := slices.ContainsFunc(c.Moves, func(m *schema.Move) bool {
 			return m.To != "" && (m.Approves || m.ForLeader())
@@ -162,7 +162,7 @@ func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
 			if c.Signed == nil {
 				t.Fatal("it has a step that signs, and neither signed nor frozen")
 			}
-			r := &record{t: t, world: enginetest.New(t), c: c, staff: []auth.Officer{clerk, chairman}}
+			r := &record{t: t, world: testkit.NewWorld(t), c: c, staff: []auth.Officer{clerk, chairman}}
 			r.node = r.world.Box("03646")
 			row := engine.Row{Key: "A1", Values: required(pack, c)}
 			sign, byMove := c.Move(c.Signed.Move)
@@ -170,11 +170,11 @@ func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
 				row.Values[c.StatusField] = c.Starts
 			}
 			upsert := func() engine.Outcome {
-				return enginetest.Must(r.node.Upsert(t.Context(), "hoa", c.ID, []engine.Row{row}, false))[0]
+				return testkit.Must(r.node.Upsert(t.Context(), "hoa", c.ID, []engine.Row{row}, false))[0]
 			}
 			r.id = upsert().Record
 			if !byMove {
-				enginetest.Check(t, r.edit(chairman, values{c.Signed.While.Field: "Páo, Chủ tịch"}))
+				testkit.Check(t, r.edit(chairman, values{c.Signed.While.Field: "Páo, Chủ tịch"}))
 			} else {
 				if sign.Decides != "" {
 					r.take(clerk, c.Signed.Again, nil)
@@ -183,9 +183,9 @@ func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
 			}
 
 			row.Values = values{c.TitleField: "Khác"}
-			enginetest.Refused(t, "an imported change", upsert().Err, node.Invalid)
-			enginetest.Check(t, r.edit(clerk, row.Values))
-			enginetest.Equal(t, "it still counts as signed", c.InSignedState(r.view().Values), false)
+			testkit.Refused(t, "an imported change", upsert().Err, node.Invalid)
+			testkit.Check(t, r.edit(clerk, row.Values))
+			testkit.Equal(t, "it still counts as signed", c.InSignedState(r.view().Values), false)
 			r.has(values{c.TitleField: "Khác", c.SignatureField(): nil})
 		})
 	}
@@ -193,7 +193,7 @@ func TestEveryRegisterWithASignatureKeepsWhatWasSigned(t *testing.T) {
 
 // If this fails, every record that an earlier release has signed would be flagged as changed.
 func TestTheFingerprintKeepsItsStoredForm(t *testing.T) {
-	c, _ := enginetest.Pack(t).Collection("dossiers")
+	c, _ := testkit.Pack(t).Collection("dossiers")
 	said := values{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Hòa", "NamSinh": int64(1950), "TenTre": "Lò Văn Bé"}
-	enginetest.Equal(t, "the fingerprint", c.Fingerprint(said), "1 2:1wlrluc 6:1pdqq3j 100:c0kdxm 110:1htfrdb")
+	testkit.Equal(t, "the fingerprint", c.Fingerprint(said), "1 2:1wlrluc 6:1pdqq3j 100:c0kdxm 110:1htfrdb")
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -29,17 +29,17 @@ var (
 // record is one record on one machine of an office.
 type record struct {
 	t     *testing.T
-	world *enginetest.World
-	node  *enginetest.Node
+	world *testkit.World
+	node  *testkit.Node
 	staff []auth.Officer
 	c     *schema.Collection
 	id    crdt.RecordID
 }
 
 func newRecord(t *testing.T, collection string, said values, staff ...auth.Officer) *record {
-	r := &record{t: t, world: enginetest.New(t), staff: staff}
+	r := &record{t: t, world: testkit.NewWorld(t), staff: staff}
 	r.node = r.world.Box("03646")
-	r.c, _ = enginetest.Pack(t).Collection(collection)
+	r.c, _ = testkit.Pack(t).Collection(collection)
 	r.id = r.node.Create(collection, said)
 	return r
 }
@@ -48,11 +48,11 @@ func newRecord(t *testing.T, collection string, said values, staff ...auth.Offic
 func newDossier(t *testing.T, staff ...auth.Officer) *record {
 	return newRecord(t, "dossiers", values{
 		"MaTTHC": "1.001193", "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "2",
-		"NgayTiepNhan": enginetest.Start.UnixMilli(), "NgayHenTra": in(3 * day),
+		"NgayTiepNhan": testkit.Start.UnixMilli(), "NgayHenTra": in(3 * day),
 	}, staff...)
 }
 
-func in(d time.Duration) int64 { return enginetest.Start.Add(d).UnixMilli() }
+func in(d time.Duration) int64 { return testkit.Start.Add(d).UnixMilli() }
 
 func (r *record) giveField(to auth.Officer, field string) {
 	_, err := r.node.Save(r.t.Context(), engine.Save{
@@ -60,17 +60,17 @@ func (r *record) giveField(to auth.Officer, field string) {
 			Collection: "officers", Values: values{"TenDangNhap": to.ID, "HoTen": to.Name, "LinhVuc": []string{field}},
 		}},
 	})
-	enginetest.Check(r.t, err)
+	testkit.Check(r.t, err)
 }
 
 func (r *record) office(me auth.Officer) *registers.Office {
-	desk := &reception.Desk{Engine: r.node, Pack: func() *schema.Pack { return enginetest.Pack(r.t) }, Now: r.world.Now}
+	desk := &reception.Desk{Engine: r.node, Pack: func() *schema.Pack { return testkit.Pack(r.t) }, Now: r.world.Now}
 	return &registers.Office{
 		Engine: r.node, Whole: r.node, Desk: desk, Officers: r.staff, Me: me, History: r.node.History,
 	}
 }
 
-func (r *record) view() *engine.View { return enginetest.Must(r.node.Get(r.t.Context(), r.c.ID, r.id)) }
+func (r *record) view() *engine.View { return testkit.Must(r.node.Get(r.t.Context(), r.c.ID, r.id)) }
 
 func (r *record) store(me auth.Officer, changes ...engine.Change) error {
 	_, err := r.node.Save(r.t.Context(), engine.Save{Officer: me.Name, Class: crdt.ClassRecords, Changes: changes})
@@ -96,11 +96,11 @@ func (r *record) try(me auth.Officer, move string, said values) error {
 
 func (r *record) take(me auth.Officer, move string, said values) {
 	r.t.Helper()
-	enginetest.Check(r.t, r.try(me, move, said))
+	testkit.Check(r.t, r.try(me, move, said))
 }
 
 func (r *record) saves() []engine.Saved {
-	return enginetest.Must(r.node.History(r.t.Context(), r.c.ID, r.id, "", 100)).Saves
+	return testkit.Must(r.node.History(r.t.Context(), r.c.ID, r.id, "", 100)).Saves
 }
 
 func (r *record) last() *steplog.Reversal { return steplog.Last(r.c, r.view(), r.saves()) }
@@ -115,7 +115,7 @@ func (r *record) takeBack(me auth.Officer, id, reason string) error {
 
 func (r *record) undo(me auth.Officer) {
 	r.t.Helper()
-	enginetest.Check(r.t, r.takeBack(me, r.last().ID, "Bấm nhầm"))
+	testkit.Check(r.t, r.takeBack(me, r.last().ID, "Bấm nhầm"))
 }
 
 // nextIs compares the next steps of all the staff, with "-" for none.
@@ -124,18 +124,18 @@ func (r *record) nextIs(want string) {
 	var got []string
 	for _, officer := range r.staff {
 		_, next, err := r.office(officer).Steps(r.view())
-		enginetest.Check(r.t, err)
+		testkit.Check(r.t, err)
 		if got = append(got, "-"); next != nil {
 			got[len(got)-1] = next.ID
 		}
 	}
-	enginetest.Equal(r.t, "the next steps", strings.Join(got, " "), want)
+	testkit.Equal(r.t, "the next steps", strings.Join(got, " "), want)
 }
 
 func (r *record) has(want values) {
 	r.t.Helper()
 	for name, value := range want {
-		enginetest.Equal(r.t, name, r.view().Values[name], value)
+		testkit.Equal(r.t, name, r.view().Values[name], value)
 	}
 }
 
@@ -145,13 +145,13 @@ func (r *record) stepsAre(want string) {
 	for _, step := range steplog.Standing(r.c, r.view()) {
 		got = append(got, step.Move)
 	}
-	enginetest.Equal(r.t, "the steps", strings.Join(got, " "), want)
+	testkit.Equal(r.t, "the steps", strings.Join(got, " "), want)
 }
 
 func (r *record) awaitingApproval() (n int) {
 	for _, queue := range registers.ApprovalQueues(r.c) {
 		queue.Query.Limit = 1
-		n += enginetest.Must(r.node.Search(r.t.Context(), queue.Query)).Total
+		n += testkit.Must(r.node.Search(r.t.Context(), queue.Query)).Total
 	}
 	return n
 }
@@ -167,12 +167,12 @@ func TestDossierGoesFromCounterToSignature(t *testing.T) {
 	r.nextIs("- submit -")
 	r.take(specialist, "submit", nil)
 	r.nextIs("- - sign")
-	enginetest.Equal(t, "approvals", r.awaitingApproval(), 1)
-	enginetest.Refused(t, "signing by the specialist", r.try(specialist, "sign", nil), node.Forbidden)
+	testkit.Equal(t, "approvals", r.awaitingApproval(), 1)
+	testkit.Refused(t, "signing by the specialist", r.try(specialist, "sign", nil), node.Forbidden)
 
 	r.take(chairman, "send-back", values{"YKien": "Sai tên mẹ"})
-	enginetest.Equal(t, "approvals", r.awaitingApproval(), 0)
-	enginetest.Refused(t, "signing what isn't submitted", r.try(chairman, "sign", nil), node.Conflict)
+	testkit.Equal(t, "approvals", r.awaitingApproval(), 0)
+	testkit.Refused(t, "signing what isn't submitted", r.try(chairman, "sign", nil), node.Conflict)
 	r.nextIs("- submit -")
 	r.take(specialist, "submit", nil)
 	r.take(chairman, "sign", nil)
@@ -185,8 +185,8 @@ func TestDossierGoesFromCounterToSignature(t *testing.T) {
 func TestSmallOfficeSkipsSteps(t *testing.T) {
 	r := newDossier(t, clerk)
 	r.nextIs("finish")
-	enginetest.Refused(t, "submitting to nobody", r.try(clerk, "submit", nil), node.Conflict)
-	enginetest.Refused(t, "assigning to nobody", r.try(clerk, "assign-by-field", nil), node.Conflict)
+	testkit.Refused(t, "submitting to nobody", r.try(clerk, "submit", nil), node.Conflict)
+	testkit.Refused(t, "assigning to nobody", r.try(clerk, "assign-by-field", nil), node.Conflict)
 	r.take(clerk, "extend", values{"NgayHenTra": in(9 * day), "LyDo": "Mưa lũ"})
 	r.take(clerk, "hand-over", nil)
 	r.has(values{"TrangThaiHoSo": "10"})
@@ -199,10 +199,10 @@ func TestExtensionWaitsForALeader(t *testing.T) {
 	r.world.Advance(5 * day)
 	later := values{"NgayHenTra": in(9 * day), "LyDo": "Chờ xác minh"}
 	r.nextIs("request-extension extend")
-	enginetest.Refused(t, "extending", r.try(clerk, "extend", later), node.Forbidden)
-	enginetest.Refused(t, "extending in the form", r.edit(clerk, values{"NgayHenTra": in(9 * day)}), node.Invalid)
+	testkit.Refused(t, "extending", r.try(clerk, "extend", later), node.Forbidden)
+	testkit.Refused(t, "extending in the form", r.edit(clerk, values{"NgayHenTra": in(9 * day)}), node.Invalid)
 	past := values{"NgayHenTra": in(4 * day), "LyDo": "Chờ xác minh"}
-	enginetest.Refused(t, "asking for a past date", r.try(clerk, "request-extension", past), node.Invalid)
+	testkit.Refused(t, "asking for a past date", r.try(clerk, "request-extension", past), node.Invalid)
 
 	r.take(clerk, "request-extension", later)
 	r.has(values{"NgayHenTra": in(3 * day), "HenTraLanDau": nil, "LyDo": nil})
@@ -213,7 +213,7 @@ func TestExtensionWaitsForALeader(t *testing.T) {
 	r.take(clerk, "request-extension", later)
 	r.take(chairman, "approve-extension", nil)
 	r.has(values{"NgayHenTra": in(9 * day), "HenTraLanDau": in(3 * day), "LyDo": "Chờ xác minh", "XinGiaHanLuc": nil})
-	enginetest.Equal(t, "the slip", reception.Printed(r.c, r.view())[0].Values["reason"], "Chờ xác minh")
+	testkit.Equal(t, "the slip", reception.Printed(r.c, r.view())[0].Values["reason"], "Chờ xác minh")
 
 	r.undo(chairman)
 	r.has(values{"NgayHenTra": in(3 * day), "HenTraLanDau": nil, "GiaHanLuc": nil, "HanDeNghi": in(9 * day)})
@@ -225,33 +225,33 @@ func TestWithdrawalEndsRequestsAndIsNoResult(t *testing.T) {
 	r.take(clerk, "withdraw", values{"LyDo": "Không còn nhu cầu"})
 	r.has(values{"TrinhKyLuc": nil})
 	desk := r.office(clerk).Desk
-	enginetest.Equal(t, "in a list", desk.Mark(r.c, r.view().Values).Says.VI, "Đã rút")
-	enginetest.Equal(t, "on its page", desk.Standing(r.c, r.view().Values).Says.VI, "Đã rút")
+	testkit.Equal(t, "in a list", desk.Mark(r.c, r.view().Values).Says.VI, "Đã rút")
+	testkit.Equal(t, "on its page", desk.Standing(r.c, r.view().Values).Says.VI, "Đã rút")
 	r.undo(clerk)
-	enginetest.Equal(t, "approvals", r.awaitingApproval(), 1)
+	testkit.Equal(t, "approvals", r.awaitingApproval(), 1)
 }
 
 func TestStepsAreTakenBackOneByOne(t *testing.T) {
 	r := newDossier(t, clerk, specialist, chairman)
 	r.take(clerk, "process", nil)
 	r.take(clerk, "hand-over", values{"NguoiNhan": "Lò Văn Thử"})
-	enginetest.Check(t, r.edit(clerk, values{"SoDienThoai": "0912000118"}))
+	testkit.Check(t, r.edit(clerk, values{"SoDienThoai": "0912000118"}))
 	id := r.last().ID
-	enginetest.Refused(t, "a colleague", r.takeBack(specialist, id, "Nhầm"), node.Forbidden)
-	enginetest.Refused(t, "no reason", r.takeBack(clerk, id, " "), node.Invalid)
-	enginetest.Check(t, r.takeBack(clerk, id, "Nhầm người"))
-	enginetest.Refused(t, "a double click", r.takeBack(clerk, id, "Nhầm người"), node.Conflict)
+	testkit.Refused(t, "a colleague", r.takeBack(specialist, id, "Nhầm"), node.Forbidden)
+	testkit.Refused(t, "no reason", r.takeBack(clerk, id, " "), node.Invalid)
+	testkit.Check(t, r.takeBack(clerk, id, "Nhầm người"))
+	testkit.Refused(t, "a double click", r.takeBack(clerk, id, "Nhầm người"), node.Conflict)
 	r.has(values{"TrangThaiHoSo": "4", "NgayTra": nil, "NgayKetThucXuLy": nil, "NguoiNhan": nil})
 	r.has(values{"SoDienThoai": "0912000118"})
 	r.stepsAre("process")
 	line, _ := steplog.OfSave(r.c, r.saves()[0])
-	enginetest.Equal(t, "the history", line, steplog.Step{
+	testkit.Equal(t, "the history", line, steplog.Step{
 		N: 3, AtMS: in(0), Move: "hand-over", Officer: "Hoa", Note: "Nhầm người", Back: true, Of: 2,
 	})
 
 	r.undo(chairman)
 	r.has(values{"TrangThaiHoSo": "2", "GiaoCho": nil})
-	enginetest.Equal(t, "nothing is left to take back", r.last() == nil, true)
+	testkit.Equal(t, "nothing is left to take back", r.last() == nil, true)
 }
 
 func TestStatusFromAnOlderProgramIsTakenBack(t *testing.T) {
@@ -259,7 +259,7 @@ func TestStatusFromAnOlderProgramIsTakenBack(t *testing.T) {
 	r.node.Edit("dossiers", r.id, values{"TrangThaiHoSo": "10", "NgayTra": in(0), "ChuHoSo": "Vàng Thị Thư"})
 	r.undo(clerk)
 	r.has(values{"TrangThaiHoSo": "2", "NgayTra": nil, "ChuHoSo": "Vàng Thị Thư"})
-	enginetest.Equal(t, "nothing is left to take back", r.last() == nil, true)
+	testkit.Equal(t, "nothing is left to take back", r.last() == nil, true)
 }
 
 func TestStepsOfTwoMachinesAreJoined(t *testing.T) {
@@ -288,7 +288,7 @@ func TestTaskOffersItsStepsToItsHolderAndTakesThemBack(t *testing.T) {
 }
 
 func TestEveryRegisterWithMovesKeepsItsSteps(t *testing.T) {
-	for _, c := range enginetest.Pack(t).Collections {
+	for _, c := range testkit.Pack(t).Collections {
 		if _, keeps := c.Kept(schema.KeeperSteps); len(c.Moves) > 0 && !keeps {
 			t.Errorf("no step of %s can be taken back", c.ID)
 		}
@@ -298,7 +298,7 @@ func TestEveryRegisterWithMovesKeepsItsSteps(t *testing.T) {
 func TestPaperThatCameIsNoLongerMissing(t *testing.T) {
 	r := newDossier(t, clerk)
 	r.take(clerk, "papers-missing", values{"GiayToConThieu": []string{"Tờ khai", "Giấy chứng sinh"}, "LyDo": "Thiếu"})
-	enginetest.Check(t, r.edit(clerk, values{"GiayToDaNhan": []string{"Tờ khai"}}))
+	testkit.Check(t, r.edit(clerk, values{"GiayToDaNhan": []string{"Tờ khai"}}))
 	r.has(values{"GiayToConThieu": []string{"Giấy chứng sinh"}, "TrangThaiHoSo": "5"})
 	r.take(clerk, "papers-came", nil)
 	r.has(values{"GiayToConThieu": nil, "GiayToDaNhan": []string{"Tờ khai", "Giấy chứng sinh"}})
@@ -313,14 +313,14 @@ func TestCorrectedProcedureBringsItsTerm(t *testing.T) {
 	}
 	r := newDossier(t, clerk, chairman)
 	r.world.Advance(2 * day)
-	enginetest.Check(t, r.edit(clerk, values{"MaTTHC": maritalStatus}))
+	testkit.Check(t, r.edit(clerk, values{"MaTTHC": maritalStatus}))
 	r.has(values{"NgayHenTra": closing(11, 27), "ThoiHan": "3 ngày làm việc", "HenTraLanDau": nil})
-	enginetest.Check(t, r.edit(clerk, values{"MaTTHC": "KHAC"}))
+	testkit.Check(t, r.edit(clerk, values{"MaTTHC": "KHAC"}))
 	r.has(values{"NgayHenTra": closing(11, 27), "ThoiHan": nil, "CachTinhHan": nil})
 
 	r.take(clerk, "papers-missing", values{"GiayToConThieu": []string{"Tờ khai"}, "LyDo": "Thiếu"})
 	r.world.Advance(7 * day)
 	r.take(clerk, "papers-came", values{"NgayHenTra": closing(12, 25)})
-	enginetest.Check(t, r.edit(clerk, values{"MaTTHC": maritalStatus}))
+	testkit.Check(t, r.edit(clerk, values{"MaTTHC": maritalStatus}))
 	r.has(values{"NgayHenTra": closing(12, 7)})
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -34,24 +34,24 @@ func required(pack *schema.Pack, c *schema.Collection) values {
 
 func (r *record) listed(q engine.Query) int {
 	q.Collection, q.Limit = r.c.ID, 10
-	return enginetest.Must(r.node.Search(r.t.Context(), q)).Total
+	return testkit.Must(r.node.Search(r.t.Context(), q)).Total
 }
 
 // counted returns a figure of this month, and how many records are listed behind it.
 func (r *record) counted(figure string) []int {
 	counts := r.node.Figures()
 	counts.Wait()
-	q, rows := figures.Query{Range: enginetest.Must(tally.ParseRange(r.world.Now().Format("2006-01")))}, 0
-	enginetest.Check(r.t, counts.Rows(r.t.Context(), q, r.c.ID+"."+figure, func(*views.Record) bool {
+	q, rows := figures.Query{Range: testkit.Must(tally.ParseRange(r.world.Now().Format("2006-01")))}, 0
+	testkit.Check(r.t, counts.Rows(r.t.Context(), q, r.c.ID+"."+figure, func(*views.Record) bool {
 		rows++
 		return true
 	}))
-	return []int{int(enginetest.Must(counts.Values(r.t.Context(), q, r.c.ID+"."+figure))[0].N), rows}
+	return []int{int(testkit.Must(counts.Values(r.t.Context(), q, r.c.ID+"."+figure))[0].N), rows}
 }
 
 func (r *record) monthly(measure kpi.Measure) int64 {
 	r.node.Figures().Wait()
-	for _, set := range enginetest.Must(r.node.Figures().Answer(0)).Sets {
+	for _, set := range testkit.Must(r.node.Figures().Answer(0)).Sets {
 		if set.Collection == r.c.ID {
 			return set.Figures.Values[measure].Num
 		}
@@ -61,13 +61,13 @@ func (r *record) monthly(measure kpi.Measure) int64 {
 
 func TestRecordsWithoutADateOfReceiptAreOpenInEveryRegister(t *testing.T) {
 	for _, office := range []string{"00001", "00001/front"} {
-		pack := enginetest.Must(packs.Of(office))
+		pack := testkit.Must(packs.Of(office))
 		for _, c := range pack.Collections {
 			if c.KPI == nil || c.KPI.Due == "" {
 				continue
 			}
 			t.Run(pack.ID+"/"+c.ID, func(t *testing.T) {
-				r := &record{t: t, world: enginetest.New(t), c: c}
+				r := &record{t: t, world: testkit.NewWorld(t), c: c}
 				r.node = r.world.Box("00001")
 				r.node.RestartWith(pack)
 				late, closed := required(pack, c), required(pack, c)
@@ -77,19 +77,19 @@ func TestRecordsWithoutADateOfReceiptAreOpenInEveryRegister(t *testing.T) {
 				r.node.Create(c.ID, closed)
 				r.world.Advance(time.Minute)
 
-				enginetest.Equal(t, "open in the list", r.listed(engine.Query{Open: true}), 2)
-				enginetest.Equal(t, "overdue in the list", r.listed(engine.Query{Overdue: true}), 1)
-				enginetest.Equal(t, "monthly figures", []int64{r.monthly(kpi.Open), r.monthly(kpi.Overdue)}, "[2 1]")
+				testkit.Equal(t, "open in the list", r.listed(engine.Query{Open: true}), 2)
+				testkit.Equal(t, "overdue in the list", r.listed(engine.Query{Overdue: true}), 1)
+				testkit.Equal(t, "monthly figures", []int64{r.monthly(kpi.Open), r.monthly(kpi.Overdue)}, "[2 1]")
 				r.has(values{c.KPI.Received: nil})
 				if _, defined := pack.Figure(c.ID + ".open"); defined {
-					enginetest.Equal(t, "the figure of open work and its rows", r.counted("open"), "[2 2]")
-					enginetest.Equal(t, "the figure of overdue work and its rows", r.counted("overdue"), "[1 1]")
+					testkit.Equal(t, "the figure of open work and its rows", r.counted("open"), "[2 2]")
+					testkit.Equal(t, "the figure of overdue work and its rows", r.counted("overdue"), "[1 1]")
 				}
-				if pack.ID != enginetest.Pack(t).ID {
+				if pack.ID != testkit.Pack(t).ID {
 					return
 				}
 				reminders, _, err := r.office(chairman).Reminders(t.Context(), true)
-				enginetest.Check(t, err)
+				testkit.Check(t, err)
 				if len(reminders) == 0 || reminders[0].View.ID != r.id || reminders[0].Reason != registers.Overdue {
 					t.Errorf("the reminders don't begin with the overdue record: %v", reminders)
 				}
@@ -107,7 +107,7 @@ func TestWhatWasNeverWorkInHandIsNotOpenWithoutADate(t *testing.T) {
 		"a refused dossier":  {"dossiers", values{"TrangThaiHoSo": "3", "NgayKetThucXuLy": in(0)}},
 		"a certified copy":   {"copies", values{}},
 	} {
-		register, _ := enginetest.Pack(t).Collection(c.register)
-		enginetest.Equal(t, what+" counts as open", register.EverOpen(c.said), false)
+		register, _ := testkit.Pack(t).Collection(c.register)
+		testkit.Equal(t, what+" counts as open", register.EverOpen(c.said), false)
 	}
 }

@@ -13,7 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -32,15 +32,15 @@ func onDay(day, hour int) int64 {
 // loneOffice is an office without a province, in the January after.
 type loneOffice struct {
 	*testing.T
-	*enginetest.Node
+	*testkit.Node
 	desk *reports.Desk
 }
 
 func newLoneOffice(t *testing.T) loneOffice {
 	t.Parallel()
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	world.Advance(time.UnixMilli(onDay(70, 9)).Sub(world.Now()))
-	box, pack := world.Box("01290"), enginetest.Pack(t)
+	box, pack := world.Box("01290"), testkit.Pack(t)
 	return loneOffice{t, box, &reports.Desk{
 		Engine: box, Office: "Xã Thử", Pack: func() *schema.Pack { return pack },
 		Now: world.Now,
@@ -151,7 +151,7 @@ func TestTheReportOnDossiersEqualsACountByHand(t *testing.T) {
 		"dossiers.withdrawn": want["C21"], "dossiers.refused": want["C22"], "dossiers.stopped": want["C23"],
 		"dossiers.resolved": want["G17"] - want["C21"] - want["C22"] - want["C23"] - 3, // and the books' entries
 	} {
-		enginetest.Equal(t, "the figure "+id, must(o.Figures().Values(t.Context(), query, id))[0].N, n)
+		testkit.Equal(t, "the figure "+id, must(o.Figures().Values(t.Context(), query, id))[0].N, n)
 	}
 }
 
@@ -237,7 +237,7 @@ func TestTheReportOnCertificationCountsAllThreeBooks(t *testing.T) {
 	o.agrees("certification"+november, want, "CE", 5, 8)
 	o.agrees("certification"+november, want, "D", 5, 5)
 	rows := must(o.desk.Rows(t.Context(), "dossiers"+november, must(form.ParseRef("E8"))))
-	enginetest.Equal(t, "the entries behind the row of certification in the report on dossiers", len(rows), 6)
+	testkit.Equal(t, "the entries behind the row of certification in the report on dossiers", len(rows), 6)
 }
 
 func TestADossierClosedOnAnUnknownDayIsPointedOut(t *testing.T) {
@@ -245,7 +245,7 @@ func TestADossierClosedOnAnUnknownDayIsPointedOut(t *testing.T) {
 	o.Create("dossiers", map[string]any{
 		"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "TrangThaiHoSo": "10", "NgayTiepNhan": onDay(2, 8),
 	})
-	enginetest.Equal(t, "doubts", must(o.desk.Open(t.Context(), "dossiers"+november, "", 0)).Doubts, "[Hộ tịch]")
+	testkit.Equal(t, "doubts", must(o.desk.Open(t.Context(), "dossiers"+november, "", 0)).Doubts, "[Hộ tịch]")
 }
 
 func TestAPeriodicReportKeepsCorrectionsAndIsNeverSent(t *testing.T) {
@@ -254,12 +254,12 @@ func TestAPeriodicReportKeepsCorrectionsAndIsNeverSent(t *testing.T) {
 	o.agrees(id, byHand{"C6": 4, "C8": 4}, "C", 5, 8)
 	o.agrees("certification_2026-12-01_2026-12-31", byHand{}, "C", 5, 8)
 	version := must(o.desk.Open(t.Context(), id, "", 0)).Version
-	enginetest.Refused(t, "sending", o.desk.Send(t.Context(), "hoa", id, version, false), node.Invalid)
+	testkit.Refused(t, "sending", o.desk.Send(t.Context(), "hoa", id, version, false), node.Invalid)
 	for id, code := range map[string]node.Code{
 		"dossiers_2026-11-30_2026-11-01": node.Invalid, "dossiers_2026-02-30_2026-03-01": node.Invalid,
 		"boats" + november: node.NotFound,
 	} {
 		_, err := o.desk.Open(t.Context(), id, "", 0)
-		enginetest.Refused(t, id, err, code)
+		testkit.Refused(t, id, err, code)
 	}
 }

@@ -3,12 +3,12 @@ package reports
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, forms.Check(pack))
-	enginetest.Check(t, requests.Check(pack))
-	enginetest.Check(t, answers.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, forms.Check(pack))
+	testkit.Check(t, requests.Check(pack))
+	testkit.Check(t, answers.Check(pack))
 }

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/stock"
 	"github.com/vungxa/vungxa/node/schema"
@@ -12,10 +12,10 @@ import (
 
 func TestAnInterruptedRequestAndItsClosingAreCompletedByRetriesAfterRestarts(t *testing.T) {
 	t.Parallel()
-	w, ctx := enginetest.New(t), t.Context()
+	w, ctx := testkit.NewWorld(t), t.Context()
 	province, box := w.Province("00001", "00002"), w.Box("00002")
-	desk := func(n *enginetest.Node) *reports.Desk {
-		return &reports.Desk{Engine: n, Pack: func() *schema.Pack { return enginetest.Pack(t) }, Now: w.Now}
+	desk := func(n *testkit.Node) *reports.Desk {
+		return &reports.Desk{Engine: n, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: w.Now}
 	}
 	restarted := func() *reports.Desk {
 		province.Restart()
@@ -29,19 +29,19 @@ func TestAnInterruptedRequestAndItsClosingAreCompletedByRetriesAfterRestarts(t *
 	}
 	province.FailAfter(3) // The second commune has the template, but not the request.
 	_, err := restarted().Request(ctx, "Lan", order)
-	enginetest.Equal(t, "the first attempt", err, enginetest.ErrInterrupted)
+	testkit.Equal(t, "the first attempt", err, testkit.ErrInterrupted)
 	d := restarted()
 	id := must(d.Request(ctx, "Lan", order))
-	enginetest.Equal(t, "reports", len(must(d.List())), 1)
-	enginetest.Equal(t, "communes", must(d.List())[0].Communes, 2)
-	enginetest.Equal(t, "commits", must(province.Applied()), 4)
+	testkit.Equal(t, "reports", len(must(d.List())), 1)
+	testkit.Equal(t, "communes", must(d.List())[0].Communes, 2)
+	testkit.Equal(t, "commits", must(province.Applied()), 4)
 	w.Sync(province, box)
-	enginetest.Equal(t, "the second commune can fill it in", must(desk(box).Open(ctx, id, "", 0)).Editing, true)
+	testkit.Equal(t, "the second commune can fill it in", must(desk(box).Open(ctx, id, "", 0)).Editing, true)
 
 	province.FailAfter(1)
-	enginetest.Equal(t, "the first closing", d.Close(ctx, "Lan", id, true), enginetest.ErrInterrupted)
-	enginetest.Equal(t, "closed half way", must(d.List())[0].Closed, false)
+	testkit.Equal(t, "the first closing", d.Close(ctx, "Lan", id, true), testkit.ErrInterrupted)
+	testkit.Equal(t, "closed half way", must(d.List())[0].Closed, false)
 	d = restarted()
 	check(d.Close(ctx, "Lan", id, true))
-	enginetest.Equal(t, "closed", must(d.List())[0].Closed, true)
+	testkit.Equal(t, "closed", must(d.List())[0].Closed, true)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -18,15 +18,15 @@ import (
 // tied is a province and a commune that has two dossiers of November, one of them online.
 type tied struct {
 	*world
-	hub, box *enginetest.Node
+	hub, box *testkit.Node
 	sync     func()
 }
 
 func newTied(t *testing.T) tied {
 	t.Parallel()
-	nodes, pack := enginetest.New(t), enginetest.Pack(t)
+	nodes, pack := testkit.NewWorld(t), testkit.Pack(t)
 	hub, box := nodes.Province("00001", "00002"), nodes.Box("00002")
-	desk := func(n *enginetest.Node) machine {
+	desk := func(n *testkit.Node) machine {
 		return machine{Desk: &reports.Desk{Engine: n, Pack: func() *schema.Pack { return pack }, Now: nodes.Now}}
 	}
 	nodes.Advance(start.Sub(nodes.Now()))

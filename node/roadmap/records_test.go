@@ -3,14 +3,14 @@ package roadmap
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, phaseRecords.Check(pack))
-	enginetest.Check(t, newsRecords.Check(pack))
-	enginetest.Check(t, eventRecords.Check(pack))
-	enginetest.Check(t, communeDirectives.Check(pack))
-	enginetest.Check(t, provinceDirectives.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, phaseRecords.Check(pack))
+	testkit.Check(t, newsRecords.Check(pack))
+	testkit.Check(t, eventRecords.Check(pack))
+	testkit.Check(t, communeDirectives.Check(pack))
+	testkit.Check(t, provinceDirectives.Check(pack))
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
@@ -15,9 +15,9 @@ import (
 )
 
 // provinceOn returns the roadmap of a server that has just started. Its communes go in a single wave.
-func provinceOn(t *testing.T, w *enginetest.World, hub *enginetest.Node, codes []string) *roadmap.Province {
-	pack := enginetest.Pack(t)
-	m := enginetest.Must(roadmap.Read(enginetest.Must(os.ReadFile("../../deploy/roadmap/roadmap.yaml")), pack))
+func provinceOn(t *testing.T, w *testkit.World, hub *testkit.Node, codes []string) *roadmap.Province {
+	pack := testkit.Pack(t)
+	m := testkit.Must(roadmap.Read(testkit.Must(os.ReadFile("../../deploy/roadmap/roadmap.yaml")), pack))
 	m.Waves.Shares = nil
 	book := &rules.Book{Pack: pack, Engine: hub, SaveIn: hub.SaveIn}
 	var communes []roadmap.Commune
@@ -26,7 +26,7 @@ func provinceOn(t *testing.T, w *enginetest.World, hub *enginetest.Node, codes [
 		communes = append(communes, roadmap.Commune{Code: code, Joined: true, HeardMS: w.Now().UnixMilli()})
 	}
 	return &roadmap.Province{
-		Engine: hub, Scope: enginetest.ProvinceScope, Pack: pack, SaveIn: hub.SaveIn, Rules: book, Now: w.Now,
+		Engine: hub, Scope: testkit.ProvinceScope, Pack: pack, SaveIn: hub.SaveIn, Rules: book, Now: w.Now,
 		Releases: &updates.Province{Records: hub}, Rand: rand.Reader,
 		Map:      func() (*roadmap.Map, error) { return m, nil },
 		Communes: func() ([]roadmap.Commune, error) { return communes, nil },
@@ -39,19 +39,19 @@ func TestTheNextRoundCompletesAnInterruptedWaveAfterARestart(t *testing.T) {
 	for committed := 1; committed <= 5; committed++ { // The plan, two rules and two notices precede the wave's event.
 		t.Run(fmt.Sprint("after ", committed), func(t *testing.T) {
 			t.Parallel()
-			w := enginetest.New(t)
+			w := testkit.NewWorld(t)
 			hub := w.Province(codes...)
 			hub.FailAfter(committed)
 			_, err := provinceOn(t, w, hub, codes).SendRule(t.Context(), "Lan", rule)
-			enginetest.Equal(t, "the first attempt", err, enginetest.ErrInterrupted)
+			testkit.Equal(t, "the first attempt", err, testkit.ErrInterrupted)
 
 			hub.Restart()
 			province := provinceOn(t, w, hub, codes)
-			enginetest.Check(t, province.Round(t.Context()))
-			enginetest.Equal(t, "copies of the rule", len(hub.All(rules.Collection)), 2)
-			enginetest.Equal(t, "notices", len(hub.All(roadmap.News)), 2)
+			testkit.Check(t, province.Round(t.Context()))
+			testkit.Equal(t, "copies of the rule", len(hub.All(rules.Collection)), 2)
+			testkit.Equal(t, "notices", len(hub.All(roadmap.News)), 2)
 			_, err = province.SendRule(t.Context(), "Lan", rule)
-			enginetest.Refused(t, "sending it again", err, node.Conflict)
+			testkit.Refused(t, "sending it again", err, node.Conflict)
 		})
 	}
 }

@@ -3,10 +3,10 @@ package rules
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, stored.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, stored.Check(pack))
 }

@@ -8,26 +8,26 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
 )
 
 // fixture is a province with three communes, and the box of the first.
 type fixture struct {
-	*enginetest.World
+	*testkit.World
 	t                *testing.T
-	hub, box         *enginetest.Node
+	hub, box         *testkit.Node
 	province, office *rules.Book
 }
 
 func newFixture(t *testing.T) *fixture {
 	t.Parallel()
-	f := &fixture{World: enginetest.New(t), t: t}
+	f := &fixture{World: testkit.NewWorld(t), t: t}
 	f.hub, f.box = f.Province("00001", "00002", "00003"), f.Box("00001")
-	f.office = &rules.Book{Pack: enginetest.Pack(t), Engine: f.box}
+	f.office = &rules.Book{Pack: testkit.Pack(t), Engine: f.box}
 	f.province = &rules.Book{
-		Pack: enginetest.Pack(t), Engine: f.hub, SaveIn: f.hub.SaveIn,
+		Pack: testkit.Pack(t), Engine: f.hub, SaveIn: f.hub.SaveIn,
 		Communes: []places.Commune{{Code: "00001"}, {Code: "00002"}, {Code: "00003"}},
 	}
 	return f
@@ -35,12 +35,12 @@ func newFixture(t *testing.T) *fixture {
 
 func (f *fixture) send(d rules.Draft) string {
 	f.Advance(time.Second)
-	return enginetest.Must(f.province.Send(f.t.Context(), "Lan", d))
+	return testkit.Must(f.province.Send(f.t.Context(), "Lan", d))
 }
 
 // listed describes each rule by its days and the number of its communes, in the order of the days.
 func (f *fixture) listed() (all []string) {
-	for _, r := range enginetest.Must(f.province.List()) {
+	for _, r := range testkit.Must(f.province.List()) {
 		all = append(all, fmt.Sprintf("%s..%s/%d", r.From, r.Until, len(r.Queued)+len(r.Arrived)+len(r.Applied)))
 	}
 	return slices.Sorted(slices.Values(all))
@@ -49,7 +49,7 @@ func (f *fixture) listed() (all []string) {
 // feeOn returns the fee for a first page that counts in the office on a day.
 func (f *fixture) feeOn(day string) (amount any) {
 	f.Sync(f.hub, f.box)
-	for _, w := range enginetest.Must(rules.Words(f.box, f.office.Pack, "copy_fees")) {
+	for _, w := range testkit.Must(rules.Words(f.box, f.office.Pack, "copy_fees")) {
 		if w.On(day) {
 			amount = w.Values["TrangDau"]
 		}
@@ -70,7 +70,7 @@ func dayOff(day string) rules.Draft {
 
 func TestKindsNameOnlyFieldsThatThePackHas(t *testing.T) {
 	for _, kind := range rules.Kinds {
-		c, ok := enginetest.Pack(t).Collection(kind.Collection)
+		c, ok := testkit.Pack(t).Collection(kind.Collection)
 		if !ok {
 			t.Fatalf("the pack has no collection %s", kind.Collection)
 		}
@@ -95,24 +95,24 @@ func TestSendRefusesABadDraftAndSavesNothing(t *testing.T) {
 		d := fee(3000, "2026-12-01")
 		spoil(&d)
 		_, err := f.province.Send(t.Context(), "Lan", d)
-		enginetest.Refused(t, name, err, node.Invalid)
+		testkit.Refused(t, name, err, node.Invalid)
 	}
-	enginetest.Equal(t, "rules", f.listed(), "[]")
+	testkit.Equal(t, "rules", f.listed(), "[]")
 }
 
 func TestARuleHoldsFromItsFirstDayToItsLastAndNeverOnceWithdrawn(t *testing.T) {
 	f := newFixture(t)
 	shipped := f.feeOn("2026-12-01")
 	id := f.send(fee(3333, "2026-12-01"))
-	enginetest.Check(t, f.province.End(t.Context(), "Lan", id, "2026-12-10"))
+	testkit.Check(t, f.province.End(t.Context(), "Lan", id, "2026-12-10"))
 	for day, want := range map[string]any{
 		"2026-11-30": shipped, "2026-12-01": 3333, "2026-12-10": 3333, "2026-12-11": shipped,
 	} {
-		enginetest.Equal(t, day, f.feeOn(day), want)
+		testkit.Equal(t, day, f.feeOn(day), want)
 	}
-	enginetest.Refused(t, "ending it by its old ID", f.province.End(t.Context(), "Lan", id, ""), node.NotFound)
-	enginetest.Check(t, f.province.End(t.Context(), "Lan", enginetest.Must(f.province.List())[0].ID, ""))
-	enginetest.Equal(t, "once withdrawn", f.feeOn("2026-12-01"), shipped)
+	testkit.Refused(t, "ending it by its old ID", f.province.End(t.Context(), "Lan", id, ""), node.NotFound)
+	testkit.Check(t, f.province.End(t.Context(), "Lan", testkit.Must(f.province.List())[0].ID, ""))
+	testkit.Equal(t, "once withdrawn", f.feeOn("2026-12-01"), shipped)
 }
 
 func TestTheLaterFirstDayWinsAndOnTheSameDayTheOfficeDoes(t *testing.T) {
@@ -122,42 +122,42 @@ func TestTheLaterFirstDayWinsAndOnTheSameDayTheOfficeDoes(t *testing.T) {
 	})
 	f.send(fee(2222, "2026-12-01"))
 	f.send(fee(3333, "2026-12-05"))
-	enginetest.Equal(t, "on the same day", f.feeOn("2026-12-01"), 1111)
-	enginetest.Equal(t, "from the later day", f.feeOn("2026-12-05"), 3333)
-	list := enginetest.Must(f.province.List())
-	enginetest.Equal(t, "communes with their own, by rule", [][]string{list[0].Own, list[1].Own}, "[[] [00001]]")
+	testkit.Equal(t, "on the same day", f.feeOn("2026-12-01"), 1111)
+	testkit.Equal(t, "from the later day", f.feeOn("2026-12-05"), 3333)
+	list := testkit.Must(f.province.List())
+	testkit.Equal(t, "communes with their own, by rule", [][]string{list[0].Own, list[1].Own}, "[[] [00001]]")
 }
 
 func TestSendingARuleAgainMakesItTheLatestOfItsDayWithoutACopy(t *testing.T) {
 	f := newFixture(t)
 	first := f.send(fee(1111, "2026-12-01"))
 	f.send(fee(2222, "2026-12-01"))
-	enginetest.Equal(t, "after the second", f.feeOn("2026-12-01"), 2222)
-	enginetest.Equal(t, "the ID of the repeat", f.send(fee(1111, "2026-12-01")), first)
-	enginetest.Equal(t, "after the repeat", f.feeOn("2026-12-01"), 1111)
-	enginetest.Equal(t, "rules", len(f.listed()), 2)
+	testkit.Equal(t, "after the second", f.feeOn("2026-12-01"), 2222)
+	testkit.Equal(t, "the ID of the repeat", f.send(fee(1111, "2026-12-01")), first)
+	testkit.Equal(t, "after the repeat", f.feeOn("2026-12-01"), 1111)
+	testkit.Equal(t, "rules", len(f.listed()), 2)
 }
 
 func TestAnOfficeConfirmsEachEditionOfARule(t *testing.T) {
 	f := newFixture(t)
 	status := func() [][]string {
-		r := enginetest.Must(f.province.List())[0]
+		r := testkit.Must(f.province.List())[0]
 		return [][]string{r.Queued, r.Arrived, r.Applied}
 	}
 	id := f.send(fee(3000, "2026-12-01", "00001"))
-	enginetest.Equal(t, "sent", status(), "[[00001] [] []]")
+	testkit.Equal(t, "sent", status(), "[[00001] [] []]")
 	f.Sync(f.hub, f.box)
-	enginetest.Equal(t, "signed for", status(), "[[] [00001] []]")
-	enginetest.Check(t, f.office.Confirm(t.Context()))
-	enginetest.Check(t, f.office.MarkSeen(t.Context(), "Hoa"))
+	testkit.Equal(t, "signed for", status(), "[[] [00001] []]")
+	testkit.Check(t, f.office.Confirm(t.Context()))
+	testkit.Check(t, f.office.MarkSeen(t.Context(), "Hoa"))
 	f.Sync(f.hub, f.box)
-	enginetest.Equal(t, "confirmed", status(), "[[] [] [00001]]")
-	enginetest.Equal(t, "unseen", enginetest.Must(f.office.Unseen()), 0)
+	testkit.Equal(t, "confirmed", status(), "[[] [] [00001]]")
+	testkit.Equal(t, "unseen", testkit.Must(f.office.Unseen()), 0)
 
-	enginetest.Check(t, f.province.End(t.Context(), "Lan", id, "2026-12-31"))
-	enginetest.Equal(t, "ended", status(), "[[00001] [] []]")
+	testkit.Check(t, f.province.End(t.Context(), "Lan", id, "2026-12-31"))
+	testkit.Equal(t, "ended", status(), "[[00001] [] []]")
 	f.Sync(f.hub, f.box)
-	enginetest.Equal(t, "unseen after the end", enginetest.Must(f.office.Unseen()), 1)
+	testkit.Equal(t, "unseen after the end", testkit.Must(f.office.Unseen()), 1)
 }
 
 func TestAnOfficeConfirmsMoreRulesThanOneEntryHolds(t *testing.T) {
@@ -166,9 +166,9 @@ func TestAnOfficeConfirmsMoreRulesThanOneEntryHolds(t *testing.T) {
 		f.send(fee(int64(i), "2026-12-01", "00001"))
 	}
 	f.Sync(f.hub, f.box)
-	enginetest.Check(t, f.office.Confirm(t.Context()))
-	enginetest.Check(t, f.office.MarkSeen(t.Context(), "Hoa"))
-	enginetest.Equal(t, "unseen", enginetest.Must(f.office.Unseen()), 0)
+	testkit.Check(t, f.office.Confirm(t.Context()))
+	testkit.Check(t, f.office.MarkSeen(t.Context(), "Hoa"))
+	testkit.Equal(t, "unseen", testkit.Must(f.office.Unseen()), 0)
 }
 
 func TestAReplacedRuleEndsTheDayBeforeButAMovedDayOffIsWithdrawn(t *testing.T) {
@@ -177,12 +177,12 @@ func TestAReplacedRuleEndsTheDayBeforeButAMovedDayOffIsWithdrawn(t *testing.T) {
 	next.Replaces, moved.Replaces = f.send(fee(1111, "2026-12-01")), f.send(dayOff("2027-01-04"))
 	f.send(next)
 	f.send(moved)
-	enginetest.Equal(t, "rules", f.listed(),
+	testkit.Equal(t, "rules", f.listed(),
 		"[2026-12-01..2026-12-09/3 2026-12-10../3 2027-01-04..2027-01-03/3 2027-01-08../3]")
 
 	next.Values["TrangDau"] = int64(4444)
 	_, err := f.province.Send(t.Context(), "Minh", next)
-	enginetest.Refused(t, "a colleague's replacement of the same rule", err, node.NotFound)
+	testkit.Refused(t, "a colleague's replacement of the same rule", err, node.NotFound)
 }
 
 func TestAnInterruptedReplacementIsCompletedByARetryAfterARestart(t *testing.T) {
@@ -193,10 +193,10 @@ func TestAnInterruptedReplacementIsCompletedByARetryAfterARestart(t *testing.T) 
 			next.Replaces = f.send(fee(1111, "2026-12-01", "00001", "00002"))
 			f.hub.FailAfter(committed)
 			_, err := f.province.Send(t.Context(), "Lan", next)
-			enginetest.Equal(t, "the first attempt", err, enginetest.ErrInterrupted)
+			testkit.Equal(t, "the first attempt", err, testkit.ErrInterrupted)
 			f.hub.Restart()
 			f.send(next)
-			enginetest.Equal(t, "rules", f.listed(), "[2026-12-01..2026-12-09/2 2026-12-10../2]")
+			testkit.Equal(t, "rules", f.listed(), "[2026-12-01..2026-12-09/2 2026-12-10../2]")
 		})
 	}
 }
@@ -210,9 +210,9 @@ func TestAnEndedCodeItemStillNamesItsCode(t *testing.T) {
 	f.Sync(f.hub, f.box)
 	for day, want := range map[string]string{"2026-11-30": "[]", "2026-12-31": "[false]", "2027-01-01": "[true]"} {
 		var ended []bool
-		for _, item := range enginetest.Must(rules.Items(f.box, f.office.Pack, day)) {
+		for _, item := range testkit.Must(rules.Items(f.box, f.office.Pack, day)) {
 			ended = append(ended, item.Item.Ended)
 		}
-		enginetest.Equal(t, "ended on "+day, ended, want)
+		testkit.Equal(t, "ended on "+day, ended, want)
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/rules"
 )
 
@@ -22,7 +22,7 @@ func (f *fixture) confirmYear(year int, days ...string) error {
 
 func (f *fixture) confirmedDays() (days []string) {
 	f.Sync(f.hub, f.box)
-	for _, w := range enginetest.Must(rules.Words(f.box, f.office.Pack, "office_days")) {
+	for _, w := range testkit.Must(rules.Words(f.box, f.office.Pack, "office_days")) {
 		if w.WholeYear {
 			days = append(days, w.From)
 		}
@@ -33,16 +33,16 @@ func (f *fixture) confirmedDays() (days []string) {
 func TestConfirmingAYearAgainReplacesOnlyThatYearsCalendar(t *testing.T) {
 	f := newFixture(t)
 	f.send(dayOff("2028-07-03"))
-	enginetest.Check(t, f.confirmYear(2029, "2029-01-01"))
-	enginetest.Check(t, f.confirmYear(2028, "2028-01-24", "2028-01-25"))
-	enginetest.Check(t, f.confirmYear(2028, "2028-01-25", "2028-01-31"))
-	enginetest.Equal(t, "the days", f.confirmedDays(), []string{"2028-01-25", "2028-01-31", "2029-01-01"})
+	testkit.Check(t, f.confirmYear(2029, "2029-01-01"))
+	testkit.Check(t, f.confirmYear(2028, "2028-01-24", "2028-01-25"))
+	testkit.Check(t, f.confirmYear(2028, "2028-01-25", "2028-01-31"))
+	testkit.Equal(t, "the days", f.confirmedDays(), []string{"2028-01-25", "2028-01-31", "2029-01-01"})
 	if !slices.Contains(f.listed(), "2028-07-03../3") {
 		t.Errorf("the single day off has changed: %v", f.listed())
 	}
 
-	enginetest.Check(t, f.confirmYear(2028, "2028-01-24"))
-	enginetest.Equal(t, "the days with one brought back", f.confirmedDays(), []string{"2028-01-24", "2029-01-01"})
+	testkit.Check(t, f.confirmYear(2028, "2028-01-24"))
+	testkit.Equal(t, "the days with one brought back", f.confirmedDays(), []string{"2028-01-24", "2029-01-01"})
 }
 
 func TestConfirmYearRefusesABadCalendarAndSavesNothing(t *testing.T) {
@@ -54,9 +54,9 @@ func TestConfirmYearRefusesABadCalendarAndSavesNothing(t *testing.T) {
 		"a day twice":              f.confirmYear(2028, "2028-01-01", "2028-01-01"),
 		"a day that doesn't exist": f.confirmYear(2028, "2028-01-01", "2028-02-30"),
 	} {
-		enginetest.Refused(t, name, err, node.Invalid)
+		testkit.Refused(t, name, err, node.Invalid)
 	}
-	enginetest.Equal(t, "the number of rules", len(f.listed()), 0)
+	testkit.Equal(t, "the number of rules", len(f.listed()), 0)
 }
 
 func TestTheLongestCalendarCanBeReplacedAsAWhole(t *testing.T) {

@@ -5,7 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/shown"
 )
@@ -13,12 +13,12 @@ import (
 const textField, helpersField, unknownField = 6, 24, 999 // of petitions
 
 func petitions(t *testing.T) *schema.Collection {
-	c, _ := enginetest.Pack(t).Collection("petitions")
+	c, _ := testkit.Pack(t).Collection("petitions")
 	return c
 }
 
 func TestSaidByReadsEachKindOfOperation(t *testing.T) {
-	yes, text := []byte{crdt.True}, enginetest.Must(wire.Marshal("hoa"))
+	yes, text := []byte{crdt.True}, testkit.Must(wire.Marshal("hoa"))
 	for name, c := range map[string]struct {
 		op   crdt.Op
 		want shown.Said
@@ -37,18 +37,18 @@ func TestSaidByReadsEachKindOfOperation(t *testing.T) {
 		"a newer pack's field":    {crdt.Op{Field: unknownField, Value: text}, shown.Said{Unread: true}},
 	} {
 		c.want.FieldID = c.op.Field
-		enginetest.Equal(t, name, shown.SaidBy(petitions(t), &c.op), c.want)
+		testkit.Equal(t, name, shown.SaidBy(petitions(t), &c.op), c.want)
 	}
 }
 
 func TestAnErasedWriteStillNamesItsField(t *testing.T) {
 	said := shown.SaidIn(petitions(t), textField, "", crdt.Write{})
-	enginetest.Equal(t, "the write", said, shown.Said{Field: "NoiDung", FieldID: textField, Erased: true})
+	testkit.Equal(t, "the write", said, shown.Said{Field: "NoiDung", FieldID: textField, Erased: true})
 }
 
 func TestTheNewestOfSeveralDeletionsIsShown(t *testing.T) {
 	record := &crdt.Record{Cells: map[uint32]crdt.Cell{crdt.FieldExistence: {Writes: []crdt.Write{
 		{Officer: "lan", Stamp: 1}, {Officer: "hoa", Stamp: 3}, {Officer: "minh", Stamp: 2},
 	}}}}
-	enginetest.Equal(t, "deleted by", shown.DeletionOf(record).Officer, "hoa")
+	testkit.Equal(t, "deleted by", shown.DeletionOf(record).Officer, "hoa")
 }

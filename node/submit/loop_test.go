@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
@@ -42,17 +42,17 @@ func TestRunMakesAPassOnlyWhenOneIsDueAndRetriesWithinTenSeconds(t *testing.T) {
 			synctest.Wait()
 			return queue.passes.Load()
 		}
-		enginetest.Equal(t, "passes while idle", passesAfter(time.Hour), 1)
+		testkit.Equal(t, "passes while idle", passesAfter(time.Hour), 1)
 
 		queue.revision.Add(1)
 		queue.changed <- struct{}{}
-		enginetest.Equal(t, "passes after a change", passesAfter(0), 2)
+		testkit.Equal(t, "passes after a change", passesAfter(0), 2)
 		sender.Reconfigured()
-		enginetest.Equal(t, "passes during the pause", passesAfter(200*time.Millisecond), 2)
-		enginetest.Equal(t, "passes after new settings", passesAfter(time.Hour), 3)
+		testkit.Equal(t, "passes during the pause", passesAfter(200*time.Millisecond), 2)
+		testkit.Equal(t, "passes after new settings", passesAfter(time.Hour), 3)
 
 		queue.failures.Store(3 + 10)
 		sender.Reconfigured()
-		enginetest.Equal(t, "passes after ten failures", passesAfter(100*time.Second), 3+10+1)
+		testkit.Equal(t, "passes after ten failures", passesAfter(100*time.Second), 3+10+1)
 	})
 }

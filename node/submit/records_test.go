@@ -3,11 +3,11 @@ package submit
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, dossiers.Check(pack))
-	enginetest.Check(t, offers.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, dossiers.Check(pack))
+	testkit.Check(t, offers.Check(pack))
 }

@@ -5,12 +5,12 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
 func TestInterruptedSettingsReachEveryCommuneWhenSavedAgainAfterARestart(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	hub := w.Province("00001", "00002")
 	configure := func() error {
 		return submit.NewSender(submit.Config{
@@ -22,9 +22,9 @@ func TestInterruptedSettingsReachEveryCommuneWhenSavedAgainAfterARestart(t *test
 		})
 	}
 	hub.FailAfter(1)
-	enginetest.Equal(t, "the first attempt", configure(), enginetest.ErrInterrupted)
+	testkit.Equal(t, "the first attempt", configure(), testkit.ErrInterrupted)
 	hub.Restart()
-	enginetest.Check(t, configure())
-	enginetest.Equal(t, "communes told", len(hub.All(submit.Offers)), 2)
-	enginetest.Equal(t, "commits", enginetest.Must(hub.Applied()), 2)
+	testkit.Check(t, configure())
+	testkit.Equal(t, "communes told", len(hub.All(submit.Offers)), 2)
+	testkit.Equal(t, "commits", testkit.Must(hub.Applied()), 2)
 }

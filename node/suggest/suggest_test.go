@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer/extract"
 	"github.com/vungxa/vungxa/node/infer/late"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/suggest"
@@ -18,16 +18,16 @@ import (
 const rubbish = "Rác thải ở chợ phiên không được thu gom nhiều ngày, bốc mùi hôi thối"
 
 type office struct {
-	*enginetest.World
+	*testkit.World
 	t         *testing.T
-	box       *enginetest.Node
+	box       *testkit.Node
 	pack      *schema.Pack
 	petitions *schema.Collection
 }
 
 func newOffice(t *testing.T) office {
 	t.Parallel()
-	o := office{World: enginetest.New(t), t: t, pack: enginetest.Pack(t)}
+	o := office{World: testkit.NewWorld(t), t: t, pack: testkit.Pack(t)}
 	o.box = o.Box("00001")
 	o.petitions, _ = o.pack.Collection(suggest.Petitions)
 	return o
@@ -40,7 +40,7 @@ func (o office) report(sender any, more map[string]any) crdt.RecordID {
 }
 
 func (o office) sort(self crdt.RecordID) suggest.Sorting {
-	return enginetest.Must(suggest.Sort(o.t.Context(), o.box, o.pack, o.petitions, self,
+	return testkit.Must(suggest.Sort(o.t.Context(), o.box, o.pack, o.petitions, self,
 		map[string]any{"NoiDung": rubbish}, o.Now()))
 }
 
@@ -51,9 +51,9 @@ func TestSortFindsEarlierReportsOfTheMatterAndCountsTheirSenders(t *testing.T) {
 	}
 	o.report("Lý Thị Thử", map[string]any{"NoiDung": "Cột điện trước trường học bị nghiêng, dây điện sà xuống đường"})
 	sorting := o.sort(o.report("Hoàng Văn Ví Dụ", nil))
-	enginetest.Equal(t, "the topic", sorting.Topic.Value, "waste")
-	enginetest.Equal(t, "earlier reports, without the petition itself", len(sorting.Earlier), 4)
-	enginetest.Equal(t, "people, of whom each anonymous one counts", sorting.People, 3)
+	testkit.Equal(t, "the topic", sorting.Topic.Value, "waste")
+	testkit.Equal(t, "earlier reports, without the petition itself", len(sorting.Earlier), 4)
+	testkit.Equal(t, "people, of whom each anonymous one counts", sorting.People, 3)
 }
 
 func TestAResolvedReportIsTheSameMatterForTwoWeeksAndAnOpenOneForEver(t *testing.T) {
@@ -61,25 +61,25 @@ func TestAResolvedReportIsTheSameMatterForTwoWeeksAndAnOpenOneForEver(t *testing
 	o.report("A", nil)
 	o.report("B", map[string]any{"TrangThai": "resolved", "NgayGiaiQuyet": o.Now().UnixMilli()})
 	o.Advance(14*24*time.Hour - time.Minute)
-	enginetest.Equal(t, "within two weeks", len(o.sort(crdt.RecordID{}).Earlier), 2)
+	testkit.Equal(t, "within two weeks", len(o.sort(crdt.RecordID{}).Earlier), 2)
 	o.Advance(time.Minute)
-	enginetest.Equal(t, "after them", len(o.sort(crdt.RecordID{}).Earlier), 1)
+	testkit.Equal(t, "after them", len(o.sort(crdt.RecordID{}).Earlier), 1)
 }
 
 func TestCorrectionsNoteTheModelsAnswerOnlyWhileAnOfficerDisagrees(t *testing.T) {
 	o := newOffice(t)
 	choose := func(topic string, before map[string]any) map[string]any {
 		before["NoiDung"] = rubbish
-		return enginetest.Must(suggest.Corrections(o.box, o.pack, o.petitions, before,
+		return testkit.Must(suggest.Corrections(o.box, o.pack, o.petitions, before,
 			map[string]any{"LinhVuc": topic}))
 	}
-	enginetest.Equal(t, "agreeing", choose("waste", map[string]any{}), "map[]")
-	enginetest.Equal(t, "disagreeing", choose("roads", map[string]any{}), "map[GoiYLinhVuc:waste]")
-	enginetest.Equal(t, "leaving it as it was", choose("roads", map[string]any{"LinhVuc": "roads"}), "map[]")
-	enginetest.Equal(t, "coming round", choose("waste", map[string]any{"GoiYLinhVuc": "waste"}),
+	testkit.Equal(t, "agreeing", choose("waste", map[string]any{}), "map[]")
+	testkit.Equal(t, "disagreeing", choose("roads", map[string]any{}), "map[GoiYLinhVuc:waste]")
+	testkit.Equal(t, "leaving it as it was", choose("roads", map[string]any{"LinhVuc": "roads"}), "map[]")
+	testkit.Equal(t, "coming round", choose("waste", map[string]any{"GoiYLinhVuc": "waste"}),
 		"map[GoiYLinhVuc:<nil>]")
 	o.box.Create("suggestions", map[string]any{"PhanAnh": false})
-	enginetest.Equal(t, "with suggestions off", choose("roads", map[string]any{}), "map[]")
+	testkit.Equal(t, "with suggestions off", choose("roads", map[string]any{}), "map[]")
 }
 
 func TestTheModelOfDelaysIsLearnedAgainAfterAnHourOrATwentiethMoreRecords(t *testing.T) {
@@ -89,21 +89,21 @@ func TestTheModelOfDelaysIsLearnedAgainAfterAnHourOrATwentiethMoreRecords(t *tes
 	var last *late.Model
 	learned := func() bool {
 		before := last
-		last = enginetest.Must(delays.Model(t.Context(), o.box, o.pack, desk.Calendar, o.Now()))
+		last = testkit.Must(delays.Model(t.Context(), o.box, o.pack, desk.Calendar, o.Now()))
 		return last != before
 	}
 	for range 20 {
 		o.report("A", nil)
 	}
-	enginetest.Equal(t, "at first", learned(), true)
+	testkit.Equal(t, "at first", learned(), true)
 	o.report("A", nil)
-	enginetest.Equal(t, "with 21 records", learned(), false)
+	testkit.Equal(t, "with 21 records", learned(), false)
 	o.report("A", nil)
-	enginetest.Equal(t, "with 22 records", learned(), true)
+	testkit.Equal(t, "with 22 records", learned(), true)
 	o.Advance(time.Hour)
-	enginetest.Equal(t, "after an hour", learned(), true)
+	testkit.Equal(t, "after an hour", learned(), true)
 	o.Advance(-2 * time.Hour)
-	enginetest.Equal(t, "after the clock was put back", learned(), true)
+	testkit.Equal(t, "after the clock was put back", learned(), true)
 }
 
 func TestPaperReadsAPastedTextAndRefusesWhatIsNoPicture(t *testing.T) {
@@ -112,5 +112,5 @@ func TestPaperReadsAPastedTextAndRefusesWhatIsNoPicture(t *testing.T) {
 		t.Errorf("got %+v, %v; want the day of birth", born, err)
 	}
 	_, _, err = suggest.Paper(t.Context(), "", []byte("no picture"))
-	enginetest.Refused(t, "a file that is no picture", err, node.Invalid)
+	testkit.Refused(t, "a file that is no picture", err, node.Invalid)
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // TestAStoppedProtectedOfficeJoinsByDrive gives each command the password once. The office never runs, so its drive has
@@ -39,7 +39,7 @@ func TestAStoppedProtectedOfficeJoinsByDrive(t *testing.T) {
 	said := command(t, "machines", "--dir", province.dir, "--json")
 	said.says(t, 0, "")
 	listed := said.out.String()
-	nodetest.Must(t, json.Unmarshal([]byte(listed), &machines))
+	testkit.Check(t, json.Unmarshal([]byte(listed), &machines))
 	if !slices.ContainsFunc(machines, func(m diagnostics.Machine) bool { return m.Kind == "box" && m.LastContactMS > 0 }) {
 		t.Errorf("the office has no last contact: %s", listed)
 	}

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -37,9 +37,9 @@ func TestLargestProvince(t *testing.T) {
 	for day := 1; day <= 15; day++ {
 		days = append(days, values{"day": fmt.Sprintf("2090-01-%02d", day), "name": "Nghỉ lễ"})
 	}
-	nodetest.Must(t, server.page.ask("PUT", "province/calendar/2090", values{"days": days, "basis": "TB 1"}, nil))
+	testkit.Check(t, server.page.ask("PUT", "province/calendar/2090", values{"days": days, "basis": "TB 1"}, nil))
 	merger := values{"basis": "NQ 1", "from": "2026-07-01", "into": codes[0], "merged": codes[1:30], "name": "Xã Mới"}
-	nodetest.Must(t, server.page.ask("POST", "mergers", merger, nil))
+	testkit.Check(t, server.page.ask("POST", "mergers", merger, nil))
 	server.define(t, largeRegister(), definitions.Sending{})
 
 	eventually(t, "the calendar and the register in the last commune", func() error {
@@ -74,8 +74,8 @@ func eraseMostRecords(t *testing.T, office *place) {
 	}
 	order := values{"records": records}
 	var plan struct{ Mark any }
-	nodetest.Must(t, office.page.ask("POST", "erasures/plan", order, &plan))
+	testkit.Check(t, office.page.ask("POST", "erasures/plan", order, &plan))
 	order["mark"], order["reason"], order["password"] = plan.Mark, "hết thời hạn lưu", "một mật khẩu"
-	nodetest.Must(t, office.page.ask("POST", "erasures", order, nil))
+	testkit.Check(t, office.page.ask("POST", "erasures", order, nil))
 	awaitErasure(t, office.page)
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // A machine that was unlocked on its page goes through a trial that fails, a good one, and another that fails. Nobody
@@ -28,7 +28,7 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 	key := filepath.Join(work, "key")
 	public := strings.TrimSpace(given(t, passphrase, "update", "key", "--key", key, "--password-stdin").out.String())
 	control, err := daemon.ReadControl(g.dir)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
 	err = door.Do(t.Context(), "update", daemon.UpdateOrder{Do: "trust"}, nil, new(any))
 	if err == nil || !strings.Contains(err.Error(), "needs an administrator's password") {
@@ -65,7 +65,7 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 		t.Helper()
 		file := filepath.Join(work, "broken")
 		script := "#!/bin/sh\n[ $1 = version ] && echo vungxa " + version + " || exit 9\n"
-		nodetest.Must(t, os.WriteFile(file, []byte(script), 0o700))
+		testkit.Check(t, os.WriteFile(file, []byte(script), 0o700))
 		install(version, file, true)
 	}
 
@@ -74,7 +74,7 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 	build := exec.Command("go", "build", "-ldflags", "-s -w -X main.version=90.1.0", "-o", good,
 		"github.com/vungxa/vungxa/node/cmd/vungxa")
 	build.Env, build.Stderr = append(os.Environ(), "CGO_ENABLED=0"), t.Output()
-	nodetest.Must(t, build.Run())
+	testkit.Check(t, build.Run())
 	install("90.1.0", good, false)
 	installBroken("90.2.0")
 }

@@ -19,7 +19,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -45,7 +45,7 @@ func pageAt(url string) *page {
 func (g *guarded) wizard() func(method, path string, body, answer any) error {
 	var printed struct{ Setup string }
 	g.process = spawn(g.t, "run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0", "--network", "127.0.0.1")
-	nodetest.Must(g.t, g.process.tell(&printed))
+	testkit.Check(g.t, g.process.tell(&printed))
 	url, secret, _ := strings.Cut(printed.Setup, "#setup=")
 	g.page = pageAt(url)
 	setup := pageAt(url)
@@ -63,7 +63,7 @@ func (h withHeader) RoundTrip(r *http.Request) (*http.Response, error) {
 // printSheet draws a code, and returns it as the API takes it after it was typed back.
 func (g *guarded) printSheet() values {
 	var drawn struct{ Code string }
-	nodetest.Must(g.t, g.page.ask("GET", "recovery/new-code", nil, &drawn))
+	testkit.Check(g.t, g.page.ask("GET", "recovery/new-code", nil, &drawn))
 	g.sheet = drawn.Code
 	return values{"code": drawn.Code, "typed": strings.ReplaceAll(drawn.Code, "-", " ")}
 }
@@ -73,7 +73,7 @@ func foundProtected(t *testing.T) *guarded {
 	g := &guarded{t: t, dir: filepath.Join(t.TempDir(), "office")}
 	ask := g.wizard()
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
-	nodetest.Must(t, ask("POST", "setup", values{"commune": "01290", "officer": officer, "sheet": g.printSheet()}, nil))
+	testkit.Check(t, ask("POST", "setup", values{"commune": "01290", "officer": officer, "sheet": g.printSheet()}, nil))
 	g.signIn(hoasPassword)
 	return g
 }
@@ -94,7 +94,7 @@ func (g *guarded) startLocked() {
 		Locked bool
 	}
 	g.process = spawn(g.t, "run", "--json", "--dir", g.dir, "--listen", "127.0.0.1:0")
-	nodetest.Must(g.t, g.process.tell(&printed))
+	testkit.Check(g.t, g.process.tell(&printed))
 	if g.page = pageAt(printed.URL); !printed.Locked {
 		g.t.Fatalf("it isn't locked: %s", g.process.out.String())
 	}
@@ -111,20 +111,20 @@ func wantStatus(t *testing.T, status int, err error) {
 // recoverBy unlocks the machine with a code, and gives its administrator a new password.
 func (g *guarded) recoverBy(code, password string) {
 	g.t.Helper()
-	nodetest.Must(g.t, g.page.ask("POST", "unlock", values{"code": code}, nil))
+	testkit.Check(g.t, g.page.ask("POST", "unlock", values{"code": code}, nil))
 	var recovered struct {
 		Code string `json:"sign_in_code"`
 	}
 	eventually(g.t, "a sign-in code", func() error {
 		return g.page.ask("POST", "recovery", values{"code": code}, &recovered)
 	})
-	nodetest.Must(g.t, g.page.enter(values{"code": recovered.Code}))
-	nodetest.Must(g.t, g.page.ask("PUT", "session/password", values{"password": password}, nil))
+	testkit.Check(g.t, g.page.enter(values{"code": recovered.Code}))
+	testkit.Check(g.t, g.page.ask("PUT", "session/password", values{"password": password}, nil))
 }
 
 func (g *guarded) unlock(password string) {
 	g.t.Helper()
-	nodetest.Must(g.t, g.page.ask("POST", "unlock", values{"password": password}, nil))
+	testkit.Check(g.t, g.page.ask("POST", "unlock", values{"password": password}, nil))
 	g.signIn(password)
 }
 
@@ -149,7 +149,7 @@ func wantProtection(t *testing.T, p *page, protected bool, askedBy string) {
 func given(t *testing.T, input string, args ...string) *process {
 	t.Helper()
 	p, err := beginWith(input, append(args, "--lang", "en")...)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	t.Cleanup(p.kill)
 	p.code(t)
 	return p
@@ -164,7 +164,7 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 	given(t, hoasPassword+"\n", "backup", "--dir", g.dir, "--to", backups, "--password-stdin").says(t, 0, "Backed up")
 
 	stolen := &guarded{t: t, dir: filepath.Join(t.TempDir(), "stolen")}
-	nodetest.Must(t, os.CopyFS(stolen.dir, os.DirFS(g.dir)))
+	testkit.Check(t, os.CopyFS(stolen.dir, os.DirFS(g.dir)))
 	out := filepath.Join(t.TempDir(), "out")
 	for _, args := range [][]string{
 		{"dump", "--dir", stolen.dir},
@@ -192,13 +192,13 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 		given(t, secret+"\n", "restore", "--from", backups, "--dir", restored.dir, "--password-stdin").
 			says(t, 0, "Restored")
 		restored.startLocked()
-		nodetest.Must(t, restored.page.ask("POST", "unlock", values{"code": g.sheet}, nil))
+		testkit.Check(t, restored.page.ask("POST", "unlock", values{"code": g.sheet}, nil))
 		restored.signIn(hoasPassword)
 		restored.place().has(t, dossier)
 	}
 
 	// A backup that has lost its key file is still a protected one.
-	nodetest.Must(t, os.Remove(filepath.Join(backups, "keys")))
+	testkit.Check(t, os.Remove(filepath.Join(backups, "keys")))
 	byKeys := []string{"restore", "--from", backups, "--dir", out, "--keys", g.dir, "--password-stdin"}
 	given(t, hoasPassword+"\n", byKeys...).says(t, 1, "--keys needs the recovery sheet")
 	given(t, g.sheet+"\n", byKeys...).code(t) // Nobody types the new sheet back.
@@ -222,10 +222,10 @@ func TestOnlyAnAdministratorChangesTheSlots(t *testing.T) {
 	const clerks, further = "đồi chè xanh ngát", "một câu khác hẳn\n"
 	g := foundProtected(t)
 	var hired struct{ Code string }
-	nodetest.Must(t, g.page.ask("POST", "office/officers", values{"name": "Mai", "roles": []string{"mot-cua"}}, &hired))
+	testkit.Check(t, g.page.ask("POST", "office/officers", values{"name": "Mai", "roles": []string{"mot-cua"}}, &hired))
 	clerk := pageAt(g.page.url)
-	nodetest.Must(t, clerk.enter(values{"code": hired.Code}))
-	nodetest.Must(t, clerk.ask("PUT", "session/password", values{"password": clerks}, nil))
+	testkit.Check(t, clerk.enter(values{"code": hired.Code}))
+	testkit.Check(t, clerk.ask("PUT", "session/password", values{"password": clerks}, nil))
 	keys := func(input string, args ...string) *process {
 		return given(t, input, append([]string{"keys"}, append(args, "--dir", g.dir, "--password-stdin")...)...)
 	}
@@ -251,13 +251,13 @@ func TestAForgottenPasswordIsReplacedWithTheSheet(t *testing.T) {
 	g := foundProtected(t)
 	dossier, first := g.place().dossier(t, "Nông Văn Mẫu"), g.sheet
 	renewal := values{"password": hoasPassword, "sheet": g.printSheet()}
-	nodetest.Must(t, g.page.ask("PUT", "protection/sheet", renewal, nil))
+	testkit.Check(t, g.page.ask("PUT", "protection/sheet", renewal, nil))
 	wantStatus(t, http.StatusUnauthorized, g.page.ask("POST", "recovery", values{"code": first}, nil))
 	g.process.stop(t, syscall.SIGTERM)
 	config, err := daemon.ReadConfig(g.dir)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	config.Protected = false // Editing node.json switches nothing off.
-	nodetest.Must(t, config.Write(g.dir))
+	testkit.Check(t, config.Write(g.dir))
 	g.startLocked()
 	g.recoverBy(g.sheet, chosen)
 	g.startLocked()
@@ -281,7 +281,7 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	told(t, "", "join", province.invited(t, "01290"), "--yes", "--dir", office.dir)
 	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")
 	office.joined(t)
-	nodetest.Must(t, province.page.ask("PUT", "province/protection", values{"required": true}, nil))
+	testkit.Check(t, province.page.ask("PUT", "province/protection", values{"required": true}, nil))
 	wantProtection(t, office.page, false, "province")
 
 	g := &guarded{t: t, dir: office.dir, page: office.page, process: office.process}
@@ -290,16 +290,16 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	if err := g.page.ask("POST", "protection", wrong, nil); err == nil {
 		t.Fatal("a wrong password converts the machine")
 	}
-	nodetest.Must(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
+	testkit.Check(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
 	wantProtection(t, g.page, true, "")
 	g.startLocked()
 	var request struct{ Request string }
-	nodetest.Must(t, g.page.ask("GET", "recovery/request", nil, &request))
+	testkit.Check(t, g.page.ask("GET", "recovery/request", nil, &request))
 	question := values{"request": request.Request, "passphrase": "not the passphrase"}
 	wantStatus(t, http.StatusForbidden, province.page.ask("POST", "province/recovery", question, nil))
 	var reply struct{ Code, Machine string }
 	question["passphrase"] = passphrase
-	nodetest.Must(t, province.page.ask("POST", "province/recovery", question, &reply))
+	testkit.Check(t, province.page.ask("POST", "province/recovery", question, &reply))
 	if reply.Machine != "Máy chính, Xã Bảo Lâm" {
 		t.Errorf("the province is told of %q", reply.Machine)
 	}
@@ -344,7 +344,7 @@ func joinOffice(t *testing.T, office *page, protected bool) *guarded {
 	ask := g.wizard()
 	request := values{"code": invitation.Code, "address": invitation.Addresses[0], "machine": "Máy số 2"}
 	enter := func(state string, needsSheet bool) {
-		nodetest.Must(t, ask("POST", "setup/join", request, nil))
+		testkit.Check(t, ask("POST", "setup/join", request, nil))
 		eventually(t, "joining to be "+state, func() error {
 			var got struct {
 				State      string
@@ -362,9 +362,9 @@ func joinOffice(t *testing.T, office *page, protected bool) *guarded {
 		request["sheet"] = g.printSheet()
 	}
 	enter("words", false)
-	nodetest.Must(t, ask("PUT", "setup/join/words", values{"same": true}, nil))
+	testkit.Check(t, ask("PUT", "setup/join/words", values{"same": true}, nil))
 	await("words")
-	nodetest.Must(t, office.ask("PUT", "office/invitation/words", values{"same": true}, nil))
+	testkit.Check(t, office.ask("PUT", "office/invitation/words", values{"same": true}, nil))
 	await("joined")
 	return g
 }
@@ -372,7 +372,7 @@ func joinOffice(t *testing.T, office *page, protected bool) *guarded {
 func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
 	first := &guarded{t: t, dir: filepath.Join(t.TempDir(), "first")}
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
-	nodetest.Must(t, first.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))
+	testkit.Check(t, first.wizard()("POST", "setup", values{"commune": "01290", "officer": officer}, nil))
 	first.signIn(hoasPassword)
 	dossier := first.place().dossier(t, "Nông Văn Mẫu")
 	second := joinOffice(t, first.page, false)
@@ -388,7 +388,7 @@ func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
 	wantProtection(t, second.page, false, "")
 
 	change := values{"password": hoasPassword, "sheet": first.printSheet()}
-	nodetest.Must(t, first.page.ask("POST", "protection", change, nil))
+	testkit.Check(t, first.page.ask("POST", "protection", change, nil))
 	wantProtection(t, first.page, true, "")
 	wantProtection(t, second.page, false, "office")
 
@@ -411,18 +411,18 @@ type serverSecrets struct {
 // protectByCommand runs `vungxa protect`, and types the sheet back with one mistake first.
 func protectByCommand(t *testing.T, dir, password string) (printed serverSecrets) {
 	path, err := program()
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	cmd := exec.CommandContext(t.Context(), path, "protect", "--dir", dir, "--password-stdin", "--json")
 	cmd.Stderr = t.Output()
 	in, err := cmd.StdinPipe()
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	out, err := cmd.StdoutPipe()
-	nodetest.Must(t, errors.Join(err, cmd.Start()))
+	testkit.Check(t, errors.Join(err, cmd.Start()))
 	lines := json.NewDecoder(bufio.NewReader(out))
 	_, err = io.WriteString(in, password+"\n")
-	nodetest.Must(t, errors.Join(err, lines.Decode(&printed)))
+	testkit.Check(t, errors.Join(err, lines.Decode(&printed)))
 	_, err = io.WriteString(in, printed.Code[1:]+"\n"+printed.Code+"\n")
-	nodetest.Must(t, errors.Join(err, lines.Decode(&printed), cmd.Wait()))
+	testkit.Check(t, errors.Join(err, lines.Decode(&printed), cmd.Wait()))
 	return printed
 }
 
@@ -442,9 +442,9 @@ func TestAProtectedServerAndItsNewMemberStartWithCredentials(t *testing.T) {
 	var invitation struct{ Code string }
 	add := given(t, secrets.Code+"\n"+passphrase+"\n", "province", "member", "add", "--dir", server.dir,
 		"--address", "127.0.0.1", "--password-stdin", "--json")
-	nodetest.Must(t, add.tell(&invitation))
+	testkit.Check(t, add.tell(&invitation))
 	member := filepath.Join(t.TempDir(), "member")
-	nodetest.Must(t, given(t, "", "province", "member", "join", invitation.Code, "--dir", member,
+	testkit.Check(t, given(t, "", "province", "member", "join", invitation.Code, "--dir", member,
 		"--machine", "Máy hai", "--listen", "127.0.0.1:0", "--json").tell(&secrets))
 	given(t, "", "verify", "--dir", member).says(t, 1, "systemd credential")
 	startWithCredential(t, member, secrets.Key)
@@ -453,10 +453,10 @@ func TestAProtectedServerAndItsNewMemberStartWithCredentials(t *testing.T) {
 func startWithCredential(t *testing.T, dir, key string) {
 	t.Helper()
 	credentials := t.TempDir()
-	nodetest.Must(t, os.WriteFile(filepath.Join(credentials, "vungxa-key-sealed"), []byte(key+"\n"), 0o600))
+	testkit.Check(t, os.WriteFile(filepath.Join(credentials, "vungxa-key-sealed"), []byte(key+"\n"), 0o600))
 	t.Setenv("CREDENTIALS_DIRECTORY", credentials)
 	var ready struct{ Role string }
-	nodetest.Must(t, spawn(t, "run", "--json", "--dir", dir, "--listen", "127.0.0.1:0").tell(&ready))
+	testkit.Check(t, spawn(t, "run", "--json", "--dir", dir, "--listen", "127.0.0.1:0").tell(&ready))
 	if t.Setenv("CREDENTIALS_DIRECTORY", ""); ready.Role != "province" {
 		t.Fatal("the server waits for a password")
 	}
@@ -467,13 +467,13 @@ func TestTheNextProgramGetsTheKeyFromTheLauncher(t *testing.T) {
 	g := foundProtected(t)
 	g.process.stop(t, syscall.SIGTERM)
 	path, err := program()
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	binary, err := os.ReadFile(path)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	running := &update.Program{Version: "9.9.9", Hash: sha256.Sum256(binary)}
 	state, err := json.Marshal(update.State{Running: running})
 	shelf := filepath.Join(g.dir, updates.Dir)
-	nodetest.Must(t, errors.Join(err, os.MkdirAll(shelf, 0o700),
+	testkit.Check(t, errors.Join(err, os.MkdirAll(shelf, 0o700),
 		os.WriteFile(filepath.Join(shelf, "state.json"), state, 0o600),
 		os.WriteFile(daemon.ShelfOf(g.dir, restOptions()).Path(running), binary, 0o700)))
 
@@ -492,7 +492,7 @@ func TestTheNextProgramGetsTheKeyFromTheLauncher(t *testing.T) {
 	if printed(1); ready.PID == 0 || ready.PID == g.process.Process.Pid {
 		t.Fatalf("no program was launched: %s", g.process.out.String())
 	}
-	nodetest.Must(t, syscall.Kill(ready.PID, syscall.SIGKILL))
+	testkit.Check(t, syscall.Kill(ready.PID, syscall.SIGKILL))
 	printed(2)
 	g.page = pageAt(ready.URL)
 	g.signIn(hoasPassword)

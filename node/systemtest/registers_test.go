@@ -13,7 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 )
 
@@ -35,12 +35,12 @@ func (p *place) define(t *testing.T, d definitions.Definition, to definitions.Se
 	t.Helper()
 	var detail definitions.Detail
 	if d.ID != "" {
-		nodetest.Must(t, p.page.ask("GET", "definitions/"+d.ID, nil, &detail))
+		testkit.Check(t, p.page.ask("GET", "definitions/"+d.ID, nil, &detail))
 	}
 	draft := definitions.Draft{Definition: d, Revision: detail.Revision}
-	nodetest.Must(t, p.page.ask("POST", "definitions/drafts", draft, &detail))
+	testkit.Check(t, p.page.ask("POST", "definitions/drafts", draft, &detail))
 	to.Revision = detail.Revision
-	nodetest.Must(t, p.page.ask("POST", "definitions/"+detail.Draft.ID+"/send", to, nil))
+	testkit.Check(t, p.page.ask("POST", "definitions/"+detail.Draft.ID+"/send", to, nil))
 }
 
 // offers waits until the node's form has a field. It asks in the session from before the node has reopened.
@@ -50,7 +50,7 @@ func (p *place) offers(t *testing.T, field string) {
 		var schema struct {
 			Collections []struct{ Fields []struct{ Name string } }
 		}
-		nodetest.Must(t, p.page.ask("GET", "schema", nil, &schema))
+		testkit.Check(t, p.page.ask("GET", "schema", nil, &schema))
 		for _, c := range schema.Collections {
 			if slices.Contains(c.Fields, struct{ Name string }{field}) {
 				return nil
@@ -63,7 +63,7 @@ func (p *place) offers(t *testing.T, field string) {
 func (p *place) house(t *testing.T, v values) {
 	t.Helper()
 	_, err := p.page.create(atRisk, v)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 }
 
 // knows waits until the province lists its joined communes so: the code, the state and the version in use.
@@ -104,10 +104,10 @@ func (p *place) offline(t *testing.T) {
 	t.Helper()
 	p.process.stop(t, syscall.SIGTERM)
 	config, err := daemon.ReadConfig(p.dir)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	config.Peers = nil
-	nodetest.Must(t, config.Write(p.dir))
-	nodetest.Must(t, p.run())
+	testkit.Check(t, config.Write(p.dir))
+	testkit.Check(t, p.run())
 }
 
 // carry takes a USB drive from one node to another.
@@ -115,7 +115,7 @@ func carry(t *testing.T, from, to *place) {
 	t.Helper()
 	drive := t.TempDir()
 	device, err := daemon.ReadDevice(to.dir)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	told(t, "", "bundle", "export", "--to", drive, "--for", device.String(), "--dir", from.dir)
 	told(t, "", "bundle", "import", "--from", drive, "--dir", to.dir)
 }
@@ -165,7 +165,7 @@ func commandsKnowTheRegister(t *testing.T, p *place) {
 	dir := t.TempDir()
 	list, exported := filepath.Join(dir, "list.csv"), filepath.Join(dir, "exported.csv")
 	importRow := func(row string) {
-		nodetest.Must(t, os.WriteFile(list, []byte("Chủ hộ,Số người\n"+row+"\n"), 0o600))
+		testkit.Check(t, os.WriteFile(list, []byte("Chủ hộ,Số người\n"+row+"\n"), 0o600))
 		told(t, "", "import", list, "--collection", atRisk, "--dir", p.dir)
 	}
 	importRow("Sùng A Mẫu,2")
@@ -174,7 +174,7 @@ func commandsKnowTheRegister(t *testing.T, p *place) {
 	told(t, "", "verify", "--dir", p.dir)
 	told(t, "", "export", "file", exported, "--collection", atRisk, "--dir", p.dir)
 	content, err := os.ReadFile(exported)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	dumped := command(t, "dump", "--collection", atRisk, "--dir", p.dir)
 	dumped.says(t, 0, "")
 	for what, text := range map[string]string{"export": string(content), "dump": dumped.out.String()} {
@@ -203,7 +203,7 @@ func TestARegisterSurvivesARestore(t *testing.T) {
 	c := newCluster(t, 1, t.TempDir)
 	province, office := c.members[0], c.offices[0]
 	before, err := daemon.ReadControl(office.dir)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	province.define(t, housesAtRisk(), definitions.Sending{})
 	office.offers(t, "tinh_so_nguoi")
 	if after, err := daemon.ReadControl(office.dir); err != nil || after == nil || *after != *before {
@@ -235,13 +235,13 @@ func TestACitizensPageOpensFromARegister(t *testing.T) {
 	office.offers(t, "tinh_tinh_hinh")
 	owner := values{"tinh_chu_ho": "Giàng A Mẫu"}
 	house, err := office.page.create(atRisk, owner)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 
 	var person struct{ Tasks []struct{ ID string } }
 	var similar struct{ Records []struct{ Values values } }
-	nodetest.Must(t, office.page.ask("GET", "collections/"+atRisk+"/records/"+house.ID+"/person", nil, &person))
-	nodetest.Must(t, office.page.ask("POST", "collections/"+atRisk+"/similar", values{"values": owner}, &similar))
-	nodetest.Must(t, office.page.ask("GET", "find?q=giang", nil, nil))
+	testkit.Check(t, office.page.ask("GET", "collections/"+atRisk+"/records/"+house.ID+"/person", nil, &person))
+	testkit.Check(t, office.page.ask("POST", "collections/"+atRisk+"/similar", values{"values": owner}, &similar))
+	testkit.Check(t, office.page.ask("GET", "find?q=giang", nil, nil))
 	if len(person.Tasks) != 1 || len(similar.Records) != 1 || similar.Records[0].Values["tinh_tinh_hinh"] != "tinh_moi" {
 		t.Errorf("his page has %+v, and a second entry is warned of %+v; want his house, as new", person, similar)
 	}

@@ -15,7 +15,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // Each testdata/protected/VERSION.tar.gz is a protected province as a released program left it: a server, an office
@@ -63,7 +63,7 @@ func TestReleasedProtectedProvinces(t *testing.T) {
 			p := newProtectedProvince(t)
 			tar(t, "-xzf", archive, "-C", p.dir)
 			text, err := os.ReadFile(filepath.Join(p.dir, "facts.json"))
-			nodetest.Must(t, errors.Join(err, json.Unmarshal(text, p)))
+			testkit.Check(t, errors.Join(err, json.Unmarshal(text, p)))
 			p.opensWhole()
 			p.syncs()
 			p.restores()
@@ -120,7 +120,7 @@ func (p *protectedProvince) restores() {
 		says(p.t, 0, "Restored")
 	restored.startLocked()
 	wantStatus(p.t, http.StatusUnauthorized, restored.page.ask("POST", "unlock", values{"code": p.ServerSheet}, nil))
-	nodetest.Must(p.t, restored.page.ask("POST", "unlock", values{"code": p.OfficeSheet}, nil))
+	testkit.Check(p.t, restored.page.ask("POST", "unlock", values{"code": p.OfficeSheet}, nil))
 	restored.signIn(hoasPassword)
 	p.shows(restored)
 }
@@ -168,16 +168,16 @@ func (p *protectedProvince) write(archive string) {
 	p.office.startLocked()
 	p.office.unlock(hoasPassword)
 	unsent, err := p.office.page.create("petitions", values{"NoiDung": unsentPetition})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	p.Unsent = unsent.ID
 	p.office.process.stop(t, syscall.SIGTERM)
 
 	for _, g := range []*guarded{p.server, p.office} {
-		nodetest.Must(t, os.WriteFile(g.dir+said, []byte(p.dump(g)), 0o600))
+		testkit.Check(t, os.WriteFile(g.dir+said, []byte(p.dump(g)), 0o600))
 	}
 	text, err := json.Marshal(p)
-	nodetest.Must(t, errors.Join(err, os.WriteFile(filepath.Join(p.dir, "facts.json"), text, 0o600)))
-	nodetest.Must(t, os.MkdirAll(filepath.Dir(archive), 0o755))
+	testkit.Check(t, errors.Join(err, os.WriteFile(filepath.Join(p.dir, "facts.json"), text, 0o600)))
+	testkit.Check(t, os.MkdirAll(filepath.Dir(archive), 0o755))
 	tar(t, "-czSf", archive, "--exclude=ballast", "--exclude=lock", "--owner=0", "--group=0", "-C", p.dir, ".")
 }
 
@@ -188,12 +188,12 @@ func (p *protectedProvince) found() *place {
 		"--machine", "Máy chủ", "--admin", "Nông Thị Hoa", "--password-stdin", "--listen", protectedServer)
 	server.begun(t)
 	told(t, passphrase+"\n", "province", "certify", "--dir", server.dir, "--password-stdin")
-	nodetest.Must(t, server.page.ask("PUT", "province/protection", values{"required": true}, nil))
+	testkit.Check(t, server.page.ask("PUT", "province/protection", values{"required": true}, nil))
 
 	ask := p.office.wizard()
 	officer := values{"name": "Nông Thị Hoa", "password": hoasPassword}
 	founding := values{"commune": smallCommunes[0], "officer": officer, "sheet": p.office.printSheet()}
-	nodetest.Must(t, ask("POST", "setup", founding, nil))
+	testkit.Check(t, ask("POST", "setup", founding, nil))
 	p.office.signIn(hoasPassword)
 	given(t, hoasPassword+"\n", "join", server.invited(t, smallCommunes[0]), "--yes", "--dir", p.office.dir).
 		says(t, 0, "has joined")
@@ -207,19 +207,19 @@ func (p *protectedProvince) fill() {
 	var marking struct {
 		Offices []struct{ Machines []struct{ Device string } }
 	}
-	nodetest.Must(t, office.page.ask("GET", "restricted", nil, &marking))
+	testkit.Check(t, office.page.ask("GET", "restricted", nil, &marking))
 	mark := values{"marked": true, "password": hoasPassword}
-	nodetest.Must(t, office.page.ask("PUT", "restricted/machines/"+marking.Offices[0].Machines[0].Device, mark, nil))
+	testkit.Check(t, office.page.ask("PUT", "restricted/machines/"+marking.Offices[0].Machines[0].Device, mark, nil))
 	complaint, err := office.page.create("petitions", values{"NoiDung": complaintText, "HanChe": true})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	p.Dossier, p.Complaint = office.dossier(t, "Nông Văn Mẫu").ID, complaint.ID
 
 	erased := office.dossier(t, erasedCitizen)
 	order := values{"records": []string{"dossiers/" + erased.ID}}
 	var plan struct{ Mark any }
-	nodetest.Must(t, office.page.ask("POST", "erasures/plan", order, &plan))
+	testkit.Check(t, office.page.ask("POST", "erasures/plan", order, &plan))
 	order["mark"], order["reason"], order["password"] = plan.Mark, "theo đơn đề nghị", hoasPassword
-	nodetest.Must(t, office.page.ask("POST", "erasures", order, nil))
+	testkit.Check(t, office.page.ask("POST", "erasures", order, nil))
 	awaitErasure(p.t, p.office.page)
 	eventually(t, "a receipt for the complaint", func() error { return office.received(p.Complaint) })
 }

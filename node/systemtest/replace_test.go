@@ -18,7 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
 
@@ -39,8 +39,8 @@ func newPilot(t *testing.T) *pilot {
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)
 	}
-	enginetest.Check(t, err)
-	t.Cleanup(func() { enginetest.Check(t, lan.Close()) })
+	testkit.Check(t, err)
+	t.Cleanup(func() { testkit.Check(t, lan.Close()) })
 	p := &pilot{T: t, lan: lan, backups: filepath.Join(t.TempDir(), "backups"), key: filepath.Join(t.TempDir(), "key")}
 	p.province, p.pc = p.place("province", lan.A), p.place("pc", lan.B)
 	p.command(p.province, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--province", smallProvince,
@@ -50,7 +50,7 @@ func newPilot(t *testing.T) *pilot {
 
 	invite := p.command(p.box, "có\n", "invite", "--json")
 	var told struct{ Code string }
-	enginetest.Check(t, invite.tell(&told))
+	testkit.Check(t, invite.tell(&told))
 	p.command(p.pc, "có\n", "new", "--join", told.Code, "--machine", "Máy hai").says(t, 0, "")
 	invite.says(t, 0, `"state":"joined"`)
 	p.startPC()
@@ -82,7 +82,7 @@ func (p *pilot) foundAndJoin(name string) *place {
 	box.begun(p.T)
 	letter := filepath.Join(p.TempDir(), "letter.html")
 	p.command(p.province, "", "province", "invite", smallCommunes[0], "--to", letter).says(p.T, 0, "")
-	code := typed.FindSubmatch(enginetest.Must(os.ReadFile(letter)))
+	code := typed.FindSubmatch(testkit.Must(os.ReadFile(letter)))
 	p.command(box, "", "join", string(code[1])+string(code[2]), "--yes").says(p.T, 0, "")
 	certify := p.command(p.province, passphrase+"\n", "province", "certify", "--password-stdin")
 	if certify.says(p.T, 0, ""); p.box == nil { // Later the province's key is still open.
@@ -109,7 +109,7 @@ func (p *pilot) startPC() {
 
 func (p *pilot) petition(on *place, text string) string {
 	p.Helper()
-	return enginetest.Must(on.page.create("petitions", values{"NoiDung": text})).ID
+	return testkit.Must(on.page.create("petitions", values{"NoiDung": text})).ID
 }
 
 func (p *pilot) arrives(on *place, id string) {
@@ -136,7 +136,7 @@ func (p *pilot) restore(on *place, more ...string) *process {
 }
 
 func (p *pilot) revoke(box *place) {
-	device := enginetest.Must(daemon.ReadDevice(box.dir))
+	device := testkit.Must(daemon.ReadDevice(box.dir))
 	p.command(p.province, "", "revoke", device.String(), "--reason", "thay máy").says(p.T, 0, "")
 }
 
@@ -145,9 +145,9 @@ func (p *pilot) rescueInto(from, to *place) {
 	p.Helper()
 	file, workbook := filepath.Join(p.TempDir(), "work.zip"), filepath.Join(p.TempDir(), "petitions.xlsx")
 	p.command(from, "", "rescue", file).says(p.T, 0, "")
-	archive := enginetest.Must(zip.OpenReader(file))
+	archive := testkit.Must(zip.OpenReader(file))
 	defer archive.Close()
-	enginetest.Check(p.T, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
+	testkit.Check(p.T, os.WriteFile(workbook, testkit.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
 	p.command(to, "", "import", "--collection", "petitions", workbook).says(p.T, 0, "")
 }
 
@@ -196,9 +196,9 @@ func TestBrokenMainMachineIsReplacedWithAndWithoutABackup(t *testing.T) {
 	if done.says(t, 0, "Restored"); strings.Contains(done.err.String(), "couldn't be") {
 		t.Errorf("the province wasn't asked: %s", done.err.String())
 	}
-	config := enginetest.Must(daemon.ReadConfig(restored.dir))
+	config := testkit.Must(daemon.ReadConfig(restored.dir))
 	config.Sync = "0.0.0.0:8810" // The PC knows only the old address.
-	enginetest.Check(t, config.Write(restored.dir))
+	testkit.Check(t, config.Write(restored.dir))
 	restored.begun(t)
 	p.pcReachesProvince()
 

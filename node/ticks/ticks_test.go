@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/ticks"
 )
 
@@ -15,18 +15,18 @@ import (
 
 const scope = "c/00001"
 
-func newLaptop(t *testing.T) (*enginetest.World, *enginetest.Node) {
+func newLaptop(t *testing.T) (*testkit.World, *testkit.Node) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	return w, w.Laptop("00001")
 }
 
-func save(n *enginetest.Node) crdt.RecordID {
+func save(n *testkit.Node) crdt.RecordID {
 	return n.Create("petitions", map[string]any{"NoiDung": "Đèn hỏng"})
 }
 
-func status(t *testing.T, n *enginetest.Node, id crdt.RecordID) node.Tick {
-	return enginetest.Must(n.Get(t.Context(), "petitions", id)).Tick
+func status(t *testing.T, n *testkit.Node, id crdt.RecordID) node.Tick {
+	return testkit.Must(n.Get(t.Context(), "petitions", id)).Tick
 }
 
 func TestOnlyAReceiptOrACheckpointAdvancesTheDeliveryStatus(t *testing.T) {
@@ -34,17 +34,17 @@ func TestOnlyAReceiptOrACheckpointAdvancesTheDeliveryStatus(t *testing.T) {
 	box, province := w.Box("00001"), w.Province("00001")
 	id := save(laptop)
 	w.Push(laptop, province)
-	enginetest.Equal(t, "sent without a receipt", status(t, laptop, id), node.Here)
+	testkit.Equal(t, "sent without a receipt", status(t, laptop, id), node.Here)
 	w.Sync(laptop, box)
-	enginetest.Equal(t, "with the box's receipt", status(t, laptop, id), node.Office)
+	testkit.Equal(t, "with the box's receipt", status(t, laptop, id), node.Office)
 	w.Sync(laptop, province)
 	laptop.Restart()
-	enginetest.Equal(t, "with the province's, after a restart", status(t, laptop, id), node.Province)
-	head := enginetest.Must(laptop.Heads(scope))[laptop.Log()]
+	testkit.Equal(t, "with the province's, after a restart", status(t, laptop, id), node.Province)
+	head := testkit.Must(laptop.Heads(scope))[laptop.Log()]
 	laptop.Obey(crdt.Checkpoint{Heads: []crdt.Pin{{Log: laptop.Log(), Seq: head.Seq, Hash: head.Hash}}})
-	enginetest.Equal(t, "with a checkpoint", status(t, laptop, id), node.Covered)
+	testkit.Equal(t, "with a checkpoint", status(t, laptop, id), node.Covered)
 	laptop.Edit("petitions", id, map[string]any{"DiaDiem": "Chợ"})
-	enginetest.Equal(t, "after an edit of one field", status(t, laptop, id), node.Here)
+	testkit.Equal(t, "after an edit of one field", status(t, laptop, id), node.Here)
 }
 
 func TestUnsentCountsFromTheNewestReceiptEvenIfAnOlderOneComesLater(t *testing.T) {
@@ -60,13 +60,13 @@ func TestUnsentCountsFromTheNewestReceiptEvenIfAnOlderOneComesLater(t *testing.T
 	save(laptop)
 	w.Advance(time.Hour)
 	save(laptop)
-	enginetest.Check(t, laptop.StoreReceipt(older))
+	testkit.Check(t, laptop.StoreReceipt(older))
 	laptop.Restart()
 
 	n, sinceMS, err := laptop.Unsent()
-	enginetest.Check(t, err)
-	enginetest.Equal(t, "unsent", n, 2)
-	enginetest.Equal(t, "since", *sinceMS, oldestMS)
+	testkit.Check(t, err)
+	testkit.Equal(t, "unsent", n, 2)
+	testkit.Equal(t, "since", *sinceMS, oldestMS)
 }
 
 func TestACarrierIsListedUntilTheProvinceSignsAndAdvancesNothing(t *testing.T) {
@@ -75,15 +75,15 @@ func TestACarrierIsListedUntilTheProvinceSignsAndAdvancesNothing(t *testing.T) {
 	id := save(laptop)
 	w.Sync(laptop, colleague)
 	save(laptop)
-	enginetest.Check(t, laptop.Carry("USB", map[crdt.LogID]uint64{laptop.Log(): 2}))
-	enginetest.Check(t, laptop.Carry("USB", map[crdt.LogID]uint64{laptop.Log(): 1})) // It still has the second save.
+	testkit.Check(t, laptop.Carry("USB", map[crdt.LogID]uint64{laptop.Log(): 2}))
+	testkit.Check(t, laptop.Carry("USB", map[crdt.LogID]uint64{laptop.Log(): 1})) // It still has the second save.
 	laptop.Restart()
-	enginetest.Equal(t, "carriers", enginetest.Must(laptop.Loads()), []ticks.Load{
+	testkit.Equal(t, "carriers", testkit.Must(laptop.Loads()), []ticks.Load{
 		{Courier: "USB", Count: 2, SinceMS: w.Now().UnixMilli()}, {Device: colleague.ID, Count: 1},
 	})
-	enginetest.Equal(t, "the status", status(t, laptop, id), node.Here)
+	testkit.Equal(t, "the status", status(t, laptop, id), node.Here)
 	w.Sync(laptop, w.Province("00001"))
-	enginetest.Equal(t, "carriers after the receipt", len(enginetest.Must(laptop.Loads())), 0)
+	testkit.Equal(t, "carriers after the receipt", len(testkit.Must(laptop.Loads())), 0)
 }
 
 func TestTheTimeOfTheLastContactNeverGoesBack(t *testing.T) {
@@ -91,17 +91,17 @@ func TestTheTimeOfTheLastContactNeverGoesBack(t *testing.T) {
 	laptop.Heard(crdt.Device{1}, 2000)
 	laptop.Heard(crdt.Device{1}, 1000)
 	laptop.Restart()
-	enginetest.Equal(t, "last heard", *enginetest.Must(laptop.Devices())[0].LastHeardMS, 2000)
+	testkit.Equal(t, "last heard", *testkit.Must(laptop.Devices())[0].LastHeardMS, 2000)
 }
 
 func TestUnsentSavesAreSingleUntilOneChangesTwoCountedRecords(t *testing.T) {
 	w, laptop := newLaptop(t)
 	save(laptop)
-	enginetest.Equal(t, "one record a save", enginetest.Must(laptop.UnsentAreSingle()), true)
+	testkit.Equal(t, "one record a save", testkit.Must(laptop.UnsentAreSingle()), true)
 	change := engine.Change{Collection: "petitions", Values: map[string]any{"NoiDung": "Rác"}}
-	enginetest.Must(laptop.Save(t.Context(),
+	testkit.Must(laptop.Save(t.Context(),
 		engine.Save{Class: crdt.ClassRecords, Changes: []engine.Change{change, change}}))
-	enginetest.Equal(t, "two records in a save", enginetest.Must(laptop.UnsentAreSingle()), false)
+	testkit.Equal(t, "two records in a save", testkit.Must(laptop.UnsentAreSingle()), false)
 	w.Sync(laptop, w.Province("00001"))
-	enginetest.Equal(t, "once that is sent", enginetest.Must(laptop.UnsentAreSingle()), true)
+	testkit.Equal(t, "once that is sent", testkit.Must(laptop.UnsentAreSingle()), true)
 }

@@ -3,17 +3,17 @@ package updates
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, offerRecords.Check(pack))
-	enginetest.Check(t, reportRecords.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, offerRecords.Check(pack))
+	testkit.Check(t, reportRecords.Check(pack))
 }
 
 func TestManifestFieldIsTheNumberOfTheManifestInThePack(t *testing.T) {
-	offers, _ := enginetest.Pack(t).Collection(Offers)
+	offers, _ := testkit.Pack(t).Collection(Offers)
 	field, _ := offers.Field(offerRecords.Manifest.Name())
-	enginetest.Equal(t, "the field's number", field.ID, manifestField)
+	testkit.Equal(t, "the field's number", field.ID, manifestField)
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/verify"
 )
@@ -18,7 +18,7 @@ import (
 
 // stored is a store with one petition, which the first entry of a log created and the second edited.
 type stored struct {
-	*enginetest.Node
+	*testkit.Node
 	id     crdt.RecordID
 	log    store.Log
 	before *crdt.Record // the petition before the edit
@@ -26,15 +26,15 @@ type stored struct {
 
 func newStored(t *testing.T) stored {
 	t.Parallel()
-	s := stored{Node: enginetest.New(t).Box("00001")}
+	s := stored{Node: testkit.NewWorld(t).Box("00001")}
 	s.id = s.Create("petitions", map[string]any{"NoiDung": "Riêng tư"})
-	enginetest.Check(t, s.Store.View(func(tx *store.Tx) (err error) {
+	testkit.Check(t, s.Store.View(func(tx *store.Tx) (err error) {
 		s.before, err = tx.Record("petitions", s.id)
 		return err
 	}))
 	s.Edit("petitions", s.id, map[string]any{"NoiDung": "Rất riêng tư"})
 	log := s.Log()
-	enginetest.Check(t, s.Store.View(func(tx *store.Tx) (err error) {
+	testkit.Check(t, s.Store.View(func(tx *store.Tx) (err error) {
 		s.log, err = tx.Log(log)
 		return err
 	}))
@@ -42,16 +42,16 @@ func newStored(t *testing.T) stored {
 }
 
 func (s stored) findings(t *testing.T) (all []verify.Finding) {
-	enginetest.Check(t, s.Verify(t.Context(), func(f verify.Finding) { all = append(all, f) }))
+	testkit.Check(t, s.Verify(t.Context(), func(f verify.Finding) { all = append(all, f) }))
 	return all
 }
 
 func TestASoundStoreHasNoFindingsAlsoAfterAnErasureAndADeletion(t *testing.T) {
 	s := newStored(t)
-	enginetest.Equal(t, "at first", s.findings(t), "[]")
-	enginetest.Check(t, s.Erase(enginetest.Must(s.ErasureOf(t.Context(), "1", "petitions", s.id, "NoiDung"))))
+	testkit.Equal(t, "at first", s.findings(t), "[]")
+	testkit.Check(t, s.Erase(testkit.Must(s.ErasureOf(t.Context(), "1", "petitions", s.id, "NoiDung"))))
 	s.Write(engine.Change{Collection: "petitions", Record: &s.id, Delete: true})
-	enginetest.Equal(t, "afterwards", s.findings(t), "[]")
+	testkit.Equal(t, "afterwards", s.findings(t), "[]")
 }
 
 func TestEachFaultIsReportedOnceWithAdviceAndWithoutTheRecordsText(t *testing.T) {
@@ -61,12 +61,12 @@ func TestEachFaultIsReportedOnceWithAdviceAndWithoutTheRecordsText(t *testing.T)
 		verify.HistoryMissing: func(s stored, tx *store.Tx) error { return tx.DeleteHistory(s.id, s.log, 2) },
 		verify.HistoryExtra:   func(s stored, tx *store.Tx) error { return tx.PutHistory(crdt.RecordID{9}, s.log, 1) },
 		verify.EntryWrong: func(s stored, tx *store.Tx) error {
-			return tx.PutEntry(s.log, 2, enginetest.Must(tx.Stored(s.log, 1)))
+			return tx.PutEntry(s.log, 2, testkit.Must(tx.Stored(s.log, 1)))
 		},
 	} {
 		t.Run(string(kind), func(t *testing.T) {
 			s := newStored(t)
-			enginetest.Check(t, s.Store.Update(func(tx *store.Tx) error { return spoil(s, tx) }))
+			testkit.Check(t, s.Store.Update(func(tx *store.Tx) error { return spoil(s, tx) }))
 			all, found := s.findings(t), 0
 			for _, f := range all {
 				if f.Kind == kind {
@@ -76,8 +76,8 @@ func TestEachFaultIsReportedOnceWithAdviceAndWithoutTheRecordsText(t *testing.T)
 					t.Errorf("a finding lacks a place or advice, or quotes the record: %+v", f)
 				}
 			}
-			enginetest.Equal(t, "findings of this kind", found, 1)
-			enginetest.Equal(t, "findings of a second run, since nothing is repaired", len(s.findings(t)), len(all))
+			testkit.Equal(t, "findings of this kind", found, 1)
+			testkit.Equal(t, "findings of a second run, since nothing is repaired", len(s.findings(t)), len(all))
 		})
 	}
 }
@@ -86,5 +86,5 @@ func TestACancelledRunReturnsAnErrorRatherThanNoFindings(t *testing.T) {
 	s := newStored(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	enginetest.Equal(t, "cancelled", errors.Is(s.Verify(ctx, func(verify.Finding) {}), context.Canceled), true)
+	testkit.Equal(t, "cancelled", errors.Is(s.Verify(ctx, func(verify.Finding) {}), context.Canceled), true)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -17,14 +17,14 @@ import (
 var scopes = []crdt.Scope{"c/00001"}
 
 type office struct {
-	*enginetest.Node
+	*testkit.Node
 	t     *testing.T
 	index *refs.Index
 }
 
 func newOffice(t *testing.T) office {
 	t.Parallel()
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	return office{box, t, &refs.Index{Store: box.Store, Write: &sync.Mutex{}, Tell: func() {}}}
 }
 
@@ -36,7 +36,7 @@ func (o office) attach(hash attach.Hash) crdt.RecordID {
 
 // lacked returns for each attachment that is lacked whether it is damaged.
 func (o office) lacked() (damaged []bool) {
-	enginetest.Check(o.t, o.index.Lacked(scopes, func(_ attach.Hash, is bool) (bool, error) {
+	testkit.Check(o.t, o.index.Lacked(scopes, func(_ attach.Hash, is bool) (bool, error) {
 		damaged = append(damaged, is)
 		return true, nil
 	}))
@@ -46,46 +46,46 @@ func (o office) lacked() (damaged []bool) {
 func TestAnAttachmentIsLackedUntilItArrivesAndAgainOnceItIsLost(t *testing.T) {
 	o, hash := newOffice(t), attach.Hash{1}
 	o.attach(hash)
-	enginetest.Equal(t, "at first", o.lacked(), "[false]")
-	enginetest.Check(t, o.index.Arrived(hash))
+	testkit.Equal(t, "at first", o.lacked(), "[false]")
+	testkit.Check(t, o.index.Arrived(hash))
 	o.attach(hash)
-	enginetest.Equal(t, "once it is here, also for a second record", o.lacked(), "[]")
-	enginetest.Check(t, o.index.Lost(hash))
-	enginetest.Check(t, o.index.Lost(attach.Hash{2})) // Nothing refers to this one.
-	enginetest.Equal(t, "once lost", o.lacked(), "[true]")
+	testkit.Equal(t, "once it is here, also for a second record", o.lacked(), "[]")
+	testkit.Check(t, o.index.Lost(hash))
+	testkit.Check(t, o.index.Lost(attach.Hash{2})) // Nothing refers to this one.
+	testkit.Equal(t, "once lost", o.lacked(), "[true]")
 }
 
 func TestAReferenceCountsOnlyInItsOwnScope(t *testing.T) {
 	o, hash := newOffice(t), attach.Hash{1}
 	o.attach(hash)
-	enginetest.Equal(t, "in its scope", enginetest.Must(o.index.PointsTo(scopes, hash)), true)
-	enginetest.Equal(t, "in another", enginetest.Must(o.index.PointsTo([]crdt.Scope{"c/00002"}, hash)), false)
+	testkit.Equal(t, "in its scope", testkit.Must(o.index.PointsTo(scopes, hash)), true)
+	testkit.Equal(t, "in another", testkit.Must(o.index.PointsTo([]crdt.Scope{"c/00002"}, hash)), false)
 }
 
 func TestTheProvinceHasAnAttachmentOnlyOnceItHasSaidSo(t *testing.T) {
 	o, hash := newOffice(t), attach.Hash{1}
-	enginetest.Equal(t, "an unknown one", enginetest.Must(o.index.AtProvince(scopes, hash)), false)
+	testkit.Equal(t, "an unknown one", testkit.Must(o.index.AtProvince(scopes, hash)), false)
 	o.attach(hash)
-	enginetest.Equal(t, "a new one", enginetest.Must(o.index.AtProvince(scopes, hash)), false)
-	enginetest.Equal(t, "still to ask about", len(enginetest.Must(o.index.Unsure(scopes, 10))), 1)
-	enginetest.Check(t, o.index.ArrivedAtProvince([]attach.Hash{hash}))
-	enginetest.Equal(t, "afterwards", enginetest.Must(o.index.AtProvince(scopes, hash)), true)
+	testkit.Equal(t, "a new one", testkit.Must(o.index.AtProvince(scopes, hash)), false)
+	testkit.Equal(t, "still to ask about", len(testkit.Must(o.index.Unsure(scopes, 10))), 1)
+	testkit.Check(t, o.index.ArrivedAtProvince([]attach.Hash{hash}))
+	testkit.Equal(t, "afterwards", testkit.Must(o.index.AtProvince(scopes, hash)), true)
 }
 
 func TestCollectRemovesUnusedFilesButKeepsThoseOfDeletedRecords(t *testing.T) {
 	o, dir := newOffice(t), t.TempDir()
 	files := func() *attach.Store { // A store spares what it has been given since it was opened.
-		return enginetest.Must(attach.OpenStore(dir, attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
+		return testkit.Must(attach.OpenStore(dir, attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
 	}
 	put := func(content string) attach.Hash {
 		hash, _, err := files().Put(t.Context(), strings.NewReader(content))
-		enginetest.Check(t, err)
+		testkit.Check(t, err)
 		return hash
 	}
 	used, unused := put("used"), put("unused")
 	o.Write(engine.Change{Collection: "petitions", Record: new(o.attach(used)), Delete: true})
-	enginetest.Must(o.index.Collect(t.Context(), files()))
-	enginetest.Equal(t, "kept", []bool{enginetest.Must(files().Has(used)), enginetest.Must(files().Has(unused))},
+	testkit.Must(o.index.Collect(t.Context(), files()))
+	testkit.Equal(t, "kept", []bool{testkit.Must(files().Has(used)), testkit.Must(files().Has(unused))},
 		"[true false]")
 }
 
@@ -95,6 +95,6 @@ func TestAnArrivalWakesOnlyTheScopesThatLackedIt(t *testing.T) {
 	var woken []crdt.Scope
 	o.index.Tell = func() { t.Error("all scopes are woken") }
 	o.index.TellIn = func(in ...crdt.Scope) { woken = in }
-	enginetest.Check(t, o.index.Arrived(hash))
-	enginetest.Equal(t, "woken", woken, scopes)
+	testkit.Check(t, o.index.Arrived(hash))
+	testkit.Equal(t, "woken", woken, scopes)
 }

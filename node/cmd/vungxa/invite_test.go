@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
@@ -48,7 +48,7 @@ func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
 		answer := func(line string, want ...bool) {
 			t.Helper()
 			_, err := io.WriteString(keyboard, line+"\n")
-			nodetest.Must(t, err)
+			testkit.Check(t, err)
 			if synctest.Wait(); !slices.Equal(verdicts, want) {
 				t.Errorf("the node has got the verdicts %v; want %v", verdicts, want)
 			}

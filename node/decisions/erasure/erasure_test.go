@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -19,14 +19,14 @@ const senderField, helpersField = 4, 24 // NguoiGui, and the set PhoiHop
 
 type petition struct {
 	t   *testing.T
-	box *enginetest.Node
+	box *testkit.Node
 	id  crdt.RecordID
 }
 
 // newPetition saves a petition, and then replaces its sender and takes one helper off it.
 func newPetition(t *testing.T) petition {
 	t.Parallel()
-	box := enginetest.New(t).Box("00001")
+	box := testkit.NewWorld(t).Box("00001")
 	id := box.Create("petitions", map[string]any{"NoiDung": "Rác thải", "NguoiGui": "Tên Cũ",
 		"PhoiHop": []string{"hoa"}})
 	box.Edit("petitions", id, map[string]any{"NguoiGui": "Tên Mới", "PhoiHop": nil})
@@ -34,7 +34,7 @@ func newPetition(t *testing.T) petition {
 }
 
 func (p petition) orderFor(field uint32) (order erasure.Order) {
-	enginetest.Check(p.t, p.box.Store.View(func(tx *store.Tx) error {
+	testkit.Check(p.t, p.box.Store.View(func(tx *store.Tx) error {
 		name := ledger.RecordName{Collection: "petitions", ID: p.id}
 		return erasure.NameAll(tx, &order, name, func(f uint32) bool { return f == field })
 	}))
@@ -45,9 +45,9 @@ func (p petition) orderFor(field uint32) (order erasure.Order) {
 func (p petition) obey(order erasure.Order) (before, after []byte) {
 	ops := erasure.Ops{}
 	ops.Add(order)
-	before = enginetest.Must(p.box.Entry(p.box.Log(), 1))
-	_, after, err := ops.Obey(enginetest.Must(wire.DecodeEntry(before)), before)
-	enginetest.Check(p.t, err)
+	before = testkit.Must(p.box.Entry(p.box.Log(), 1))
+	_, after, err := ops.Obey(testkit.Must(wire.DecodeEntry(before)), before)
+	testkit.Check(p.t, err)
 	return before, after
 }
 
@@ -57,12 +57,12 @@ func TestAnOrderErasesReplacedValuesTooAndKeepsTheChainAndOtherFields(t *testing
 	ops := erasure.Ops{}
 	ops.Add(order)
 	ops.Add(order)
-	enginetest.Equal(t, "operations of an order that was added twice", ops.Size(), 2)
+	testkit.Equal(t, "operations of an order that was added twice", ops.Size(), 2)
 	before, after := p.obey(order)
-	enginetest.Equal(t, "the name was there", bytes.Contains(before, []byte("Tên Cũ")), true)
-	enginetest.Equal(t, "the name is there", bytes.Contains(after, []byte("Tên Cũ")), false)
-	enginetest.Equal(t, "the text is there", bytes.Contains(after, []byte("Rác thải")), true)
-	enginetest.Equal(t, "the chain hash", wire.ChainHash(after), wire.ChainHash(before))
+	testkit.Equal(t, "the name was there", bytes.Contains(before, []byte("Tên Cũ")), true)
+	testkit.Equal(t, "the name is there", bytes.Contains(after, []byte("Tên Cũ")), false)
+	testkit.Equal(t, "the text is there", bytes.Contains(after, []byte("Rác thải")), true)
+	testkit.Equal(t, "the chain hash", wire.ChainHash(after), wire.ChainHash(before))
 }
 
 func TestAnOrderSparesAnotherEntryInTheSamePlace(t *testing.T) {
@@ -82,7 +82,7 @@ func TestAnOrderSparesAnotherEntryInTheSamePlace(t *testing.T) {
 			c.change(&order.Ops[i])
 		}
 		before, after := p.obey(order)
-		enginetest.Equal(t, name, !bytes.Equal(before, after), c.erased)
+		testkit.Equal(t, name, !bytes.Equal(before, after), c.erased)
 	}
 }
 
@@ -90,8 +90,8 @@ func TestErasingARemovalFromASetAlsoErasesWhatItRemoved(t *testing.T) {
 	p := newPetition(t)
 	order := p.orderFor(helpersField)
 	order.Ops = slices.DeleteFunc(order.Ops, func(o erasure.Op) bool { return o.Seq == 1 })
-	enginetest.Equal(t, "operations named", len(order.Ops), 1)
-	enginetest.Equal(t, "operations once widened", len(enginetest.Must(erasure.Widen(p.box.Store, nil, order)).Ops), 2)
+	testkit.Equal(t, "operations named", len(order.Ops), 1)
+	testkit.Equal(t, "operations once widened", len(testkit.Must(erasure.Widen(p.box.Store, nil, order)).Ops), 2)
 }
 
 func TestAnOrderIsStoredOnceWithItsLatestState(t *testing.T) {
@@ -100,27 +100,27 @@ func TestAnOrderIsStoredOnceWithItsLatestState(t *testing.T) {
 	hashed.Number, plain.Number, plain.Ops = "hashed", "plain", plain.Ops[:1]
 	plain.Ops[0].Entry = crdt.Hash{}
 	for _, state := range []byte{erasure.Ordered, erasure.Done} {
-		enginetest.Check(t, errors.Join(erasure.Note(p.box.Store, hashed, state),
+		testkit.Check(t, errors.Join(erasure.Note(p.box.Store, hashed, state),
 			erasure.Note(p.box.Store, plain, state)))
 	}
 	stored := 0
-	enginetest.Check(t, erasure.Each(p.box.Store, func(order erasure.Order, state byte) {
+	testkit.Check(t, erasure.Each(p.box.Store, func(order erasure.Order, state byte) {
 		stored++
-		enginetest.Equal(t, "the order", order,
+		testkit.Equal(t, "the order", order,
 			map[string]erasure.Order{"hashed": hashed, "plain": plain}[order.Number])
-		enginetest.Equal(t, "its state", state, erasure.Done)
+		testkit.Equal(t, "its state", state, erasure.Done)
 	}))
-	enginetest.Equal(t, "orders", stored, 2)
+	testkit.Equal(t, "orders", stored, 2)
 }
 
 func TestADamagedOrderIsReportedRatherThanSkipped(t *testing.T) {
 	p := newPetition(t)
-	enginetest.Check(t, p.box.StoreLocal(erasure.Kind, "order", []byte{erasure.Done}))
-	enginetest.Refused(t, "reading it", erasure.Each(p.box.Store, func(erasure.Order, byte) {}), node.Damaged)
+	testkit.Check(t, p.box.StoreLocal(erasure.Kind, "order", []byte{erasure.Done}))
+	testkit.Refused(t, "reading it", erasure.Each(p.box.Store, func(erasure.Order, byte) {}), node.Damaged)
 }
 
 func TestReorderMarksACopyOfAnOrderAsNotCarriedOut(t *testing.T) {
 	stored := []byte{erasure.Done, 7}
-	enginetest.Equal(t, "the copy", erasure.Reorder(stored), []byte{erasure.Ordered, 7})
-	enginetest.Equal(t, "the original", stored[0], erasure.Done)
+	testkit.Equal(t, "the copy", erasure.Reorder(stored), []byte{erasure.Ordered, 7})
+	testkit.Equal(t, "the original", stored[0], erasure.Done)
 }

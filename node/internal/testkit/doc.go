@@ -1,5 +1,14 @@
-// Package testkit holds what tests and benchmarks share. None of it is in the program.
+// Package testkit has the fixtures that the tests of a node's packages share. They are real stores, engines and keys in
+// temporary directories, without a daemon, Raft or a network. None of it is in the program.
 //
-// This is a group, whose code is in the packages inside it. It imports only the groups below it, which
+//   - [Check], [Must], [Equal] and [Refused] check results.
+//   - [Engine] opens a single engine.
+//   - A [World] is a set of nodes with one clock, which moves only when the test says so. Its province commits saves
+//     as a single-member cluster would, and can be told to fail half way. [World.Sync] is a contact between two nodes.
+//   - An [Authority] certifies machines, for code that checks certificates. [EngineOf] opens the engine of one.
+//
+// The kit imports the engine, so tests inside the engine's package and the packages below it can't use it.
+//
+// This is also a group, with larger tools in the packages inside it. It imports only the groups below it, which
 // docs/architecture.md lists in order.
 package testkit

@@ -3,13 +3,13 @@ package trial
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestDeclaredFieldsMatchThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, procedureRule.Check(pack))
-	enginetest.Check(t, termsRule.Check(pack))
-	enginetest.Check(t, slipRule.Check(pack))
-	enginetest.Check(t, codeItemRule.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, procedureRule.Check(pack))
+	testkit.Check(t, termsRule.Check(pack))
+	testkit.Check(t, slipRule.Check(pack))
+	testkit.Check(t, codeItemRule.Check(pack))
 }

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
@@ -17,11 +17,11 @@ import (
 
 var commune = places.Commune{Code: "00001", Name: "Xã Thử"}
 
-func newBook(t *testing.T) (*enginetest.World, *enginetest.Node, *rules.Book) {
+func newBook(t *testing.T) (*testkit.World, *testkit.Node, *rules.Book) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	hub := w.Province("00001", "00002")
-	return w, hub, &rules.Book{Pack: enginetest.Pack(t), Engine: hub, SaveIn: hub.SaveIn,
+	return w, hub, &rules.Book{Pack: testkit.Pack(t), Engine: hub, SaveIn: hub.SaveIn,
 		Communes: []places.Commune{commune}}
 }
 
@@ -58,14 +58,14 @@ func TestEveryKindOfRuleHasAnExampleAndTryingSavesNothing(t *testing.T) {
 			t.Errorf("%s shows no change: %+v, %v", kind.Collection, result.Lines, err)
 		}
 	}
-	enginetest.Equal(t, "saved rules", len(hub.All(rules.Collection)), 0)
+	testkit.Equal(t, "saved rules", len(hub.All(rules.Collection)), 0)
 }
 
 func TestADayOffIsTriedOnTheDayBeforeAndMovesTheDueDate(t *testing.T) {
 	_, _, book := newBook(t)
-	result := enginetest.Must(trial.Try(book, draft("office_days", map[string]any{"Ten": "Nghỉ lễ"}), trial.Example{}))
-	enginetest.Equal(t, "received", result.Received.Format(time.DateTime), "2026-11-30 09:00:00")
-	enginetest.Equal(t, "due", change(result, "Due"), "17:00 03/12/2026 -> 17:00 04/12/2026")
+	result := testkit.Must(trial.Try(book, draft("office_days", map[string]any{"Ten": "Nghỉ lễ"}), trial.Example{}))
+	testkit.Equal(t, "received", result.Received.Format(time.DateTime), "2026-11-30 09:00:00")
+	testkit.Equal(t, "due", change(result, "Due"), "17:00 03/12/2026 -> 17:00 04/12/2026")
 }
 
 func TestTheFeeOfACopyIsCappedAndTheExampleUsesItsCommunesOwnSettings(t *testing.T) {
@@ -77,12 +77,12 @@ func TestTheFeeOfACopyIsCappedAndTheExampleUsesItsCommunesOwnSettings(t *testing
 	w.Sync(hub, box)
 	rule := draft("copy_fees", map[string]any{"TrangDau": int64(300), "TrangSau": int64(100), "ToiDa": int64(800)})
 	for pages, want := range map[int64][2]int64{1: {10, 300}, 3: {21, 700}, 9: {27, 800}} {
-		result := enginetest.Must(trial.Try(book, rule, trial.Example{Commune: commune, Pages: pages}))
+		result := testkit.Must(trial.Try(book, rule, trial.Example{Commune: commune, Pages: pages}))
 		label := fmt.Sprint("One copy, pages: ", pages)
-		enginetest.Equal(t, label, change(result, label), reception.Money(want[0])+" -> "+reception.Money(want[1]))
+		testkit.Equal(t, label, change(result, label), reception.Money(want[0])+" -> "+reception.Money(want[1]))
 	}
-	elsewhere := enginetest.Must(trial.Try(book, rule, trial.Example{Commune: places.Commune{Code: "00002"}}))
-	enginetest.Equal(t, "another commune sees that setting", strings.Contains(change(elsewhere, "Basis"), "Của xã"),
+	elsewhere := testkit.Must(trial.Try(book, rule, trial.Example{Commune: places.Commune{Code: "00002"}}))
+	testkit.Equal(t, "another commune sees that setting", strings.Contains(change(elsewhere, "Basis"), "Của xã"),
 		false)
 }
 
@@ -95,6 +95,6 @@ func TestARuleThatACounterCouldNotWorkWithIsRefused(t *testing.T) {
 		"an unknown kind":       draft("dossiers", nil),
 	} {
 		_, err := trial.Try(book, d, trial.Example{})
-		enginetest.Refused(t, name, err, node.Invalid)
+		testkit.Refused(t, name, err, node.Invalid)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/changes"
 )
@@ -17,13 +17,13 @@ import (
 
 // reader follows the petitions of one node.
 type reader struct {
-	*enginetest.Node
+	*testkit.Node
 	t     *testing.T
 	query changes.Query
 }
 
-func newReader(t *testing.T, w *enginetest.World) *reader {
-	c, _ := enginetest.Pack(t).Collection("petitions")
+func newReader(t *testing.T, w *testkit.World) *reader {
+	c, _ := testkit.Pack(t).Collection("petitions")
 	return &reader{w.Box("00001"), t, changes.Query{Collections: []*schema.Collection{c}, Limit: 2}}
 }
 
@@ -34,7 +34,7 @@ func (r *reader) save(text string) crdt.RecordID {
 // next reads all pages, and returns their texts in order of the alphabet. "reset" stands for a new beginning.
 func (r *reader) next() (told []string) {
 	for more := true; more; {
-		page := enginetest.Must(r.Changes(r.t.Context(), r.query))
+		page := testkit.Must(r.Changes(r.t.Context(), r.query))
 		if page.Anew {
 			told = append(told, "reset")
 		}
@@ -48,40 +48,40 @@ func (r *reader) next() (told []string) {
 }
 
 func TestAReaderGetsEveryRecordAndThenOnlyWhatHasChanged(t *testing.T) {
-	r := newReader(t, enginetest.New(t))
+	r := newReader(t, testkit.NewWorld(t))
 	a, b := r.save("A"), r.save("B")
 	r.save("C")
-	enginetest.Equal(t, "at first", r.next(), "[A B C reset]")
+	testkit.Equal(t, "at first", r.next(), "[A B C reset]")
 	r.Create("office_days", map[string]any{"Ngay": "2027-01-01", "Ten": "Tết"})
-	enginetest.Equal(t, "after a save elsewhere", r.next(), "[]")
+	testkit.Equal(t, "after a save elsewhere", r.next(), "[]")
 	r.Edit("petitions", a, map[string]any{"NoiDung": "A1"})
 	r.Edit("petitions", a, map[string]any{"NoiDung": "A2"})
 	r.Write(engine.Change{Collection: "petitions", Record: &b, Delete: true})
 	r.Restart()
-	enginetest.Equal(t, "after two edits, a deletion and a restart", r.next(), "[A2 gone]")
+	testkit.Equal(t, "after two edits, a deletion and a restart", r.next(), "[A2 gone]")
 }
 
 func TestARestrictedRecordIsNeverMentionedAndOneThatBecomesSoIsGone(t *testing.T) {
-	r := newReader(t, enginetest.New(t))
+	r := newReader(t, testkit.NewWorld(t))
 	open, restricted := r.save("A"), r.Create("petitions", map[string]any{"NoiDung": "B", "HanChe": true})
-	enginetest.Equal(t, "at first", r.next(), "[A reset]")
+	testkit.Equal(t, "at first", r.next(), "[A reset]")
 	r.Edit("petitions", restricted, map[string]any{"NoiDung": "B1"})
 	r.Edit("petitions", open, map[string]any{"HanChe": true})
-	enginetest.Equal(t, "afterwards", r.next(), "[gone]")
+	testkit.Equal(t, "afterwards", r.next(), "[gone]")
 }
 
 func TestAPositionOfAnotherStoreOrQueryBeginsAgainAndAnUnreadableOneIsRefused(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	r, other := newReader(t, w), newReader(t, w)
 	r.save("A")
 	other.save("B")
 	other.next()
 	r.query.Since = other.query.Since
-	enginetest.Equal(t, "another store's", r.next(), "[A reset]")
-	dossiers, _ := enginetest.Pack(t).Collection("dossiers")
+	testkit.Equal(t, "another store's", r.next(), "[A reset]")
+	dossiers, _ := testkit.Pack(t).Collection("dossiers")
 	r.query.Collections = append(r.query.Collections, dossiers)
-	enginetest.Equal(t, "with one more collection", r.next(), "[A reset]")
+	testkit.Equal(t, "with one more collection", r.next(), "[A reset]")
 	r.query.Since = "?"
 	_, err := r.Changes(t.Context(), r.query)
-	enginetest.Refused(t, "an unreadable position", err, node.Invalid)
+	testkit.Refused(t, "an unreadable position", err, node.Invalid)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -35,7 +35,7 @@ func TestFewRecordsAreReadForARareFigureAndNoneIsMissed(t *testing.T) {
 		changes = append(changes, engine.Change{Collection: "dossiers", Values: values})
 	}
 	for some := range slices.Chunk(changes, 30) {
-		enginetest.Must(box.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: some}))
+		testkit.Must(box.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: some}))
 	}
 	other.Write(changes[5])
 	w.Push(box, province)
@@ -54,7 +54,7 @@ func TestFewRecordsAreReadForARareFigureAndNoneIsMissed(t *testing.T) {
 		{"dossiers.received", figures.Query{Range: november, Scopes: []string{"c/00002"}}, 1},
 	} {
 		rows, reads := 0, province.Figures().CountReads()
-		enginetest.Check(t, province.Figures().Rows(t.Context(), c.query, c.figure, func(*views.Record) bool {
+		testkit.Check(t, province.Figures().Rows(t.Context(), c.query, c.figure, func(*views.Record) bool {
 			rows++
 			return true
 		}))

@@ -6,16 +6,16 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // afterCrash opens the figures from what the province's store holds now, and reports whether they counted the records.
-func afterCrash(t *testing.T, w *enginetest.World, province *enginetest.Node) (f *figures.Figures, counted bool) {
-	f = enginetest.Must(figures.Open(views.Source{
-		Store: province.Store, Pack: enginetest.Pack(t), Scopes: []crdt.Scope{"p/04", "c/00001", "c/00002"},
+func afterCrash(t *testing.T, w *testkit.World, province *testkit.Node) (f *figures.Figures, counted bool) {
+	f = testkit.Must(figures.Open(views.Source{
+		Store: province.Store, Pack: testkit.Pack(t), Scopes: []crdt.Scope{"p/04", "c/00001", "c/00002"},
 		NowMS: func() int64 { return w.Now().UnixMilli() }, Tell: func() {},
 		Read: func(*store.Tx, *crdt.Record) (views.Record, error) {
 			counted = true
@@ -28,9 +28,9 @@ func afterCrash(t *testing.T, w *enginetest.World, province *enginetest.Node) (f
 
 func sameFigures(t *testing.T, got, want *figures.Figures) {
 	t.Helper()
-	enginetest.Equal(t, "the sums", enginetest.Must(got.DailySums()), enginetest.Must(want.DailySums()))
-	enginetest.Equal(t, "the monthly figures",
-		enginetest.Must(got.Answer(0)).Sets, enginetest.Must(want.Answer(0)).Sets)
+	testkit.Equal(t, "the sums", testkit.Must(got.DailySums()), testkit.Must(want.DailySums()))
+	testkit.Equal(t, "the monthly figures",
+		testkit.Must(got.Answer(0)).Sets, testkit.Must(want.Answer(0)).Sets)
 }
 
 func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
@@ -51,19 +51,19 @@ func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
 		w.Advance(48 * time.Hour)
 
 		resumed, counted := afterCrash(t, w, province)
-		enginetest.Equal(t, "records were counted", counted, false)
+		testkit.Equal(t, "records were counted", counted, false)
 		sameFigures(t, resumed, province.Figures())
 	}
 
 	// An older program changes records without logging that.
-	enginetest.Check(t, province.Store.Update(func(tx *store.Tx) error {
+	testkit.Check(t, province.Store.Update(func(tx *store.Tx) error {
 		_, err := views.Advance(tx)
 		return err
 	}))
 	receive(box, "waste", w.Now())
 	w.Push(box, province)
 	_, counted := afterCrash(t, w, province)
-	enginetest.Equal(t, "records were counted after a gap", counted, true)
+	testkit.Equal(t, "records were counted after a gap", counted, true)
 }
 
 func TestALongLogIsReplacedByTheTable(t *testing.T) {
@@ -77,11 +77,11 @@ func TestALongLogIsReplacedByTheTable(t *testing.T) {
 	province.Figures().AwaitKeeper()
 
 	items := 0
-	enginetest.Check(t, province.Store.View(func(tx *store.Tx) error {
+	testkit.Check(t, province.Store.View(func(tx *store.Tx) error {
 		return tx.Locals("view-log", func(string, []byte) error { items++; return nil })
 	}))
-	enginetest.Equal(t, "items of the log", items, 0)
+	testkit.Equal(t, "items of the log", items, 0)
 	resumed, counted := afterCrash(t, w, province)
-	enginetest.Equal(t, "records were counted", counted, false)
+	testkit.Equal(t, "records were counted", counted, false)
 	sameFigures(t, resumed, province.Figures())
 }

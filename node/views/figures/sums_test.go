@@ -4,7 +4,7 @@ import (
 	"testing"
 	"testing/fstest"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -12,9 +12,9 @@ import (
 func TestAProvincesOwnCountsDontMakeItDifferFromTheCentre(t *testing.T) {
 	digestWith := func(id string) string {
 		figure := "figures: [{id: " + id + ", of: [tasks], label: {vi: a, en: a}}]"
-		return figures.Definitions(enginetest.Must(packs.Commune(fstest.MapFS{"a.yaml": {Data: []byte(figure)}})))
+		return figures.Definitions(testkit.Must(packs.Commune(fstest.MapFS{"a.yaml": {Data: []byte(figure)}})))
 	}
-	builtIn := figures.Definitions(enginetest.Pack(t))
-	enginetest.Equal(t, "with a province's count", digestWith("tinh_1"), builtIn)
-	enginetest.Equal(t, "the same with an overlay's", digestWith("other") == builtIn, false)
+	builtIn := figures.Definitions(testkit.Pack(t))
+	testkit.Equal(t, "with a province's count", digestWith("tinh_1"), builtIn)
+	testkit.Equal(t, "the same with an overlay's", digestWith("other") == builtIn, false)
 }

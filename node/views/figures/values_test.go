@@ -9,57 +9,57 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 const received, onTime = "petitions.received", "petitions.on_time"
 
-var november = enginetest.Must(tally.ParseRange("2026-11-01..2026-11-30"))
+var november = testkit.Must(tally.ParseRange("2026-11-01..2026-11-30"))
 
-func newBox(t *testing.T) (*enginetest.World, *enginetest.Node) {
+func newBox(t *testing.T) (*testkit.World, *testkit.Node) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	return w, w.Box("00001")
 }
 
-func receive(n *enginetest.Node, topic any, at time.Time) crdt.RecordID {
+func receive(n *testkit.Node, topic any, at time.Time) crdt.RecordID {
 	return n.Create("petitions", map[string]any{"NoiDung": "A", "LinhVuc": topic, "NgayTiepNhan": at.UnixMilli()})
 }
 
-func value(t *testing.T, n *enginetest.Node, q figures.Query, id string) formula.Value {
-	return enginetest.Must(n.Figures().Values(t.Context(), q, id))[0]
+func value(t *testing.T, n *testkit.Node, q figures.Query, id string) formula.Value {
+	return testkit.Must(n.Figures().Values(t.Context(), q, id))[0]
 }
 
 func TestACountFollowsSavesByTheDayInVietnamAndSurvivesARestart(t *testing.T) {
 	_, box := newBox(t)
-	q, midnight := figures.Query{Range: november}, november.From.Start(enginetest.Pack(t).Zone())
+	q, midnight := figures.Query{Range: november}, november.From.Start(testkit.Pack(t).Zone())
 	october, first := receive(box, "waste", midnight.Add(-time.Millisecond)), receive(box, "waste", midnight)
-	enginetest.Equal(t, "at first", value(t, box, q, received), formula.Exactly(1))
+	testkit.Equal(t, "at first", value(t, box, q, received), formula.Exactly(1))
 	box.Edit("petitions", october, map[string]any{"NgayTiepNhan": midnight.UnixMilli()})
-	enginetest.Equal(t, "after a correction", value(t, box, q, received), formula.Exactly(2))
+	testkit.Equal(t, "after a correction", value(t, box, q, received), formula.Exactly(2))
 	box.Write(engine.Change{Collection: "petitions", Record: &first, Delete: true})
 	box.Restart()
-	enginetest.Equal(t, "after a deletion and a restart", value(t, box, q, received), formula.Exactly(1))
+	testkit.Equal(t, "after a deletion and a restart", value(t, box, q, received), formula.Exactly(1))
 }
 
 func TestNoRecordsGiveZeroNoShareAndInTheFutureNothing(t *testing.T) {
 	_, box := newBox(t)
 	q := figures.Query{Range: november}
-	enginetest.Equal(t, "a count", value(t, box, q, received), formula.Exactly(0))
-	enginetest.Equal(t, "a share", value(t, box, q, onTime).State, formula.NotApplicable)
-	q.Range = enginetest.Must(tally.ParseRange("2026-11-24..2026-11-30"))
-	enginetest.Equal(t, "a count from tomorrow", value(t, box, q, received).State, formula.Unknown)
+	testkit.Equal(t, "a count", value(t, box, q, received), formula.Exactly(0))
+	testkit.Equal(t, "a share", value(t, box, q, onTime).State, formula.NotApplicable)
+	q.Range = testkit.Must(tally.ParseRange("2026-11-24..2026-11-30"))
+	testkit.Equal(t, "a count from tomorrow", value(t, box, q, received).State, formula.Unknown)
 }
 
 func TestUnsentSavesBoundACountUnlessOneMayChangeManyRecords(t *testing.T) {
 	w, box := newBox(t)
 	receive(box, "waste", w.Now())
 	q := figures.Query{Range: november, Unsent: 3}
-	enginetest.Equal(t, "three single saves", value(t, box, q, received), formula.Between(1, 0, 4))
+	testkit.Equal(t, "three single saves", value(t, box, q, received), formula.Between(1, 0, 4))
 	q.Unbounded = true
-	enginetest.Equal(t, "an import", value(t, box, q, received), formula.Unbounded(1))
+	testkit.Equal(t, "an import", value(t, box, q, received), formula.Unbounded(1))
 }
 
 func TestAProvinceSplitsAFigureAsAnOfficeDoesAndListsItsRecords(t *testing.T) {
@@ -77,19 +77,19 @@ func TestAProvinceSplitsAFigureAsAnOfficeDoesAndListsItsRecords(t *testing.T) {
 		{Key: "", Value: formula.Exactly(1)}, {Key: "roads", Value: formula.Exactly(1)},
 		{Key: "waste", Value: formula.Exactly(2)},
 	}
-	enginetest.Equal(t, "at the office", enginetest.Must(box.Figures().Split(t.Context(), q, received)), want)
-	enginetest.Equal(t, "at the province", enginetest.Must(province.Figures().Split(t.Context(), q, received)), want)
+	testkit.Equal(t, "at the office", testkit.Must(box.Figures().Split(t.Context(), q, received)), want)
+	testkit.Equal(t, "at the province", testkit.Must(province.Figures().Split(t.Context(), q, received)), want)
 	q.Keys = []string{"waste"}
 	rows := 0
-	enginetest.Check(t, province.Figures().Rows(t.Context(), q, received,
+	testkit.Check(t, province.Figures().Rows(t.Context(), q, received,
 		func(*views.Record) bool { rows++; return true }))
-	enginetest.Equal(t, "the records behind one part", rows, 2)
+	testkit.Equal(t, "the records behind one part", rows, 2)
 }
 
 func TestAnUnknownFigureOrDimensionIsRefused(t *testing.T) {
 	_, box := newBox(t)
 	_, err := box.Figures().Values(t.Context(), figures.Query{Range: november}, "none")
-	enginetest.Refused(t, "an unknown figure", err, node.NotFound)
+	testkit.Refused(t, "an unknown figure", err, node.NotFound)
 	_, err = box.Figures().Values(t.Context(), figures.Query{Range: november, By: "none"}, received)
-	enginetest.Refused(t, "an unknown dimension", err, node.Invalid)
+	testkit.Refused(t, "an unknown dimension", err, node.Invalid)
 }

@@ -5,19 +5,19 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // expectFound searches a collection page by page, and compares one field of the records that it finds.
-func expectFound(t *testing.T, n *enginetest.Node, q engine.Query, field string, want ...string) {
+func expectFound(t *testing.T, n *testkit.Node, q engine.Query, field string, want ...string) {
 	t.Helper()
 	var got []string
 	for q.Limit = 2; ; {
-		page := enginetest.Must(n.Search(t.Context(), q))
+		page := testkit.Must(n.Search(t.Context(), q))
 		for _, v := range page.Items {
 			got = append(got, v.Values[field].(string))
 		}
-		enginetest.Equal(t, "the total for "+q.Text, page.Total, len(want))
+		testkit.Equal(t, "the total for "+q.Text, page.Total, len(want))
 		if q.Cursor = page.Next; q.Cursor == "" {
 			break
 		}
@@ -28,7 +28,7 @@ func expectFound(t *testing.T, n *enginetest.Node, q engine.Query, field string,
 }
 
 func TestEverySpellingOfANameFindsTheOthers(t *testing.T) {
-	n := enginetest.New(t).Box("00001")
+	n := testkit.NewWorld(t).Box("00001")
 	people := [][]string{
 		{"Cơlâu Nâm", "Cơ Lâu Nâm", "Cơ-lâu Nâm"},
 		{"H'Bia Niê", "H’ Bia Niê", "Hbia Niê", "HʼBia Niê"},
@@ -53,7 +53,7 @@ func TestEverySpellingOfANameFindsTheOthers(t *testing.T) {
 }
 
 func TestRespelledNamesAreNarrowedByNumbersAndFilters(t *testing.T) {
-	n := enginetest.New(t).Box("00001")
+	n := testkit.NewWorld(t).Box("00001")
 	n.Create("residents", map[string]any{"HoTen": "Cơ Lâu Nâm", "SoDinhDanh": "049053004444", "GioiTinh": "nam"})
 	n.Create("residents", map[string]any{"HoTen": "Cơ Lâu Mơ", "GioiTinh": "nu"})
 	n.Create("residents", map[string]any{"HoTen": "Cơlâu Sen", "GioiTinh": "nu"})
@@ -64,7 +64,7 @@ func TestRespelledNamesAreNarrowedByNumbersAndFilters(t *testing.T) {
 }
 
 func TestScatteredWordsDoNotSpellALongOne(t *testing.T) {
-	n := enginetest.New(t).Box("00001")
+	n := testkit.NewWorld(t).Box("00001")
 	for _, text := range []string{"Gửi video cuộc họp", "Để xe ở sân vì trời mưa"} {
 		n.Create("tasks", map[string]any{"NoiDung": text})
 	}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
@@ -20,7 +20,7 @@ func TestAProvincesListsHaveTheRightRecordsInOrder(t *testing.T) {
 		name     string
 		received int64
 	}
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	province := w.Province("00001", "00002")
 	var all []dossier
 	for office, commune := range []string{"00001", "00002"} {
@@ -33,7 +33,7 @@ func TestAProvincesListsHaveTheRightRecordsInOrder(t *testing.T) {
 					"NgayTiepNhan": w.Now().UnixMilli() - int64(2*i+office)*60_000,
 				}})
 			}
-			enginetest.Must(box.Save(t.Context(), save))
+			testkit.Must(box.Save(t.Context(), save))
 		}
 		box.Write(engine.Change{Collection: "dossiers", Record: &box.All("dossiers")[0].ID, Delete: true})
 		w.Push(box, province)
@@ -60,20 +60,20 @@ func TestAProvincesListsHaveTheRightRecordsInOrder(t *testing.T) {
 		}
 		q.Collection, q.Limit = "dossiers", 2
 		for more := true; more; more = q.Cursor != "" {
-			page := enginetest.Must(province.Search(t.Context(), q))
-			enginetest.Equal(t, fmt.Sprint("the total of ", q), page.Total, len(want))
+			page := testkit.Must(province.Search(t.Context(), q))
+			testkit.Equal(t, fmt.Sprint("the total of ", q), page.Total, len(want))
 			for _, item := range page.Items {
 				got = append(got, item.ID)
 			}
 			q.Cursor = page.Next
 		}
-		enginetest.Equal(t, fmt.Sprint("the records of ", q), got, want)
+		testkit.Equal(t, fmt.Sprint("the records of ", q), got, want)
 	}
 }
 
 // boxWithOldNamesakes returns a machine with n dossiers, of which the older half are of people called Sùng.
-func boxWithOldNamesakes(t testing.TB, n int) *enginetest.Node {
-	w := enginetest.New(t)
+func boxWithOldNamesakes(t testing.TB, n int) *testkit.Node {
+	w := testkit.NewWorld(t)
 	box := w.Box("00001")
 	for first := 0; first < n; first += 30 {
 		save := engine.Save{Officer: "lan", Class: crdt.ClassRecords}
@@ -83,7 +83,7 @@ func boxWithOldNamesakes(t testing.TB, n int) *enginetest.Node {
 				"NgayTiepNhan": w.Now().UnixMilli() - int64(i)*60_000,
 			}})
 		}
-		enginetest.Must(box.Save(t.Context(), save))
+		testkit.Must(box.Save(t.Context(), save))
 	}
 	return box
 }
@@ -92,17 +92,17 @@ func boxWithOldNamesakes(t testing.TB, n int) *enginetest.Node {
 func TestMatchesFarDownTheOrderAreFound(t *testing.T) {
 	const n = 1200
 	box := boxWithOldNamesakes(t, n)
-	page := enginetest.Must(box.Search(t.Context(), search.Query{Collection: "dossiers", Text: "Sùng", Limit: 2}))
-	enginetest.Equal(t, "the total", page.Total, n/2)
-	enginetest.Equal(t, "the length of the page", len(page.Items), 2)
-	newest := enginetest.Start.UnixMilli() - n/2*60_000
-	enginetest.Equal(t, "the first match's time", page.Items[0].Values["NgayTiepNhan"], newest)
+	page := testkit.Must(box.Search(t.Context(), search.Query{Collection: "dossiers", Text: "Sùng", Limit: 2}))
+	testkit.Equal(t, "the total", page.Total, n/2)
+	testkit.Equal(t, "the length of the page", len(page.Items), 2)
+	newest := testkit.Start.UnixMilli() - n/2*60_000
+	testkit.Equal(t, "the first match's time", page.Items[0].Values["NgayTiepNhan"], newest)
 }
 
 func BenchmarkMatchesFarDownTheOrder(b *testing.B) {
 	box := boxWithOldNamesakes(b, 12_000)
 	b.ReportAllocs()
 	for b.Loop() {
-		enginetest.Must(box.Search(b.Context(), search.Query{Collection: "dossiers", Text: "Sùng", Limit: 2}))
+		testkit.Must(box.Search(b.Context(), search.Query{Collection: "dossiers", Text: "Sùng", Limit: 2}))
 	}
 }

@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
-	. "github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	. "github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
@@ -48,7 +48,7 @@ type scene struct {
 }
 
 func newScene(t *testing.T) *scene {
-	s := &scene{World: New(t), t: t, random: rand.NewChaCha8([32]byte{7})}
+	s := &scene{World: NewWorld(t), t: t, random: rand.NewChaCha8([32]byte{7})}
 	s.hub, s.box = s.Province(commune, neighbour), s.Box(commune)
 	s.province = &Province{
 		Records: s.hub, Scope: ProvinceScope, SaveIn: s.hub.SaveIn,
@@ -318,7 +318,7 @@ func TestALaptopInTownDoesNotDateTheNewsOfAnOfficeThatIsOffline(t *testing.T) {
 
 // BenchmarkUnknownCode measures a look-up in the largest province.
 func BenchmarkUnknownCode(b *testing.B) {
-	hub, pack := New(b).Province(), Pack(b)
+	hub, pack := NewWorld(b).Province(), Pack(b)
 	var scopes []crdt.Scope
 	for n := range 168 {
 		scopes = append(scopes, downlink.ScopeOf(fmt.Sprint(n)))

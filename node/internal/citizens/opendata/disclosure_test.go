@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	. "github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	. "github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var seeds = flag.Int("seeds", 12, "how many random provinces the solver attacks")

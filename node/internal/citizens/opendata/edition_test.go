@@ -14,7 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
-	. "github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	. "github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	. "github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	. "github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )

@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
-	. "github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	. "github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
@@ -40,7 +40,7 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	w := New(t)
+	w := NewWorld(t)
 	f := &fixture{World: w, t: t, server: w.Province("01279", "01288"), box: w.Box("01279")}
 	f.choice = PublicationChoice{FigureChoice{everyFigure(Pack(t)), "2026-10", "2026-10", 5}, "CC0-1.0"}
 	f.receive(7)

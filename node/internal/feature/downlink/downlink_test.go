@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var notices = downlink.Declare[struct {
@@ -41,16 +41,16 @@ func notice(title string, to ...string) downlink.Broadcast {
 }
 
 // copiesOfEach returns how many copies each message has.
-func copiesOfEach(province *enginetest.Node) (counts []int) {
-	for _, copies := range downlink.Group(enginetest.Must(notices.List(province)), notices.Batch.Get) {
+func copiesOfEach(province *testkit.Node) (counts []int) {
+	for _, copies := range downlink.Group(testkit.Must(notices.List(province)), notices.Batch.Get) {
 		counts = append(counts, len(copies))
 	}
 	return counts
 }
 
 func TestCheckFindsEveryDisagreementWithThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
-	enginetest.Check(t, notices.Check(pack))
+	pack := testkit.Pack(t)
+	testkit.Check(t, notices.Check(pack))
 	type wrong struct {
 		downlink.Collection
 		Misspelt  downlink.Text `field:"Dott"`
@@ -76,17 +76,17 @@ func TestEmptyTextsAndListsClearAFieldButZeroAndFalseAreValues(t *testing.T) {
 		notices.Title.Set(""), list.Set([]string{}), notices.TakenMS.Set(0), notices.Withdrawn.Set(false))
 	has := []bool{notices.Title.Has(values), list.Has(values), notices.TakenMS.Has(values),
 		notices.Withdrawn.Has(values)}
-	enginetest.Equal(t, "fields with a value", has, "[false false true true]")
-	enginetest.Equal(t, "fields written", len(values), 4)
+	testkit.Equal(t, "fields with a value", has, "[false false true true]")
+	testkit.Equal(t, "fields written", len(values), 4)
 }
 
 func TestParseCleansTextAndNamesABadFieldByItsLabel(t *testing.T) {
-	pack := enginetest.Pack(t)
-	parsed := enginetest.Must(notices.Parse(pack, notices.Title.Set(" Ho\u0300a "), notices.TakenMS.Set(5)))
-	enginetest.Equal(t, "parsed", downlink.Values(parsed...), "map[NhanLuc:5 Ten:Hòa]")
+	pack := testkit.Pack(t)
+	parsed := testkit.Must(notices.Parse(pack, notices.Title.Set(" Ho\u0300a "), notices.TakenMS.Set(5)))
+	testkit.Equal(t, "parsed", downlink.Values(parsed...), "map[NhanLuc:5 Ten:Hòa]")
 
 	_, err := notices.Parse(pack, notices.Title.Set(strings.Repeat("a", 301)))
-	enginetest.Refused(t, "a long title", err, node.Invalid)
+	testkit.Refused(t, "a long title", err, node.Invalid)
 	c, _ := pack.Collection("rollout_news")
 	if f, _ := c.Field("Ten"); !strings.HasPrefix(node.Reason(err).VI, f.Label.VI+": ") {
 		t.Errorf("the error doesn't begin with the field's label: %v", err)
@@ -95,10 +95,10 @@ func TestParseCleansTextAndNamesABadFieldByItsLabel(t *testing.T) {
 
 func TestAnInterruptedBroadcastResumesAfterARestart(t *testing.T) {
 	for committed := range len(communes) {
-		province := enginetest.New(t).Province(communes...)
+		province := testkit.NewWorld(t).Province(communes...)
 		province.FailAfter(committed)
 		_, err := notice("Họp", communes...).Send(t.Context(), province, province.SaveIn)
-		if !errors.Is(err, enginetest.ErrInterrupted) {
+		if !errors.Is(err, testkit.ErrInterrupted) {
 			t.Fatalf("after %d copies: got the error %v", committed, err)
 		}
 		if told := strings.Contains(err.Error(), fmt.Sprint(committed, " of 3")); told != (committed > 0) {
@@ -107,94 +107,94 @@ func TestAnInterruptedBroadcastResumesAfterARestart(t *testing.T) {
 
 		province.Restart()
 		retry := notice("Họp", "00003", "00001", "00002", "00001") // Order and repetition don't matter.
-		enginetest.Must(retry.Send(t.Context(), province, province.SaveIn))
-		enginetest.Equal(t, "copies", copiesOfEach(province), "[3]")
-		enginetest.Equal(t, "commits", enginetest.Must(province.Applied()), 3)
+		testkit.Must(retry.Send(t.Context(), province, province.SaveIn))
+		testkit.Equal(t, "copies", copiesOfEach(province), "[3]")
+		testkit.Equal(t, "commits", testkit.Must(province.Applied()), 3)
 	}
 }
 
 func TestABroadcastWhoseAnswerWasLostSucceeds(t *testing.T) {
-	province := enginetest.New(t).Province(communes...)
+	province := testkit.NewWorld(t).Province(communes...)
 	province.FailAfter(len(communes))
-	first := enginetest.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
-	second := enginetest.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
-	enginetest.Equal(t, "the repeat's ID", second, first)
-	enginetest.Equal(t, "copies", copiesOfEach(province), "[3]")
+	first := testkit.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
+	second := testkit.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
+	testkit.Equal(t, "the repeat's ID", second, first)
+	testkit.Equal(t, "copies", copiesOfEach(province), "[3]")
 }
 
 func TestOverlappingBroadcastsWriteOneCopyForEachCommune(t *testing.T) {
-	province := enginetest.New(t).Province(communes...)
+	province := testkit.NewWorld(t).Province(communes...)
 	slow := notice("Họp", communes...)
 	copyFor := slow.Copy
 	slow.Copy = func(to crdt.Scope, earlier map[string]any) ([]downlink.Value, error) {
-		enginetest.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
+		testkit.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
 		return copyFor(to, earlier)
 	}
-	enginetest.Must(slow.Send(t.Context(), province, province.SaveIn))
-	enginetest.Equal(t, "copies", copiesOfEach(province), "[3]")
+	testkit.Must(slow.Send(t.Context(), province, province.SaveIn))
+	testkit.Equal(t, "copies", copiesOfEach(province), "[3]")
 }
 
 func TestOtherContentOtherRecipientsOrAWithdrawalBeginANewMessage(t *testing.T) {
-	province := enginetest.New(t).Province(communes...)
-	send := func(b downlink.Broadcast) { enginetest.Must(b.Send(t.Context(), province, province.SaveIn)) }
+	province := testkit.NewWorld(t).Province(communes...)
+	send := func(b downlink.Broadcast) { testkit.Must(b.Send(t.Context(), province, province.SaveIn)) }
 	send(notice("Họp", "00001"))
-	sent := enginetest.Must(notices.List(province))
-	enginetest.Check(t, notices.Withdraw(t.Context(), province.SaveIn, "lan", sent, notices.Withdrawn.Set(true)))
+	sent := testkit.Must(notices.List(province))
+	testkit.Check(t, notices.Withdraw(t.Context(), province.SaveIn, "lan", sent, notices.Withdrawn.Set(true)))
 	send(notice("Họp", "00001"))
 	send(notice("Họp", "00002"))
 	send(notice("Nghỉ", "00001"))
-	enginetest.Equal(t, "copies", copiesOfEach(province), "[1 1 1 1]")
+	testkit.Equal(t, "copies", copiesOfEach(province), "[1 1 1 1]")
 }
 
 func TestAnInterruptedWithdrawalCountsOnlyOnceItIsRepeated(t *testing.T) {
-	province := enginetest.New(t).Province(communes...)
-	enginetest.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
-	copies := func() []engine.Placed { return enginetest.Must(notices.List(province)) }
+	province := testkit.NewWorld(t).Province(communes...)
+	testkit.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
+	copies := func() []engine.Placed { return testkit.Must(notices.List(province)) }
 	withdraw := func() error {
 		return notices.Withdraw(t.Context(), province.SaveIn, "lan", copies(), notices.Withdrawn.Set(true))
 	}
 	province.FailAfter(1)
-	enginetest.Equal(t, "the first attempt", withdraw(), enginetest.ErrInterrupted)
-	enginetest.Equal(t, "begun", downlink.WithdrawalBegun(copies(), notices.Withdrawn), true)
-	enginetest.Equal(t, "withdrawn half way", downlink.Withdrawn(copies(), notices.Withdrawn), false)
+	testkit.Equal(t, "the first attempt", withdraw(), testkit.ErrInterrupted)
+	testkit.Equal(t, "begun", downlink.WithdrawalBegun(copies(), notices.Withdrawn), true)
+	testkit.Equal(t, "withdrawn half way", downlink.Withdrawn(copies(), notices.Withdrawn), false)
 	province.Restart()
-	enginetest.Check(t, withdraw())
-	enginetest.Equal(t, "withdrawn", downlink.Withdrawn(copies(), notices.Withdrawn), true)
+	testkit.Check(t, withdraw())
+	testkit.Equal(t, "withdrawn", downlink.Withdrawn(copies(), notices.Withdrawn), true)
 }
 
 func TestACopyArrivesWithItsReceiptAndIsQueuedAgainWhenAmended(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	province, box := w.Province(communes...), w.Box("00001")
-	enginetest.Must(notice("Họp", "00001").Send(t.Context(), province, province.SaveIn))
-	record := func() engine.Placed { return enginetest.Must(notices.List(province))[0] }
+	testkit.Must(notice("Họp", "00001").Send(t.Context(), province, province.SaveIn))
+	record := func() engine.Placed { return testkit.Must(notices.List(province))[0] }
 
 	w.Push(province, box)
-	enginetest.Equal(t, "without a receipt", downlink.StatusOf(record(), false), downlink.Queued)
-	enginetest.Equal(t, "with an answer but no receipt", downlink.StatusOf(record(), true), downlink.Answered)
+	testkit.Equal(t, "without a receipt", downlink.StatusOf(record(), false), downlink.Queued)
+	testkit.Equal(t, "with an answer but no receipt", downlink.StatusOf(record(), true), downlink.Answered)
 	w.Sync(province, box)
-	enginetest.Equal(t, "with a receipt", downlink.StatusOf(record(), false), downlink.Arrived)
-	enginetest.Check(t, notices.Amend(t.Context(), province.SaveIn, "lan", []engine.Placed{record()},
+	testkit.Equal(t, "with a receipt", downlink.StatusOf(record(), false), downlink.Arrived)
+	testkit.Check(t, notices.Amend(t.Context(), province.SaveIn, "lan", []engine.Placed{record()},
 		notices.Title.Set("B")))
-	enginetest.Equal(t, "amended", downlink.StatusOf(record(), false), downlink.Queued)
+	testkit.Equal(t, "amended", downlink.StatusOf(record(), false), downlink.Queued)
 }
 
 func TestARecordThatAnOfficeSignedInTheProvincesNameIsIgnored(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	province, box, impostor := w.Province(communes...), w.Box(communes[0]), w.Impostor(communes[0])
-	enginetest.Must(notice("genuine", communes[0]).Send(t.Context(), province, province.SaveIn))
-	enginetest.Must(notice("forged", communes[0]).Send(t.Context(), impostor, impostor.SaveIn))
+	testkit.Must(notice("genuine", communes[0]).Send(t.Context(), province, province.SaveIn))
+	testkit.Must(notice("forged", communes[0]).Send(t.Context(), impostor, impostor.SaveIn))
 	w.Push(impostor, box)
 	w.Sync(box, province)
-	for _, n := range []*enginetest.Node{province, box} {
+	for _, n := range []*testkit.Node{province, box} {
 		var titles []string
-		for _, record := range enginetest.Must(notices.List(n)) {
+		for _, record := range testkit.Must(notices.List(n)) {
 			titles = append(titles, notices.Title.Get(record.Values))
 		}
-		enginetest.Check(t, n.Each("rollout_news", func(values map[string]any) error { // as rules are read
+		testkit.Check(t, n.Each("rollout_news", func(values map[string]any) error { // as rules are read
 			titles = append(titles, notices.Title.Get(values))
 			return nil
 		}))
-		enginetest.Equal(t, "the records that are stored", len(n.All("rollout_news")), 2)
-		enginetest.Equal(t, "those that count", titles, []string{"genuine", "genuine"})
+		testkit.Equal(t, "the records that are stored", len(n.All("rollout_news")), 2)
+		testkit.Equal(t, "those that count", titles, []string{"genuine", "genuine"})
 	}
 }

@@ -6,10 +6,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-func boardOf(w *enginetest.World, n *enginetest.Node, scope crdt.Scope) *Board {
+func boardOf(w *testkit.World, n *testkit.Node, scope crdt.Scope) *Board {
 	return New(Config{
 		Store: n.Store, Engine: n.Engine, Scope: scope, Now: w.Now,
 		IsLeader: func(officer string) bool { return officer == "chairman" },
@@ -18,7 +18,7 @@ func boardOf(w *enginetest.World, n *enginetest.Node, scope crdt.Scope) *Board {
 }
 
 func unread(b *Board, officer string) (texts, ids []string) {
-	for _, n := range enginetest.Must(b.Unread(officer)) {
+	for _, n := range testkit.Must(b.Unread(officer)) {
 		texts, ids = append(texts, n.VI), append(ids, n.ID)
 	}
 	return texts, ids
@@ -27,44 +27,44 @@ func unread(b *Board, officer string) (texts, ids []string) {
 func wantUnread(t *testing.T, b *Board, officer string, want ...string) {
 	t.Helper()
 	texts, _ := unread(b, officer)
-	enginetest.Equal(t, "unread by "+officer, texts, want)
+	testkit.Equal(t, "unread by "+officer, texts, want)
 }
 
 func TestANoticeReachesItsRecipientsOnEveryMachineUntilEachHasReadItThere(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	boxNode, laptopNode, provinceNode := w.Box("00001"), w.Laptop("00001"), w.Province("00001")
 	box, laptop := boardOf(w, boxNode, "c/00001"), boardOf(w, laptopNode, "c/00001")
-	enginetest.Check(t, box.Post(t.Context(), Notice{Text: node.Text{VI: "hers"}, Officers: []string{"hoa"}}))
+	testkit.Check(t, box.Post(t.Context(), Notice{Text: node.Text{VI: "hers"}, Officers: []string{"hoa"}}))
 	w.Advance(time.Minute)
 	both := Notice{Text: node.Text{VI: "both"}, Officers: []string{"hoa"}, Leaders: true}
-	enginetest.Check(t, box.Post(t.Context(), both))
+	testkit.Check(t, box.Post(t.Context(), both))
 	wantUnread(t, box, "hoa", "both", "hers")
 	wantUnread(t, box, "admin")
 
 	_, ids := unread(box, "hoa")
-	enginetest.Check(t, box.MarkRead("admin", ids))
-	enginetest.Check(t, box.MarkRead("hoa", ids[:1]))
+	testkit.Check(t, box.MarkRead("admin", ids))
+	testkit.Check(t, box.MarkRead("hoa", ids[:1]))
 	wantUnread(t, box, "hoa", "hers")
 	wantUnread(t, box, "chairman", "both")
 	w.Sync(boxNode, laptopNode)
 	wantUnread(t, laptop, "hoa", "both", "hers")
-	enginetest.Check(t, box.ForgetRead("hoa"))
+	testkit.Check(t, box.ForgetRead("hoa"))
 	wantUnread(t, box, "hoa", "both", "hers")
 
 	w.Sync(boxNode, provinceNode)
-	wantUnread(t, boardOf(w, provinceNode, enginetest.ProvinceScope), "chairman")
+	wantUnread(t, boardOf(w, provinceNode, testkit.ProvinceScope), "chairman")
 }
 
 func TestANoticeFromACommandAtRestIsPostedOnceAtTheNextStart(t *testing.T) {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	n := w.Box("00001")
 	atRest, postedMS := New(Config{Store: n.Store, Now: w.Now}), w.Now().UnixMilli()
-	enginetest.Check(t, atRest.Post(t.Context(), Notice{Text: node.Text{VI: "dump"}, Leaders: true}))
+	testkit.Check(t, atRest.Post(t.Context(), Notice{Text: node.Text{VI: "dump"}, Leaders: true}))
 	w.Advance(time.Hour)
 	board := boardOf(w, n, "c/00001")
 	for range 2 {
-		enginetest.Check(t, board.Part().Open())
+		testkit.Check(t, board.Part().Open())
 	}
 	wantUnread(t, board, "chairman", "dump")
-	enginetest.Equal(t, "its time", enginetest.Must(board.Unread("chairman"))[0].AtMS, postedMS)
+	testkit.Equal(t, "its time", testkit.Must(board.Unread("chairman"))[0].AtMS, postedMS)
 }

@@ -16,8 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -35,18 +34,18 @@ type machine struct {
 	now    time.Time
 }
 
-func newMachine(t *testing.T, a *nodetest.Authority, name string, role identity.Role, scopes ...crdt.Scope) *machine {
+func newMachine(t *testing.T, a *testkit.Authority, name string, role identity.Role, scopes ...crdt.Scope) *machine {
 	self := a.Certify(name, role, scopes...)
-	m := &machine{t: t, engine: nodetest.Engine(t, self), now: nodetest.Now()}
+	m := &machine{t: t, engine: testkit.EngineOf(t, self), now: testkit.Now()}
 	m.Log = New(Config{
 		Store: m.engine.Store, Engine: m.engine.Engine, Self: self,
-		Pack: func() *schema.Pack { return nodetest.Pack(t) }, Now: func() time.Time { return m.now },
+		Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: func() time.Time { return m.now },
 	})
 	return m
 }
 
 func newLaptop(t *testing.T) *machine {
-	return newMachine(t, nodetest.NewAuthority(t), "Máy một cửa", identity.RoleLaptop, nodetest.CommuneScope)
+	return newMachine(t, testkit.NewAuthority(t), "Máy một cửa", identity.RoleLaptop, testkit.CommuneScope)
 }
 
 func recordID() string {
@@ -61,11 +60,11 @@ func (m *machine) signIns(n int, pause time.Duration) {
 		m.Note(access.Event{Kind: access.SignIn, Officer: fmt.Sprint("officer-", i)})
 		m.now = m.now.Add(pause)
 	}
-	nodetest.Must(m.t, m.Flush())
+	testkit.Check(m.t, m.Flush())
 }
 
 func (m *machine) checked() (lines int, findings string) {
-	result := enginetest.Must(m.Check(m.t.Context()))
+	result := testkit.Must(m.Check(m.t.Context()))
 	for _, finding := range result.Findings {
 		findings += finding.EN
 	}
@@ -80,7 +79,7 @@ func (m *machine) wantIntact(lines int) {
 }
 
 func (m *machine) lines(request listRequest) []AccessLine {
-	return enginetest.Must(m.list(m.t.Context(), chairman, &request)).Lines
+	return testkit.Must(m.list(m.t.Context(), chairman, &request)).Lines
 }
 
 func TestRepeatedReadsAreLoggedOnceAndRepeatedFailuresAreCounted(t *testing.T) {
@@ -98,9 +97,9 @@ func TestRepeatedReadsAreLoggedOnceAndRepeatedFailuresAreCounted(t *testing.T) {
 	if lines := m.lines(listRequest{}); len(lines) != 3 || lines[0].Repeats != 999 {
 		t.Errorf("got %+v, want two openings and one failure that stands for a thousand", lines)
 	}
-	nodetest.Must(t, m.Flush())
+	testkit.Check(t, m.Flush())
 	m.Note(access.Event{Kind: access.SignInFailed, Officer: "lan"})
-	nodetest.Must(t, m.Flush())
+	testkit.Check(t, m.Flush())
 	m.wantIntact(4)
 }
 
@@ -114,14 +113,14 @@ func TestEventsWaitInMemoryWhileTheStoreTakesNoWrites(t *testing.T) {
 		t.Errorf("the newest line is %+v, want one that counts seven lost events", lost)
 	}
 	m.engine.Store.First(nil)
-	nodetest.Must(t, m.Flush())
+	testkit.Check(t, m.Flush())
 	m.wantIntact(maxPending + 1)
 }
 
 func TestCheckFindsEveryKindOfTampering(t *testing.T) {
 	edit := func(first uint64, change func([]byte) []byte) func(*store.Tx) error {
 		return func(tx *store.Tx) error {
-			return tx.PutLocal(kindBlock, blockName(first), change(enginetest.Must(tx.Local(kindBlock, blockName(first)))))
+			return tx.PutLocal(kindBlock, blockName(first), change(testkit.Must(tx.Local(kindBlock, blockName(first)))))
 		}
 	}
 	without := func(i int) func([]byte) []byte {
@@ -143,7 +142,7 @@ func TestCheckFindsEveryKindOfTampering(t *testing.T) {
 		"a removed end":       {remove(kindBlock, blockName(129)), "130"},
 		"a removed signature": {remove(kindEnds, nameEnds), "signature"},
 		"changed ends": {func(tx *store.Tx) error {
-			b := enginetest.Must(tx.Local(kindEnds, nameEnds))
+			b := testkit.Must(tx.Local(kindEnds, nameEnds))
 			return tx.PutLocal(kindEnds, nameEnds, bytes.Replace(b, []byte(`"sent":0`), []byte(`"sent":130`), 1))
 		}, "signature"},
 	} {
@@ -151,7 +150,7 @@ func TestCheckFindsEveryKindOfTampering(t *testing.T) {
 			m := newLaptop(t)
 			m.signIns(130, time.Second)
 			m.wantIntact(130)
-			nodetest.Must(t, m.engine.Store.Update(c.tamper))
+			testkit.Check(t, m.engine.Store.Update(c.tamper))
 			if _, findings := m.checked(); !strings.Contains(findings, c.want) {
 				t.Errorf("the check found %q, want %q", findings, c.want)
 			}
@@ -166,10 +165,10 @@ func TestCheckFindsEveryKindOfTampering(t *testing.T) {
 func TestDigestsExposeALogThatWasRewrittenWithTheMachinesKey(t *testing.T) {
 	m := newLaptop(t)
 	m.signIns(3, digestAfter/2)
-	nodetest.Must(t, m.SendDigest(t.Context()))
+	testkit.Check(t, m.SendDigest(t.Context()))
 	m.wantIntact(3)
-	nodetest.Must(t, m.engine.Store.Update(func(tx *store.Tx) error {
-		nodetest.Must(t, tx.DeleteLocal(kindEnds, nameEnds))
+	testkit.Check(t, m.engine.Store.Update(func(tx *store.Tx) error {
+		testkit.Check(t, tx.DeleteLocal(kindEnds, nameEnds))
 		return tx.DeleteLocal(kindBlock, blockName(1))
 	}))
 	m.signIns(5, time.Minute)
@@ -181,29 +180,29 @@ func TestDigestsExposeALogThatWasRewrittenWithTheMachinesKey(t *testing.T) {
 func TestOldLinesExpireWithoutBreakingTheCheck(t *testing.T) {
 	m := newLaptop(t)
 	m.signIns(10, day)
-	nodetest.Must(t, m.SendDigest(t.Context()))
+	testkit.Check(t, m.SendDigest(t.Context()))
 	m.signIns(240, day)
-	nodetest.Must(t, m.Expire())
+	testkit.Check(t, m.Expire())
 	m.wantIntact(keepDays)
 	m.signIns(1, 0)
 	m.wantIntact(keepDays + 1)
 
 	m.now = m.now.AddDate(30, 0, 0)
-	nodetest.Must(t, m.Expire())
+	testkit.Check(t, m.Expire())
 	m.wantIntact(keepActiveDays) // A wrong clock leaves three months' working days.
 }
 
 // send hands the province a machine's logs, and returns the bytes of the segments.
 func (m *machine) send(to *machine) (size int) {
-	held := enginetest.Must(to.engine.Heads(nodetest.CommuneScope))
-	for log, head := range enginetest.Must(m.engine.Heads(nodetest.CommuneScope)) {
+	held := testkit.Must(to.engine.Heads(testkit.CommuneScope))
+	for log, head := range testkit.Must(m.engine.Heads(testkit.CommuneScope)) {
 		if log.Class != crdt.ClassBulk {
 			m.t.Errorf("a digest is in a log of class %d, and would delay other data", log.Class)
 		}
 		for seq := held[log].Seq; seq < head.Seq; {
-			segment := enginetest.Must(m.engine.Segment(log, seq, head.Seq))
-			nodetest.Must(m.t, to.engine.Ingest(m.t.Context(), []*wire.Segment{segment}))
-			size, seq = size+len(enginetest.Must(wire.EncodeSegment(segment))), segment.Last()
+			segment := testkit.Must(m.engine.Segment(log, seq, head.Seq))
+			testkit.Check(m.t, to.engine.Ingest(m.t.Context(), []*wire.Segment{segment}))
+			size, seq = size+len(testkit.Must(wire.EncodeSegment(segment))), segment.Last()
 		}
 	}
 	return size
@@ -217,12 +216,12 @@ func TestAnOrdinaryDayReachesTheProvinceWithin2KB(t *testing.T) {
 }
 
 func sendOrdinaryDay(t *testing.T, machines int) {
-	authority := nodetest.NewAuthority(t)
+	authority := testkit.NewAuthority(t)
 	office := make([]*machine, machines)
 	for i := range office {
-		office[i] = newMachine(t, authority, "Máy một cửa", identity.RoleBox, nodetest.CommuneScope)
+		office[i] = newMachine(t, authority, "Máy một cửa", identity.RoleBox, testkit.CommuneScope)
 	}
-	province := newMachine(t, authority, "Tỉnh", identity.RoleHub, nodetest.ProvinceScope, nodetest.CommuneScope)
+	province := newMachine(t, authority, "Tỉnh", identity.RoleHub, testkit.ProvinceScope, testkit.CommuneScope)
 	officers := strings.Fields(`nguyen-thi-lan hoang-van-thang tran-van-hung nong-thi-mai ly-van-pao dam-thi-hue
 		trieu-van-son be-thi-nga ma-van-tuan luc-thi-hoa vuong-van-dinh sung-thi-my`)
 	size, sent := 0, 0
@@ -254,7 +253,7 @@ func sendOrdinaryDay(t *testing.T, machines int) {
 		}
 		for _, m := range office {
 			m.now = m.now.Add(8 * time.Minute)
-			nodetest.Must(t, m.SendDigest(t.Context()))
+			testkit.Check(t, m.SendDigest(t.Context()))
 			size += m.send(province)
 		}
 	}
@@ -262,46 +261,46 @@ func sendOrdinaryDay(t *testing.T, machines int) {
 	if size == 0 || size > 2000 {
 		t.Errorf("the day took %d bytes, want at most 2,000", size)
 	}
-	lines := province.lines(listRequest{Elsewhere: true, Commune: nodetest.Commune})
+	lines := province.lines(listRequest{Elsewhere: true, Commune: testkit.Commune})
 	if len(lines) != sent {
 		t.Fatalf("the province reads %d events, want %d", len(lines), sent)
 	}
-	export := province.lines(listRequest{Elsewhere: true, Only: "exports", From: "2026-03-04", To: "2026-03-04"})[2]
-	enginetest.Equal(t, "the first export", []any{export.Officer, export.About.EN, export.Machine, export.AtMS},
-		[]any{officers[11], "Dossiers", "Máy một cửa, Test", nodetest.Now().Add(56 * time.Minute).UnixMilli()})
+	export := province.lines(listRequest{Elsewhere: true, Only: "exports", From: "2026-11-23", To: "2026-11-23"})[2]
+	testkit.Equal(t, "the first export", []any{export.Officer, export.About.EN, export.Machine, export.AtMS},
+		[]any{officers[11], "Dossiers", "Máy một cửa, Test", testkit.Now().Add(56 * time.Minute).UnixMilli()})
 	kept := 0
 	for _, m := range office {
 		lines, findings := m.checked()
-		enginetest.Equal(t, "the findings", findings, "")
+		testkit.Equal(t, "the findings", findings, "")
 		kept += lines
 	}
-	enginetest.Equal(t, "the lines kept", kept, sent+60*8)
+	testkit.Equal(t, "the lines kept", kept, sent+60*8)
 }
 
 func TestABusyDayIsSplitIntoSeveralDigests(t *testing.T) {
-	authority := nodetest.NewAuthority(t)
-	m := newMachine(t, authority, "Hộp", identity.RoleBox, nodetest.CommuneScope)
-	province := newMachine(t, authority, "Tỉnh", identity.RoleHub, nodetest.ProvinceScope, nodetest.CommuneScope)
+	authority := testkit.NewAuthority(t)
+	m := newMachine(t, authority, "Hộp", identity.RoleBox, testkit.CommuneScope)
+	province := newMachine(t, authority, "Tỉnh", identity.RoleHub, testkit.ProvinceScope, testkit.CommuneScope)
 	for range 400 {
 		m.Note(access.Event{Kind: access.Open, Officer: "lan", Record: recordID(), Restricted: true})
 	}
 	m.now = m.now.Add(digestAfter)
-	nodetest.Must(t, m.SendDigest(t.Context()))
+	testkit.Check(t, m.SendDigest(t.Context()))
 	m.send(province)
-	enginetest.Equal(t, "events at the province", len(province.lines(listRequest{Elsewhere: true})), 400)
+	testkit.Equal(t, "events at the province", len(province.lines(listRequest{Elsewhere: true})), 400)
 	m.wantIntact(400)
 }
 
 func TestDaysAreVietnamsAndOnlyLeadersAndAdministratorsReadTheLog(t *testing.T) {
 	m := newLaptop(t)
-	m.now = time.Date(2026, 3, 4, 16, 30, 0, 0, time.UTC) // 23:30 in Vietnam
+	m.now = time.Date(2026, 11, 23, 16, 30, 0, 0, time.UTC) // 23:30 in Vietnam
 	m.signIns(2, time.Hour)
-	if lines := m.lines(listRequest{From: "2026-03-05"}); len(lines) != 1 || lines[0].Officer != "officer-1" {
+	if lines := m.lines(listRequest{From: "2026-11-24"}); len(lines) != 1 || lines[0].Officer != "officer-1" {
 		t.Errorf("the second day has %+v", lines)
 	}
 	for role, allowed := range map[string]bool{"quan-tri": true, "mot-cua": false, "tinh-xem": false} {
 		_, err := m.list(t.Context(), route.Caller{Officer: auth.Officer{Roles: []string{role}}}, &listRequest{})
-		enginetest.Equal(t, "whether "+role+" reads the log", err == nil, allowed)
+		testkit.Equal(t, "whether "+role+" reads the log", err == nil, allowed)
 	}
 }
 
@@ -309,7 +308,7 @@ func TestFilterFindsAnOfficerWhoseNameIsEscapedInJSON(t *testing.T) {
 	m := newLaptop(t)
 	for _, officer := range []string{`console:UBND\lan`, "program:Thu & chi", "lan"} {
 		m.Note(access.Event{Kind: access.Export, Officer: officer})
-		nodetest.Must(t, m.Flush())
+		testkit.Check(t, m.Flush())
 		if got := m.lines(listRequest{Officer: officer}); len(got) != 1 {
 			t.Errorf("%s has %d lines, want 1", officer, len(got))
 		}

@@ -8,26 +8,26 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func newRecorder(t *testing.T) auditlog.Recorder {
-	e := nodetest.Engine(t, nodetest.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646"))
+	e := testkit.EngineOf(t, testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646"))
 	return auditlog.Recorder{
 		Store: e.Store, Engine: e.Engine, Events: &acts.Log{Engine: e.Engine}, User: "console:lan",
-		Now: nodetest.Now, Log: slog.New(slog.DiscardHandler),
+		Now: testkit.Now, Log: slog.New(slog.DiscardHandler),
 	}
 }
 
 func wantKinds(t *testing.T, r auditlog.Recorder, want ...string) {
 	t.Helper()
 	var kinds []string
-	result, err := r.Check(t.Context(), nodetest.Pack(t), func(e auditlog.Event) error {
+	result, err := r.Check(t.Context(), testkit.Pack(t), func(e auditlog.Event) error {
 		kinds = append(kinds, e.Kind)
 		return nil
 	})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	slices.Sort(kinds)
 	slices.Sort(want)
 	if !slices.Equal(kinds, want) || result.Changed+len(result.Broken) > 0 {
@@ -49,10 +49,10 @@ func TestJobIsRecordedBeforeItRunsAndAgainIfItFails(t *testing.T) {
 
 func TestJobsThatOnlyReadAreNotRecorded(t *testing.T) {
 	r, succeed := newRecorder(t), func() error { return nil }
-	nodetest.Must(t, r.RunJob(t.Context(), "verify", nil, succeed))
-	nodetest.Must(t, r.RunJob(t.Context(), "join", map[string]any{"code": ""}, succeed))
+	testkit.Check(t, r.RunJob(t.Context(), "verify", nil, succeed))
+	testkit.Check(t, r.RunJob(t.Context(), "join", map[string]any{"code": ""}, succeed))
 	wantKinds(t, r)
-	nodetest.Must(t, r.RunJob(t.Context(), "join", map[string]any{"code": "1234"}, succeed))
+	testkit.Check(t, r.RunJob(t.Context(), "join", map[string]any{"code": "1234"}, succeed))
 	wantKinds(t, r, acts.Join)
 }
 
@@ -60,10 +60,10 @@ func TestJobOnAStoppedNodeIsRecordedOnceAtTheNextStart(t *testing.T) {
 	r := newRecorder(t)
 	stopped := r
 	stopped.Engine = nil
-	nodetest.Must(t, stopped.RecordJob(t.Context(), "dump"))
+	testkit.Check(t, stopped.RecordJob(t.Context(), "dump"))
 	wantKinds(t, r)
 	for range 2 {
-		nodetest.Must(t, r.CatchUp(t.TempDir()))
+		testkit.Check(t, r.CatchUp(t.TempDir()))
 		wantKinds(t, r, acts.Export)
 	}
 }

@@ -22,8 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -31,9 +30,9 @@ import (
 
 const day = 24 * time.Hour
 
-var check, equal = enginetest.Check, enginetest.Equal
+var check, equal = testkit.Check, testkit.Equal
 
-func must[T any](v T, err error) T { return enginetest.Must(v, err) }
+func must[T any](v T, err error) T { return testkit.Must(v, err) }
 
 // pc is a real data directory. Its clock and its list of drives belong to the test.
 type pc struct {
@@ -46,17 +45,17 @@ type pc struct {
 }
 
 func newPC(t *testing.T) *pc {
-	p, dir := &pc{t: t, now: enginetest.Start}, filepath.Join(t.TempDir(), "node")
+	p, dir := &pc{t: t, now: testkit.Start}, filepath.Join(t.TempDir(), "node")
 	must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
-		founding.OfficeRequest{Commune: nodetest.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
+		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
 	ring := must(keyring.Open(dir, rand.Reader))
 	kept := must(store.Open(filepath.Join(dir, home.DirStore), store.Options{
-		Keys: ring.Keys(), Log: nodetest.Log, Ballast: -1,
+		Keys: ring.Keys(), Log: testkit.Log, Ballast: -1,
 	}))
 	t.Cleanup(func() { check(t, kept.Close()) })
 	p.Scheduler = NewScheduler(SchedulerConfig{
 		Service: Service{Drives: func() []api.StickPlace { return p.drives }, Node: &care.Node{
-			Options: care.Options{Now: func() time.Time { return p.now }, Rand: rand.Reader, Log: nodetest.Log},
+			Options: care.Options{Now: func() time.Time { return p.now }, Rand: rand.Reader, Log: testkit.Log},
 			Dir:     dir, Ring: ring, Self: must(home.ReadSelf(dir, ring.Keys())), Store: kept,
 			Attached: must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})),
 		}},
@@ -152,10 +151,10 @@ func TestPlacesThatWouldBeLostWithTheDataAreRefused(t *testing.T) {
 		filepath.Join(t.TempDir(), "absent"): node.NotFound,
 	} {
 		_, err := p.choose(path)
-		enginetest.Refused(t, path, err, code)
+		testkit.Refused(t, path, err, code)
 	}
 	_, err := p.Configure(t.Context(), DailyRequest{To: t.TempDir()})
-	enginetest.Refused(t, "no recovery key", err, node.Invalid)
+	testkit.Refused(t, "no recovery key", err, node.Invalid)
 	equal(t, "the destinations", must(p.load()).Destinations, "[]")
 }
 

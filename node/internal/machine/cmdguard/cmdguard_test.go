@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const password, sheet = "con trâu đi trước", "the sheet's code"
@@ -22,21 +22,21 @@ func (m *memory) StoreOfficers(b []byte) error  { m.stored = b; return nil }
 // machine is a protected machine whose administrator is Lan.
 type machine struct {
 	*Guard
-	*enginetest.World
+	*testkit.World
 	accounts *auth.Auth
 	log      []string
 }
 
 func newMachine(t *testing.T) *machine {
-	m := &machine{World: enginetest.New(t)}
-	m.accounts = enginetest.Must(auth.New(&memory{}, m.Now, rand.Reader))
-	enginetest.Check(t, m.accounts.Follow([]auth.Officer{{ID: "lan", Name: "Lan", Roles: []string{"quan-tri"}}}))
-	session, _, err := m.accounts.SignInByCode("here", enginetest.Must(m.accounts.NewCode("lan")))
-	enginetest.Check(t, err)
-	enginetest.Check(t, m.accounts.SetPassword(t.Context(), session, password, ""))
+	m := &machine{World: testkit.NewWorld(t)}
+	m.accounts = testkit.Must(auth.New(&memory{}, m.Now, rand.Reader))
+	testkit.Check(t, m.accounts.Follow([]auth.Officer{{ID: "lan", Name: "Lan", Roles: []string{"quan-tri"}}}))
+	session, _, err := m.accounts.SignInByCode("here", testkit.Must(m.accounts.NewCode("lan")))
+	testkit.Check(t, err)
+	testkit.Check(t, m.accounts.SetPassword(t.Context(), session, password, ""))
 	m.accounts.Enforce(auth.Policy{Idle: time.Minute})
 	m.Guard = New(Config{
-		Auth: func() *auth.Auth { return m.accounts }, Pack: enginetest.Pack(t), Now: m.Now, Rand: rand.Reader,
+		Auth: func() *auth.Auth { return m.accounts }, Pack: testkit.Pack(t), Now: m.Now, Rand: rand.Reader,
 		IsRecoveryCode: func(typed string) bool { return typed == sheet },
 		Record: func(ctx context.Context, kind, job string) error {
 			m.log = append(m.log, kind+" "+job+" by "+OperatorOf(ctx).Name)
@@ -53,7 +53,7 @@ func request(job, password string) Request {
 
 func TestAGrantEndsWhenItIsIdleOrItsAdministratorLosesTheRole(t *testing.T) {
 	m := newMachine(t)
-	grant := enginetest.Must(m.issueGrant(t.Context(), request("import", password))).Grant
+	grant := testkit.Must(m.issueGrant(t.Context(), request("import", password))).Grant
 	for _, job := range []string{"code-lists", "import"} {
 		m.Advance(grantIdle)
 		if _, name, err := m.Authorize(t.Context(), job, grant); err != nil || name != "Lan" {
@@ -62,32 +62,32 @@ func TestAGrantEndsWhenItIsIdleOrItsAdministratorLosesTheRole(t *testing.T) {
 	}
 	m.Advance(grantIdle + time.Second)
 	_, _, err := m.Authorize(t.Context(), "import", grant)
-	enginetest.Refused(t, "an idle grant", err, node.Forbidden)
+	testkit.Refused(t, "an idle grant", err, node.Forbidden)
 
-	grant = enginetest.Must(m.issueGrant(t.Context(), request("import", password))).Grant
-	enginetest.Check(t, m.accounts.Follow([]auth.Officer{{ID: "lan", Name: "Lan", Roles: []string{"mot-cua"}}}))
+	grant = testkit.Must(m.issueGrant(t.Context(), request("import", password))).Grant
+	testkit.Check(t, m.accounts.Follow([]auth.Officer{{ID: "lan", Name: "Lan", Roles: []string{"mot-cua"}}}))
 	_, _, err = m.Authorize(t.Context(), "import", grant)
-	enginetest.Refused(t, "the grant of a former administrator", err, node.Forbidden)
+	testkit.Refused(t, "the grant of a former administrator", err, node.Forbidden)
 }
 
 func TestAJobIsGuardedUnlessItIsListedAsOpen(t *testing.T) {
 	m := newMachine(t)
 	_, _, err := m.Authorize(t.Context(), "a-job-of-a-later-release", "")
-	enginetest.Refused(t, "a new job", err, node.Forbidden)
+	testkit.Refused(t, "a new job", err, node.Forbidden)
 	_, _, err = m.Authorize(t.Context(), "verify", "")
-	enginetest.Check(t, err)
+	testkit.Check(t, err)
 }
 
 func TestGuessingDoesNotLockOutTheRecoverySheet(t *testing.T) {
 	m := newMachine(t)
 	unlocked := request("dump", "a clerk's password")
 	unlocked.Unlocked = true
-	enginetest.Equal(t, "after a clerk unlocked", enginetest.Must(m.Admit(t.Context(), unlocked)).Needs, NeedsPassword)
+	testkit.Equal(t, "after a clerk unlocked", testkit.Must(m.Admit(t.Context(), unlocked)).Needs, NeedsPassword)
 	for _, want := range []node.Code{node.Forbidden, node.Forbidden, node.RateLimited} {
 		_, err := m.Admit(t.Context(), request("dump", "a guess"))
-		enginetest.Refused(t, "a guess", err, want)
+		testkit.Refused(t, "a guess", err, want)
 	}
-	enginetest.Must(m.Admit(t.Context(), request("dump", sheet)))
-	enginetest.Equal(t, "the log", m.log,
+	testkit.Must(m.Admit(t.Context(), request("dump", sheet)))
+	testkit.Equal(t, "the log", m.log,
 		[]string{"command-refused dump by ", "command-refused dump by ", "command dump by tờ khôi phục", "notice"})
 }

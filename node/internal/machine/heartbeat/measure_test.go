@@ -7,29 +7,29 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
 func TestHeartbeatTellsOfUnsentSavesAndTheBackupsAge(t *testing.T) {
-	self := nodetest.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
-	e := nodetest.Engine(t, self)
+	self := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, "c/03646")
+	e := testkit.EngineOf(t, self)
 	_, err := e.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{
 		{Collection: "petitions", Values: map[string]any{"NoiDung": "Đường hỏng"}},
 	}})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	var peers []replica.State
 	sender := heartbeat.New(heartbeat.Config{
 		Device: self.Claims.Device, Version: "1.2.0", Dir: t.TempDir(), Engine: e.Engine, Store: e.Store,
-		LastBackup: func() (time.Time, bool) { return nodetest.Now().AddDate(0, 0, -3), true },
+		LastBackup: func() (time.Time, bool) { return testkit.Now().AddDate(0, 0, -3), true },
 		Peers:      func() []replica.State { return peers },
-		Now:        func() time.Time { return nodetest.Now().Add(90*time.Minute + time.Second) },
+		Now:        func() time.Time { return testkit.Now().Add(90*time.Minute + time.Second) },
 	})
 
 	beat, err := sender.Measure()
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	if beat.Unsent != 1 || beat.OldestMin != 90 || beat.Single != 1 || beat.BackupDay != 4 || beat.Version != "1.2.0" {
 		t.Errorf("the heartbeat is %+v", beat)
 	}
@@ -37,7 +37,7 @@ func TestHeartbeatTellsOfUnsentSavesAndTheBackupsAge(t *testing.T) {
 	// While a peer refuses a log, the province may count other saves, so the heartbeat promises no bounds.
 	peers = []replica.State{{Held: map[crdt.LogID]reconcile.Held{{}: {Code: reconcile.Seal}}}}
 	beat, err = sender.Measure()
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	if beat.Refused != 1 || beat.Single != 0 {
 		t.Errorf("with a refused log the heartbeat is %+v", beat)
 	}

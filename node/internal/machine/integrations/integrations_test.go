@@ -7,7 +7,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
@@ -16,13 +17,13 @@ import (
 )
 
 func newService(t *testing.T) *Service {
-	e := nodetest.Engine(t, nodetest.NewAuthority(t).Certify("Box", identity.RoleBox, nodetest.CommuneScope))
-	pack := nodetest.Pack(t)
+	e := testkit.EngineOf(t, testkit.NewAuthority(t).Certify("Box", identity.RoleBox, testkit.CommuneScope))
+	pack := testkit.Pack(t)
 	return &Service{
 		Tokens: &tokens.Book{
-			Store: e.Store, Pack: pack, Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
+			Store: e.Store, Pack: pack, Acts: &acts.Log{Engine: e}, Now: testkit.Now, Rand: rand.Reader,
 		},
-		Records: postgres.Records{Source: string(nodetest.CommuneScope), Pack: pack, Changes: e.Changes},
+		Records: postgres.Records{Source: string(testkit.CommuneScope), Pack: pack, Changes: e.Changes},
 		Console: "console:lan", Serves: func() error { return nil },
 	}
 }
@@ -30,12 +31,12 @@ func newService(t *testing.T) *Service {
 func TestTokenWorksFromCreationUntilRevocation(t *testing.T) {
 	s := newService(t)
 	scope := tokens.Scope{Name: "portal", Rights: []schema.Right{schema.Read}, Collections: []string{"dossiers"}}
-	created, err := nodetest.Run[TokenList](t, s.Part(), "tokens", TokenRequest{Make: &scope})
-	nodetest.Must(t, err)
+	created, err := parttest.Run[TokenList](t, s.Part(), "tokens", TokenRequest{Make: &scope})
+	testkit.Check(t, err)
 	if token, err := s.Tokens.Check(created.Secret); err != nil || token.By != "console:lan" {
 		t.Fatalf("the new token is %+v, %v", token, err)
 	}
-	revoked, err := nodetest.Run[TokenList](t, s.Part(), "tokens", TokenRequest{Revoke: &scope.Name})
+	revoked, err := parttest.Run[TokenList](t, s.Part(), "tokens", TokenRequest{Revoke: &scope.Name})
 	if err != nil || revoked.Secret != "" || len(revoked.Tokens) != 1 || revoked.Tokens[0].RevokedMS == 0 {
 		t.Fatalf("after the revocation: %+v, %v", revoked, err)
 	}
@@ -52,7 +53,7 @@ func TestSingleServerReplaysOnlyRevocations(t *testing.T) {
 		stored    bool
 	}{{nil, 0, false}, {nil, 1, true}, {cluster{}, 0, true}, {cluster{}, 1, true}} {
 		value, err := json.Marshal(tokens.Token{RevokedMS: c.revokedMS})
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		s, stored := &Service{Tokens: &tokens.Book{Group: c.group}}, false
 		err = s.Part().Items[0].Apply(hub.Item{Value: value}, func() error { stored = true; return nil })
 		if err != nil || stored != c.stored {
@@ -64,9 +65,9 @@ func TestSingleServerReplaysOnlyRevocations(t *testing.T) {
 func TestOnlyAFullLoadOfADatabaseIsAudited(t *testing.T) {
 	s := newService(t)
 	first, err := s.DatabaseRows(t.Context(), postgres.Order{Database: "reports"})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	_, err = s.DatabaseRows(t.Context(), postgres.Order{Database: "reports", Since: first.Position})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	events, err := s.Tokens.Acts.List()
 	if err != nil || len(events) != 1 || events[0].About != "PostgreSQL reports" {
 		t.Errorf("the audit log has %+v, %v", events, err)

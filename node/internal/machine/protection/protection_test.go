@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/auth"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -45,26 +45,26 @@ var hoa, mai = auth.Officer{ID: "hoa", Name: "Nông Thị Hoa"}, auth.Officer{ID
 func newMachine(t *testing.T) *machine {
 	m := &machine{t: t, dir: t.TempDir(), sheet: sure(keyring.NewSheet(rand.Reader))}
 	ring := sure(keyring.Create(m.dir, sure(keyring.SheetSecret(m.sheet)), "", rand.Reader))
-	m.auth = sure(auth.New(&memory{}, nodetest.Now, rand.Reader))
+	m.auth = sure(auth.New(&memory{}, testkit.Now, rand.Reader))
 	m.keeper = NewKeeper(KeeperConfig{
-		Dir: m.dir, Key: ring.Secret(), Stamps: m.auth.PasswordStamps, Rand: rand.Reader, Log: nodetest.Log,
+		Dir: m.dir, Key: ring.Secret(), Stamps: m.auth.PasswordStamps, Rand: rand.Reader, Log: testkit.Log,
 		Province: func() ed25519.PublicKey { return m.province },
 	})
 	m.auth.Observer = m.keeper
 	m.auth.Enforce(auth.Policy{Idle: time.Hour})
-	nodetest.Must(t, m.auth.Follow([]auth.Officer{hoa, mai}))
+	testkit.Check(t, m.auth.Follow([]auth.Officer{hoa, mai}))
 	return m
 }
 
 func (m *machine) useCode(officer string) *auth.Session {
 	session, _, err := m.auth.SignInByCode("test", sure(m.auth.NewCode(officer)))
-	nodetest.Must(m.t, err)
+	testkit.Check(m.t, err)
 	return session
 }
 
 func (m *machine) wantUnlocks(want bool, r UnlockRequest) {
 	m.t.Helper()
-	if err := NewGate(m.dir, nodetest.Now).Unlock(r); (err == nil) != want {
+	if err := NewGate(m.dir, testkit.Now).Unlock(r); (err == nil) != want {
 		m.t.Errorf("%+v: %v; want it to unlock: %v", r, err, want)
 	}
 }
@@ -79,25 +79,25 @@ func (m *machine) wantRemoval(lose func()) {
 	if lose(); len(m.keeper.wake) == 0 {
 		m.t.Fatal("the loop wasn't woken")
 	}
-	nodetest.Must(m.t, m.keeper.RemoveStale())
+	testkit.Check(m.t, m.keeper.RemoveStale())
 }
 
 func TestSlotsFollowPasswords(t *testing.T) {
 	m := newMachine(t)
 	first, second, other := "mùa lúa chín vàng", "đồi chè xanh ngát", "suối trong đầu bản"
 	session := m.useCode(hoa.ID)
-	nodetest.Must(t, m.auth.SetPassword(t.Context(), session, first, ""))
+	testkit.Check(t, m.auth.SetPassword(t.Context(), session, first, ""))
 	m.wantUnlocks(true, UnlockRequest{Password: first})
 
-	nodetest.Must(t, m.auth.SetPassword(t.Context(), session, second, first))
+	testkit.Check(t, m.auth.SetPassword(t.Context(), session, second, first))
 	m.wantUnlocks(false, UnlockRequest{Password: first})
-	nodetest.Must(t, m.auth.SetPassword(t.Context(), m.useCode(mai.ID), other, ""))
+	testkit.Check(t, m.auth.SetPassword(t.Context(), m.useCode(mai.ID), other, ""))
 	if file := sure(os.ReadFile(filepath.Join(m.dir, keyring.FileName))); bytes.Contains(file, []byte("officer hoa")) ||
 		bytes.Contains(file, []byte(hoa.Name)) {
 		t.Error("the key file names an officer")
 	}
 
-	m.wantRemoval(func() { nodetest.Must(t, m.auth.Follow([]auth.Officer{hoa})) })
+	m.wantRemoval(func() { testkit.Check(t, m.auth.Follow([]auth.Officer{hoa})) })
 	m.wantUnlocks(false, UnlockRequest{Password: other})
 	m.wantUnlocks(true, UnlockRequest{Password: second})
 
@@ -107,18 +107,18 @@ func TestSlotsFollowPasswords(t *testing.T) {
 }
 
 func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
-	m, pack, password := newMachine(t), nodetest.Pack(t), "mùa lúa chín vàng"
+	m, pack, password := newMachine(t), testkit.Pack(t), "mùa lúa chín vàng"
 	m.keeper.cfg.Stamps = func() map[string]string { return unlockingStamps(m.auth, pack, identity.RoleHub) }
 	become := func(role string) {
-		nodetest.Must(t, m.auth.Follow([]auth.Officer{{ID: hoa.ID, Name: hoa.Name, Roles: []string{role}}}))
+		testkit.Check(t, m.auth.Follow([]auth.Officer{{ID: hoa.ID, Name: hoa.Name, Roles: []string{role}}}))
 	}
 	become("tinh-xem")
-	nodetest.Must(t, m.auth.SetPassword(t.Context(), m.useCode(hoa.ID), password, ""))
+	testkit.Check(t, m.auth.SetPassword(t.Context(), m.useCode(hoa.ID), password, ""))
 	m.wantUnlocks(false, UnlockRequest{Password: password})
 
 	become("tinh-quan-tri")
 	_, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, password)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	m.wantUnlocks(true, UnlockRequest{Password: password})
 
 	m.wantRemoval(func() { become("tinh-giam-sat") })
@@ -128,7 +128,7 @@ func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
 func TestAPasswordFromBeforeTheConversionGetsItsSlotAtSignIn(t *testing.T) {
 	m, password := newMachine(t), "mùa lúa chín vàng"
 	m.auth.Observer = nil
-	nodetest.Must(t, m.auth.SetPassword(t.Context(), m.useCode(hoa.ID), password, ""))
+	testkit.Check(t, m.auth.SetPassword(t.Context(), m.useCode(hoa.ID), password, ""))
 	m.auth.Observer = m.keeper
 	if _, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, "a wrong guess"); err == nil {
 		t.Fatal("a wrong password signs in")
@@ -137,7 +137,7 @@ func TestAPasswordFromBeforeTheConversionGetsItsSlotAtSignIn(t *testing.T) {
 		t.Fatal("a wrong password was given a slot")
 	}
 	_, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, password)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	m.wantUnlocks(true, UnlockRequest{Password: password})
 }
 
@@ -158,23 +158,23 @@ func TestTheThirteenthOfficerWaitsForAFreeSlot(t *testing.T) {
 
 func TestTheProvincesAnswerIsSpentByRenewal(t *testing.T) {
 	m := newMachine(t)
-	nodetest.Must(t, m.keeper.FollowProvince())
+	testkit.Check(t, m.keeper.FollowProvince())
 	if request := sure(keyring.EscrowRequest(m.dir)); request != "" {
 		t.Fatal("an office without a province has a request")
 	}
 	public, private, _ := ed25519.GenerateKey(rand.Reader)
 	m.province = public
-	nodetest.Must(t, m.keeper.FollowProvince())
+	testkit.Check(t, m.keeper.FollowProvince())
 	answer, _, err := keyring.AnswerEscrow(private, sure(keyring.EscrowRequest(m.dir)))
-	nodetest.Must(t, err)
-	nodetest.Must(t, m.keeper.escrow(public, false)) // as at the next start
+	testkit.Check(t, err)
+	testkit.Check(t, m.keeper.escrow(public, false)) // as at the next start
 	m.wantUnlocks(true, UnlockRequest{Code: answer})
-	nodetest.Must(t, m.keeper.escrow(public, true))
+	testkit.Check(t, m.keeper.escrow(public, true))
 	m.wantUnlocks(false, UnlockRequest{Code: answer})
 }
 
 func TestTheGateSlowsGuessesButNotTheSheet(t *testing.T) {
-	m, now := newMachine(t), nodetest.Now()
+	m, now := newMachine(t), testkit.Now()
 	gate := NewGate(m.dir, func() time.Time { return now })
 	guess := func(want node.Code) {
 		t.Helper()
@@ -192,7 +192,7 @@ func TestTheGateSlowsGuessesButNotTheSheet(t *testing.T) {
 	if len(gate.Opened()) > 0 {
 		t.Fatal("a guess has opened the gate")
 	}
-	nodetest.Must(t, gate.Unlock(UnlockRequest{Code: m.sheet}))
+	testkit.Check(t, gate.Unlock(UnlockRequest{Code: m.sheet}))
 	sure(keyring.ReadOnly(m.dir, <-gate.Opened()...))
 }
 
@@ -205,4 +205,4 @@ func TestASheetMustBeTypedBack(t *testing.T) {
 	}
 }
 
-func TestThePolicyFitsThePack(t *testing.T) { nodetest.Must(t, policy.Check(nodetest.Pack(t))) }
+func TestThePolicyFitsThePack(t *testing.T) { testkit.Check(t, policy.Check(testkit.Pack(t))) }

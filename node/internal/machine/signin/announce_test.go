@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
@@ -20,22 +20,22 @@ import (
 
 // newOffice opens the part for an office with an administrator, Lan, a leader, Thắng, and a clerk, Hoa.
 func newOffice(t *testing.T, protected bool) (s *Service) {
-	self := nodetest.NewAuthority(t).Certify("Máy một", identity.RoleBox, nodetest.CommuneScope)
+	self := testkit.NewAuthority(t).Certify("Máy một", identity.RoleBox, testkit.CommuneScope)
 	self.Config.Protected = protected
-	e, now := nodetest.Engine(t, self), func(write func() error) error { return write() }
+	e, now := testkit.EngineOf(t, self), func(write func() error) error { return write() }
 	s = New(Config{
-		Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return nodetest.Pack(t) }, OrLater: now,
-		Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
+		Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, OrLater: now,
+		Acts: &acts.Log{Engine: e}, Now: testkit.Now, Rand: rand.Reader,
 		IsMarked: func(crdt.Device) bool { return false }, PageURL: func() string { return "http://127.0.0.1/" },
 		Notices: notices.New(notices.Config{
-			Store: e.Store, Engine: e.Engine, Scope: nodetest.CommuneScope, Now: nodetest.Now,
+			Store: e.Store, Engine: e.Engine, Scope: testkit.CommuneScope, Now: testkit.Now,
 			IsLeader: func(officer string) bool { return officer == "observer" },
 		}),
 	})
-	nodetest.Must(t, s.open())
+	testkit.Check(t, s.open())
 	for name, role := range map[string]string{"Lan": "quan-tri", "Thắng": "lanh-dao", "Hoa": "mot-cua"} {
 		_, err := s.Office.Add(t.Context(), "Lan", officers.Officer{Name: name, Roles: []string{role}})
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 	}
 	takeNotices(t, s, "observer")
 	return s
@@ -44,10 +44,10 @@ func newOffice(t *testing.T, protected bool) (s *Service) {
 // takeNotices returns the English texts of an officer's unread notices, and marks them as read.
 func takeNotices(t *testing.T, s *Service, officer string) (texts string) {
 	unread, err := s.cfg.Notices.Unread(officer)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	for _, n := range unread {
 		texts += n.EN
-		nodetest.Must(t, s.cfg.Notices.MarkRead(officer, []string{n.ID}))
+		testkit.Check(t, s.cfg.Notices.MarkRead(officer, []string{n.ID}))
 	}
 	return texts
 }
@@ -55,7 +55,7 @@ func takeNotices(t *testing.T, s *Service, officer string) (texts string) {
 func change(t *testing.T, s *Service, id, name, left string, roles ...string) {
 	changed := officers.Officer{ID: id, Name: name, Left: left, Roles: roles}
 	_, err := s.Office.ChangeAs(t.Context(), auth.Officer{ID: "lan", Name: "Lan"}, changed)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 }
 
 func TestLeadersAreToldOfEveryWayToALeadersAccess(t *testing.T) {
@@ -81,9 +81,9 @@ func TestAFirstCodeIsReportedToItsOfficerAndForALeaderToAllLeaders(t *testing.T)
 	s := newOffice(t, true)
 	for officer, toLeaders := range map[string]bool{"hoa": false, "thang": true} {
 		code, err := s.Auth.NewCode(officer)
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		_, _, err = s.Auth.SignInByCode("here", code)
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		hers, leaders := takeNotices(t, s, officer), takeNotices(t, s, "observer")
 		if !strings.Contains(hers, "A sign-in code opened") || (leaders != "") != toLeaders {
 			t.Errorf("%s is told %q, and the leaders %q", officer, hers, leaders)
@@ -95,9 +95,9 @@ func TestLeadersAreToldOfAFirstCodeOnAMarkedMachine(t *testing.T) {
 	s := newOffice(t, true)
 	s.cfg.IsMarked = func(device crdt.Device) bool { return device == s.cfg.Self.Claims.Device }
 	code, err := s.Office.NewCode(t.Context(), "Lan", "hoa", "")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	_, _, err = s.Auth.SignInByCode("here", code.Code)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	if told := takeNotices(t, s, "observer"); !strings.Contains(told, "account of Hoa") || !strings.Contains(told, "Lan") {
 		t.Errorf("the leaders are told %q", told)
 	}
@@ -106,28 +106,28 @@ func TestLeadersAreToldOfAFirstCodeOnAMarkedMachine(t *testing.T) {
 func TestACodeEndsWhenItsIssuerLeaves(t *testing.T) {
 	s := newOffice(t, true)
 	kept, err := s.Office.NewCode(t.Context(), "Hoa", "thang", "")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	other, err := s.Office.NewCode(t.Context(), "Lan", "thang", "")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
 	if _, _, err = s.Auth.SignInByCode("here", kept.Code); node.CodeOf(err) != node.Unauthenticated {
 		t.Errorf("the code of someone who has left: %v", err)
 	}
 	_, _, err = s.Auth.SignInByCode("here", other.Code)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 }
 
 func TestACodeFollowsItsIssuerAndNotHerName(t *testing.T) {
 	s := newOffice(t, true)
 	namesake, err := s.Office.Add(t.Context(), "Lan", officers.Officer{Name: "Hoa", Roles: []string{"quan-tri"}})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	fromPage, err := s.Office.NewCodeAs(t.Context(), auth.Officer{ID: "hoa", Name: "Hoa"}, "thang", "")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	link, err := s.NewLink(cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "hoa", Name: "Hoa"}), "thang")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	_, fromCommand, _ := strings.Cut(link.URL, "#code=")
 	other, err := s.Office.NewCodeAs(t.Context(), auth.Officer{ID: namesake.ID, Name: "Hoa"}, "thang", "")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 
 	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
 	for _, code := range []string{fromPage.Code, fromCommand} {
@@ -136,20 +136,20 @@ func TestACodeFollowsItsIssuerAndNotHerName(t *testing.T) {
 		}
 	}
 	_, _, err = s.Auth.SignInByCode("here", other.Code)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 }
 
 func TestTheNoticeOfACodeNamesItsIssuerOrElseItsMachine(t *testing.T) {
 	s := newOffice(t, true)
 	local, err := s.Office.NewCode(t.Context(), "Lan", "hoa", "")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	pair := auth.Pair{From: s.cfg.Self.Claims.Device, Shared: []byte("shared")}
 	s.Auth.Neighbours = func() []auth.Pair { return []auth.Pair{pair} }
 	remote, _, err := s.Auth.NewCodeElsewhere(pair, "hoa")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	for _, c := range []struct{ code, want string }{{local.Code, "issued by Lan."}, {remote, "issued on Máy một."}} {
 		_, _, err = s.Auth.SignInByCode("here", c.code)
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		// A code makes her earlier notices unread again, and under a fixed clock they come in any order.
 		if told := takeNotices(t, s, "hoa"); strings.Count(told, c.want) != 1 {
 			t.Errorf("she is told %q; want %q once", told, c.want)
@@ -195,10 +195,10 @@ func TestTheChecklistWantsAnAdministratorsPassword(t *testing.T) {
 	s := newOffice(t, true)
 	for _, officer := range []string{"hoa", "lan"} {
 		code, err := s.Auth.NewCode(officer)
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		session, _, err := s.Auth.SignInByCode("here", code)
-		nodetest.Must(t, err)
-		nodetest.Must(t, s.Auth.SetPassword(t.Context(), session, "mùa lúa chín vàng", ""))
+		testkit.Check(t, err)
+		testkit.Check(t, s.Auth.SetPassword(t.Context(), session, "mùa lúa chín vàng", ""))
 		if items, err := s.Checklist(t.Context()); err != nil || len(items) != 1 || items[0].Done != (officer == "lan") {
 			t.Errorf("after %s has set a password: %+v, %v", officer, items, err)
 		}

@@ -18,7 +18,8 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -32,18 +33,18 @@ var (
 	releaseKey = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	trust      = Request{Do: "trust", Keys: []ed25519.PublicKey{identity.Public(releaseKey)}}
 
-	officeSession = []crdt.Scope{nodetest.CommuneScope}
-	memberSession = []crdt.Scope{nodetest.ProvinceScope, nodetest.CommuneScope}
+	officeSession = []crdt.Scope{testkit.CommuneScope}
+	memberSession = []crdt.Scope{testkit.ProvinceScope, testkit.CommuneScope}
 )
 
 // newRelease writes a signed release to a folder, and returns the request that adds it and its only part.
 func newRelease(t *testing.T) (Request, update.Part) {
 	folder := t.TempDir()
 	file, err := update.Pack(folder, "linux/amd64", []byte("a new program"), nil)
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	manifest := update.Manifest{Version: version, Reads: []uint32{1}, Files: []update.File{file}}
 	signed, err := manifest.Sign(releaseKey)
-	nodetest.Must(t, errors.Join(err, os.WriteFile(filepath.Join(folder, update.ManifestFile), signed, 0o600)))
+	testkit.Check(t, errors.Join(err, os.WriteFile(filepath.Join(folder, update.ManifestFile), signed, 0o600)))
 	return Request{Do: "add", Folder: folder}, manifest.Parts()[0]
 }
 
@@ -69,10 +70,10 @@ type machine struct {
 }
 
 func newMachine(t *testing.T, self *home.Self) *machine {
-	m := &machine{T: t, engine: nodetest.Engine(t, self)}
+	m := &machine{T: t, engine: testkit.EngineOf(t, self)}
 	m.transfer = NewTransfer(TransferConfig{
-		Self: self, Records: m.engine, Shelf: OpenShelf(t.TempDir(), nodetest.Now), Log: nodetest.Log,
-		AmongMembers: func(scopes []crdt.Scope) bool { return slices.Contains(scopes, nodetest.ProvinceScope) },
+		Self: self, Records: m.engine, Shelf: OpenShelf(t.TempDir(), testkit.Now), Log: testkit.Log,
+		AmongMembers: func(scopes []crdt.Scope) bool { return slices.Contains(scopes, testkit.ProvinceScope) },
 	})
 	m.files = m.transfer.Beside(noAttachments{})
 	m.console = Console{Name: "console:lan", Audit: func(_ context.Context, event acts.Act) error {
@@ -87,36 +88,36 @@ type server struct {
 	*Province
 }
 
-func newServer(t *testing.T, authority *nodetest.Authority, cluster *Cluster) server {
+func newServer(t *testing.T, authority *testkit.Authority, cluster *Cluster) server {
 	m := newMachine(t, authority.Certify("Server", identity.RoleHub, memberSession...))
-	communes := []places.Commune{{Code: nodetest.Commune}, {Code: otherCommune}}
+	communes := []places.Commune{{Code: testkit.Commune}, {Code: otherCommune}}
 	return server{m, NewProvince(ProvinceConfig{
 		Transfer: m.transfer, Console: m.console, Store: m.engine.Store, StoreItem: m.engine.StoreLocal,
-		SaveIn: nodetest.SaveIn(m.engine), Cluster: cluster, Now: nodetest.Now,
+		SaveIn: testkit.SaveIn(m.engine), Cluster: cluster, Now: testkit.Now,
 		Communes: communes, Joined: func() ([]places.Commune, error) { return communes[:1], nil },
 		OpenKey: func(string, string) (ed25519.PrivateKey, error) { return authority.Key, nil },
 	})}
 }
 
 func (s server) try(r Request) (Response, error) {
-	return nodetest.Run[Response](s.T, s.Part(), jobName, r)
+	return parttest.Run[Response](s.T, s.Part(), jobName, r)
 }
 
 func (s server) do(r Request) Response {
 	s.Helper()
 	response, err := s.try(r)
-	nodetest.Must(s.T, err)
+	testkit.Check(s.T, err)
 	return response
 }
 
 func (m *machine) handsOut(p update.Part, session []crdt.Scope) bool {
 	piece, _, err := m.files.Piece(session, p.Hash, 0, 1)
-	nodetest.Must(m.T, err)
+	testkit.Check(m.T, err)
 	return len(piece) > 0
 }
 
 func TestOfferGoesToTheJoinedCommunesAndOnlyChangesAreAudited(t *testing.T) {
-	s := newServer(t, nodetest.NewAuthority(t), nil)
+	s := newServer(t, testkit.NewAuthority(t), nil)
 	add, _ := newRelease(t)
 	s.do(trust)
 	s.do(add)
@@ -125,7 +126,7 @@ func TestOfferGoesToTheJoinedCommunesAndOnlyChangesAreAudited(t *testing.T) {
 		t.Errorf("an offer to another province's commune gives %v", err)
 	}
 	s.do(Request{Do: "offer", Version: version})
-	if got := s.do(Request{Do: "status"}).Outcomes; len(got) != 1 || got[0].Commune != nodetest.Commune {
+	if got := s.do(Request{Do: "status"}).Outcomes; len(got) != 1 || got[0].Commune != testkit.Commune {
 		t.Errorf("the outcomes are %+v", got)
 	}
 	want := []string{"vungxa update trust", "vungxa update add", "vungxa update offer " + version}
@@ -135,7 +136,7 @@ func TestOfferGoesToTheJoinedCommunesAndOnlyChangesAreAudited(t *testing.T) {
 }
 
 func TestPartIsHandedOnlyToCommunesThatWereOfferedIt(t *testing.T) {
-	s := newServer(t, nodetest.NewAuthority(t), nil)
+	s := newServer(t, testkit.NewAuthority(t), nil)
 	add, part := newRelease(t)
 	s.do(trust)
 	s.do(add)
@@ -149,7 +150,7 @@ func TestPartIsHandedOnlyToCommunesThatWereOfferedIt(t *testing.T) {
 }
 
 func TestAddWaitsUntilAnotherMemberHasTheRelease(t *testing.T) {
-	authority := nodetest.NewAuthority(t)
+	authority := testkit.NewAuthority(t)
 	var first, second server
 	var answers []string
 	var errServes error
@@ -167,10 +168,10 @@ func TestAddWaitsUntilAnotherMemberHasTheRelease(t *testing.T) {
 		// After each answer, the second member fetches what it lacks.
 		AskOthers: func(ctx context.Context, question []byte) iter.Seq[[]byte] {
 			answer, err := second.CountMissing(question)
-			nodetest.Must(t, errors.Join(err, second.followItems(ctx)))
+			testkit.Check(t, errors.Join(err, second.followItems(ctx)))
 			if wanted, _ := second.files.Lacks(memberSession, nil); wanted != nil {
 				piece, total, err := first.files.Piece(memberSession, wanted.Hash, 0, 1<<20)
-				nodetest.Must(t, errors.Join(err, second.files.Append(wanted.Hash, 0, total, piece)))
+				testkit.Check(t, errors.Join(err, second.files.Append(wanted.Hash, 0, total, piece)))
 			}
 			answers = append(answers, string(answer))
 			return slices.Values([][]byte{answer})
@@ -195,37 +196,37 @@ func TestAddWaitsUntilAnotherMemberHasTheRelease(t *testing.T) {
 }
 
 func TestSeededItemsRestoreAShelf(t *testing.T) {
-	s := newServer(t, nodetest.NewAuthority(t), nil)
+	s := newServer(t, testkit.NewAuthority(t), nil)
 	add, part := newRelease(t)
 	s.do(trust)
 	s.do(add)
-	nodetest.Must(t, s.SeedItems())
-	s.Releases.Shelf = OpenShelf(t.TempDir(), nodetest.Now)
+	testkit.Check(t, s.SeedItems())
+	s.Releases.Shelf = OpenShelf(t.TempDir(), testkit.Now)
 	if parts, err := s.copyItems(); err != nil || !slices.Contains(parts, part) {
 		t.Errorf("got %v, %v", parts, err)
 	}
 }
 
 func TestOfficeWithoutAProvinceDecidesForItselfButOffersNothing(t *testing.T) {
-	m := newMachine(t, nodetest.NewAuthority(t).Certify("Box", identity.RoleBox, nodetest.CommuneScope))
+	m := newMachine(t, testkit.NewAuthority(t).Certify("Box", identity.RoleBox, testkit.CommuneScope))
 	notProvince := errors.New("not a province")
 	p := NewOffice(OfficeConfig{
 		Transfer: m.transfer, Dir: t.TempDir(), Version: "1.0.0", Console: m.console, Save: m.engine.Save,
-		NotProvince: notProvince, Now: nodetest.Now,
+		NotProvince: notProvince, Now: testkit.Now,
 	}).Part()
 	if len(p.Loops) != 0 {
 		t.Error("a program that nothing would restart follows offers")
 	}
 	add, _ := newRelease(t)
-	if _, err := nodetest.Run[Response](t, p, jobName, add); err == nil {
+	if _, err := parttest.Run[Response](t, p, jobName, add); err == nil {
 		t.Error("a release is added before its key is trusted")
 	}
-	_, err := nodetest.Run[Response](t, p, jobName, trust)
-	nodetest.Must(t, err)
-	if got, err := nodetest.Run[Response](t, p, jobName, add); err != nil || got.Office.Offered != version {
+	_, err := parttest.Run[Response](t, p, jobName, trust)
+	testkit.Check(t, err)
+	if got, err := parttest.Run[Response](t, p, jobName, add); err != nil || got.Office.Offered != version {
 		t.Errorf("got %+v, %v", got.Office, err)
 	}
-	if _, err := nodetest.Run[Response](t, p, jobName, Request{Do: "offer"}); !errors.Is(err, notProvince) {
+	if _, err := parttest.Run[Response](t, p, jobName, Request{Do: "offer"}); !errors.Is(err, notProvince) {
 		t.Errorf("an offer gives %v", err)
 	}
 }

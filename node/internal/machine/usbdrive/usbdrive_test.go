@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -33,13 +33,13 @@ func (c *connections) Carried(crdt.Device) (uint64, error) { return 5, nil }
 
 // newBox returns the Service of a box, and the devices that it knows by their names.
 func newBox(t *testing.T) (*Service, *connections, map[string]crdt.Device) {
-	authority, devices, syncer := nodetest.NewAuthority(t), map[string]crdt.Device{}, &connections{}
-	self := authority.Certify("Box", identity.RoleBox, nodetest.CommuneScope)
+	authority, devices, syncer := testkit.NewAuthority(t), map[string]crdt.Device{}, &connections{}
+	self := authority.Certify("Box", identity.RoleBox, testkit.CommuneScope)
 	for name, role := range map[string]identity.Role{
 		"Server 1": identity.RoleHub, "Server 2": identity.RoleHub,
 		"Laptop": identity.RoleLaptop, "Lost": identity.RoleLaptop,
 	} {
-		devices[name] = authority.Certify(name, role, nodetest.CommuneScope).Claims.Device
+		devices[name] = authority.Certify(name, role, testkit.CommuneScope).Claims.Device
 	}
 	for range 2 {
 		devices["Stranger"] = authority.Certify("Stranger", identity.RoleBox, "c/01291").Claims.Device
@@ -49,7 +49,7 @@ func newBox(t *testing.T) (*Service, *connections, map[string]crdt.Device) {
 		return claims.Name
 	}
 	return New(Config{
-		Self: self, Syncer: func() Syncer { return syncer }, Deliveries: nodetest.Engine(t, self), DeviceName: name,
+		Self: self, Syncer: func() Syncer { return syncer }, Deliveries: testkit.EngineOf(t, self), DeviceName: name,
 		RoleNames: map[identity.Role]string{identity.RoleHub: "province", identity.RoleLaptop: "laptop"},
 		Excluded:  func(c identity.Claims) bool { return c.Name == "Lost" },
 		IsMember:  func(device crdt.Device) bool { return strings.HasPrefix(name(device), "Server") },
@@ -120,7 +120,7 @@ func TestOpenRefusesWhatIsNoDrive(t *testing.T) {
 	parent := t.TempDir()
 	dataDir, sibling := filepath.Join(parent, "node"), filepath.Join(parent, "node2")
 	file := filepath.Join(parent, "file")
-	nodetest.Must(t, errors.Join(os.Mkdir(dataDir, 0o700), os.Mkdir(sibling, 0o700), os.WriteFile(file, nil, 0o600)))
+	testkit.Check(t, errors.Join(os.Mkdir(dataDir, 0o700), os.Mkdir(sibling, 0o700), os.WriteFile(file, nil, 0o600)))
 	for path, want := range map[string]node.Code{
 		"usb": node.Invalid, dataDir: node.Invalid, filepath.Join(dataDir, "log"): node.Invalid, file: node.Invalid,
 		filepath.Join(parent, "unplugged"): node.NotFound,
@@ -130,8 +130,8 @@ func TestOpenRefusesWhatIsNoDrive(t *testing.T) {
 		}
 	}
 	drive, err := Open(dataDir, sibling)
-	nodetest.Must(t, err)
-	nodetest.Must(t, drive.Close())
+	testkit.Check(t, err)
+	testkit.Check(t, drive.Close())
 }
 
 func TestExplainKeepsTheCauseButHidesItFromTheUser(t *testing.T) {
@@ -160,7 +160,7 @@ func TestNoticeOfRevocationIsWrittenOnlyWithAnAnswer(t *testing.T) {
 	s, _, devices := newBox(t)
 	s.cfg.Notices = revokesAll{}
 	drive, err := Open(t.TempDir(), t.TempDir())
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	for _, c := range []struct {
 		drive   *bundle.Stick
 		says    node.Text
@@ -173,5 +173,5 @@ func TestNoticeOfRevocationIsWrittenOnlyWithAnAnswer(t *testing.T) {
 			t.Errorf("got %q and the error %v; want %q and a notice: %v", got.EN, err, c.says.EN, c.written)
 		}
 	}
-	nodetest.Must(t, drive.Close())
+	testkit.Check(t, drive.Close())
 }

@@ -6,12 +6,12 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
-	pack, box := enginetest.Pack(t), enginetest.New(t).Box("00001")
+	pack, box := testkit.Pack(t), testkit.NewWorld(t).Box("00001")
 	midnight := time.Date(2026, 11, 24, 0, 0, 0, 0, pack.Zone()).UnixMilli()
 	dossier := func(amount int64, paid any, officer string) {
 		box.Create("dossiers", map[string]any{
@@ -32,28 +32,28 @@ func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
 		return service.Count(t.Context(), route.Caller{Records: box}, &Period{from, to})
 	}
 
-	day := enginetest.Must(count("2026-11-23", ""))
-	enginetest.Equal(t, "the day's takings", day.Takings, []Takings{
+	day := testkit.Must(count("2026-11-23", ""))
+	testkit.Equal(t, "the day's takings", day.Takings, []Takings{
 		{"2026-11-23", "Hoa", map[string]int64{"dossiers": 8000, "copies": 4000}, 12000},
 		{"2026-11-23", "Sơn", map[string]int64{"dossiers": 16000}, 16000},
 	})
-	enginetest.Equal(t, "the day's total", day.Total, int64(28000))
-	enginetest.Equal(t, "the first payment's register", day.Payments[0].Collection, "copies")
+	testkit.Equal(t, "the day's total", day.Total, int64(28000))
+	testkit.Equal(t, "the first payment's register", day.Payments[0].Collection, "copies")
 
-	month := enginetest.Must(count("2026-11-01", "2026-12-01"))
-	enginetest.Equal(t, "the month's total", month.Total, int64(52000))
-	enginetest.Equal(t, "the last day", month.Takings[2].Day, "2026-11-24")
+	month := testkit.Must(count("2026-11-01", "2026-12-01"))
+	testkit.Equal(t, "the month's total", month.Total, int64(52000))
+	testkit.Equal(t, "the last day", month.Takings[2].Day, "2026-11-24")
 
 	for _, bad := range []Period{{"2026-02-31", ""}, {"2026-11-23", "2026-11-22"}, {"2026-11-01", "2026-12-02"}} {
 		_, err := count(bad.From, bad.To)
-		enginetest.Refused(t, "a bad period", err, node.Invalid)
+		testkit.Refused(t, "a bad period", err, node.Invalid)
 	}
 }
 
 func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
-	pack, world := enginetest.Pack(t), enginetest.New(t)
+	pack, world := testkit.Pack(t), testkit.NewWorld(t)
 	box, laptop := world.Box("00001"), world.Laptop("00001")
-	now := enginetest.Start.UnixMilli()
+	now := testkit.Start.UnixMilli()
 	dossier := func(name string, paid any) map[string]any {
 		return map[string]any{"MaTTHC": "2.000815", "ChuHoSo": name, "Phi": int64(4000), "NgayThuPhi": paid}
 	}
@@ -68,34 +68,34 @@ func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
 	world.Sync(box, laptop)
 
 	service := &Service{Pack: func() *schema.Pack { return pack }}
-	cash := enginetest.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
-	enginetest.Equal(t, "the total", cash.Total, int64(12000))
+	cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+	testkit.Equal(t, "the total", cash.Total, int64(12000))
 	entry := cash.Payments[0].Code
-	enginetest.Equal(t, "the entry has a number", entry != "", true)
+	testkit.Equal(t, "the entry has a number", entry != "", true)
 	var repeats []string
 	var conflicts []bool
 	for _, payment := range cash.Payments {
 		repeats, conflicts = append(repeats, payment.Repeats), append(conflicts, payment.Conflict)
 	}
-	enginetest.Equal(t, "repeats", repeats, []string{"", entry, ""})
-	enginetest.Equal(t, "conflicts", conflicts, []bool{false, false, true})
+	testkit.Equal(t, "repeats", repeats, []string{"", entry, ""})
+	testkit.Equal(t, "conflicts", conflicts, []bool{false, false, true})
 }
 
 func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
-	pack, world := enginetest.Pack(t), enginetest.New(t)
+	pack, world := testkit.Pack(t), testkit.NewWorld(t)
 	box, laptop := world.Box("00001"), world.Laptop("00001")
 	id := box.Create("dossiers", map[string]any{"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": int64(8000)})
 	world.Sync(box, laptop)
-	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000), "NgayThuPhi": enginetest.Start.UnixMilli()})
+	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000), "NgayThuPhi": testkit.Start.UnixMilli()})
 	laptop.Edit("dossiers", id, map[string]any{"Phi": int64(16000)})
 	world.Sync(box, laptop)
 
 	service := &Service{Pack: func() *schema.Pack { return pack }}
 	conflicts := func() bool {
-		cash := enginetest.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+		cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
 		return cash.Payments[0].Conflict
 	}
-	enginetest.Equal(t, "a conflict", conflicts(), true)
+	testkit.Equal(t, "a conflict", conflicts(), true)
 	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000)})
-	enginetest.Equal(t, "a conflict after an officer has chosen", conflicts(), false)
+	testkit.Equal(t, "a conflict after an officer has chosen", conflicts(), false)
 }

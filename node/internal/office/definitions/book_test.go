@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -25,7 +25,7 @@ func house(owner string, people int64, moved bool) map[string]any {
 }
 
 func TestTheRecordsAgreeWithThePack(t *testing.T) {
-	pack := enginetest.Pack(t)
+	pack := testkit.Pack(t)
 	must(t, errors.Join(versionRecords.Check(pack), copyRecords.Check(pack), reportRecords.Check(pack)))
 }
 
@@ -34,20 +34,20 @@ func TestADraftIsSavedWithMistakesButNotSent(t *testing.T) {
 	p, d := newProvince(t), landslides()
 	d.Fields[4].Choices = nil
 	err := p.trySend(d)
-	enginetest.Refused(t, "sending", err, node.Invalid)
+	testkit.Refused(t, "sending", err, node.Invalid)
 	equal(t, "it names the field", strings.Contains(err.Error(), "Nguy cơ: Add at least one choice"), true)
 	equal(t, "a draft reopens the node", p.adopt(), false)
 
 	d = p.draft(houses)
 	d.Label = "Tên khác"
 	_, err = p.SaveDraft(t.Context(), "hoa", d, "what she saw yesterday")
-	enginetest.Refused(t, "a stale save", err, node.Conflict)
-	enginetest.Refused(t, "a stale send", p.Send(t.Context(), "hoa", houses, Sending{}), node.Conflict)
-	enginetest.Refused(t, "another province's commune", p.trySend(d, "99999"), node.Invalid)
+	testkit.Refused(t, "a stale save", err, node.Conflict)
+	testkit.Refused(t, "a stale send", p.Send(t.Context(), "hoa", houses, Sending{}), node.Conflict)
+	testkit.Refused(t, "another province's commune", p.trySend(d, "99999"), node.Invalid)
 
 	must(t, p.DiscardDraft(t.Context(), "long", houses))
 	_, err = p.Detail(houses)
-	enginetest.Refused(t, "after discarding", err, node.NotFound)
+	testkit.Refused(t, "after discarding", err, node.NotFound)
 }
 
 func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
@@ -55,7 +55,7 @@ func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
 	p := newProvince(t)
 	a, b := p.box(codes[0]), p.box(codes[1])
 	p.FailAfter(3) // the draft, the version, and one of two communes
-	equal(t, "an interrupted sending", p.trySend(landslides(), codes[0], codes[1]), enginetest.ErrInterrupted)
+	equal(t, "an interrupted sending", p.trySend(landslides(), codes[0], codes[1]), testkit.ErrInterrupted)
 	p.publishTo(p.draft(houses), codes[0], codes[1])
 	equal(t, "sent", p.standing(houses), [][2]any{{Waiting, 0}, {Waiting, 0}, {"", 0}})
 
@@ -75,7 +75,7 @@ func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
 	a.Edit(houses, id, map[string]any{"tinh_da_di_doi": true})
 	another := engine.Change{Collection: houses, Values: house("Lý A Mẫu", 1, false)}
 	_, err := a.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{another}})
-	enginetest.Refused(t, "a new record in a retired register", err, node.Forbidden)
+	testkit.Refused(t, "a new record in a retired register", err, node.Forbidden)
 }
 
 func TestRecordsWaitForTheirDefinitionAndAreThenCounted(t *testing.T) {
@@ -209,7 +209,7 @@ func TestADraftOrAFileDoesNotTakeOverTheNumberOfAFieldThatWasSent(t *testing.T) 
 		field, choice, count := d.Fields[7], d.Fields[4].Choices[2], d.Counts[1]
 		equal(t, "the new ones", []any{field.ID, field.Name, choice.ID, choice.Code}, []any{9, "tinh_bo", 4, "tinh_bo"})
 		equal(t, "what is counted", []any{count.Field, count.Where[0].Choices}, []any{9, []int{4}})
-		enginetest.Refused(t, "sending it without what was sent", p.trySend(d), node.Invalid)
+		testkit.Refused(t, "sending it without what was sent", p.trySend(d), node.Invalid)
 	}
 }
 
@@ -220,7 +220,7 @@ func TestWhoeverSeesFiguresLearnsWhichCommunesAreBehind(t *testing.T) {
 	behind := func() (Laggards, error) { return p.behind(t.Context(), route.Caller{}, &byID{houses}) }
 	p.saveDraft(landslides())
 	_, err := behind()
-	enginetest.Refused(t, "a draft", err, node.NotFound)
+	testkit.Refused(t, "a draft", err, node.NotFound)
 
 	p.publishTo(p.draft(houses))
 	p.contact(a)

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -30,7 +30,7 @@ func (m mistake) foundIn(t *testing.T, sent Definition) {
 	t.Helper()
 	d := completed(tracked(landslides()))
 	m.make(&d)
-	problems := check(d.complete(sent), sent, enginetest.Pack(t))
+	problems := check(d.complete(sent), sent, testkit.Pack(t))
 	if !slices.ContainsFunc(problems, func(p Problem) bool {
 		return strings.Contains(p.Message.EN, m.says) && p.Field == m.field && p.Count == m.count &&
 			!strings.Contains(p.Message.VI+p.Message.EN, "%!")
@@ -94,7 +94,7 @@ func TestWhatWasSentKeepsItsMeaning(t *testing.T) {
 	d.Fields[0].Label, d.Fields[0].Name, d.Fields[1].Retired = "Họ tên", "tinh_other", true
 	d.Fields = append(d.Fields, Field{ID: 8, Label: "Chủ hộ", Type: Text})
 	d = d.complete(sent)
-	equal(t, "problems", check(d, sent, enginetest.Pack(t)), []Problem{})
+	equal(t, "problems", check(d, sent, testkit.Pack(t)), []Problem{})
 	equal(t, "names", []string{d.Fields[0].Name, d.Fields[10].Name}, []string{"tinh_chu_ho", "tinh_chu_ho_2"})
 }
 
@@ -168,12 +168,12 @@ figures:
 	})
 	for _, bad := range []string{"", "a: [", "collections: [~]", "pack: {id: x}", "collections: [{id: a}, {id: b}]"} {
 		_, _, err := ReadOverlay([]byte(bad), value(smallPacks()))
-		enginetest.Refused(t, bad, err, node.Invalid)
+		testkit.Refused(t, bad, err, node.Invalid)
 	}
 }
 
 func TestEveryBuiltInRegisterTakesFieldsAndChoices(t *testing.T) {
-	builtIn := enginetest.Pack(t)
+	builtIn := testkit.Pack(t)
 	var overlays []string
 	for _, base := range builtIns(builtIn) {
 		d := Definition{ID: base.ID, Label: base.Label.VI, Fields: []Field{

@@ -11,19 +11,19 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
 var (
-	must  = enginetest.Check
-	equal = enginetest.Equal
+	must  = testkit.Check
+	equal = testkit.Equal
 	quiet = slog.New(slog.DiscardHandler)
 )
 
-func value[T any](v T, err error) T { return enginetest.Must(v, err) }
+func value[T any](v T, err error) T { return testkit.Must(v, err) }
 
 // smallBase has what a province's register needs of the commune's pack. It loads in a fraction of the time.
 var smallBase = sync.OnceValue(func() fs.FS {
@@ -83,7 +83,7 @@ func tracked(d Definition) Definition {
 
 // machine is a node with its loader.
 type machine struct {
-	*enginetest.Node
+	*testkit.Node
 	t       testing.TB
 	commune string // empty at the province
 	loader  *Loader
@@ -118,14 +118,14 @@ func (m *machine) adopt() bool {
 type province struct {
 	*machine
 	*Book
-	world    *enginetest.World
+	world    *testkit.World
 	machines []*machine
 }
 
 var codes = []string{"00001", "00002", "00003"}
 
 func newProvince(t testing.TB) *province {
-	p := &province{world: enginetest.New(t)}
+	p := &province{world: testkit.NewWorld(t)}
 	p.world.Pack = value(smallPacks())
 	p.machine = &machine{Node: p.world.Province(codes...), t: t}
 	p.open()
@@ -140,7 +140,7 @@ func (p *province) open() {
 
 func (p *province) bookOf(m *machine) *Book {
 	return &Book{
-		Engine: m.Node, Scope: enginetest.ProvinceScope, Packs: smallPacks, SaveIn: m.SaveIn, Program: "2.0",
+		Engine: m.Node, Scope: testkit.ProvinceScope, Packs: smallPacks, SaveIn: m.SaveIn, Program: "2.0",
 		CatchUp: func(context.Context) error { return nil }, Communes: p.communes, MachineName: crdt.Device.String,
 		Audit: &acts.Log{Engine: m.Engine},
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/roadmap"
@@ -31,15 +31,15 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	f, authority := &fixture{T: t}, nodetest.NewAuthority(t)
-	self := authority.Certify("Box", identity.RoleBox, nodetest.CommuneScope)
-	box := nodetest.Engine(t, self)
-	server := nodetest.Engine(t,
-		authority.Certify("Server", identity.RoleHub, nodetest.ProvinceScope, nodetest.CommuneScope))
+	f, authority := &fixture{T: t}, testkit.NewAuthority(t)
+	self := authority.Certify("Box", identity.RoleBox, testkit.CommuneScope)
+	box := testkit.EngineOf(t, self)
+	server := testkit.EngineOf(t,
+		authority.Certify("Server", identity.RoleHub, testkit.ProvinceScope, testkit.CommuneScope))
 	config := func(e *engine.Bare) Config {
-		return Config{Engine: e.Engine, Pack: nodetest.Pack(t), Now: nodetest.Now, Rand: rand.Reader, Log: nodetest.Log}
+		return Config{Engine: e.Engine, Pack: testkit.Pack(t), Now: testkit.Now, Rand: rand.Reader, Log: testkit.Log}
 	}
-	f.province = NewProvince(config(server), []places.Commune{{Code: nodetest.Commune}}, nodetest.SaveIn(server, box))
+	f.province = NewProvince(config(server), []places.Commune{{Code: testkit.Commune}}, testkit.SaveIn(server, box))
 	f.office = NewOffice(config(box), Machine{
 		Device: self.Claims.Device, Name: "Box", Dir: t.TempDir(), Journal: &journal.Journal{},
 		Measure:     func() (fleet.Beat, error) { return fleet.Beat{}, f.errMeasure },
@@ -47,14 +47,14 @@ func newFixture(t *testing.T) *fixture {
 		LastBackup:  func() (api.BackupNote, error) { f.lookups++; return f.last, nil },
 		Recoverable: func(string) bool { return !f.unplugged },
 		BackUp:      func(context.Context, string) error { f.backups++; return f.errBackup },
-	}, &roadmap.Office{Engine: box, Pack: nodetest.Pack(t), Now: nodetest.Now})
+	}, &roadmap.Office{Engine: box, Pack: testkit.Pack(t), Now: testkit.Now})
 	return f
 }
 
 func (f *fixture) requestBackup() {
 	_, err := f.province.Asks.Send(f.Context(), asks.Ask{Kind: asks.Backup, By: "admin", Due: "2100-01-01"},
 		f.province.Rules.Communes)
-	nodetest.Must(f, err)
+	testkit.Check(f, err)
 }
 
 func TestBackupIsOnlyRepeatedWhereARecoveryKeyOpensIt(t *testing.T) {
@@ -83,10 +83,10 @@ func TestBackupIsOnlyRepeatedWhereARecoveryKeyOpensIt(t *testing.T) {
 func TestRequestedBackupIsMadeOnce(t *testing.T) {
 	f := newFixture(t)
 	f.last = api.BackupNote{To: t.TempDir(), Recovery: true}
-	nodetest.Must(t, f.office.run(t.Context()))
+	testkit.Check(t, f.office.run(t.Context()))
 	f.requestBackup()
 	for range 3 {
-		nodetest.Must(t, f.office.run(t.Context()))
+		testkit.Check(t, f.office.run(t.Context()))
 	}
 	if f.backups != 1 || !f.office.settled {
 		t.Errorf("%d backups were made, and settled is %v", f.backups, f.office.settled)
@@ -98,7 +98,7 @@ func TestErrandThatWaitsForAPersonIsCheckedWithoutNewRecords(t *testing.T) {
 	f.requestBackup()
 	for i := range 3 {
 		before := f.lookups
-		nodetest.Must(t, f.office.run(t.Context()))
+		testkit.Check(t, f.office.run(t.Context()))
 		if f.lookups == before {
 			t.Fatalf("run %d didn't look for a backup that a person may have made", i)
 		}
@@ -118,8 +118,8 @@ func TestStateIsPartialIfAMeasurementFails(t *testing.T) {
 
 func TestJournalIsStoredAtShutdownAndNamesTheFailedTask(t *testing.T) {
 	f := newFixture(t)
-	f.office.machine.Journal.Tee(nodetest.Log).Warn("a task failed", "task", "errands.run")
-	nodetest.Must(t, f.office.Part().Close())
+	f.office.machine.Journal.Tee(testkit.Log).Warn("a task failed", "task", "errands.run")
+	testkit.Check(t, f.office.Part().Close())
 	lines, err := new(journal.Journal).Lines(f.office.cfg.Engine)
 	if err != nil || len(lines) != 1 || !strings.Contains(lines[0].Text, "errands.run") {
 		t.Errorf("after a restart the journal has %+v, %v", lines, err)

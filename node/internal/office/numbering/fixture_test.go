@@ -7,17 +7,17 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 const incoming, outgoing = "documents", "outgoing"
 
-var check, equal, refused = enginetest.Check, enginetest.Equal, enginetest.Refused
+var check, equal, refused = testkit.Check, testkit.Equal, testkit.Refused
 
 // office is some machines with real engines, which meet only when a test says so.
 type office struct {
-	*enginetest.World
+	*testkit.World
 	t        *testing.T
 	machines []NumberingMachine
 	rand     *rand.ChaCha8
@@ -26,13 +26,13 @@ type office struct {
 type machine struct {
 	*Service
 	*office
-	node  *enginetest.Node
+	node  *testkit.Node
 	ahead time.Duration // how wrong its clock is
 }
 
 func newOffice(t *testing.T) *office {
 	t.Parallel()
-	return &office{World: enginetest.New(t), t: t, rand: rand.NewChaCha8([32]byte{})}
+	return &office{World: testkit.NewWorld(t), t: t, rand: rand.NewChaCha8([32]byte{})}
 }
 
 func (o *office) add(name string) *machine {
@@ -41,8 +41,8 @@ func (o *office) add(name string) *machine {
 	return o.run(n)
 }
 
-func (o *office) run(n *enginetest.Node) *machine {
-	m, pack := &machine{office: o, node: n}, enginetest.Pack(o.t)
+func (o *office) run(n *testkit.Node) *machine {
+	m, pack := &machine{office: o, node: n}, testkit.Pack(o.t)
 	m.Service = New(Config{
 		Engine: n.Engine, Pack: func() *schema.Pack { return pack }, Scope: "c/00001", Device: n.ID.String(),
 		Machines: func() []NumberingMachine { return o.machines }, Rand: o.rand,
@@ -105,13 +105,13 @@ func (m *machine) ask(register string, values map[string]any) crdt.RecordID {
 }
 
 func (m *machine) view(register string, id crdt.RecordID) *engine.View {
-	return enginetest.Must(m.node.Get(m.t.Context(), register, id))
+	return testkit.Must(m.node.Get(m.t.Context(), register, id))
 }
 
 func (m *machine) number(id crdt.RecordID) any  { return m.view(outgoing, id).Values["SoDi"] }
 func (m *machine) arrival(id crdt.RecordID) any { return m.view(incoming, id).Values["SoDen"] }
 
-func (m *machine) status() NumberingStatus { return enginetest.Must(m.Status()) }
+func (m *machine) status() NumberingStatus { return testkit.Must(m.Status()) }
 
 func (m *machine) series(id string) NumberSeries {
 	for _, sr := range m.status().Series {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var seeds = flag.Uint64("seeds", 16, "how many random histories TestHistories plays")
@@ -178,7 +178,7 @@ func (h *history) mend() {
 	check(h.t, m.tryConfirm(outgoing, NumberConfirmation{Last: m.series(outgoing).Last, PreviousStopped: true}))
 	for range h.documents {
 		if duplicates := m.status().Duplicates; len(duplicates) > 0 {
-			check(h.t, m.renumber(outgoing, enginetest.Must(crdt.ParseRecordID(duplicates[0].Documents[0].ID)), ""))
+			check(h.t, m.renumber(outgoing, testkit.Must(crdt.ParseRecordID(duplicates[0].Documents[0].ID)), ""))
 		}
 	}
 	places := map[string]bool{}

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -20,7 +20,7 @@ type values = map[string]any
 
 // office is a node with the feature, and an officer who is signed in there.
 type office struct {
-	*enginetest.Node
+	*testkit.Node
 	*Service
 	t       *testing.T
 	caller  route.Caller
@@ -28,14 +28,14 @@ type office struct {
 }
 
 func newOffice(t *testing.T) *office {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	return serve(t, world, world.Box("01279"), downlink.ScopeOf("01279"))
 }
 
-func serve(t *testing.T, world *enginetest.World, n *enginetest.Node, scope crdt.Scope) *office {
+func serve(t *testing.T, world *testkit.World, n *testkit.Node, scope crdt.Scope) *office {
 	o := &office{Node: n, t: t}
 	o.Service = &Service{
-		Engine: n, Scope: scope, Now: world.Now, Pack: func() *schema.Pack { return enginetest.Pack(t) },
+		Engine: n, Scope: scope, Now: world.Now, Pack: func() *schema.Pack { return testkit.Pack(t) },
 		Office: func() (map[string]string, error) {
 			return map[string]string{
 				"name": "ỦY BAN NHÂN DÂN XÃ BẢO LÂM", "place": "Bảo Lâm", "signer": "Hoàng Văn Thắng",
@@ -68,7 +68,7 @@ func queryOf(_ context.Context, collection string, search route.SearchBody) (eng
 func (o *office) file(order fileOrder) WordFile {
 	o.t.Helper()
 	file, err := o.make(o.t.Context(), o.caller, order)
-	enginetest.Check(o.t, err)
+	testkit.Check(o.t, err)
 	return file
 }
 
@@ -94,7 +94,7 @@ func (o *office) upload(register string, lines ...string) string {
 	o.t.Helper()
 	upload := WordUpload{Name: "Mẫu " + lines[0][:4], Register: register, Content: docxtest.File(o.t, lines...)}
 	saved, err := o.Service.Save(o.t.Context(), o.caller, upload)
-	enginetest.Check(o.t, err)
+	testkit.Check(o.t, err)
 	return saved.ID
 }
 
@@ -112,7 +112,7 @@ func contains(t *testing.T, text string, pieces ...string) {
 
 func (o *office) petition() crdt.RecordID {
 	return o.Create("petitions", values{
-		"MaPhanAnh": "12-1/2026", "NguoiGui": "Nông Thị Hoa", "NgayTiepNhan": enginetest.Start.UnixMilli(),
+		"MaPhanAnh": "12-1/2026", "NguoiGui": "Nông Thị Hoa", "NgayTiepNhan": testkit.Start.UnixMilli(),
 		"NoiDung": "Đường vào thôn Nà Mẫu sạt lở, học sinh không đi học được.", "DiaDiem": "Km 3, thôn Nà Mẫu",
 		"TraLoi": "Xã đã đặt biển cảnh báo, cử người trực và mở lối đi bộ tạm.\n" +
 			"Đoạn sạt lở sẽ được dọn sau khi Sở Xây dựng kiểm tra mái dốc.",

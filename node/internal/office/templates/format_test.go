@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestFormats(t *testing.T) {
@@ -40,7 +40,7 @@ func TestFormats(t *testing.T) {
 		}
 	}
 	for number, want := range map[string]string{"999": "999", "-123456": "-123.456", "1234567,0001": "1.234.567,0001"} {
-		enginetest.Equal(t, number, grouped(number), want)
+		testkit.Equal(t, number, grouped(number), want)
 	}
 }
 
@@ -52,7 +52,7 @@ func TestTheOfficesNameIsWrittenForASentence(t *testing.T) {
 		"Ủy ban MTTQ Việt Nam xã Bảo Lâm": "Ủy ban MTTQ Việt Nam xã Bảo Lâm",
 	} {
 		p := page{job: &job{office: map[string]string{"name": name, "place": "Ea H'Leo"}}}
-		enginetest.Equal(t, name, p.officeName(), want)
+		testkit.Equal(t, name, p.officeName(), want)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var renderInto = flag.String("render", "", "render the stock templates with LibreOffice into this directory")
@@ -50,14 +50,14 @@ func TestStockLayout(t *testing.T) {
 		t.Skip("it needs LibreOffice; run make stock-templates")
 	}
 	o, dir := newOffice(t), *renderInto
-	enginetest.Check(t, os.MkdirAll(dir, 0o755))
+	testkit.Check(t, os.MkdirAll(dir, 0o755))
 	orders := o.layoutOrders()
 	profile := "-env:UserInstallation=file://" + t.TempDir()
 	convert := []string{profile, "--headless", "--convert-to", "pdf", "--outdir", dir}
 	for _, template := range stock.All {
 		file, name := o.file(orders[template.ID]), filepath.Join(dir, template.ID+".docx")
-		enginetest.Equal(t, "the template", file.Template, template.ID)
-		enginetest.Check(t, os.WriteFile(name, file.Content, 0o644))
+		testkit.Equal(t, "the template", file.Template, template.ID)
+		testkit.Check(t, os.WriteFile(name, file.Content, 0o644))
 		convert = append(convert, name)
 	}
 	command(t, "soffice", convert...)
@@ -77,7 +77,7 @@ func (o *office) layoutOrders() map[string]fileOrder {
 	for i := range 14 {
 		o.Create("tasks", values{
 			"So": fmt.Sprintf("%d-1/2026", i+1), "NoiDung": "Kiểm tra mái dốc trên đường vào thôn Nà Mẫu",
-			"NguoiLam": "Vi Văn Lợi", "Han": enginetest.Start.UnixMilli(), "TrangThai": []string{"doing", "done"}[i%2],
+			"NguoiLam": "Vi Văn Lợi", "Han": testkit.Start.UnixMilli(), "TrangThai": []string{"doing", "done"}[i%2],
 		})
 	}
 	grounds := []string{"Quy chế làm việc của Ủy ban nhân dân xã", "Theo đề nghị của Trưởng phòng Kinh tế"}
@@ -156,7 +156,7 @@ func readPages(t *testing.T, pdf string) []pdfPage {
 		Pages []pdfPage `xml:"page"`
 	}
 	out := command(t, "pdftohtml", "-xml", "-stdout", "-i", "-zoom", fmt.Sprint(zoom), pdf)
-	enginetest.Check(t, xml.Unmarshal(out, &document))
+	testkit.Check(t, xml.Unmarshal(out, &document))
 	return document.Pages
 }
 

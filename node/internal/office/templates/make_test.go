@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,10 +22,10 @@ func TestPlaceholdersAreFoundByNameOrLabelAndUnknownOnesStay(t *testing.T) {
 	id := o.upload("petitions", "{{NguoiGui}}, {{người gửi|hoa}}, {{Mã phản ánh}}, {{SoDienThoai}}",
 		"{{NguoiGoi}} {{NguoiGui|đậm}}", "Ở {{DiaChi|nếu có}}", "{{NguoiLap}}")
 	file := o.file(ofRecord("petitions", o.petition(), id))
-	enginetest.Equal(t, "the text", docxtest.Text(t, file.Content),
+	testkit.Equal(t, "the text", docxtest.Text(t, file.Content),
 		"Nông Thị Hoa, NÔNG THỊ HOA, 12-1/2026, …………\n{{NguoiGoi}} {{NguoiGui|đậm}}\nLý Văn Sơn")
-	enginetest.Equal(t, "unknown", file.Unknown, []string{"NguoiGoi", "NguoiGui|đậm"})
-	enginetest.Equal(t, "the name", file.Name, "mau-ng-12-1-2026.docx")
+	testkit.Equal(t, "unknown", file.Unknown, []string{"NguoiGoi", "NguoiGui|đậm"})
+	testkit.Equal(t, "the name", file.Name, "mau-ng-12-1-2026.docx")
 }
 
 func TestAListGivesAPageForEachRowAndOnlyTheFileIsAudited(t *testing.T) {
@@ -41,9 +41,9 @@ func TestAListGivesAPageForEachRowAndOnlyTheFileIsAudited(t *testing.T) {
 	}
 	order.preview = false
 	body := docxtest.Unzip(t, o.file(order).Content)[docxtest.Body]
-	enginetest.Equal(t, "the text", docxtest.TextOf(t, body), "Thôn A\nThôn B\nThôn C\nThôn D {{Ten}}")
-	enginetest.Equal(t, "sections", strings.Count(body, "<w:sectPr"), 4)
-	enginetest.Equal(t, "the audit log", o.audited, []string{"Lý Văn Sơn: Thôn, tổ dân phố: 4 dòng, docx"})
+	testkit.Equal(t, "the text", docxtest.TextOf(t, body), "Thôn A\nThôn B\nThôn C\nThôn D {{Ten}}")
+	testkit.Equal(t, "sections", strings.Count(body, "<w:sectPr"), 4)
+	testkit.Equal(t, "the audit log", o.audited, []string{"Lý Văn Sơn: Thôn, tổ dân phố: 4 dòng, docx"})
 	previewed := docxtest.Unzip(t, preview.Content)[docxtest.Body]
 	if strings.Contains(body, "w:shd") || !strings.Contains(previewed, "w:shd") {
 		t.Error("only the preview must highlight values")
@@ -110,21 +110,21 @@ func TestWhatCannotBecomeAFileIsRefusedAndNotAudited(t *testing.T) {
 		c.records.Records = o.Node
 		o.caller.Records = c.records
 		_, err := o.make(t.Context(), o.caller, c.order)
-		enginetest.Refused(t, name, err, c.want)
+		testkit.Refused(t, name, err, c.want)
 	}
-	enginetest.Equal(t, "audited", len(o.audited), 0)
+	testkit.Equal(t, "audited", len(o.audited), 0)
 }
 
 func TestEveryListedPlaceholderIsKnown(t *testing.T) {
 	o := newOffice(t)
 	var names []string
-	for _, placeholder := range enginetest.Must(o.Placeholders("meetings")) {
+	for _, placeholder := range testkit.Must(o.Placeholders("meetings")) {
 		names = append(names, "{{"+placeholder.Name+"}}")
 	}
 	if !slices.Contains(names, "{{KetLuanHop.NoiDung}}") || slices.Contains(names, "{{TepDinhKem}}") {
 		t.Errorf("the placeholders are %q", names)
 	}
-	tried := enginetest.Must(o.Try(t.Context(), o.caller, "meetings", WordTrial{Content: docxtest.File(t, names...)}))
+	tried := testkit.Must(o.Try(t.Context(), o.caller, "meetings", WordTrial{Content: docxtest.File(t, names...)}))
 	text := docxtest.Text(t, tried.Content)
 	if strings.Contains(text, "{{") || !strings.Contains(text, "[Tên cuộc họp]") {
 		t.Errorf("the trial is:\n%s", text)
@@ -132,7 +132,7 @@ func TestEveryListedPlaceholderIsKnown(t *testing.T) {
 }
 
 func TestASignedDocumentLeavesOutWhatWasWrittenInItsOriginAfterwards(t *testing.T) {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	o := serve(t, world, world.Box("01279"), "c/01279")
 	petition, meeting := o.petition(), o.meeting()
 	world.Advance(time.Minute)
@@ -144,7 +144,7 @@ func TestASignedDocumentLeavesOutWhatWasWrittenInItsOriginAfterwards(t *testing.
 	notice := document("TB", "signed", "TuCuocHop", meeting)
 	world.Advance(time.Minute)
 	o.Edit("petitions", petition, values{"TraLoi": "Not in the letter"})
-	enginetest.Equal(t, "changed, of what the letter doesn't quote", o.file(signed).Changed, "[]")
+	testkit.Equal(t, "changed, of what the letter doesn't quote", o.file(signed).Changed, "[]")
 
 	o.Edit("petitions", petition, values{"DiaDiem": "Later"})
 	o.Create("conclusions", values{"CuocHop": meeting.String(), "ThuTu": int64(3), "NoiDung": "Later"})
@@ -154,7 +154,7 @@ func TestASignedDocumentLeavesOutWhatWasWrittenInItsOriginAfterwards(t *testing.
 	if contains(t, text, "học sinh không đi học", "Rà soát hộ"); strings.Contains(strings.ToLower(text), "later") {
 		t.Errorf("a later text stands above a signature in:\n%s", text)
 	}
-	enginetest.Equal(t, "changed", []int{len(o.file(signed).Changed), len(o.file(notice).Changed)}, "[1 1]")
+	testkit.Equal(t, "changed", []int{len(o.file(signed).Changed), len(o.file(notice).Changed)}, "[1 1]")
 }
 
 func TestOnlyWritingAnOutgoingDocumentOrADeclarationNeedsNoRightToExport(t *testing.T) {
@@ -163,7 +163,7 @@ func TestOnlyWritingAnOutgoingDocumentOrADeclarationNeedsNoRightToExport(t *test
 	dossier, document := o.dossier(), ofRecord("outgoing", o.Create("outgoing", draft("CV", "Thử", nil)), "")
 	refused := func(name string, order fileOrder) {
 		_, err := o.make(t.Context(), o.caller, order)
-		enginetest.Refused(t, name, err, node.Forbidden)
+		testkit.Refused(t, name, err, node.Forbidden)
 	}
 	refused("a document, without the right to write", document)
 	o.caller.Officer.Roles = []string{"chuyen-mon"}
@@ -172,7 +172,7 @@ func TestOnlyWritingAnOutgoingDocumentOrADeclarationNeedsNoRightToExport(t *test
 	refused("a list of declarations", ofList("dossiers", stock.Declaration, route.SearchBody{}))
 	o.file(document)
 	o.file(ofRecord("dossiers", dossier, ""))
-	enginetest.Equal(t, "audited", len(o.audited), 2)
+	testkit.Equal(t, "audited", len(o.audited), 2)
 }
 
 func TestAWithdrawnDocumentIsMarkedWhateverItsTemplate(t *testing.T) {
@@ -184,21 +184,21 @@ func TestAWithdrawnDocumentIsMarkedWhateverItsTemplate(t *testing.T) {
 	issued, withdrawn := document("01/UBND", "issued"), document("02/UBND", "withdrawn")
 	own := o.upload("outgoing", "Văn bản {{VanBan.So}}")
 	for _, template := range []string{"", own} {
-		enginetest.Equal(t, "marked, issued and withdrawn", []bool{
+		testkit.Equal(t, "marked, issued and withdrawn", []bool{
 			strings.Contains(o.text(ofRecord("outgoing", issued, template)), mark),
 			strings.HasPrefix(o.text(ofRecord("outgoing", withdrawn, template)), mark),
 		}, "[false true]")
 	}
 	name := o.file(ofRecord("outgoing", withdrawn, "")).Name
-	enginetest.Equal(t, "the name", name, "van-ban-da-thu-hoi-cong-van-02-ubnd.docx")
+	testkit.Equal(t, "the name", name, "van-ban-da-thu-hoi-cong-van-02-ubnd.docx")
 	all := o.text(ofList("outgoing", own, route.SearchBody{Sort: &route.Sort{Field: "SoDi"}}))
-	enginetest.Equal(t, "both in one file", all, "Văn bản 01/UBND\n"+mark+"Văn bản 02/UBND")
+	testkit.Equal(t, "both in one file", all, "Văn bản 01/UBND\n"+mark+"Văn bản 02/UBND")
 }
 
 func TestAValueIsComposedOnceHoweverOftenATemplateHasIt(t *testing.T) {
 	o := newOffice(t)
-	j := enginetest.Must(o.newJob(t.Context(), o.caller))
-	j.catalogue = newCatalogue(o.Pack(), enginetest.Must(o.register("petitions")))
+	j := testkit.Must(o.newJob(t.Context(), o.caller))
+	j.catalogue = newCatalogue(o.Pack(), testkit.Must(o.register("petitions")))
 	page := j.newPage(&engine.View{}, nil, 0)
 	contains(t, page.Value("VanBan.NoiNhan").Text, "Lưu: VT")
 	if allocations := testing.AllocsPerRun(10, func() { page.Value("VanBan.NoiNhan") }); allocations > 0 {

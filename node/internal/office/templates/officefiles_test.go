@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // Word reads what follows a comma in a style's name as an alias, and the Open XML SDK refuses it.
@@ -34,8 +34,8 @@ func TestOfficeFilesFromStockTemplatesHaveValidStyleNames(t *testing.T) {
 	o.meeting()
 	o.dossier()
 	for _, id := range []string{"outgoing", "dossiers", "petitions", "meetings"} {
-		for _, template := range enginetest.Must(o.offered(enginetest.Must(o.register(id)))) {
-			keep("stock-"+id+"-"+template.ID, enginetest.Must(o.content(t.Context(), template, false)))
+		for _, template := range testkit.Must(o.offered(testkit.Must(o.register(id)))) {
+			keep("stock-"+id+"-"+template.ID, testkit.Must(o.content(t.Context(), template, false)))
 			if id != outgoingRegister {
 				keepFilled("many-"+id+"-"+template.ID, ofList(id, template.ID, route.SearchBody{}))
 			}
@@ -43,5 +43,5 @@ func TestOfficeFilesFromStockTemplatesHaveValidStyleNames(t *testing.T) {
 	}
 	keepFilled("withdrawn", ofValues("outgoing", draft("CV", "Thử", values{"TrangThai": "withdrawn"})))
 	trial := WordTrial{Content: docxtest.File(t, "{{NguoiGui}}")}
-	keep("trial", enginetest.Must(o.Try(t.Context(), o.caller, "petitions", trial)).Content)
+	keep("trial", testkit.Must(o.Try(t.Context(), o.caller, "petitions", trial)).Content)
 }

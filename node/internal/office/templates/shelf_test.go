@@ -9,14 +9,14 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
 
 func TestTheCollectionsAgreeWithThePack(t *testing.T) {
 	for _, shelf := range []*shelf{officeShelf, provinceShelf} {
-		enginetest.Check(t, shelf.Check(enginetest.Pack(t)))
-		enginetest.Check(t, shelf.files.Check(enginetest.Pack(t)))
+		testkit.Check(t, shelf.Check(testkit.Pack(t)))
+		testkit.Check(t, shelf.files.Check(testkit.Pack(t)))
 	}
 }
 
@@ -33,29 +33,29 @@ func (o *office) save(upload WordUpload) (WordTemplate, error) {
 }
 
 func TestAnOfficeAddsReplacesAndRemovesATemplateForAllItsMachines(t *testing.T) {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	box := serve(t, world, world.Box("01279"), "c/01279")
 	laptop := serve(t, world, world.Laptop("01279"), "c/01279")
 	upload := WordUpload{Name: "Thư", Register: "tasks", Replaces: stock.Letter, Content: large(t, "a {{NoiDung}}")}
-	id := enginetest.Must(box.save(upload)).ID
-	enginetest.Equal(t, "the id of a repeated upload", enginetest.Must(box.save(upload)).ID, id)
+	id := testkit.Must(box.save(upload)).ID
+	testkit.Equal(t, "the id of a repeated upload", testkit.Must(box.save(upload)).ID, id)
 	task := ofValues("tasks", values{"NoiDung": "x"})
 	world.Sync(box.Node, laptop.Node)
-	enginetest.Equal(t, "the laptop's letter", laptop.text(task), "a x")
+	testkit.Equal(t, "the laptop's letter", laptop.text(task), "a x")
 
 	upload.Content = docxtest.File(t, "b {{NoiDung}} {{Sai}}")
 	_, err := box.save(upload)
-	enginetest.Refused(t, "another file under the same name", err, node.Invalid)
+	testkit.Refused(t, "another file under the same name", err, node.Invalid)
 	upload.ID = id
-	enginetest.Must(laptop.save(upload))
+	testkit.Must(laptop.save(upload))
 	world.Sync(box.Node, laptop.Node)
-	listed := enginetest.Must(box.Uploaded(t.Context()))
-	enginetest.Equal(t, "unknown", listed[0].Findings.Unknown, []string{"Sai"})
-	enginetest.Equal(t, "the download", enginetest.Must(box.Download(t.Context(), "tasks", id)).Content, upload.Content)
+	listed := testkit.Must(box.Uploaded(t.Context()))
+	testkit.Equal(t, "unknown", listed[0].Findings.Unknown, []string{"Sai"})
+	testkit.Equal(t, "the download", testkit.Must(box.Download(t.Context(), "tasks", id)).Content, upload.Content)
 
-	enginetest.Must(box.Remove(t.Context(), box.caller, id))
+	testkit.Must(box.Remove(t.Context(), box.caller, id))
 	world.Sync(box.Node, laptop.Node)
-	enginetest.Equal(t, "the template afterwards", laptop.file(task).Template, stock.Letter)
+	testkit.Equal(t, "the template afterwards", laptop.file(task).Template, stock.Letter)
 }
 
 func TestABadUploadStoresNothing(t *testing.T) {
@@ -74,13 +74,13 @@ func TestABadUploadStoresNothing(t *testing.T) {
 		"no such template": {WordUpload{ID: "a", Content: good}, node.NotFound},
 	} {
 		_, err := o.save(c.upload)
-		enginetest.Refused(t, name, err, c.want)
+		testkit.Refused(t, name, err, c.want)
 	}
-	enginetest.Equal(t, "stored", len(o.All("word_templates"))+len(o.All("word_template_files")), 0)
+	testkit.Equal(t, "stored", len(o.All("word_templates"))+len(o.All("word_template_files")), 0)
 }
 
-func newProvince(t *testing.T, world *enginetest.World) *office {
-	province := serve(t, world, world.Province("01279", "01290"), enginetest.ProvinceScope)
+func newProvince(t *testing.T, world *testkit.World) *office {
+	province := serve(t, world, world.Province("01279", "01290"), testkit.ProvinceScope)
 	communes := []places.Commune{{Code: "01279"}, {Code: "01290"}}
 	province.Province = &Province{
 		Communes: communes, SaveIn: province.SaveIn, Joined: func() ([]places.Commune, error) { return communes, nil },
@@ -89,20 +89,20 @@ func newProvince(t *testing.T, world *enginetest.World) *office {
 }
 
 func (o *office) states() (states []string) {
-	for _, holder := range enginetest.Must(o.Uploaded(o.t.Context()))[0].Holders {
+	for _, holder := range testkit.Must(o.Uploaded(o.t.Context()))[0].Holders {
 		states = append(states, holder.State)
 	}
 	return states
 }
 
 func TestAProvinceSendsReplacesAndWithdrawsATemplate(t *testing.T) {
-	world, ctx := enginetest.New(t), t.Context()
+	world, ctx := testkit.NewWorld(t), t.Context()
 	province, box := newProvince(t, world), serve(t, world, world.Box("01279"), "c/01279")
 	upload := WordUpload{Name: "Thư", Register: "tasks", Replaces: stock.Letter, Content: large(t, "a {{NoiDung}}")}
-	upload.ID = enginetest.Must(province.save(upload)).ID
-	enginetest.Equal(t, "before sending", province.states(), []string{"none", "none"})
+	upload.ID = testkit.Must(province.save(upload)).ID
+	testkit.Equal(t, "before sending", province.states(), []string{"none", "none"})
 	_, err := province.Send(ctx, province.caller, upload.ID, []string{"99999"})
-	enginetest.Refused(t, "an unknown commune", err, node.Invalid)
+	testkit.Refused(t, "an unknown commune", err, node.Invalid)
 
 	province.FailAfter(2)
 	if _, err := province.Send(ctx, province.caller, upload.ID, nil); err == nil {
@@ -110,27 +110,27 @@ func TestAProvinceSendsReplacesAndWithdrawsATemplate(t *testing.T) {
 	}
 	world.Sync(province.Node, box.Node)
 	task := ofValues("tasks", values{"NoiDung": "x"})
-	enginetest.Equal(t, "the template while its file is incomplete", box.file(task).Template, stock.Letter)
+	testkit.Equal(t, "the template while its file is incomplete", box.file(task).Template, stock.Letter)
 	province.FailAfter(-1)
-	enginetest.Equal(t, "sent", enginetest.Must(province.Send(ctx, province.caller, upload.ID, nil)).Communes, 2)
+	testkit.Equal(t, "sent", testkit.Must(province.Send(ctx, province.caller, upload.ID, nil)).Communes, 2)
 	world.Sync(province.Node, box.Node)
-	enginetest.Equal(t, "the commune's letter", box.text(task), "a x")
-	enginetest.Equal(t, "after a contact", province.states(), []string{"arrived", "queued"})
+	testkit.Equal(t, "the commune's letter", box.text(task), "a x")
+	testkit.Equal(t, "after a contact", province.states(), []string{"arrived", "queued"})
 	_, err = box.Remove(ctx, box.caller, upload.ID)
-	enginetest.Refused(t, "a commune's removal", err, node.Forbidden)
+	testkit.Refused(t, "a commune's removal", err, node.Forbidden)
 
 	upload.Content = docxtest.File(t, "b {{NoiDung}}")
-	enginetest.Must(province.save(upload))
-	enginetest.Must(province.Send(ctx, province.caller, upload.ID, []string{"01279"}))
-	enginetest.Equal(t, "after a new version", province.states(), []string{"queued", "older"})
+	testkit.Must(province.save(upload))
+	testkit.Must(province.Send(ctx, province.caller, upload.ID, []string{"01279"}))
+	testkit.Equal(t, "after a new version", province.states(), []string{"queued", "older"})
 
-	enginetest.Must(province.Remove(ctx, province.caller, upload.ID))
+	testkit.Must(province.Remove(ctx, province.caller, upload.ID))
 	world.Sync(province.Node, box.Node)
-	enginetest.Equal(t, "left", len(enginetest.Must(box.uploaded()))+len(enginetest.Must(province.uploaded())), 0)
+	testkit.Equal(t, "left", len(testkit.Must(box.uploaded()))+len(testkit.Must(province.uploaded())), 0)
 }
 
 func TestATemplateThatOnlyClaimsToBeTheProvincesIsIgnored(t *testing.T) {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	box, impostor := serve(t, world, world.Box("01279"), "c/01279"), world.Impostor("01279")
 	content := docxtest.File(t, "{{NoiDung}}")
 	forged := WordTemplate{
@@ -138,27 +138,27 @@ func TestATemplateThatOnlyClaimsToBeTheProvincesIsIgnored(t *testing.T) {
 	}
 	save := provinceShelf.NewSave("x", append(provinceShelf.files.Pieces(content), forged.change())...)
 	save.Scope = "c/01279"
-	enginetest.Must(impostor.SaveIn(t.Context(), []engine.Save{save}))
+	testkit.Must(impostor.SaveIn(t.Context(), []engine.Save{save}))
 	world.Push(impostor, box.Node)
-	enginetest.Equal(t, "records that arrived", len(box.All("province_templates")), 1)
-	enginetest.Equal(t, "templates", len(enginetest.Must(box.uploaded())), 0)
+	testkit.Equal(t, "records that arrived", len(box.All("province_templates")), 1)
+	testkit.Equal(t, "templates", len(testkit.Must(box.uploaded())), 0)
 }
 
 func TestACommuneThatJoinsLaterGetsWhatWasSentToAll(t *testing.T) {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	province := newProvince(t, world)
 	province.Province.Joined = func() ([]places.Commune, error) { return nil, nil }
 	id := province.upload("tasks", "Tỉnh {{NoiDung}}")
-	enginetest.Must(province.Send(t.Context(), province.caller, id, nil))
+	testkit.Must(province.Send(t.Context(), province.caller, id, nil))
 	late := serve(t, world, world.Box("01290"), "c/01290")
 	world.Sync(province.Node, late.Node)
 	task := ofValues("tasks", values{"NoiDung": "x"})
 	task.Template = id
-	enginetest.Equal(t, "its letter", late.text(task), "Tỉnh x")
+	testkit.Equal(t, "its letter", late.text(task), "Tỉnh x")
 }
 
 func TestAProvincesTemplateThatIsUnsafeHereIsNamedAndGivesWayToTheStockOne(t *testing.T) {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	province, box := newProvince(t, world), serve(t, world, world.Box("01279"), "c/01279")
 	content := docxtest.Zip(t, docxtest.Parts(`<w:p><w:fldSimple w:instr="INCLUDETEXT a"/></w:p>`))
 	unsafe := WordTemplate{
@@ -167,10 +167,10 @@ func TestAProvincesTemplateThatIsUnsafeHereIsNamedAndGivesWayToTheStockOne(t *te
 	}
 	out := provinceShelf.Outbox("x")
 	out.Add("c/01279", append(provinceShelf.files.Pieces(content), unsafe.change())...)
-	enginetest.Check(t, out.Send(t.Context(), province.SaveIn))
+	testkit.Check(t, out.Send(t.Context(), province.SaveIn))
 	world.Sync(province.Node, box.Node)
-	enginetest.Equal(t, "the template", box.file(ofValues("tasks", values{"NoiDung": "x"})).Template, stock.Letter)
-	enginetest.Equal(t, "it is named", enginetest.Must(box.Uploaded(t.Context()))[0].Problem != nil, true)
+	testkit.Equal(t, "the template", box.file(ofValues("tasks", values{"NoiDung": "x"})).Template, stock.Letter)
+	testkit.Equal(t, "it is named", testkit.Must(box.Uploaded(t.Context()))[0].Problem != nil, true)
 	_, err := box.Download(t.Context(), "tasks", "a")
-	enginetest.Refused(t, "downloading it", err, node.Invalid)
+	testkit.Refused(t, "downloading it", err, node.Invalid)
 }

@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/docx"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestEveryStockTemplateKnowsAllItsPlaceholdersInEveryRegister(t *testing.T) {
@@ -17,8 +17,8 @@ func TestEveryStockTemplateKnowsAllItsPlaceholdersInEveryRegister(t *testing.T) 
 			continue
 		}
 		catalogue := newCatalogue(o.Pack(), register)
-		for _, template := range enginetest.Must(o.offered(register)) {
-			file := enginetest.Must(docx.Open(enginetest.Must(o.content(t.Context(), template, false))))
+		for _, template := range testkit.Must(o.offered(register)) {
+			file := testkit.Must(docx.Open(testkit.Must(o.content(t.Context(), template, false))))
 			if unknown := catalogue.unknown(file.Placeholders); len(unknown)+len(file.Broken) > 0 {
 				t.Errorf("%s for %s: unknown %q, broken %q", template.ID, register.ID, unknown, file.Broken)
 			}

@@ -9,22 +9,22 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-var check, equal = enginetest.Check, enginetest.Equal
+var check, equal = testkit.Check, testkit.Equal
 
-func must[T any](v T, err error) T { return enginetest.Must(v, err) }
+func must[T any](v T, err error) T { return testkit.Must(v, err) }
 
 const baoLam, lyBon = "01290", "01294"
 
 type fixture struct {
-	*enginetest.World
+	*testkit.World
 	*Server
 	t        *testing.T
-	hub, box *enginetest.Node
+	hub, box *testkit.Node
 	joined   []places.Commune
 	inUse    string // where the box has last reached the server
 	answers  bool   // to the box's probe
@@ -33,7 +33,7 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	f := &fixture{World: w, t: t, hub: w.Province(baoLam, lyBon), box: w.Box(baoLam)}
 	f.joined = []places.Commune{{Code: baoLam}}
 	self := &home.Self{Config: &home.Config{Sync: "0.0.0.0:8740"}, Claims: identity.Claims{Device: f.hub.ID}}
@@ -67,7 +67,7 @@ func (f *fixture) states() (states []string) {
 	return states
 }
 
-func TestDeclarationMatchesThePack(t *testing.T) { check(t, announcements.Check(enginetest.Pack(t))) }
+func TestDeclarationMatchesThePack(t *testing.T) { check(t, announcements.Check(testkit.Pack(t))) }
 
 func TestProvinceSeesAnAnnouncementArriveAndBeUsed(t *testing.T) {
 	f := newFixture(t)
@@ -184,7 +184,7 @@ func TestMalformedAddressesChangeNothing(t *testing.T) {
 		{"0.0.0.0"}, {"https://"}, {"a", "b", "c", "d", "e"},
 	} {
 		_, err := f.Announce(t.Context(), "admin", typed)
-		enginetest.Refused(t, "announcing "+summary(typed), err, node.Invalid)
+		testkit.Refused(t, "announcing "+summary(typed), err, node.Invalid)
 	}
 	equal(t, "addresses and audit events", append(must(f.List()), f.audited...), "[]")
 }

@@ -12,12 +12,12 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 var (
-	must  = nodetest.Must
+	must  = testkit.Check
 	admin = auth.Officer{ID: "lan", Name: "Lò Thị Mẫu"}
 )
 
@@ -29,22 +29,22 @@ type machine struct {
 }
 
 func newMachine(t *testing.T, self *home.Self) *machine {
-	e := nodetest.Engine(t, self).Engine
+	e := testkit.EngineOf(t, self).Engine
 	m := &machine{t: t, id: self.Claims.Device}
 	var err error
 	m.List, err = Open(Config{
 		Self: self, Engine: e, Audit: (&acts.Log{Engine: e}).Note, Province: func() string { return "" },
-		Disconnect: func(c identity.Claims) { m.disconnected = append(m.disconnected, c.Device) }, Now: nodetest.Now,
+		Disconnect: func(c identity.Claims) { m.disconnected = append(m.disconnected, c.Device) }, Now: testkit.Now,
 	})
 	must(t, err)
 	return m
 }
 
 // newOffice returns an office's key, the main machine that holds it, and two laptops.
-func newOffice(t *testing.T) (key *nodetest.Authority, main, other, lost *machine) {
-	key = nodetest.NewAuthority(t)
+func newOffice(t *testing.T) (key *testkit.Authority, main, other, lost *machine) {
+	key = testkit.NewAuthority(t)
 	add := func(name string) *machine {
-		return newMachine(t, key.Certify(name, identity.RoleLaptop, nodetest.CommuneScope))
+		return newMachine(t, key.Certify(name, identity.RoleLaptop, testkit.CommuneScope))
 	}
 	main, other, lost = add("Main"), add("Other"), add("Lost")
 	main.cfg.Self.Keys.Office = key.Key
@@ -54,7 +54,7 @@ func newOffice(t *testing.T) (key *nodetest.Authority, main, other, lost *machin
 // pull gives a machine all entries of another, and lets it follow the blocks among them.
 func (m *machine) pull(from *machine) {
 	m.t.Helper()
-	heads, err := from.cfg.Engine.Heads(nodetest.CommuneScope)
+	heads, err := from.cfg.Engine.Heads(testkit.CommuneScope)
 	must(m.t, err)
 	for log, head := range heads {
 		segment, err := from.cfg.Engine.Segment(log, 0, head.Seq)
@@ -98,7 +98,7 @@ func TestDeletingTheRecordLiftsNoBlock(t *testing.T) {
 	})
 	must(t, err)
 	main.pull(lost)
-	newcomer := newMachine(t, key.Certify("New", identity.RoleLaptop, nodetest.CommuneScope))
+	newcomer := newMachine(t, key.Certify("New", identity.RoleLaptop, testkit.CommuneScope))
 	newcomer.pull(main)
 	if !main.IsBlocked(lost.id) || !newcomer.IsBlocked(lost.id) {
 		t.Errorf("blocked at the main machine: %v; at a new one: %v",
@@ -111,8 +111,8 @@ func TestLostLaptopCannotBlockTheOthers(t *testing.T) {
 	if err := lost.block(main); node.CodeOf(err) != node.Conflict {
 		t.Errorf("without the office's key: %v", err)
 	}
-	for _, key := range []ed25519.PrivateKey{lost.cfg.Self.Keys.Seal, nodetest.NewAuthority(t).Key} {
-		signed, err := identity.IssueBlock(key, identity.Block{Scope: nodetest.CommuneScope, Device: main.id, AtMS: 1})
+	for _, key := range []ed25519.PrivateKey{lost.cfg.Self.Keys.Seal, testkit.NewAuthority(t).Key} {
+		signed, err := identity.IssueBlock(key, identity.Block{Scope: testkit.CommuneScope, Device: main.id, AtMS: 1})
 		must(t, err)
 		must(t, lost.save(t.Context(), "x", signed))
 	}
@@ -124,7 +124,7 @@ func TestLostLaptopCannotBlockTheOthers(t *testing.T) {
 func TestBlockRefusesWhatCannotBeBlocked(t *testing.T) {
 	key, main, other, lost := newOffice(t)
 	must(t, main.block(lost))
-	server := key.Certify("Server", identity.RoleHub, nodetest.CommuneScope).Claims.Device
+	server := key.Certify("Server", identity.RoleHub, testkit.CommuneScope).Claims.Device
 	neighbour := key.Certify("Neighbour", identity.RoleBox, "c/99999").Claims.Device
 	for device, want := range map[string]node.Code{
 		main.id.String(): node.Conflict, lost.id.String(): node.Conflict, server.String(): node.Conflict,

@@ -10,12 +10,12 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-var must = nodetest.Must
+var must = testkit.Check
 
 // office is a box that follows the checkpoints of a server, and knows a laptop.
 type office struct {
@@ -24,12 +24,12 @@ type office struct {
 }
 
 func newOffice(t *testing.T) office {
-	a := nodetest.NewAuthority(t)
-	box := a.Certify("Box", identity.RoleBox, nodetest.CommuneScope)
+	a := testkit.NewAuthority(t)
+	box := a.Certify("Box", identity.RoleBox, testkit.CommuneScope)
 	o := office{
-		Follower: &checkpoints.Follower{Self: box, Engine: nodetest.Engine(t, box).Engine},
-		server:   a.Certify("Server", identity.RoleHub, nodetest.CommuneScope),
-		laptop:   a.Certify("Laptop", identity.RoleLaptop, nodetest.CommuneScope),
+		Follower: &checkpoints.Follower{Self: box, Engine: testkit.EngineOf(t, box).Engine},
+		server:   a.Certify("Server", identity.RoleHub, testkit.CommuneScope),
+		laptop:   a.Certify("Laptop", identity.RoleLaptop, testkit.CommuneScope),
 	}
 	must(t, box.Directory.Learn(a.Group(1, o.server)))
 	return o
@@ -38,7 +38,7 @@ func newOffice(t *testing.T) office {
 // revocation returns a checkpoint that revokes the laptop.
 func (o office) revocation(t *testing.T, after crdt.Hash) reconcile.Believe {
 	checkpoint := &crdt.Checkpoint{
-		Scope: nodetest.CommuneScope, At: crdt.Cite{Epoch: 1, Index: 1}, Prev: after, TimeMS: 1234,
+		Scope: testkit.CommuneScope, At: crdt.Cite{Epoch: 1, Index: 1}, Prev: after, TimeMS: 1234,
 		Cuts: []crdt.Cut{{Subject: crdt.Subject{Kind: crdt.SubjectDevice, Device: o.laptop.Claims.Device}, Epoch: 1}},
 	}
 	body, err := wire.EncodeCheckpoint(checkpoint)
@@ -63,7 +63,7 @@ func TestRevocationAppliesToItsDeviceOnlyAndIsPassedOn(t *testing.T) {
 	if o.IsRevoked(o.Self.Claims.Device) {
 		t.Error("the box is revoked too")
 	}
-	chain, err := o.Chain(nodetest.CommuneScope, reconcile.Named{}, identity.MaxChain)
+	chain, err := o.Chain(testkit.CommuneScope, reconcile.Named{}, identity.MaxChain)
 	if err != nil || chain == nil || len(chain.Checkpoints) != 1 {
 		t.Errorf("passed on: %+v, %v", chain, err)
 	}

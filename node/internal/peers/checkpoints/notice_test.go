@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -19,7 +19,7 @@ func alone(t *testing.T, machine *home.Self) *checkpoints.Follower {
 	var err error
 	self.Directory, err = identity.New(self.Authority)
 	must(t, err)
-	return &checkpoints.Follower{Self: &self, Engine: nodetest.Engine(t, &self).Engine}
+	return &checkpoints.Follower{Self: &self, Engine: testkit.EngineOf(t, &self).Engine}
 }
 
 func notices(t *testing.T, f *checkpoints.Follower) *checkpoints.Notices {
@@ -88,7 +88,7 @@ func TestNoticeThatProvesNothingRevokesNothing(t *testing.T) {
 func noticeOf(t *testing.T, o office, chain *identity.Chain) []byte {
 	encoded, err := chain.Encode()
 	must(t, err)
-	notice, err := wire.Marshal([]any{[][]byte{o.Self.Directory.GroupCertificate(nodetest.CommuneScope)}, encoded})
+	notice, err := wire.Marshal([]any{[][]byte{o.Self.Directory.GroupCertificate(testkit.CommuneScope)}, encoded})
 	must(t, err)
 	return notice
 }

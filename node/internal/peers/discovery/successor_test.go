@@ -7,24 +7,24 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func certifyKey(t *testing.T, by, key ed25519.PrivateKey, role identity.AuthorityRole) []byte {
 	cert, err := identity.IssueAuthority(by, identity.Authority{
 		Issuer: "A", Name: "B", ID: [16]byte{1}, Key: identity.Public(key), Role: role,
-		Scopes: []crdt.Scope{nodetest.CommuneScope},
+		Scopes: []crdt.Scope{testkit.CommuneScope},
 	})
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	return cert
 }
 
 func TestPCTrustsOnlyASuccessorThatTheProvinceHasCertified(t *testing.T) {
-	province, former, next := nodetest.NewAuthority(t), nodetest.NewAuthority(t), nodetest.NewAuthority(t)
-	machine := func(office *nodetest.Authority, role identity.Role) *home.Self {
-		self := office.Certify("Máy", role, nodetest.CommuneScope)
-		nodetest.Must(t, self.Directory.Learn(certifyKey(t, office.Key, province.Key, identity.AuthorityProvince)))
+	province, former, next := testkit.NewAuthority(t), testkit.NewAuthority(t), testkit.NewAuthority(t)
+	machine := func(office *testkit.Authority, role identity.Role) *home.Self {
+		self := office.Certify("Máy", role, testkit.CommuneScope)
+		testkit.Check(t, self.Directory.Learn(certifyKey(t, office.Key, province.Key, identity.AuthorityProvince)))
 		return self
 	}
 	pc, box := machine(former, identity.RoleLaptop), machine(next, identity.RoleBox)
@@ -33,7 +33,7 @@ func TestPCTrustsOnlyASuccessorThatTheProvinceHasCertified(t *testing.T) {
 		note, err := Succession{
 			Self: box, Rand: rand.Reader, OfficeCertificate: func() ([]byte, error) { return office, nil },
 		}.Introduction()
-		nodetest.Must(t, err)
+		testkit.Check(t, err)
 		return note
 	}
 	accept := Succession{Self: pc, Trust: pc.Directory.Learn}.Accept
@@ -41,8 +41,8 @@ func TestPCTrustsOnlyASuccessorThatTheProvinceHasCertified(t *testing.T) {
 	if introduce(certified) != nil {
 		t.Error("a main machine without earlier PCs introduces itself")
 	}
-	nodetest.Must(t, box.Directory.Learn(certifyKey(t, province.Key, former.Key, identity.AuthorityOffice)))
-	nodetest.Must(t, box.Directory.Learn(pc.Certificate))
+	testkit.Check(t, box.Directory.Learn(certifyKey(t, province.Key, former.Key, identity.AuthorityOffice)))
+	testkit.Check(t, box.Directory.Learn(pc.Certificate))
 
 	for name, note := range map[string][]byte{
 		"certified by the former key": introduce(certifyKey(t, former.Key, next.Key, identity.AuthorityOffice)),

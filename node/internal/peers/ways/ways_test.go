@@ -19,16 +19,15 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-var check, equal = enginetest.Check, enginetest.Equal
+var check, equal = testkit.Check, testkit.Equal
 
-func must[T any](v T, err error) T { return enginetest.Must(v, err) }
+func must[T any](v T, err error) T { return testkit.Must(v, err) }
 
 type memoryItems map[string][]byte
 
@@ -49,10 +48,10 @@ type office struct {
 }
 
 func newOffice(t *testing.T) *office {
-	authority := nodetest.NewAuthority(t)
+	authority := testkit.NewAuthority(t)
 	o := &office{
-		server: authority.Certify("server", identity.RoleHub, nodetest.ProvinceScope, nodetest.CommuneScope),
-		self:   authority.Certify("box", identity.RoleBox, nodetest.CommuneScope),
+		server: authority.Certify("server", identity.RoleHub, testkit.ProvinceScope, testkit.CommuneScope),
+		self:   authority.Certify("box", identity.RoleBox, testkit.CommuneScope),
 	}
 	o.Service = &Service{
 		Settings: Settings{Items: memoryItems{}, Environment: http.ProxyURL(nil)},
@@ -66,7 +65,7 @@ func newOffice(t *testing.T) *office {
 func (o *office) restart() {
 	peers := []home.Peer{{Device: o.server.Claims.Device.String(), Address: "old:8740"}}
 	o.router = New(Config{
-		Self: o.self, Settings: o.Settings, Connected: func() {}, Log: nodetest.Log,
+		Self: o.self, Settings: o.Settings, Connected: func() {}, Log: testkit.Log,
 		Peers:     func() ([]home.Peer, error) { return peers, nil },
 		Announced: func(crdt.Device) ([][]string, error) { return o.announced, nil },
 	})
@@ -151,7 +150,7 @@ func TestOfficeOnTheThinLinkWaitsForAllFastWaysOnlyOnce(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		tcp, udp := &network{}, &network{answers: map[string]error{"old:8740": nil}}
 		thinAddresses := map[string]string{string(key): "old:8740"}
-		both := carrier.NewFallback(o.router.Fast(tcp), udp, thinAddresses, time.Now, nodetest.Log)
+		both := carrier.NewFallback(o.router.Fast(tcp), udp, thinAddresses, time.Now, testkit.Log)
 		both.Ways = o.router.Count
 		call := func() string {
 			<-time.After(time.Hour) // The fast ways go first again.
@@ -217,13 +216,13 @@ func TestMalformedChangeStoresNothing(t *testing.T) {
 	o := newOffice(t)
 	for _, proxy := range []string{"proxy", "socks5://a:1", "a:0", ":80", "http://a:1/wpad.dat", "xa:s3c@a b:1"} {
 		_, err := o.Do(t.Context(), ConnectionChange{Address: new("new"), Proxy: &proxy})
-		enginetest.Refused(t, proxy, err, node.Invalid)
+		testkit.Refused(t, proxy, err, node.Invalid)
 		if strings.Contains(fmt.Sprint(err), "s3c") {
 			t.Errorf("the password is in %v", err)
 		}
 	}
 	_, err := o.Do(t.Context(), ConnectionChange{Address: new("a/b"), Proxy: new("a:1")})
-	enginetest.Refused(t, "an address with a path", err, node.Invalid)
+	testkit.Refused(t, "an address with a path", err, node.Invalid)
 	equal(t, "stored", o.Settings.Items, "map[]")
 }
 
@@ -240,7 +239,7 @@ func TestProbeTellsTheServerFromOthersAndNoticesARefusal(t *testing.T) {
 	} {
 		host := must(link.New(link.Config{
 			Key: c.key, Listen: "127.0.0.1:0", Allow: func(ed25519.PublicKey) bool { return c.allows },
-			Log: nodetest.Log,
+			Log: testkit.Log,
 		}))
 		way := must(o.Do(t.Context(), ConnectionChange{Address: new(host.Addr())})).Ways[0]
 		if _, err := o.router.Probe(t.Context(), way); !errors.Is(err, c.want) {
@@ -252,6 +251,6 @@ func TestProbeTellsTheServerFromOthersAndNoticesARefusal(t *testing.T) {
 		}
 		way.Address = "127.0.0.1:0"
 		_, err := o.probe(t.Context(), way)
-		enginetest.Refused(t, "a way that isn't listed", err, node.NotFound)
+		testkit.Refused(t, "a way that isn't listed", err, node.NotFound)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -17,13 +17,13 @@ func TestTheProvinceGetsCountsOnlyWhenTheyChange(t *testing.T) {
 	province := Province{Engine: hub.Engine, Pack: m.cfg.Pack, Communes: []places.Commune{{Code: communeCode, Name: "A"}}}
 	publish := func(wantWrites uint64) CommunePensions {
 		t.Helper()
-		enginetest.Check(t, m.Publish(t.Context()))
-		enginetest.Equal(t, "writes", m.Revision("benefit_counts"), wantWrites)
+		testkit.Check(t, m.Publish(t.Context()))
+		testkit.Equal(t, "writes", m.Revision("benefit_counts"), wantWrites)
 		m.world.Sync(m.Node, hub)
-		return enginetest.Must(province.Counts(t.Context())).Communes[0]
+		return testkit.Must(province.Counts(t.Context())).Communes[0]
 	}
 	want := CommunePensions{Code: communeCode, Name: "A", State: noList, Hamlets: []HamletPensions{}}
-	enginetest.Equal(t, "without a list", publish(0), want)
+	testkit.Equal(t, "without a list", publish(0), want)
 
 	m.add(households.Copy{Kind: households.ResidentList, Source: "a", Date: "2026-11-01", ImportedMS: 1})
 	first := m.add(resident{Name: "An", Born: "1940", Hamlet: "Nà Mẫu"})
@@ -31,16 +31,16 @@ func TestTheProvinceGetsCountsOnlyWhenTheyChange(t *testing.T) {
 	m.add(resident{Name: "Cúc", Born: "1940"})
 	m.add(resident{Name: "Next Month", Born: "1951-12-09", Hamlet: "Nà Mẫu"})
 	want.State, want.ListDate = noPayments, "2026-11-01"
-	enginetest.Equal(t, "without a payment list", publish(1), want)
+	testkit.Equal(t, "without a payment list", publish(1), want)
 
 	for range 2 {
 		m.add(payment{Name: "Cúc", Kind: households.SocialPension})
 	}
 	m.prepare(first)
-	enginetest.Must(m.pension(proud, "declined", "không cần"))
+	testkit.Must(m.pension(proud, "declined", "không cần"))
 	got := publish(2)
-	enginetest.Equal(t, "the total", *got.Total, PensionCount{Unserved: 1, InHand: 1, Unsure: 1, Declined: 1})
-	enginetest.Equal(t, "the hamlets", got.Hamlets, []HamletPensions{
+	testkit.Equal(t, "the total", *got.Total, PensionCount{Unserved: 1, InHand: 1, Unsure: 1, Declined: 1})
+	testkit.Equal(t, "the hamlets", got.Hamlets, []HamletPensions{
 		{"Nà Mẫu", PensionCount{Unserved: 1, InHand: 1, Declined: 1}}, {"", PensionCount{Unsure: 1}},
 	})
 	m.add(resident{Name: "Child", Born: "2020"})
@@ -52,19 +52,19 @@ func TestFindingsArePartialUntilAListOfTheInterruptedKindEnds(t *testing.T) {
 	m.add(resident{Name: "An", Born: "1940"})
 	partialAfter := func(kind households.CopyKind, importedMS int64) bool {
 		m.add(households.Copy{Kind: kind, Source: "a", Date: "2026-11-01", ImportedMS: importedMS})
-		return enginetest.Must(m.Findings(t.Context())).Partial
+		return testkit.Must(m.Findings(t.Context())).Partial
 	}
 	later := m.world.Now().AddDate(0, 0, 1).UnixMilli()
-	enginetest.Equal(t, "a finished list", partialAfter(households.ResidentList, 1), false)
-	enginetest.Equal(t, "an interrupted one", partialAfter(households.ResidentList, 0), true)
-	enginetest.Equal(t, "one of another kind", partialAfter(households.PaymentList, later), true)
-	enginetest.Equal(t, "a later one of its kind", partialAfter(households.ResidentList, later), false)
+	testkit.Equal(t, "a finished list", partialAfter(households.ResidentList, 1), false)
+	testkit.Equal(t, "an interrupted one", partialAfter(households.ResidentList, 0), true)
+	testkit.Equal(t, "one of another kind", partialAfter(households.PaymentList, later), true)
+	testkit.Equal(t, "a later one of its kind", partialAfter(households.ResidentList, later), false)
 }
 
 func TestOnlyOneMachinePublishes(t *testing.T) {
-	pack := func() *schema.Pack { return enginetest.Pack(t) }
-	enginetest.Equal(t, "a laptop's loops", len(New(Config{Pack: pack}).Part().Loops), 0)
-	enginetest.Equal(t, "the main machine's", len(New(Config{Pack: pack, Publishes: true}).Part().Loops), 1)
+	pack := func() *schema.Pack { return testkit.Pack(t) }
+	testkit.Equal(t, "a laptop's loops", len(New(Config{Pack: pack}).Part().Loops), 0)
+	testkit.Equal(t, "the main machine's", len(New(Config{Pack: pack, Publishes: true}).Part().Loops), 1)
 }
 
 func TestHamletsThatDoNotFitAreSummed(t *testing.T) {
@@ -74,9 +74,9 @@ func TestHamletsThatDoNotFitAreSummed(t *testing.T) {
 	}
 	text := encodeHamlets(hamlets)
 	decoded, ok := decodeHamlets(text)
-	enginetest.Equal(t, "readable and short", ok && len([]rune(text)) <= 8000, true)
-	enginetest.Equal(t, "the first", decoded[0], hamlets[0])
-	enginetest.Equal(t, "the total", CommunePensions{State: counted}.with(decoded).Total.Unserved, 500)
+	testkit.Equal(t, "readable and short", ok && len([]rune(text)) <= 8000, true)
+	testkit.Equal(t, "the first", decoded[0], hamlets[0])
+	testkit.Equal(t, "the total", CommunePensions{State: counted}.with(decoded).Total.Unserved, 500)
 }
 
 func TestCountsAreAsOldAsTheOldestListThatHolds(t *testing.T) {
@@ -85,7 +85,7 @@ func TestCountsAreAsOldAsTheOldestListThatHolds(t *testing.T) {
 	for date, hamlets := range map[string]string{"2026-06-01": "Đông\nTây", "2026-11-01": "Tây"} {
 		list := households.Create("", households.Copy{Kind: households.ResidentList, Source: "a", Date: date, ImportedMS: 1})
 		list.Values[households.FieldCoveredHamlets] = hamlets
-		enginetest.Must(households.Save(t.Context(), m.Node, m.cfg.Pack(), officer, list))
+		testkit.Must(households.Save(t.Context(), m.Node, m.cfg.Pack(), officer, list))
 	}
-	enginetest.Equal(t, "the date", enginetest.Must(m.Counts(t.Context())).Communes[0].ListDate, "2026-06-01")
+	testkit.Equal(t, "the date", testkit.Must(m.Counts(t.Context())).Communes[0].ListDate, "2026-06-01")
 }

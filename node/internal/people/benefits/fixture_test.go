@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -23,18 +23,18 @@ type (
 // machine is one of an office's machines, on 23 November 2026.
 type machine struct {
 	*Service
-	*enginetest.Node
+	*testkit.Node
 	t     *testing.T
-	world *enginetest.World
+	world *testkit.World
 }
 
 func newOffice(t *testing.T) *machine {
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	return newMachine(t, world, world.Box(communeCode))
 }
 
-func newMachine(t *testing.T, world *enginetest.World, n *enginetest.Node) *machine {
-	pack := func() *schema.Pack { return enginetest.Pack(t) }
+func newMachine(t *testing.T, world *testkit.World, n *testkit.Node) *machine {
+	pack := func() *schema.Pack { return testkit.Pack(t) }
 	cfg := Config{Engine: n.Engine, Pack: pack, Now: world.Now, Duplicates: duplicates.New(n.Engine, pack), Commune: "Xã A"}
 	return &machine{New(cfg), n, t, world}
 }
@@ -50,7 +50,7 @@ func (m *machine) sync(other *machine) { m.world.Sync(m.Node, other.Node) }
 
 func (m *machine) add(r households.Record) households.ID {
 	m.t.Helper()
-	return enginetest.Must(households.Save(m.t.Context(), m.Node, m.cfg.Pack(), officer, households.Create("", r)))[0]
+	return testkit.Must(households.Save(m.t.Context(), m.Node, m.cfg.Pack(), officer, households.Create("", r)))[0]
 }
 
 // home adds a household with a class in a round.
@@ -63,10 +63,10 @@ func (m *machine) home(year int, class households.Class) households.ID {
 func (m *machine) merge(kept, other households.ID) {
 	m.t.Helper()
 	by := auth.Officer{ID: "nhung", Name: officer}
-	enginetest.Check(m.t, m.cfg.Duplicates.Merge(m.t.Context(), by, duplicates.Resident(kept), duplicates.Resident(other)))
+	testkit.Check(m.t, m.cfg.Duplicates.Merge(m.t.Context(), by, duplicates.Resident(kept), duplicates.Resident(other)))
 }
 
-func (m *machine) found() []Finding { return enginetest.Must(m.Findings(m.t.Context())).Findings }
+func (m *machine) found() []Finding { return testkit.Must(m.Findings(m.t.Context())).Findings }
 
 // expect compares the findings, each given as its kind and its name, in any order.
 func (m *machine) expect(want ...string) {
@@ -77,7 +77,7 @@ func (m *machine) expect(want ...string) {
 	}
 	slices.Sort(got)
 	slices.Sort(want)
-	enginetest.Equal(m.t, "the findings", got, want)
+	testkit.Equal(m.t, "the findings", got, want)
 }
 
 // expectWords checks that the first finding of a kind says something in Vietnamese.
@@ -104,7 +104,7 @@ func (m *machine) payment(id households.ID, decision PaymentDecision) error {
 }
 
 func (m *machine) values(collection string, id households.ID) map[string]any {
-	return enginetest.Must(m.Get(m.t.Context(), collection, id)).Values
+	return testkit.Must(m.Get(m.t.Context(), collection, id)).Values
 }
 
 func (m *machine) desk() *reception.Desk {

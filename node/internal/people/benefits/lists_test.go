@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/households/lists"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -23,10 +23,10 @@ func highlandOffice(t *testing.T) *machine {
 		item := schema.Item{Code: name, Label: node.Text{VI: name, EN: name}}
 		hamlets = append(hamlets, schema.ListItem{List: schema.HamletList, Item: item})
 	}
-	pack := enginetest.Pack(t).WithItems(hamlets)
+	pack := testkit.Pack(t).WithItems(hamlets)
 	m.cfg.Pack = func() *schema.Pack { return pack }
 	for _, name := range []string{"residents", "poor", "payments"} {
-		m.importList(enginetest.Must(os.ReadFile("testdata/highland-" + name + ".xlsx")))
+		m.importList(testkit.Must(os.ReadFile("testdata/highland-" + name + ".xlsx")))
 	}
 	return m
 }
@@ -36,12 +36,12 @@ func (m *machine) importList(content []byte) {
 	s := lists.Service{Engine: m.Engine, Pack: m.cfg.Pack, Scope: "c/" + communeCode, Now: m.world.Now}
 	upload := lists.ListUpload{Content: content, Source: "UBND xã", Choices: lists.ListChoices{Date: "2026-12-15"}}
 	_, err := s.Import(m.t.Context(), officer, upload)
-	enginetest.Check(m.t, err)
+	testkit.Check(m.t, err)
 }
 
 func (m *machine) named(name string) Finding {
 	m.t.Helper()
-	all := enginetest.Must(m.Findings(m.t.Context()))
+	all := testkit.Must(m.Findings(m.t.Context()))
 	findings := slices.Concat(all.Unmatched, all.Findings)
 	i := slices.IndexFunc(findings, func(f Finding) bool { return f.Name == name })
 	if i < 0 {
@@ -53,10 +53,10 @@ func (m *machine) named(name string) Finding {
 func (m *machine) expectUnmatched(want ...string) {
 	m.t.Helper()
 	var got []string
-	for _, f := range enginetest.Must(m.Findings(m.t.Context())).Unmatched {
+	for _, f := range testkit.Must(m.Findings(m.t.Context())).Unmatched {
 		got = append(got, string(f.Kind)+" "+f.Name)
 	}
-	enginetest.Equal(m.t, "the rows that match nobody", got, want)
+	testkit.Equal(m.t, "the rows that match nobody", got, want)
 }
 
 func TestHighlandListsProposeTheSevenWhoAreOwedAPension(t *testing.T) {
@@ -65,10 +65,10 @@ func TestHighlandListsProposeTheSevenWhoAreOwedAPension(t *testing.T) {
 	m.expect("due Bhling Thị Nhứt", "due Y-Thông Byă", "due H’Nhung Mlô", "due Pơloong Nhiêu", "due Cơlâu Nâm",
 		"due Ríah Thị Mơ", "due Bríu Pố", "maybe_paid Zơrâm Thị Ađhir", "gone Ka Hiền")
 	m.expectUnmatched()
-	enginetest.Equal(t, "Nhiêu's note", m.named("Pơloong Nhiêu").Note, "Hưu trí")
+	testkit.Equal(t, "Nhiêu's note", m.named("Pơloong Nhiêu").Note, "Hưu trí")
 	dead := m.expectWords(Gone, "ghi là đã mất, vẫn có tên")
-	enginetest.Equal(t, "Hiền's note", dead.Note, "Đã chết 10/2026")
-	enginetest.Equal(t, "the first month without her payment", dead.StopFrom, "2026-11")
+	testkit.Equal(t, "Hiền's note", dead.Note, "Đã chết 10/2026")
+	testkit.Equal(t, "the first month without her payment", dead.StopFrom, "2026-11")
 }
 
 func TestPovertyRowIsGivenToAHouseholdAndTakenBack(t *testing.T) {
@@ -84,23 +84,23 @@ func TestPovertyRowIsGivenToAHouseholdAndTakenBack(t *testing.T) {
 		return m.DecideReview(t.Context(), officer, review, ReviewDecision{Action: action, Resident: resident})
 	}
 	m.expectUnmatched("unmatched_review Ama Sen")
-	enginetest.Equal(t, "due before", isDue(), false)
+	testkit.Equal(t, "due before", isDue(), false)
 
 	row, homeless := m.named("Ama Sen").Review, m.add(resident{Name: "Bríu Lâm"}).String()
-	enginetest.Refused(t, "nobody", decide(row, "same", ""), node.Invalid)
-	enginetest.Refused(t, "a resident without a household", decide(row, "same", homeless), node.Invalid)
-	enginetest.Check(t, decide(row, "same", nam))
-	enginetest.Refused(t, "a second click", decide(row, "same", nam), node.Conflict)
+	testkit.Refused(t, "nobody", decide(row, "same", ""), node.Invalid)
+	testkit.Refused(t, "a resident without a household", decide(row, "same", homeless), node.Invalid)
+	testkit.Check(t, decide(row, "same", nam))
+	testkit.Refused(t, "a second click", decide(row, "same", nam), node.Conflict)
 	for _, again := range [][]byte{poor, append(poor, "Bríu Pố;1949;Ahu;Nghèo\n"...)} {
 		m.importList(again)
 		m.expectUnmatched()
-		enginetest.Equal(t, "due once the row is his", isDue(), true)
+		testkit.Equal(t, "due once the row is his", isDue(), true)
 	}
 
 	given := m.expectWords(Answered, "của hộ Cơlâu Nâm")
-	enginetest.Check(t, decide(given.Review, "forget", ""))
+	testkit.Check(t, decide(given.Review, "forget", ""))
 	m.expectUnmatched("unmatched_review Ama Sen")
-	enginetest.Equal(t, "due after that was taken back", isDue(), false)
+	testkit.Equal(t, "due after that was taken back", isDue(), false)
 }
 
 func TestPayeeWhoMatchesNobodyIsGivenToAResident(t *testing.T) {
@@ -113,12 +113,12 @@ func TestPayeeWhoMatchesNobodyIsGivenToAResident(t *testing.T) {
 	m.expectUnmatched("unmatched_payment Ama Sen", "unmatched_payment Ama Tí")
 
 	give := PaymentDecision{Action: "same", Resident: po}
-	enginetest.Refused(t, "a row with another number", m.payment(other, give), node.Invalid)
-	enginetest.Check(t, m.payment(row, give))
+	testkit.Refused(t, "a row with another number", m.payment(other, give), node.Invalid)
+	testkit.Check(t, m.payment(row, give))
 	m.expect("answered Bríu Pố")
 	m.expectUnmatched("unmatched_payment Ama Tí")
 
-	enginetest.Check(t, m.payment(row, PaymentDecision{Action: "forget"}))
+	testkit.Check(t, m.payment(row, PaymentDecision{Action: "forget"}))
 	m.expect("due Bríu Pố")
 }
 
@@ -132,6 +132,6 @@ func TestPaymentThatItsOwnListNotesAsDeadCanBeStopped(t *testing.T) {
 	if f.StopFrom != "2026-10" || !strings.Contains(f.Detail.VI, "chết 9/2026") {
 		t.Errorf("got %+v", f)
 	}
-	enginetest.Check(t, m.payment(row, PaymentDecision{Action: "stop", From: f.StopFrom}))
+	testkit.Check(t, m.payment(row, PaymentDecision{Action: "stop", From: f.StopFrom}))
 	m.expect("stopped Ka Hiền")
 }

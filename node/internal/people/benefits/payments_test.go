@@ -5,7 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const number = "099041000001"
@@ -24,16 +24,16 @@ func TestAStopRecordsItsMonthAndIsUndoneExactly(t *testing.T) {
 	row := m.add(payment{Name: "KHIN", Number: number, Kind: households.SocialPension, Until: "2030-01-15"})
 	before := m.values(households.Payments, row)
 	f := m.expectWords(Gone, "Mất ngày 06/09/2026, vẫn có tên trong danh sách chi tháng 12/2026")
-	enginetest.Equal(t, "the proposed month", f.StopFrom, "2026-10")
+	testkit.Equal(t, "the proposed month", f.StopFrom, "2026-10")
 	for _, month := range []string{"2026-09", "2027-01", "", "tháng 10"} {
-		enginetest.Refused(t, "from "+month, m.payment(row, stopFrom(month)), node.Invalid)
+		testkit.Refused(t, "from "+month, m.payment(row, stopFrom(month)), node.Invalid)
 	}
-	enginetest.Check(t, m.payment(row, stopFrom("2026-12")))
-	enginetest.Equal(t, "paid until", m.values(households.Payments, row)["DenNgay"], "2026-11-30")
+	testkit.Check(t, m.payment(row, stopFrom("2026-12")))
+	testkit.Equal(t, "paid until", m.values(households.Payments, row)["DenNgay"], "2026-11-30")
 	m.expect("stopped Khìn")
-	enginetest.Refused(t, "a second stop", m.payment(row, stopFrom("2026-10")), node.Conflict)
-	enginetest.Check(t, m.payment(row, undo))
-	enginetest.Equal(t, "the row", m.values(households.Payments, row), before)
+	testkit.Refused(t, "a second stop", m.payment(row, stopFrom("2026-10")), node.Conflict)
+	testkit.Check(t, m.payment(row, undo))
+	testkit.Equal(t, "the row", m.values(households.Payments, row), before)
 }
 
 func TestANamesakeKeepsHerPension(t *testing.T) {
@@ -45,19 +45,19 @@ func TestANamesakeKeepsHerPension(t *testing.T) {
 	row := m.add(payment{Name: "Nhì", Born: "1938", Hamlet: "Đông", Kind: households.SocialPension})
 	m.expect("maybe_gone Nhì", "maybe_paid Nhì")
 	m.expectWords(MaybeGone, "còn 1 người đang ở xã cũng khớp")
-	enginetest.Refused(t, "a stop without proof", m.payment(row, stopFrom("2026-12")), node.Conflict)
+	testkit.Refused(t, "a stop without proof", m.payment(row, stopFrom("2026-12")), node.Conflict)
 
-	enginetest.Check(t, m.payment(row, answer("different", dead)))
+	testkit.Check(t, m.payment(row, answer("different", dead)))
 	m.expect("answered Nhì", "maybe_paid Nhì")
-	enginetest.Check(t, m.payment(row, answer("same", living)))
+	testkit.Check(t, m.payment(row, answer("same", living)))
 	m.expect("answered Nhì")
 
 	// A wrong answer lets the row be stopped, and taking the answer back then warns of the stop.
-	enginetest.Check(t, m.payment(row, PaymentDecision{Action: "forget"}))
-	enginetest.Check(t, m.payment(row, answer("same", dead)))
+	testkit.Check(t, m.payment(row, PaymentDecision{Action: "forget"}))
+	testkit.Check(t, m.payment(row, answer("same", dead)))
 	m.expect("answered Nhì", "gone Nhì", "due Nhì")
-	enginetest.Check(t, m.payment(row, stopFrom("2026-11")))
-	enginetest.Check(t, m.payment(row, PaymentDecision{Action: "forget"}))
+	testkit.Check(t, m.payment(row, stopFrom("2026-11")))
+	testkit.Check(t, m.payment(row, PaymentDecision{Action: "forget"}))
 	m.expect("unfounded Nhì", "due Nhì")
 }
 
@@ -67,7 +67,7 @@ func TestAFillerIsNoIdentityNumber(t *testing.T) {
 	m.add(resident{Name: "Nhì", Born: "1938", Number: filler, Status: households.Died})
 	row := m.add(payment{Name: "Nhì", Born: "1938", Number: filler, Kind: households.SocialPension})
 	m.expect("maybe_gone Nhì")
-	enginetest.Refused(t, "a stop without proof", m.payment(row, stopFrom("2026-12")), node.Conflict)
+	testkit.Refused(t, "a stop without proof", m.payment(row, stopFrom("2026-12")), node.Conflict)
 }
 
 func TestARowIsHersHoweverTheApostropheInHerNameIsTyped(t *testing.T) {
@@ -94,7 +94,7 @@ func TestKeepingARowLapsesWhenHerStatusChanges(t *testing.T) {
 	m := newOffice(t)
 	id := m.add(resident{Name: "An", Number: number, Status: households.Left})
 	row := m.add(payment{Name: "An", Number: number, Kind: households.Pension})
-	enginetest.Check(t, m.payment(row, PaymentDecision{Action: "keep", Reason: "vẫn nhận ở xã"}))
+	testkit.Check(t, m.payment(row, PaymentDecision{Action: "keep", Reason: "vẫn nhận ở xã"}))
 	m.expect("kept An")
 	m.Edit(households.Residents, id, map[string]any{households.FieldStatus: string(households.Died)})
 	m.expect("gone An")
@@ -110,15 +110,15 @@ func TestOneOfTwoRowsCanBeStoppedAndNeverBothUnnoticed(t *testing.T) {
 		box.add(payment{Name: "Bình", Born: "1940", Kind: households.SocialPension})
 	}
 	box.expect("twice An", "twice An")
-	enginetest.Check(t, box.payment(first, PaymentDecision{Action: "keep", Reason: "nuôi cháu"}))
+	testkit.Check(t, box.payment(first, PaymentDecision{Action: "keep", Reason: "nuôi cháu"}))
 	box.expect("kept An")
-	enginetest.Check(t, box.payment(first, undo))
+	testkit.Check(t, box.payment(first, undo))
 
 	laptop := box.laptop()
-	enginetest.Check(t, box.payment(first, stopFrom("2026-12")))
+	testkit.Check(t, box.payment(first, stopFrom("2026-12")))
 	box.expect("stopped An")
-	enginetest.Refused(t, "the last row", box.payment(second, stopFrom("2026-12")), node.Conflict)
-	enginetest.Check(t, laptop.payment(second, stopFrom("2026-12")))
+	testkit.Refused(t, "the last row", box.payment(second, stopFrom("2026-12")), node.Conflict)
+	testkit.Check(t, laptop.payment(second, stopFrom("2026-12")))
 	box.sync(laptop)
 	box.expect("unfounded An", "unfounded An")
 }
@@ -128,7 +128,7 @@ func TestAConfirmationLapsesWhenTheRowGetsANamesakesNumber(t *testing.T) {
 	dead := m.add(resident{Name: "Nhì", Born: "1938", Number: number, Status: households.Died})
 	m.add(resident{Name: "Nhì", Born: "1938", Number: "099138000002"})
 	row := m.add(payment{Name: "Nhì", Born: "1938", Kind: households.SocialPension})
-	enginetest.Check(t, m.payment(row, answer("same", dead)))
+	testkit.Check(t, m.payment(row, answer("same", dead)))
 	m.expect("answered Nhì", "gone Nhì", "due Nhì")
 	m.Edit(households.Payments, row, map[string]any{"SoDinhDanh": "099138000002"})
 	m.expect("answered Nhì")
@@ -142,7 +142,7 @@ func TestADeadManWithHisOwnRowIsNotAskedAboutHisNamesakes(t *testing.T) {
 	m.expect("gone Nhì", "maybe_gone Nhì") // Nobody else fits the second row.
 	m.add(resident{Name: "Nhì", Born: "1938"})
 	m.expect("gone Nhì", "maybe_paid Nhì")
-	enginetest.Check(t, m.payment(his, stopFrom("2026-10")))
+	testkit.Check(t, m.payment(his, stopFrom("2026-10")))
 	m.expect("stopped Nhì", "maybe_paid Nhì")
 	m.add(payment{Name: "Nhì", Born: "1938", Kind: households.Merit})
 	m.expect("stopped Nhì", "maybe_paid Nhì", "maybe_gone Nhì")
@@ -154,15 +154,15 @@ func TestFindingsNameTheHouseholdsHead(t *testing.T) {
 	m.add(resident{Name: "An", Born: "1940", Household: home})
 	m.add(resident{Name: "Bình", Number: number, Household: home, Status: households.Died})
 	m.add(payment{Name: "Bình", Number: number, Kind: households.Pension})
-	enginetest.Equal(t, "of a pension", m.expectWords(Due, "").Head, "Pảo")
+	testkit.Equal(t, "of a pension", m.expectWords(Due, "").Head, "Pảo")
 	m.Edit(households.Households, home, map[string]any{"ChuHo": "Mỷ"})
-	enginetest.Equal(t, "of a row", m.expectWords(Gone, "").Head, "Mỷ")
+	testkit.Equal(t, "of a row", m.expectWords(Gone, "").Head, "Mỷ")
 }
 
 func TestNobodyIsMissingFromAPaymentListThatDoesNotExist(t *testing.T) {
 	m := newOffice(t)
 	m.add(resident{Name: "An", Born: "1940-01-09"})
-	enginetest.Equal(t, "the detail", m.expectWords(Due, "").Detail.VI, "chưa có danh sách chi trả để đối chiếu")
+	testkit.Equal(t, "the detail", m.expectWords(Due, "").Detail.VI, "chưa có danh sách chi trả để đối chiếu")
 	m.add(payment{Name: "Bình", Kind: households.Pension})
 	m.expectWords(Due, "không thấy trong danh sách chi trả")
 }

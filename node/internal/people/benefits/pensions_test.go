@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
@@ -25,11 +25,11 @@ import (
 const day = 24 * time.Hour
 
 func TestDeclaredFieldsAreInThePackAndDecisionsAreErased(t *testing.T) {
-	pack := enginetest.Pack(t)
+	pack := testkit.Pack(t)
 	for _, c := range []downlink.Collection{
 		residentDecisions.Collection, paymentDecisions.Collection, dossiers.Collection, published.Collection,
 	} {
-		enginetest.Check(t, c.Check(pack))
+		testkit.Check(t, c.Check(pack))
 	}
 	for _, id := range []string{households.Residents, households.Payments} {
 		c, _ := pack.Collection(id)
@@ -38,7 +38,7 @@ func TestDeclaredFieldsAreInThePackAndDecisionsAreErased(t *testing.T) {
 			personal[f.Name] = true
 		}
 		for _, f := range []downlink.Text{residentDecisions.Kind, residentDecisions.Why, residentDecisions.Ground} {
-			enginetest.Equal(t, id+"."+f.Name()+" is personal", personal[f.Name()], true)
+			testkit.Equal(t, id+"."+f.Name()+" is personal", personal[f.Name()], true)
 		}
 	}
 }
@@ -46,14 +46,14 @@ func TestDeclaredFieldsAreInThePackAndDecisionsAreErased(t *testing.T) {
 func TestRoutesNeedTheRightToSeeResidents(t *testing.T) {
 	m := newOffice(t)
 	caller := route.Caller{Need: func(_ context.Context, right schema.Right) error {
-		enginetest.Equal(t, "the right", right, schema.SeeResidents)
+		testkit.Equal(t, "the right", right, schema.SeeResidents)
 		return node.Errorf(node.Forbidden, "không", "no")
 	}}
-	enginetest.Equal(t, "the list's right", Routes(nil)[0].Right, schema.SeeResidents)
+	testkit.Equal(t, "the list's right", Routes(nil)[0].Right, schema.SeeResidents)
 	_, err := m.decidePension(t.Context(), caller, &pensionInput{})
-	enginetest.Refused(t, "a pension", err, node.Forbidden)
+	testkit.Refused(t, "a pension", err, node.Forbidden)
 	_, err = m.decidePayment(t.Context(), caller, &paymentInput{})
-	enginetest.Refused(t, "a payment", err, node.Forbidden)
+	testkit.Refused(t, "a payment", err, node.Forbidden)
 }
 
 func TestWhoIsDue(t *testing.T) {
@@ -74,7 +74,7 @@ func TestWhoIsDue(t *testing.T) {
 	paid("Merit", "099000000005", payment{Kind: households.Merit, Amount: 2_000_000})
 	paid("Ended", "099000000006", payment{Kind: households.SocialPension, Until: "2026-10-31"})
 	m.expect("due Next Month", "due Small Pension", "due Merit", "due Ended")
-	enginetest.Equal(t, "without a birth", enginetest.Must(m.Findings(t.Context())).Undated, 1)
+	testkit.Equal(t, "without a birth", testkit.Must(m.Findings(t.Context())).Undated, 1)
 }
 
 func TestAHouseholdsNewestFinishedRoundCounts(t *testing.T) {
@@ -100,9 +100,9 @@ func TestARoundsFirstResultLeavesOtherHouseholdsTheirLastClass(t *testing.T) {
 }
 
 func TestAnOrganisationWithoutHouseholdsGetsNoRoutesAndNoLoop(t *testing.T) {
-	front := enginetest.Must(packs.Of(communeCode + "/front"))
+	front := testkit.Must(packs.Of(communeCode + "/front"))
 	p := New(Config{Pack: func() *schema.Pack { return front }, Publishes: true}).Part()
-	enginetest.Equal(t, "routes and loops", len(p.Routes)+len(p.Loops), 0)
+	testkit.Equal(t, "routes and loops", len(p.Routes)+len(p.Loops), 0)
 }
 
 func TestAProvincesRuleIsForeseenFromItsFirstDay(t *testing.T) {
@@ -111,7 +111,7 @@ func TestAProvincesRuleIsForeseenFromItsFirstDay(t *testing.T) {
 	m.expect()
 	hub := m.world.Province(communeCode)
 	book := rules.Book{Pack: m.cfg.Pack(), Engine: hub, Communes: []places.Commune{{Code: communeCode}}, SaveIn: hub.SaveIn}
-	enginetest.Must(book.Send(t.Context(), "tỉnh", rules.Draft{
+	testkit.Must(book.Send(t.Context(), "tỉnh", rules.Draft{
 		Kind: pension.Collection, From: "2026-12-15", Basis: "NQ 1", Values: map[string]any{"Tuoi": int64(72)},
 	}))
 	m.world.Sync(hub, m.Node)
@@ -147,19 +147,19 @@ func TestDeclinedStaysAndNotEligibleLapses(t *testing.T) {
 			proud := m.add(resident{Name: "Proud", Born: "1951-11-26", Household: home})
 			other := m.add(resident{Name: "Other", Born: "1951-11-26", Household: home})
 			_, err := m.pension(proud, "declined", " ")
-			enginetest.Refused(t, "without a reason", err, node.Invalid)
-			enginetest.Must(m.pension(proud, "declined", "con cháu lo đủ"))
-			enginetest.Must(m.pension(other, "ineligible", "có lương hưu ở tỉnh khác"))
+			testkit.Refused(t, "without a reason", err, node.Invalid)
+			testkit.Must(m.pension(proud, "declined", "con cháu lo đủ"))
+			testkit.Must(m.pension(other, "ineligible", "có lương hưu ở tỉnh khác"))
 			m.world.Advance(day)
 			m.expect("declined Proud", "ineligible Other")
 			m.expectWords(Declined, "từ chối: con cháu lo đủ · Hà Thị Nhung ghi ngày 23/11/2026")
 			_, err = m.pension(proud, "prepare", "")
-			enginetest.Refused(t, "a request for who has declined", err, node.Conflict)
+			testkit.Refused(t, "a request for who has declined", err, node.Conflict)
 
 			change(m, home)
 			m.expect("declined Proud", "due Other")
 			m.expectWords(Due, "ngày 23/11/2026 đã ghi không đủ điều kiện")
-			enginetest.Must(m.pension(proud, "undo", ""))
+			testkit.Must(m.pension(proud, "undo", ""))
 			m.expect("due Proud", "due Other")
 		})
 	}
@@ -167,13 +167,13 @@ func TestDeclinedStaysAndNotEligibleLapses(t *testing.T) {
 
 func (m *machine) prepare(id households.ID) crdt.RecordID {
 	m.t.Helper()
-	return enginetest.Must(crdt.ParseRecordID(enginetest.Must(m.pension(id, "prepare", "")).Dossier))
+	return testkit.Must(crdt.ParseRecordID(testkit.Must(m.pension(id, "prepare", "")).Dossier))
 }
 
 func (m *machine) move(dossier crdt.RecordID, move string, said map[string]any) {
 	m.t.Helper()
-	v := enginetest.Must(m.Get(m.t.Context(), dossierCollection, dossier))
-	m.Edit(dossierCollection, dossier, enginetest.Must(m.desk().Move(v, v.Version, move, officer, said)))
+	v := testkit.Must(m.Get(m.t.Context(), dossierCollection, dossier))
+	m.Edit(dossierCollection, dossier, testkit.Must(m.desk().Move(v, v.Version, move, officer, said)))
 }
 
 func TestTheTermBeginsOnlyWhenTheSignedRequestIsReceived(t *testing.T) {
@@ -185,19 +185,19 @@ func TestTheTermBeginsOnlyWhenTheSignedRequestIsReceived(t *testing.T) {
 		"MaTTHC": procedureCode, "TenDuongSu": "Sùng Thị Chở", "NamSinhDuongSu": int64(1955), "LoaiHo": "hộ nghèo",
 		"DiaChi": "Nà Mẫu, Xã A", "NgayTiepNhan": nil, "NgayHenTra": nil,
 	} {
-		enginetest.Equal(t, field, values[field], want)
+		testkit.Equal(t, field, values[field], want)
 	}
 	var offered []string
-	for _, step := range enginetest.Must(m.desk().Steps(enginetest.Must(m.Get(t.Context(), dossierCollection, dossier)))) {
+	for _, step := range testkit.Must(m.desk().Steps(testkit.Must(m.Get(t.Context(), dossierCollection, dossier)))) {
 		offered = append(offered, step.ID)
 	}
-	enginetest.Equal(t, "the steps", offered, []string{"receive-signed", "refuse", "withdraw"})
+	testkit.Equal(t, "the steps", offered, []string{"receive-signed", "refuse", "withdraw"})
 	m.expectWords(InHand, "chờ người dân ký")
 
 	m.world.Advance(7 * day)
 	m.move(dossier, "receive-signed", nil)
 	due, _ := m.values(dossierCollection, dossier)["NgayHenTra"].(int64)
-	enginetest.Equal(t, "ten working days later", time.UnixMilli(due).UTC().Format(time.DateOnly), "2026-12-14")
+	testkit.Equal(t, "ten working days later", time.UnixMilli(due).UTC().Format(time.DateOnly), "2026-12-14")
 	m.expectWords(InHand, "đã tiếp nhận ngày 30/11/2026")
 
 	m.move(dossier, "finish", nil)
@@ -210,7 +210,7 @@ func TestSheComesBackWhenHerDossierIsWithdrawnOrDeleted(t *testing.T) {
 	m := newOffice(t)
 	id := m.add(resident{Name: "Pảo", Born: "1940"})
 	first := m.prepare(id)
-	enginetest.Equal(t, "a second click", enginetest.Must(m.pension(id, "prepare", "")),
+	testkit.Equal(t, "a second click", testkit.Must(m.pension(id, "prepare", "")),
 		BenefitDecided{Dossier: first.String(), Existed: true})
 	m.move(first, "withdraw", map[string]any{"LyDo": "chưa muốn"})
 	m.expect("due Pảo")
@@ -232,14 +232,14 @@ func TestADossierThatWasNeverSignedIsInNoFigure(t *testing.T) {
 		work := engine.Work{
 			Heap: engine.HeapOfficial, Collections: []string{dossierCollection}, From: math.MinInt64, To: math.MaxInt64,
 		}
-		return enginetest.Must(m.Work(t.Context(), work)).Total
+		return testkit.Must(m.Work(t.Context(), work)).Total
 	}
-	enginetest.Equal(t, "unsigned", []any{isPrepared(), forThePortal()}, []any{formula.Whether(true), 0})
+	testkit.Equal(t, "unsigned", []any{isPrepared(), forThePortal()}, []any{formula.Whether(true), 0})
 	m.move(dossier, "withdraw", map[string]any{"LyDo": "chưa muốn"})
-	enginetest.Equal(t, "withdrawn unsigned", []any{isPrepared(), forThePortal()}, []any{formula.Whether(true), 0})
+	testkit.Equal(t, "withdrawn unsigned", []any{isPrepared(), forThePortal()}, []any{formula.Whether(true), 0})
 	dossier = m.prepare(m.add(resident{Name: "Khé", Born: "1940"}))
 	m.move(dossier, "receive-signed", nil)
-	enginetest.Equal(t, "received", []any{isPrepared(), forThePortal()}, []any{formula.Whether(false), 1})
+	testkit.Equal(t, "received", []any{isPrepared(), forThePortal()}, []any{formula.Whether(false), 1})
 }
 
 func TestTwoMachinesDossiersAreNoticed(t *testing.T) {
@@ -249,7 +249,7 @@ func TestTwoMachinesDossiersAreNoticed(t *testing.T) {
 	box.prepare(id)
 	laptop.prepare(id)
 	box.sync(laptop)
-	enginetest.Equal(t, "dossiers", len(box.expectWords(DoubleRequest, "có 2 hồ sơ cùng mở").Dossiers), 2)
+	testkit.Equal(t, "dossiers", len(box.expectWords(DoubleRequest, "có 2 hồ sơ cùng mở").Dossiers), 2)
 }
 
 func TestADossierFromTheCounterCountsByNumberAndIsMentionedByName(t *testing.T) {
@@ -262,5 +262,5 @@ func TestADossierFromTheCounterCountsByNumberAndIsMentionedByName(t *testing.T) 
 		})
 	}
 	m.expect("in_hand Pảo", "due Khé")
-	enginetest.Equal(t, "dossiers", len(m.expectWords(Due, "có hồ sơ của người cùng tên").Dossiers), 1)
+	testkit.Equal(t, "dossiers", len(m.expectWords(Due, "có hồ sơ của người cùng tên").Dossiers), 1)
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -30,8 +30,8 @@ func TestFindingsEqualSQL(t *testing.T) {
 	m.world.Advance(33 * day) // to 26 December, when a year of birth alone matters and the year's review is over
 	scope := downlink.ScopeOf(communeCode)
 	c := samplecommune.Generate(samplecommune.Options{Seed: 1, Today: m.world.Now(), Households: *size})
-	enginetest.Must(households.Save(t.Context(), m.Node, m.cfg.Pack(), officer, c.Changes(scope)...))
-	script := string(enginetest.Must(os.ReadFile("testdata/schema.sql"))) + plantMore(m, c) + dump(m)
+	testkit.Must(households.Save(t.Context(), m.Node, m.cfg.Pack(), officer, c.Changes(scope)...))
+	script := string(testkit.Must(os.ReadFile("testdata/schema.sql"))) + plantMore(m, c) + dump(m)
 
 	all := measure(m)
 	var got []string
@@ -40,13 +40,13 @@ func TestFindingsEqualSQL(t *testing.T) {
 		got = append(got, fmt.Sprint(f.Kind, "|", f.Resident, "|", f.Payment))
 		kinds[f.Kind]++
 	}
-	for _, h := range enginetest.Must(m.Counts(t.Context())).Communes[0].Hamlets {
+	for _, h := range testkit.Must(m.Counts(t.Context())).Communes[0].Hamlets {
 		got = append(got, fmt.Sprint("count|", h.Name, "|", h.Unserved, "|", h.Unsure))
 	}
 	t.Logf("%d households, %d people, %d payments: %v", all.Households, all.People, len(c.Payments), kinds)
 
 	sqlite := exec.Command("sqlite3", "-bail")
-	sqlite.Stdin = strings.NewReader(script + string(enginetest.Must(os.ReadFile("testdata/findings.sql"))))
+	sqlite.Stdin = strings.NewReader(script + string(testkit.Must(os.ReadFile("testdata/findings.sql"))))
 	out, err := sqlite.CombinedOutput()
 	if err != nil {
 		t.Fatalf("sqlite3: %v: %.500s", err, out)
@@ -54,15 +54,15 @@ func TestFindingsEqualSQL(t *testing.T) {
 	want := strings.Split(strings.TrimSpace(string(out)), "\n")
 	slices.Sort(got)
 	slices.Sort(want)
-	enginetest.Equal(t, "the findings", got, want)
+	testkit.Equal(t, "the findings", got, want)
 
 	for _, kind := range []Kind{Due, MaybePaid, Gone, MaybeGone, Twice} {
-		enginetest.Equal(t, "some are "+string(kind), kinds[kind] > 0, true)
+		testkit.Equal(t, "some are "+string(kind), kinds[kind] > 0, true)
 	}
 	for _, p := range slices.Concat(c.Truth.Turning75, c.Truth.Over75, c.Truth.Turning70) {
-		enginetest.Equal(t, "a planted pensioner is due", slices.Contains(got, "due|"+p.ID(scope).String()+"|"), true)
+		testkit.Equal(t, "a planted pensioner is due", slices.Contains(got, "due|"+p.ID(scope).String()+"|"), true)
 	}
-	enginetest.Equal(t, "rows to stop", kinds[Gone], len(c.Truth.DeadPaid)+len(c.Truth.LeftPaid))
+	testkit.Equal(t, "rows to stop", kinds[Gone], len(c.Truth.DeadPaid)+len(c.Truth.LeftPaid))
 }
 
 // plantMore adds what the generator lacks: second rows, small pensions and merged old people. It returns the merges as
@@ -93,7 +93,7 @@ func dump(m *machine) string {
 		for _, record := range m.All(collection) {
 			name, _ := record.Values["HoTen"].(string)
 			fmt.Fprintf(&sql, "insert into record values ('%s', '%s', '%s', '%s');\n", collection, record.ID,
-				quote(schema.Fold(name)), quote(string(enginetest.Must(json.Marshal(record.Values)))))
+				quote(schema.Fold(name)), quote(string(testkit.Must(json.Marshal(record.Values)))))
 		}
 	}
 	return sql.String()
@@ -109,7 +109,7 @@ func measure(m *machine) Findings {
 	}
 	timed := func() (Findings, time.Duration) {
 		start := time.Now()
-		return enginetest.Must(m.Findings(m.t.Context())), time.Since(start)
+		return testkit.Must(m.Findings(m.t.Context())), time.Since(start)
 	}
 	_, first := timed()
 	all, again := timed()

@@ -12,25 +12,25 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 const commune, number1, number2 = "03646", "099190000001", "099190000002"
 
 var (
-	check, equal = enginetest.Check, enginetest.Equal
+	check, equal = testkit.Check, testkit.Equal
 	officer      = auth.Officer{ID: "nhung", Name: "Hà Thị Nhung"}
 )
 
 type machine struct {
 	*Index
 	t    *testing.T
-	node *enginetest.Node
+	node *testkit.Node
 }
 
-func newMachine(t *testing.T, n *enginetest.Node) machine {
-	return machine{New(n.Engine, func() *schema.Pack { return enginetest.Pack(t) }), t, n}
+func newMachine(t *testing.T, n *testkit.Node) machine {
+	return machine{New(n.Engine, func() *schema.Pack { return testkit.Pack(t) }), t, n}
 }
 
 func (m machine) resident(number string) Ref {
@@ -44,11 +44,11 @@ func (m machine) resident(number string) Ref {
 func (m machine) dossier(name, phone string) Ref {
 	return Ref{"dossiers", m.node.Create("dossiers", map[string]any{
 		"ChuHoSo": name, "SoDienThoai": phone, "MaTTHC": "1.001193", "TrangThaiHoSo": "2",
-		"NgayTiepNhan": enginetest.Start.UnixMilli(),
+		"NgayTiepNhan": testkit.Start.UnixMilli(),
 	})}
 }
 
-func (m machine) now() *Groups { return enginetest.Must(m.Groups()) }
+func (m machine) now() *Groups { return testkit.Must(m.Groups()) }
 
 func (m machine) merge(kept, other Ref) {
 	m.t.Helper()
@@ -84,7 +84,7 @@ func (m machine) state(refs ...Ref) string {
 
 func TestUndoRestoresWhatWas(t *testing.T) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	m := newMachine(t, w.Box(commune))
 	a, b, c := m.resident(number1), m.resident(""), m.resident("")
 	stored := m.node.All(Residents)
@@ -109,7 +109,7 @@ func TestUndoRestoresWhatWas(t *testing.T) {
 
 func TestWrongDecisionsAreRefused(t *testing.T) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	m := newMachine(t, w.Box(commune))
 	a, b, c, d := m.resident(number1), m.resident(""), m.resident(number2), m.resident("081234567")
 	m.merge(a, b)
@@ -127,7 +127,7 @@ func TestWrongDecisionsAreRefused(t *testing.T) {
 			t.Errorf("%s: got %v, want %v", what, test.got, test.want)
 		}
 	}
-	enginetest.Refused(t, "no such record", m.Merge(t.Context(), officer, a, Ref{"dossiers", a.ID}), node.NotFound)
+	testkit.Refused(t, "no such record", m.Merge(t.Context(), officer, a, Ref{"dossiers", a.ID}), node.NotFound)
 
 	m.undoNewest()
 	m.merge(a, d)
@@ -136,7 +136,7 @@ func TestWrongDecisionsAreRefused(t *testing.T) {
 
 func TestGroupsFollowTheirRecords(t *testing.T) {
 	t.Parallel()
-	m := newMachine(t, enginetest.New(t).Box(commune))
+	m := newMachine(t, testkit.NewWorld(t).Box(commune))
 	a, b, applicant := m.resident(number1), m.resident(""), m.dossier("Giàng A Sứ", "0900000001")
 	m.merge(a, b)
 	m.merge(applicant, a)
@@ -157,7 +157,7 @@ func TestGroupsFollowTheirRecords(t *testing.T) {
 
 func TestMachinesThatDisagreeAskAnOfficer(t *testing.T) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	box, laptop := newMachine(t, w.Box(commune)), newMachine(t, w.Laptop(commune))
 	sync := func() { w.Advance(time.Minute); w.Sync(box.node, laptop.node) }
 	var refs []Ref
@@ -223,7 +223,7 @@ func TestMachinesThatDisagreeAskAnOfficer(t *testing.T) {
 // Three machines decide at random and meet at random. A fourth gets their logs in another order.
 func TestRandomDecisionsConverge(t *testing.T) {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	var machines []machine
 	for range 4 {
 		machines = append(machines, newMachine(t, w.Laptop(commune)))

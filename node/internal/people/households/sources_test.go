@@ -3,11 +3,11 @@ package households
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestANewerListIsTheSourceOnlyOfWhatItCovers(t *testing.T) {
-	box := enginetest.New(t).Box(commune)
+	box := testkit.NewWorld(t).Box(commune)
 	add := func(kind CopyKind, source, date, hamlets string, groups ...string) {
 		change := Create("", Copy{Kind: kind, Source: source, Date: date, ImportedMS: 1})
 		if hamlets != "" {
@@ -17,7 +17,7 @@ func TestANewerListIsTheSourceOnlyOfWhatItCovers(t *testing.T) {
 	}
 	expect := func(kind CopyKind, hamlet string, want Source) {
 		t.Helper()
-		enginetest.Equal(t, "the source", enginetest.Must(SourceOf(box, enginetest.Pack(t), kind, hamlet)), want)
+		testkit.Equal(t, "the source", testkit.Must(SourceOf(box, testkit.Pack(t), kind, hamlet)), want)
 	}
 	add(ResidentList, "police", "2026-06-01", "Đông\nTây\n"+NoHamlet, "all")
 	add(ResidentList, "head", "2026-09-01", "Tây", "all")

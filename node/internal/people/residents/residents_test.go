@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,7 +25,7 @@ const (
 )
 
 var (
-	check, equal, refused = enginetest.Check, enginetest.Equal, enginetest.Refused
+	check, equal, refused = testkit.Check, testkit.Equal, testkit.Refused
 	nhung                 = auth.Officer{ID: "nhung", Name: "Hà Thị Nhung"}
 )
 
@@ -34,13 +34,13 @@ type values = map[string]any
 // machine is one machine of an office.
 type machine struct {
 	*Service
-	*enginetest.Node
+	*testkit.Node
 	t    *testing.T
 	pack schema.Pack
 }
 
-func machineOn(t *testing.T, world *enginetest.World, n *enginetest.Node) *machine {
-	m := &machine{Node: n, t: t, pack: *enginetest.Pack(t)}
+func machineOn(t *testing.T, world *testkit.World, n *testkit.Node) *machine {
+	m := &machine{Node: n, t: t, pack: *testkit.Pack(t)}
 	pack := func() *schema.Pack { return &m.pack }
 	m.Service = New(Config{
 		Engine: n.Engine, Pack: pack, Merges: duplicates.New(n.Engine, pack), Scope: "c/" + commune, Now: world.Now,
@@ -51,13 +51,13 @@ func machineOn(t *testing.T, world *enginetest.World, n *enginetest.Node) *machi
 // office has a list of 1 November with two households: Pảo's with his daughter-in-law Mỷ, and his namesake's.
 type office struct {
 	*machine
-	world                              *enginetest.World
+	world                              *testkit.World
 	home, otherHome, pao, namesake, my households.ID
 }
 
 func newOffice(t *testing.T) *office {
 	t.Parallel()
-	o := &office{world: enginetest.New(t)}
+	o := &office{world: testkit.NewWorld(t)}
 	o.machine = machineOn(t, o.world, o.world.Box(commune))
 	list := o.add(households.Copy{Kind: households.ResidentList, Source: "Công an xã", Date: "2026-11-01", ImportedMS: 1})
 	o.home = o.add(households.Household{Head: pao, Hamlet: "Nà Mẫu"})
@@ -77,11 +77,11 @@ func newOffice(t *testing.T) *office {
 }
 
 func (m *machine) add(r households.Record) households.ID {
-	return enginetest.Must(households.Save(m.t.Context(), m.Node, &m.pack, nhung.ID, households.Create("", r)))[0]
+	return testkit.Must(households.Save(m.t.Context(), m.Node, &m.pack, nhung.ID, households.Create("", r)))[0]
 }
 
 func (m *machine) resident(id households.ID) households.Resident {
-	return households.ResidentOf(id, enginetest.Must(m.Get(m.t.Context(), households.Residents, id)).Values)
+	return households.ResidentOf(id, testkit.Must(m.Get(m.t.Context(), households.Residents, id)).Values)
 }
 
 // finished saves a finished dossier.
@@ -94,7 +94,7 @@ func (o *office) finished(procedure string, answers values) string {
 }
 
 func (m *machine) events() []LifeEvent {
-	return enginetest.Must(m.Events(m.t.Context(), m.Node, "")).Events
+	return testkit.Must(m.Events(m.t.Context(), m.Node, "")).Events
 }
 
 func (m *machine) decide(dossier string, verdict Verdict, candidate households.ID) error {
@@ -112,10 +112,10 @@ func TestFindOffersTheLivingByNameYearOrNumber(t *testing.T) {
 	o := newOffice(t)
 	o.add(households.Resident{Name: pao, Born: "1931", Status: households.Died})
 	find := func(words string) []ResidentCard {
-		return enginetest.Must(o.Find(t.Context(), o.Node, words, false)).Residents
+		return testkit.Must(o.Find(t.Context(), o.Node, words, false)).Residents
 	}
 	equal(t, "by name", len(find("van pao")), 2)
-	equal(t, "with the dead", len(enginetest.Must(o.Find(t.Context(), o.Node, "van pao", true)).Residents), 3)
+	equal(t, "with the dead", len(testkit.Must(o.Find(t.Context(), o.Node, "van pao", true)).Residents), 3)
 	equal(t, "with the year", born(find("pao 1960")), []string{"1960"})
 	equal(t, "by a number with a year in it", born(find("004 198 000 003")), []string{"1998-03-02"})
 	equal(t, "by a year alone", len(find("1960")), 0)
@@ -130,7 +130,7 @@ func TestFindOffersTheLivingByNameYearOrNumber(t *testing.T) {
 func TestADossierLeadsToAHouseholdOnlyByNumberAndNameOrByAMerge(t *testing.T) {
 	o := newOffice(t)
 	householdOf := func(applicant values, number string) HouseholdView {
-		return enginetest.Must(o.Household(t.Context(), o.Node, dossiers, o.finished("2.000815", applicant), number))
+		return testkit.Must(o.Household(t.Context(), o.Node, dossiers, o.finished("2.000815", applicant), number))
 	}
 	equal(t, "by a name", householdOf(values{"ChuHoSo": my}, "").ID, "")
 	equal(t, "by another person's number", householdOf(values{"ChuHoSo": my, "MaDoiTuong": paosNumber}, "").ID, "")
@@ -142,7 +142,7 @@ func TestADossierLeadsToAHouseholdOnlyByNumberAndNameOrByAMerge(t *testing.T) {
 	dossier := o.Create(dossiers, values{"ChuHoSo": "Nông Văn Pao", "MaTTHC": "2.000815"})
 	applicant := duplicates.Ref{Collection: dossiers, ID: dossier}
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.namesake), applicant))
-	view = enginetest.Must(o.Household(t.Context(), o.Node, dossiers, dossier.String(), ""))
+	view = testkit.Must(o.Household(t.Context(), o.Node, dossiers, dossier.String(), ""))
 	equal(t, "by a merge", view.ID, o.otherHome)
 }
 
@@ -156,7 +156,7 @@ func TestAHouseholdShowsEachYearsClassAndWhichResultWasReplaced(t *testing.T) {
 		o.world.Advance(time.Minute)
 	}
 	var got []string
-	view := enginetest.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), ""))
+	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), ""))
 	for _, r := range view.Reviews {
 		got = append(got, fmt.Sprintln(r.Year, r.Class, r.Replaced))
 	}
@@ -180,10 +180,10 @@ func TestADeathIsSureOnlyByNumberAndName(t *testing.T) {
 		if c.number != "" {
 			answers["SoDinhDanhNguoiMat"] = c.number
 		}
-		event := enginetest.Must(o.Events(t.Context(), o.Node, o.finished(deathProcedure, answers))).Events[0]
+		event := testkit.Must(o.Events(t.Context(), o.Node, o.finished(deathProcedure, answers))).Events[0]
 		equal(t, what, []any{event.Sure, len(event.Candidates)}, []any{c.sure, c.candidates})
 	}
-	unknown := enginetest.Must(o.Events(t.Context(), o.Node, households.ID{1}.String()))
+	unknown := testkit.Must(o.Events(t.Context(), o.Node, households.ID{1}.String()))
 	equal(t, "the proposals of a dossier that isn't here", len(unknown.Events), 0)
 	equal(t, "his status before any decision", o.resident(o.pao).Status, households.Present)
 }
@@ -239,7 +239,7 @@ func TestTwoMachinesThatAcceptOneBirthAddOneChild(t *testing.T) {
 	check(t, laptop.decide(dossier, Accepted, o.my))
 	o.world.Sync(o.Node, laptop.Node)
 	members := func() []ResidentCard {
-		return enginetest.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), "")).Members
+		return testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), "")).Members
 	}
 	equal(t, "the members", born(members()), []string{"1952", "1998-03-02", "2026-11-10"})
 	equal(t, "the child", []string{members()[2].Relation, members()[2].ID}, []string{"Cháu", o.events()[0].Resident})
@@ -254,7 +254,7 @@ func TestNothingIsProposedThatIsUnfinishedOldOrInTheCopy(t *testing.T) {
 	o := newOffice(t)
 	o.add(households.Resident{Name: "Nông Thị Bé", Born: "2026-10-10"})
 	o.finished(birthProcedure, values{"TenTre": "Nông Thị Bé", "NgaySinhTre": "2026-10-10"})
-	lastYear := enginetest.Start.AddDate(-1, 0, 0).UnixMilli()
+	lastYear := testkit.Start.AddDate(-1, 0, 0).UnixMilli()
 	o.finished(birthProcedure, values{"TenTre": "Lý Văn Cũ", "NgayKetThucXuLy": lastYear})
 	o.finished(deathProcedure, values{"TenNguoiMat": pao, "TrangThaiHoSo": "7"})
 	o.finished(deathProcedure, values{"TenNguoiMat": "Hoàng Thị Nhì", "NgayMat": "2026-10-01"})
@@ -296,13 +296,13 @@ func TestAMergedResidentLivesWhereHerPresentRecordSays(t *testing.T) {
 	moved := o.add(households.Resident{Name: my, Born: "1998", Household: o.otherHome, Hamlet: "Nà Ca"})
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.my), duplicates.Resident(moved)))
 
-	found := enginetest.Must(o.Find(t.Context(), o.Node, my, false)).Residents
+	found := testkit.Must(o.Find(t.Context(), o.Node, my, false)).Residents
 	equal(t, "at reception", []any{len(found), found[0].Number, found[0].Status, found[0].Hamlet},
 		[]any{1, mysNumber, "present", "Nà Ca"})
-	view := enginetest.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), ""))
+	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), ""))
 	equal(t, "her new household", born(view.Members), []string{"1960", "1998"})
 	check(t, o.Count(t.Context()))
-	equal(t, "its hamlet's people", enginetest.Must(o.Get(t.Context(), hamlets, hamlet)).Values[fieldPeople], 2)
+	equal(t, "its hamlet's people", testkit.Must(o.Get(t.Context(), hamlets, hamlet)).Values[fieldPeople], 2)
 }
 
 func TestADeathStaysWithItsIdentityNumberWhenAWrongMergeIsUndone(t *testing.T) {
@@ -311,7 +311,7 @@ func TestADeathStaysWithItsIdentityNumberWhenAWrongMergeIsUndone(t *testing.T) {
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(living), duplicates.Resident(o.pao)))
 	dossier := o.finished(deathProcedure, values{"TenNguoiMat": pao, "SoDinhDanhNguoiMat": paosNumber})
 	check(t, o.decide(dossier, Accepted, living))
-	found := enginetest.Must(o.Find(t.Context(), o.Node, "pao 1952", false))
+	found := testkit.Must(o.Find(t.Context(), o.Node, "pao 1952", false))
 	equal(t, "found while they are one", len(found.Residents), 0)
 	equal(t, "the records", []any{o.resident(living).Status, o.resident(o.pao).Status}, []any{"present", "died"})
 }

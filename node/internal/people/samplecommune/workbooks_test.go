@@ -5,7 +5,7 @@ import (
 	"io"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -24,8 +24,8 @@ func TestOfficeFilesOfASampleCommuneHaveRows(t *testing.T) {
 			t.Fatal(err)
 		}
 		testbook.Keep(t, "sample-"+name, file.Bytes())
-		book := enginetest.Must(sheet.Open(sheet.Bytes(file.Bytes()), sheet.Hint{}))
-		if rows := enginetest.Must(book.Sheets[0].Head()); len(rows) < 20 {
+		book := testkit.Must(sheet.Open(sheet.Bytes(file.Bytes()), sheet.Hint{}))
+		if rows := testkit.Must(book.Sheets[0].Head()); len(rows) < 20 {
 			t.Errorf("%s has %d rows", name, len(rows))
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/centre"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -13,12 +13,12 @@ func TestAWithdrawnCopyIsErasedFromTheCentresHistory(t *testing.T) {
 	commune := o.Box("00002")
 	uplink, hub := o.laptop, o.province // They share a scope, as an uplink and the centre do.
 	post := &centre.Post{
-		Pack: func() *schema.Pack { return enginetest.Pack(t) }, From: commune.Engine, Envoy: uplink.Engine, Now: o.Now,
+		Pack: func() *schema.Pack { return testkit.Pack(t) }, From: commune.Engine, Envoy: uplink.Engine, Now: o.Now,
 		Erase: o.service(uplink).EraseCopies,
 	}
 	post.Province.Name = "Tỉnh Cao Bằng"
 	id := commune.Create("petitions", map[string]any{"MaPhanAnh": "Okapi", "NoiDung": "Rác", "TrangThai": "published"})
-	enginetest.Must(post.Send(t.Context(), []string{enginetest.Must(post.List()).Waiting[0].Mark}))
+	testkit.Must(post.Send(t.Context(), []string{testkit.Must(post.List()).Waiting[0].Mark}))
 	o.Sync(uplink, hub)
 	equal(t, "the centre has the copy", o.holds(hub, "Okapi"), true)
 

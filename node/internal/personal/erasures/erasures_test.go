@@ -12,18 +12,18 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 const marker = "Quagga"
 
-var check, equal = enginetest.Check, enginetest.Equal
+var check, equal = testkit.Check, testkit.Equal
 
 type office struct {
-	*enginetest.World
+	*testkit.World
 	t                     *testing.T
-	box, laptop, province *enginetest.Node
+	box, laptop, province *testkit.Node
 	petition              crdt.RecordID
 	scrub                 func(context.Context) error
 	nightly               bool
@@ -32,16 +32,16 @@ type office struct {
 // newOffice has a petition on the box, which no other machine has yet.
 func newOffice(t *testing.T) *office {
 	t.Parallel()
-	w := enginetest.New(t)
+	w := testkit.NewWorld(t)
 	o := &office{World: w, t: t, box: w.Box("00001"), laptop: w.Laptop("00001"), province: w.Province("00001", "00002")}
 	o.petition = o.box.Create("petitions", map[string]any{"NoiDung": "Rác thải", "NguoiGui": marker + " Cũ"})
 	o.box.Edit("petitions", o.petition, map[string]any{"NguoiGui": marker + " Mới"})
 	return o
 }
 
-func (o *office) service(n *enginetest.Node) *erasures.Service {
+func (o *office) service(n *testkit.Node) *erasures.Service {
 	cfg := erasures.Config{
-		Engine: n.Engine, Pack: enginetest.Pack(o.t), Device: n.ID, Now: o.Now, Scrub: o.scrub,
+		Engine: n.Engine, Pack: testkit.Pack(o.t), Device: n.ID, Now: o.Now, Scrub: o.scrub,
 		Nightly: func() bool { return o.nightly },
 		PurgeNightly: func(ctx context.Context) error {
 			return n.ObeyInBackground(ctx, func([]attach.Hash) error { return nil }, func(ctx context.Context) error {
@@ -70,20 +70,20 @@ func (o *office) request(through string) erasures.Request {
 }
 
 func (o *office) order(through string) {
-	enginetest.Must(o.service(o.box).Order(o.t.Context(), o.request(through)))
+	testkit.Must(o.service(o.box).Order(o.t.Context(), o.request(through)))
 }
 
-func (o *office) obey(n *enginetest.Node) {
+func (o *office) obey(n *testkit.Node) {
 	s := o.service(n)
 	check(o.t, errors.Join(s.Apply(o.t.Context()), s.Purge(o.t.Context())))
 }
 
-func (o *office) view(n *enginetest.Node) *engine.View {
-	return enginetest.Must(n.Get(o.t.Context(), "petitions", o.petition))
+func (o *office) view(n *testkit.Node) *engine.View {
+	return testkit.Must(n.Get(o.t.Context(), "petitions", o.petition))
 }
 
 func (o *office) waiting() (names []string) {
-	for _, status := range enginetest.Must(o.service(o.box).Statuses()) {
+	for _, status := range testkit.Must(o.service(o.box).Statuses()) {
 		for _, m := range status.Waiting {
 			names = append(names, m.Name)
 		}
@@ -92,11 +92,11 @@ func (o *office) waiting() (names []string) {
 }
 
 // holds reports whether a word is in any of a node's entries, and checks the node.
-func (o *office) holds(n *enginetest.Node, word string) (found bool) {
+func (o *office) holds(n *testkit.Node, word string) (found bool) {
 	o.t.Helper()
-	for log, head := range enginetest.Must(n.Heads("c/00001")) {
+	for log, head := range testkit.Must(n.Heads("c/00001")) {
 		for seq := uint64(1); seq <= head.Seq; seq++ {
-			found = found || bytes.Contains(enginetest.Must(n.Entry(log, seq)), []byte(word))
+			found = found || bytes.Contains(testkit.Must(n.Entry(log, seq)), []byte(word))
 		}
 	}
 	check(o.t, n.Verify(o.t.Context(), func(f engine.Finding) { o.t.Errorf("verification found %+v", f) }))
@@ -127,10 +127,10 @@ func TestEveryMachineObeysAndIsListedUntilItsReceiptArrives(t *testing.T) {
 	o.Sync(o.box, o.province)
 	equal(t, "waiting", o.waiting(), []string{})
 	equal(t, "receipts of the office", len(o.box.All("erasure_receipts")), 2)
-	for _, n := range []*enginetest.Node{o.box, o.laptop, o.province} {
+	for _, n := range []*testkit.Node{o.box, o.laptop, o.province} {
 		equal(t, "the name is in a log", o.holds(n, marker), false)
 	}
-	equal(t, "the state", enginetest.Must(o.laptop.StateHash()), enginetest.Must(o.box.StateHash()))
+	equal(t, "the state", testkit.Must(o.laptop.StateHash()), testkit.Must(o.box.StateHash()))
 }
 
 func TestAnEditThatArrivesLaterIsNeverStored(t *testing.T) {
@@ -154,7 +154,7 @@ func TestErasedFieldsTakeNoValueAgain(t *testing.T) {
 	_, err := o.box.Save(t.Context(), engine.Save{Officer: "lan", Changes: []engine.Change{
 		{Collection: "petitions", Record: &o.petition, Values: map[string]any{"NguoiGui": marker}},
 	}})
-	enginetest.Refused(t, "typing the name again", err, node.Invalid)
+	testkit.Refused(t, "typing the name again", err, node.Invalid)
 	o.box.Edit("petitions", o.petition, map[string]any{"NguoiGui": nil, "DiaDiem": "Chợ"})
 	equal(t, "another field", o.view(o.box).Values["DiaDiem"], "Chợ")
 }
@@ -162,12 +162,12 @@ func TestErasedFieldsTakeNoValueAgain(t *testing.T) {
 func TestAnOldFileDoesNotBringErasedValuesBack(t *testing.T) {
 	o := newOffice(t)
 	rows := []engine.Row{{Key: "A-1", Values: map[string]any{"NoiDung": "Đèn hỏng", "NguoiGui": "Okapi"}}}
-	o.petition = enginetest.Must(o.box.Upsert(t.Context(), "lan", "petitions", rows, false))[0].Record
+	o.petition = testkit.Must(o.box.Upsert(t.Context(), "lan", "petitions", rows, false))[0].Record
 	o.order("")
-	outcome := enginetest.Must(o.box.Upsert(t.Context(), "lan", "petitions", rows, false))[0]
-	enginetest.Refused(t, "the row", outcome.Err, node.Invalid)
+	outcome := testkit.Must(o.box.Upsert(t.Context(), "lan", "petitions", rows, false))[0]
+	testkit.Refused(t, "the row", outcome.Err, node.Invalid)
 
-	enginetest.Must(o.laptop.Upsert(t.Context(), "lan", "petitions", rows, false)) // It has heard of nothing.
+	testkit.Must(o.laptop.Upsert(t.Context(), "lan", "petitions", rows, false)) // It has heard of nothing.
 	o.Sync(o.box, o.laptop)
 	o.obey(o.laptop)
 	equal(t, "the name is on a machine", o.holds(o.box, "Okapi") || o.holds(o.laptop, "Okapi"), false)
@@ -190,16 +190,16 @@ func TestOrdersThatMustNotBeObeyed(t *testing.T) {
 	o := newOffice(t)
 	o.Sync(o.box, o.laptop)
 	o.Sync(o.box, o.province)
-	forge := func(n *enginetest.Node, keeper string, targets ...string) error {
+	forge := func(n *testkit.Node, keeper string, targets ...string) error {
 		_, err := n.Save(t.Context(), engine.Save{Officer: "x", Keeper: keeper, Changes: []engine.Change{
 			{Collection: erasures.Collection, Values: map[string]any{"HoSo": targets}},
 		}})
 		return err
 	}
 	target := "petitions " + o.petition.String() + " 4"
-	enginetest.Refused(t, "an ordinary save", forge(o.box, "", target), node.Forbidden)
+	testkit.Refused(t, "an ordinary save", forge(o.box, "", target), node.Forbidden)
 	_, err := o.box.Upsert(t.Context(), "x", erasures.Collection, []engine.Row{{Key: "1"}}, false)
-	enginetest.Refused(t, "an import", err, node.Forbidden)
+	testkit.Refused(t, "an import", err, node.Forbidden)
 
 	neighbour := o.Box("00002")
 	check(t, forge(neighbour, schema.KeeperErasures, target))
@@ -226,7 +226,7 @@ func TestTheReceiptWaitsForThePurgeWhichRestsBetweenTries(t *testing.T) {
 		return failure
 	}
 	s := o.service(o.box)
-	enginetest.Must(s.Order(t.Context(), o.request("")))
+	testkit.Must(s.Order(t.Context(), o.request("")))
 	equal(t, "the first purge", s.Purge(t.Context()), failure)
 	failure = nil
 	check(t, s.Purge(t.Context()))
@@ -244,7 +244,7 @@ func TestNightlyPurgesComeOnceANightAndReceiptsWaitForThem(t *testing.T) {
 	purges := 0
 	o.nightly, o.scrub = true, func(context.Context) error { purges++; return nil }
 	s := o.service(o.box)
-	enginetest.Must(s.Order(t.Context(), o.request(o.view(o.box).Version)))
+	testkit.Must(s.Order(t.Context(), o.request(o.view(o.box).Version)))
 	after := func(d time.Duration, what string, want int) {
 		t.Helper()
 		o.Advance(d)
@@ -256,10 +256,10 @@ func TestNightlyPurgesComeOnceANightAndReceiptsWaitForThem(t *testing.T) {
 	equal(t, "waiting by day", o.waiting(), []string{"box", "laptop", "province"})
 	after(time.Hour, "at 22:30", 1)
 	equal(t, "waiting at night", o.waiting(), []string{"laptop", "province"})
-	equal(t, "unfinished orders", len(enginetest.Must(o.box.Unobeyed())), 0)
+	equal(t, "unfinished orders", len(testkit.Must(o.box.Unobeyed())), 0)
 
 	o.box.Edit("petitions", o.petition, map[string]any{"NguoiGui": marker})
-	enginetest.Must(s.Order(t.Context(), o.request("")))
+	testkit.Must(s.Order(t.Context(), o.request("")))
 	after(time.Hour, "later that night", 1)
 	after(10*time.Hour, "the next morning", 1)
 	s = o.service(o.box) // The server is switched off every night.

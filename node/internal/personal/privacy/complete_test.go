@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -23,7 +23,7 @@ func withRequired(pack *schema.Pack, c *schema.Collection, values map[string]any
 			continue
 		}
 		all[f.Name] = map[schema.Type]any{schema.Integer: int64(2026), schema.Date: "2026-11-23",
-			schema.Datetime: enginetest.Start.UnixMilli()}[f.Type]
+			schema.Datetime: testkit.Start.UnixMilli()}[f.Type]
 		if list := pack.CodeLists[f.List]; list != nil && len(list.Items) > 0 {
 			all[f.Name] = list.Items[0].Code
 		} else if all[f.Name] == nil {
@@ -53,7 +53,7 @@ func placesToName(c *schema.Collection) (places []map[string]any) {
 
 func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
 	for _, office := range []string{"00001", "00001/front"} {
-		pack := enginetest.Must(packs.Of(office))
+		pack := testkit.Must(packs.Of(office))
 		t.Run(pack.ID, func(t *testing.T) {
 			o := newOffice(t)
 			o.reopen(pack)
@@ -69,7 +69,7 @@ func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
 			her := record{c: &schema.Collection{}}
 			her.Values = map[string]any{"name": name}
 			p := her.person(schema.PersonFields{Name: "name"})
-			for _, h := range enginetest.Must(o.withDocuments(p, enginetest.Must(o.recordsOf(p)))) {
+			for _, h := range testkit.Must(o.withDocuments(p, testkit.Must(o.recordsOf(p)))) {
 				delete(want, h.ref())
 			}
 			for ref, fields := range want {
@@ -82,7 +82,7 @@ func TestARequestOffersEveryRegistersRecordThatNamesHer(t *testing.T) {
 }
 
 func TestAnErasureInEveryRegisterRemovesTheDraftsWithHerNumber(t *testing.T) {
-	for _, c := range enginetest.Pack(t).Collections {
+	for _, c := range testkit.Pack(t).Collections {
 		if len(c.People()) == 0 || c.Privacy.Keep == schema.KeepForever || c.Privacy.Reusable {
 			continue
 		}
@@ -134,11 +134,11 @@ func TestAnIncomingDocumentIsOfferedAndOnlyHerLinesOfMinutesAreShown(t *testing.
 		"BienBan": "Hỗ trợ bà " + name + "\nNhắc nhở ông Vi Văn Khác",
 	}))
 	sure := map[string]bool{}
-	for _, c := range enginetest.Must(o.Holdings(dossier, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(dossier, seesAll)) {
 		sure[c.Ref] = c.Sure
 	}
 	equal(t, "what is offered, and ticked", sure, map[string]bool{dossier: true, document: false, minutes: false})
-	file := asJSON(enginetest.Must(o.Extract(dossier, []string{document, minutes}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(dossier, []string{document, minutes}, seesAll)))
 	for text, there := range map[string]bool{"xác minh": true, "Hỗ trợ": true, "Khác": false} {
 		equal(t, "her file has "+text, strings.Contains(file, text), there)
 	}
@@ -151,7 +151,7 @@ func TestAnOrderFromAnEarlierReleaseErasesTheFingerprintOfWhatWasSigned(t *testi
 	ref := o.dossier(name, "DaKyDuyet", "1 6:abc")
 	target := o.record(ref).target()
 	target.Fields = slices.DeleteFunc(target.Fields, func(field string) bool { return field == "DaKyDuyet" })
-	enginetest.Must(o.cfg.Erasures.Order(t.Context(), erasures.Request{Officer: admin.ID, Targets: []erasures.Target{target}}))
+	testkit.Must(o.cfg.Erasures.Order(t.Context(), erasures.Request{Officer: admin.ID, Targets: []erasures.Target{target}}))
 	equal(t, "the fingerprint", o.record(ref).Values["DaKyDuyet"], nil)
 	equal(t, "it counts as erased", o.record(ref).erased(), true)
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -24,16 +24,16 @@ func TestFileAndErasureCoverHerDocumentsAndLeaveTheirNumbers(t *testing.T) {
 	document(map[string]any{"TrichYeu": "Về bà Lò Thị Mẫun"})
 
 	matches := map[string]string{}
-	for _, c := range enginetest.Must(o.Holdings(dossier, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(dossier, seesAll)) {
 		matches[c.Ref] = c.Match
 	}
 	equal(t, "her records", matches, map[string]string{dossier: matchSame, reply: matchSame, invitation: matchNamesake})
-	equal(t, "found by her identity number", len(enginetest.Must(o.Find(number))), 3)
-	file := asJSON(enginetest.Must(o.Extract(dossier, []string{reply, invitation}, seesAll)))
+	equal(t, "found by her identity number", len(testkit.Must(o.Find(number))), 3)
+	file := asJSON(testkit.Must(o.Extract(dossier, []string{reply, invitation}, seesAll)))
 	equal(t, "her file has the number", strings.Contains(file, "07/UBND-VP"), true)
 	equal(t, "her file names another addressee", strings.Contains(file, "Khác"), false)
 
-	plan := enginetest.Must(o.Plan([]string{dossier}))
+	plan := testkit.Must(o.Plan([]string{dossier}))
 	equal(t, "the reply's files go with the dossier", plan.Records[1].Files, 1)
 	check(t, o.erase("theo đơn", dossier))
 	equal(t, "what stays of the reply", o.record(reply).Values, map[string]any{

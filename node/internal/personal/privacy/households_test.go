@@ -9,12 +9,12 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 func (o *office) copied(collection string, r households.Record) (ref string, id households.ID) {
-	id = enginetest.Must(households.Save(o.t.Context(), o.box, o.cfg.Pack(), "nhung", households.Create("", r)))[0]
+	id = testkit.Must(households.Save(o.t.Context(), o.box, o.cfg.Pack(), "nhung", households.Create("", r)))[0]
 	return collection + "/" + id.String(), id
 }
 
@@ -41,13 +41,13 @@ func TestAResidentsFileAndErasureCoverHerAndNobodyElse(t *testing.T) {
 	row(name, namesake)
 
 	matches := map[string]string{}
-	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(resident, seesAll)) {
 		matches[c.Ref] = c.Match
 	}
 	equal(t, "her records", matches, map[string]string{
 		resident: matchSame, household: matchSame, confirmed: matchSame, unconfirmed: matchNamesake,
 	})
-	file := asJSON(enginetest.Must(o.Extract(resident, []string{resident, household}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(resident, []string{resident, household}, seesAll)))
 	equal(t, "her file has the class", strings.Contains(file, "2026: Hộ cận nghèo"), true)
 	equal(t, "her file names her son", strings.Contains(file, "Văn Con"), false)
 
@@ -65,7 +65,7 @@ func TestAResidentWithoutANumberIsSureOfHerOwnHousehold(t *testing.T) {
 	household, resident, _, _ := o.head("")
 	o.head("")
 	var sure []string
-	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(resident, seesAll)) {
 		if c.Sure {
 			sure = append(sure, c.Ref)
 		}
@@ -91,7 +91,7 @@ func TestAProvinceCountsTheResidentsThatALostMachineHeld(t *testing.T) {
 	o.Sync(o.box, province)
 	cfg := o.cfg
 	cfg.Engine, cfg.Scope, cfg.Pack = province.Engine, "", func() *schema.Pack { return pack }
-	report := enginetest.Must(New(cfg).Report(o.box.ID.String()))
+	report := testkit.Must(New(cfg).Report(o.box.ID.String()))
 	equal(t, "registers", len(report.Registers), 2)
 	equal(t, "people", report.People, 1)
 	equal(t, "the report names her", strings.Contains(asJSON(report), name), false)
@@ -108,11 +108,11 @@ func TestAProvinceErasesInItsSafeCopyAndGivesTheRestToANewBox(t *testing.T) {
 	check(t, o.erase("theo đơn", resident))
 	o.Sync(o.box, province)
 	orders := erasures.New(erasures.Config{Engine: province.Engine, Pack: o.Pack, Now: o.Now})
-	for _, rule := range enginetest.Must(orders.Orders())[0].Rules {
+	for _, rule := range testkit.Must(orders.Orders())[0].Rules {
 		check(t, province.EraseFields(rule))
 	}
 	register, _ := o.cfg.Pack().Collection(households.Residents)
-	equal(t, "her name at the province", enginetest.Must(province.GetHeld(register, her)).Values["HoTen"], nil)
+	equal(t, "her name at the province", testkit.Must(province.GetHeld(register, her)).Values["HoTen"], nil)
 
 	o.Sync(province, replacement)
 	var names []string
@@ -131,11 +131,11 @@ func TestAPreparedDossierIsAsSurelyHersAsItsResident(t *testing.T) {
 		save := engine.Save{
 			Officer: "nhung", Keeper: "benefits", Changes: []engine.Change{{Collection: "dossiers", Values: values}},
 		}
-		return "dossiers/" + enginetest.Must(o.box.Save(t.Context(), save))[0].String()
+		return "dossiers/" + testkit.Must(o.box.Save(t.Context(), save))[0].String()
 	}
 	hers, other := prepared(her), prepared(namesake)
 	matches := map[string]string{}
-	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(resident, seesAll)) {
 		matches[c.Ref] = c.Match
 	}
 	equal(t, "hers and her namesake's", []string{matches[hers], matches[other]}, []string{matchSame, matchNamesake})

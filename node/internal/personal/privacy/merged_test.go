@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestFileAndErasureFindBothOfAMergedPerson(t *testing.T) {
@@ -46,9 +46,9 @@ func TestNamesakesWithAFillerForANumberAreNotSurelyOnePerson(t *testing.T) {
 	namesake := o.dossier("Giàng A Sử", "MaDoiTuong", filler)
 	o.dossier("Lò Thị Mai", "MaDoiTuong", filler)
 	sure := map[string]bool{}
-	for _, c := range enginetest.Must(o.Holdings(own, seesAll)) {
+	for _, c := range testkit.Must(o.Holdings(own, seesAll)) {
 		sure[c.Ref] = c.Sure
 	}
 	equal(t, "what is offered, and how surely", sure, map[string]bool{own: true, namesake: false})
-	equal(t, "what the filler finds", len(enginetest.Must(o.Find(filler))), 0)
+	equal(t, "what the filler finds", len(testkit.Must(o.Find(filler))), 0)
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -25,23 +25,23 @@ import (
 const name, number = "Lò Thị Mẫu", "004190000001"
 
 var (
-	check, equal, refused = enginetest.Check, enginetest.Equal, enginetest.Refused
+	check, equal, refused = testkit.Check, testkit.Equal, testkit.Refused
 	admin                 = auth.Officer{ID: "minh", Name: "Trần Minh"}
 )
 
 type office struct {
 	*Service
-	*enginetest.World
+	*testkit.World
 	t    *testing.T
-	box  *enginetest.Node
+	box  *testkit.Node
 	told []notices.Notice
 }
 
 func newOffice(t *testing.T) *office {
 	t.Parallel()
-	o := &office{World: enginetest.New(t), t: t}
+	o := &office{World: testkit.NewWorld(t), t: t}
 	o.box = o.Box("00001")
-	pack := enginetest.Pack(t)
+	pack := testkit.Pack(t)
 	o.Service = New(Config{
 		Engine: o.box.Engine, Pack: func() *schema.Pack { return pack }, Scope: "c/00001", Now: o.Now,
 		Erasures: erasures.New(erasures.Config{
@@ -52,7 +52,7 @@ func newOffice(t *testing.T) *office {
 		Notify:         func(_ context.Context, n notices.Notice) error { o.told = append(o.told, n); return nil },
 		Administrators: func() []string { return []string{admin.ID} },
 		Machine: func(crdt.Device) (MachineFacts, bool) {
-			lost := enginetest.Start.Add(time.Hour).UnixMilli()
+			lost := testkit.Start.Add(time.Hour).UnixMilli()
 			return MachineFacts{Scopes: []crdt.Scope{"c/00001"}, LostMS: lost, Protection: Protected}, true
 		},
 	})
@@ -76,13 +76,13 @@ func (o *office) dossier(applicant string, more ...any) string {
 }
 
 func (o *office) erase(reason string, refs ...string) error {
-	_, err := o.Order(o.t.Context(), admin, refs, enginetest.Must(o.Plan(refs)).Mark, reason)
+	_, err := o.Order(o.t.Context(), admin, refs, testkit.Must(o.Plan(refs)).Mark, reason)
 	return err
 }
 
-func (o *office) record(ref string) record { return enginetest.Must(o.get(ref)) }
+func (o *office) record(ref string) record { return testkit.Must(o.get(ref)) }
 
-func asJSON(v any) string { return string(enginetest.Must(json.Marshal(v))) }
+func asJSON(v any) string { return string(testkit.Must(json.Marshal(v))) }
 
 func seesAll(record) bool { return true }
 
@@ -95,7 +95,7 @@ func TestAnOrderErasesWhatItsPlanShowsAndLeavesWhatFiguresRead(t *testing.T) {
 		counted := o.cfg.Pack().Counted["dossiers"]
 		return fmt.Sprint(counted.Row("c/00001", schema.Standing{Values: o.record(ref).Values}))
 	}
-	before, plan := row(), enginetest.Must(o.Plan([]string{ref}))
+	before, plan := row(), testkit.Must(o.Plan([]string{ref}))
 	equal(t, "fields", asJSON(plan.Records[0].Fields),
 		`[{"vi":"Chủ hồ sơ","en":"Applicant"},{"vi":"Địa chỉ","en":"Address"}]`)
 	equal(t, "files", plan.Records[0].Files, 1)
@@ -156,7 +156,7 @@ func TestOnlyThePersonsOwnRecordsAreSure(t *testing.T) {
 		"NoiDung": "Tố cáo", "Loai": "denunciation", "NguoiGui": name, "SoDienThoai": "0912345678",
 	})
 	var refs []string
-	for _, found := range [][]Candidate{enginetest.Must(o.Find(number)), enginetest.Must(o.Holdings(own, seesAll))} {
+	for _, found := range [][]Candidate{testkit.Must(o.Find(number)), testkit.Must(o.Holdings(own, seesAll))} {
 		got := map[string]string{}
 		refs = nil
 		for _, c := range found {
@@ -165,7 +165,7 @@ func TestOnlyThePersonsOwnRecordsAreSure(t *testing.T) {
 		}
 		equal(t, "matches", got, want)
 	}
-	extract := asJSON(enginetest.Must(o.Extract(own, refs, seesAll)))
+	extract := asJSON(testkit.Must(o.Extract(own, refs, seesAll)))
 	for text, there := range map[string]bool{number: true, "Lò Văn Bé": false, "Vàng A Sử": false, "Tố cáo": false} {
 		equal(t, "the extract has "+text, strings.Contains(extract, text), there)
 	}
@@ -173,7 +173,7 @@ func TestOnlyThePersonsOwnRecordsAreSure(t *testing.T) {
 	refused(t, "an officer who doesn't see all of them", err, node.Forbidden)
 
 	o.dossier("Người Khác", "MaDoiTuong", number)
-	for _, c := range enginetest.Must(o.Find(number)) {
+	for _, c := range testkit.Must(o.Find(number)) {
 		equal(t, "a number with two names is sure", c.Sure, false)
 	}
 }
@@ -186,21 +186,21 @@ func TestARequestWaitsUntilItIsErasedOrDismissed(t *testing.T) {
 		check(t, o.PassOn(t.Context(), admin, ref, []string{ref}, seesAll))
 	}
 	check(t, o.erase("theo đơn", first))
-	waiting := enginetest.Must(o.Requests())
+	waiting := testkit.Must(o.Requests())
 	equal(t, "the waiting record", []any{len(waiting), waiting[0].Records[0].Ref}, []any{1, second})
 	check(t, o.Dismiss(t.Context(), admin, waiting[0].ID))
-	equal(t, "requests", len(enginetest.Must(o.Requests())), 0)
+	equal(t, "requests", len(testkit.Must(o.Requests())), 0)
 	equal(t, "the dismissed record", o.record(second).Values["ChuHoSo"], "Vàng A Sử")
 }
 
 func TestTheCommandNeedsAPasswordEvenWithAToken(t *testing.T) {
 	o := newOffice(t)
 	command := Command{Find: []string{o.dossier(name)}, Reason: "theo đơn"}
-	command.Mark = enginetest.Must(o.Run(t.Context(), command)).Plan.Mark
+	command.Mark = testkit.Must(o.Run(t.Context(), command)).Plan.Mark
 	token := cmdguard.WithOperator(t.Context(), cmdguard.Operator{Name: "program:x"})
-	equal(t, "a token needs", enginetest.Must(o.Run(token, command)).Needs, cmdguard.NeedsPassword)
+	equal(t, "a token needs", testkit.Must(o.Run(token, command)).Needs, cmdguard.NeedsPassword)
 	admitted := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: admin.ID, Name: admin.Name})
-	equal(t, "records erased", enginetest.Must(o.Run(admitted, command)).Ordered.Records, 1)
+	equal(t, "records erased", testkit.Must(o.Run(admitted, command)).Ordered.Records, 1)
 }
 
 func TestWhatIsPastItsTermIsOnlyProposed(t *testing.T) {
@@ -209,13 +209,13 @@ func TestWhatIsPastItsTermIsOnlyProposed(t *testing.T) {
 	o.dossier(name, "TrangThaiHoSo", "4", "NgayKetThucXuLy", nil)
 	o.Advance(6 * 366 * 24 * time.Hour)
 	o.dossier(name)
-	equal(t, "without a term", len(enginetest.Must(o.Overview()).Expired), 0)
+	equal(t, "without a term", len(testkit.Must(o.Overview()).Expired), 0)
 
-	pack := enginetest.Must(packs.Commune(fstest.MapFS{})) // An overlay makes it a pack of its own.
+	pack := testkit.Must(packs.Commune(fstest.MapFS{})) // An overlay makes it a pack of its own.
 	dossiers, _ := pack.Collection("dossiers")
 	dossiers.Privacy.Years = 5
 	o.cfg.Pack = func() *schema.Pack { return pack }
-	expired := enginetest.Must(o.Overview()).Expired
+	expired := testkit.Must(o.Overview()).Expired
 	equal(t, "proposed", []any{len(expired), expired[0].Ref}, []any{1, old})
 	equal(t, "the proposed record", o.record(old).Values["ChuHoSo"], name)
 }
@@ -229,7 +229,7 @@ func TestTheReportCountsWhatALostMachineHeld(t *testing.T) {
 	o.Advance(2 * time.Hour)
 	o.dossier("Người Đến Sau")
 
-	r := enginetest.Must(o.Report(o.box.ID.String()))
+	r := testkit.Must(o.Report(o.box.ID.String()))
 	equal(t, "people, unnamed, protection", []any{r.People, r.Unnamed, r.Protection}, []any{2, 2, Protected})
 	equal(t, "dossiers and restricted letters", []int{r.Registers[0].Records, r.Registers[1].Restricted}, []int{3, 1})
 	equal(t, "the report names her", strings.Contains(asJSON(r), name), false)
@@ -237,7 +237,7 @@ func TestTheReportCountsWhatALostMachineHeld(t *testing.T) {
 
 func TestEveryBuiltInRegisterMarksItsPersonalFields(t *testing.T) {
 	for _, office := range []string{"00001", "00001/front"} {
-		for _, c := range enginetest.Must(packs.Of(office)).Collections {
+		for _, c := range testkit.Must(packs.Of(office)).Collections {
 			if c.Erasable() && len(c.Privacy.Personal)+len(c.Privacy.People) == 0 {
 				t.Errorf("%s marks no personal field", c.ID)
 			}

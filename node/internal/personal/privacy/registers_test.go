@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -25,10 +25,10 @@ func provincePack() *schema.Pack {
 		{ID: 2, Name: "tinh_dot", Label: "Đợt", Type: definitions.Integer},
 	}}
 	files := definitions.Files(string(definitions.Overlay(houses)), string(definitions.Overlay(dossiers)))
-	return enginetest.Must(packs.Commune(files))
+	return testkit.Must(packs.Commune(files))
 }
 
-func (o *office) eraserOf(n *enginetest.Node, pack *schema.Pack) *erasures.Service {
+func (o *office) eraserOf(n *testkit.Node, pack *schema.Pack) *erasures.Service {
 	return erasures.New(erasures.Config{
 		Engine: n.Engine, Pack: pack, Device: n.ID, Now: o.Now,
 		Machines: func(crdt.Scope) []erasures.Machine { return []erasures.Machine{{Device: n.ID}} },
@@ -48,9 +48,9 @@ func TestACitizensFileAndAnErasureCoverWhatTheProvinceHasDefined(t *testing.T) {
 	o.reopen(pack)
 	house := o.add("tinh_nha", map[string]any{"tinh_chu": name, "tinh_so": number, "tinh_ha": schema.Fixed(15000)})
 	dossier := o.dossier(name, "MaDoiTuong", number, "tinh_benh", "hen", "tinh_dot", int64(2))
-	equal(t, "found by her number", len(enginetest.Must(o.Find(number))), 2)
+	equal(t, "found by her number", len(testkit.Must(o.Find(number))), 2)
 
-	file := asJSON(enginetest.Must(o.Extract(house, []string{house, dossier}, seesAll)))
+	file := asJSON(testkit.Must(o.Extract(house, []string{house, dossier}, seesAll)))
 	for _, fact := range []string{`"Diện tích"},"value":"1,5"`, `"Bệnh"},"value":"hen"`} {
 		equal(t, "her file has "+fact, strings.Contains(file, fact), true)
 	}
@@ -59,9 +59,9 @@ func TestACitizensFileAndAnErasureCoverWhatTheProvinceHasDefined(t *testing.T) {
 	o.Sync(o.box, behind)
 	check(t, o.erase("theo đơn", house, dossier))
 	o.Sync(o.box, behind)
-	check(t, o.eraserOf(behind, enginetest.Pack(t)).Apply(t.Context()))
+	check(t, o.eraserOf(behind, testkit.Pack(t)).Apply(t.Context()))
 	behind.RestartWith(pack)
-	for _, n := range []*enginetest.Node{o.box, behind} {
+	for _, n := range []*testkit.Node{o.box, behind} {
 		h, d := n.All("tinh_nha")[0].Values, n.All("dossiers")[0].Values
 		equal(t, "erased", []any{h["tinh_chu"], h["tinh_so"], d["tinh_benh"]}, []any{nil, nil, nil})
 		equal(t, "kept", []any{h["tinh_ha"], d["tinh_dot"]}, []any{"1,5", 2})
@@ -81,7 +81,7 @@ func TestAnOrderFromAMachineWithoutTheProvincesFieldErasesItToo(t *testing.T) {
 	check(t, o.eraserOf(ahead, pack).Apply(t.Context()))
 	o.reopen(pack)
 	check(t, o.cfg.Erasures.Apply(t.Context()))
-	for _, n := range []*enginetest.Node{ahead, o.box} {
+	for _, n := range []*testkit.Node{ahead, o.box} {
 		values := n.All("dossiers")[0].Values
 		equal(t, "the added fields", []any{values["tinh_benh"], values["tinh_dot"]}, []any{nil, 2})
 	}

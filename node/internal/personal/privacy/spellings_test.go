@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestARequestFindsOtherSpellingsAndARowWithoutAHousehold(t *testing.T) {
@@ -17,12 +17,12 @@ func TestARequestFindsOtherSpellingsAndARowWithoutAHousehold(t *testing.T) {
 
 	her := o.record(resident)
 	matches := map[string]string{}
-	for _, h := range enginetest.Must(o.recordsOf(her.person(her.c.People()[0]))) {
+	for _, h := range testkit.Must(o.recordsOf(her.person(her.c.People()[0]))) {
 		matches[h.ref()] = h.match
 	}
-	enginetest.Equal(t, "matches", matches,
+	testkit.Equal(t, "matches", matches,
 		map[string]string{resident: matchSame, payment: matchSame, row: matchNamesake})
 
-	enginetest.Check(t, o.erase("theo đơn đề nghị", row))
-	enginetest.Equal(t, "the row's name", o.record(row).text("HoTen"), "")
+	testkit.Check(t, o.erase("theo đơn đề nghị", row))
+	testkit.Equal(t, "the row's name", o.record(row).text("HoTen"), "")
 }

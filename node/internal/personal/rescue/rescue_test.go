@@ -16,15 +16,15 @@ import (
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/personal/rescue"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-var check = enginetest.Check
+var check = testkit.Check
 
 func TestUnsentWorkComesBackByImport(t *testing.T) {
-	world, pack := enginetest.New(t), enginetest.Pack(t)
+	world, pack := testkit.NewWorld(t), testkit.Pack(t)
 	box, laptop := world.Box("01290"), world.Laptop("01290")
 	laptop.Create("petitions", map[string]any{"NoiDung": "đã gửi"})
 	edited := laptop.Create("petitions", map[string]any{"NoiDung": "bản cũ"})
@@ -39,7 +39,7 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	keys := keyring.Keys{}
 	rand.Read(keys.Data[:])
 	rand.Read(keys.StoreID[:])
-	files := enginetest.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keys}))
+	files := testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keys}))
 	hash, size, err := files.Put(t.Context(), strings.NewReader("%PDF-1.7"))
 	check(t, err)
 	scan := schema.File{Hash: hash, Size: size, Type: "application/pdf", Name: "../don.pdf"}
@@ -57,15 +57,15 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 		return nil
 	})
 	check(t, err)
-	enginetest.Equal(t, "the result", result, rescue.Result{Records: 3, Attachments: 1})
-	archive := enginetest.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
-	scans := enginetest.Must(fs.Glob(archive, "petitions/[234]/1-*don.pdf"))
-	if len(scans) != 1 || string(enginetest.Must(fs.ReadFile(archive, scans[0]))) != "%PDF-1.7" {
+	testkit.Equal(t, "the result", result, rescue.Result{Records: 3, Attachments: 1})
+	archive := testkit.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
+	scans := testkit.Must(fs.Glob(archive, "petitions/[234]/1-*don.pdf"))
+	if len(scans) != 1 || string(testkit.Must(fs.ReadFile(archive, scans[0]))) != "%PDF-1.7" {
 		t.Errorf("the archive has the attachments %q", scans)
 	}
 
 	workbook := filepath.Join(t.TempDir(), "petitions.xlsx")
-	check(t, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
+	check(t, os.WriteFile(workbook, testkit.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
 	petitions, _ := pack.Collection("petitions")
 	job := imports.Job{
 		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists,
@@ -77,12 +77,12 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	for _, record := range box.All("petitions") {
 		texts[record.Values["NoiDung"]]++
 	}
-	enginetest.Equal(t, "the rows that are held back", report.Held, 1)
-	enginetest.Equal(t, "the box's petitions", texts, map[any]int{"đã gửi": 1, "bản sửa": 1, "chưa gửi": 1, "ở hộp": 1})
+	testkit.Equal(t, "the rows that are held back", report.Held, 1)
+	testkit.Equal(t, "the box's petitions", texts, map[any]int{"đã gửi": 1, "bản sửa": 1, "chưa gửi": 1, "ở hộp": 1})
 }
 
 func TestAllRecordsMoveIntoANewOffice(t *testing.T) {
-	world, pack := enginetest.New(t), enginetest.Pack(t)
+	world, pack := testkit.NewWorld(t), testkit.Pack(t)
 	lost, survivor := world.Box("01290"), world.Laptop("01290")
 	lost.Create("petitions", map[string]any{"NoiDung": "ở máy chính"})
 	survivor.Create("petitions", map[string]any{"NoiDung": "ở máy hai"})
@@ -95,11 +95,11 @@ func TestAllRecordsMoveIntoANewOffice(t *testing.T) {
 		return nil
 	})
 	check(t, err)
-	archive := enginetest.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
+	archive := testkit.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
 	workbook := filepath.Join(t.TempDir(), "petitions.xlsx")
-	check(t, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
+	check(t, os.WriteFile(workbook, testkit.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
 
-	founded := enginetest.New(t).Box("01290")
+	founded := testkit.NewWorld(t).Box("01290")
 	petitions, _ := pack.Collection("petitions")
 	job := imports.Job{
 		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists,
@@ -111,5 +111,5 @@ func TestAllRecordsMoveIntoANewOffice(t *testing.T) {
 	for _, record := range founded.All("petitions") {
 		texts[record.Values["NoiDung"]]++
 	}
-	enginetest.Equal(t, "the new office's petitions", texts, map[any]int{"ở máy chính": 1, "ở máy hai": 1})
+	testkit.Equal(t, "the new office's petitions", texts, map[any]int{"ở máy chính": 1, "ở máy hai": 1})
 }

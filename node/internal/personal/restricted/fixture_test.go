@@ -19,8 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -32,14 +31,14 @@ const (
 )
 
 var (
-	check, equal, refused = enginetest.Check, enginetest.Equal, enginetest.Refused
+	check, equal, refused = testkit.Check, testkit.Equal, testkit.Refused
 	admin                 = auth.Officer{ID: "hoa", Name: "Hoa"}
 )
 
 type world struct {
 	t         *testing.T
 	pack      *schema.Pack // of the machines that are added from now on
-	authority *nodetest.Authority
+	authority *testkit.Authority
 	files     *attach.Store // shared, as if attachments arrived at once
 	lost      map[crdt.Device]bool
 	told      []string
@@ -56,8 +55,8 @@ type machine struct {
 // newWorld returns an office and its main machine.
 func newWorld(t *testing.T) (*world, *machine) {
 	t.Parallel()
-	w := &world{t: t, pack: nodetest.Pack(t), authority: nodetest.NewAuthority(t), lost: map[crdt.Device]bool{}}
-	w.files = enginetest.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
+	w := &world{t: t, pack: testkit.Pack(t), authority: testkit.NewAuthority(t), lost: map[crdt.Device]bool{}}
+	w.files = testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
 	main := w.laptop("main")
 	main.cfg.Self.Keys.Office = w.authority.Key
 	main.cfg.Self.Directory.ObeyBlocks(func(d crdt.Device) bool { return w.lost[d] })
@@ -70,14 +69,14 @@ func (w *world) lose(m *machine)             { w.lost[m.cfg.Self.Claims.Device] 
 
 func (w *world) add(name string, role identity.Role, scopes ...crdt.Scope) *machine {
 	self := w.authority.Certify(name, role, scopes...)
-	m := &machine{w: w, engine: nodetest.EngineWith(w.t, self, w.pack), id: self.Claims.Device.String()}
+	m := &machine{w: w, engine: testkit.EngineWith(w.t, self, w.pack), id: self.Claims.Device.String()}
 	m.eraser = erasures.New(erasures.Config{
-		Engine: m.engine.Engine, Pack: w.pack, Device: self.Claims.Device, Now: nodetest.Now, Silent: true,
+		Engine: m.engine.Engine, Pack: w.pack, Device: self.Claims.Device, Now: testkit.Now, Silent: true,
 		Machines: func(crdt.Scope) []erasures.Machine { return nil },
 	})
-	m.Vault = enginetest.Must(Open(Config{
+	m.Vault = testkit.Must(Open(Config{
 		Self: self, Engine: m.engine.Engine, Pack: w.pack, Attachments: w.files, Rand: rand.Reader,
-		Erasures: func() *erasures.Service { return m.eraser }, SaveIn: nodetest.SaveIn(m.engine),
+		Erasures: func() *erasures.Service { return m.eraser }, SaveIn: testkit.SaveIn(m.engine),
 		Audit: func(context.Context, acts.Act) error { return nil },
 		Notify: func(_ context.Context, n notices.Notice) error {
 			w.told = append(w.told, n.Text.EN)
@@ -89,10 +88,10 @@ func (w *world) add(name string, role identity.Role, scopes ...crdt.Scope) *mach
 
 // push gives another machine this one's entries, and runs none of its loops.
 func (m *machine) push(to *machine) {
-	held := enginetest.Must(to.engine.Heads(scope))
-	for log, head := range enginetest.Must(m.engine.Heads(scope)) {
+	held := testkit.Must(to.engine.Heads(scope))
+	for log, head := range testkit.Must(m.engine.Heads(scope)) {
 		for seq := held[log].Seq; seq < head.Seq; {
-			segment := enginetest.Must(m.engine.Segment(log, seq, head.Seq))
+			segment := testkit.Must(m.engine.Segment(log, seq, head.Seq))
 			check(m.w.t, to.engine.Ingest(m.w.t.Context(), []*wire.Segment{segment}))
 			seq = segment.Last()
 		}
@@ -145,7 +144,7 @@ func (m *machine) try(change engine.Change) (id crdt.RecordID, err error) {
 
 func (m *machine) complain(text string) crdt.RecordID {
 	values := map[string]any{"NoiDung": text, "NguoiGui": marker, "VeCanBo": "minh", "TrangThai": "received"}
-	return enginetest.Must(m.try(engine.Change{Values: values}))
+	return testkit.Must(m.try(engine.Change{Values: values}))
 }
 
 func (m *machine) edit(id crdt.RecordID, values map[string]any) {
@@ -155,7 +154,7 @@ func (m *machine) edit(id crdt.RecordID, values map[string]any) {
 }
 
 func (m *machine) get(id crdt.RecordID) *engine.View {
-	return enginetest.Must(m.engine.Get(m.w.t.Context(), "petitions", id))
+	return testkit.Must(m.engine.Get(m.w.t.Context(), "petitions", id))
 }
 
 func (m *machine) text(id crdt.RecordID) any { return m.get(id).Values["NoiDung"] }
@@ -178,9 +177,9 @@ func (m *machine) sortedTexts(id crdt.RecordID) (all []string) {
 
 // holdsMarker reports whether any entry of the machine's logs has the marker readable.
 func (m *machine) holdsMarker() bool {
-	for log, head := range enginetest.Must(m.engine.Heads(scope)) {
+	for log, head := range testkit.Must(m.engine.Heads(scope)) {
 		for seq := uint64(1); seq <= head.Seq; seq++ {
-			if bytes.Contains(enginetest.Must(m.engine.Entry(log, seq)), []byte(marker)) {
+			if bytes.Contains(testkit.Must(m.engine.Entry(log, seq)), []byte(marker)) {
 				return true
 			}
 		}
@@ -196,9 +195,9 @@ func (w *world) readableFile(name, content string) schema.File {
 
 // readFile returns the name and the content of an encrypted attachment.
 func (m *machine) readFile(item string) (string, error) {
-	file, content, err := m.OpenFile(enginetest.Must(schema.ParseFile(item)))
+	file, content, err := m.OpenFile(testkit.Must(schema.ParseFile(item)))
 	if err != nil {
 		return "", err
 	}
-	return file.Name + ": " + string(enginetest.Must(io.ReadAll(content))), content.Close()
+	return file.Name + ": " + string(testkit.Must(io.ReadAll(content))), content.Close()
 }

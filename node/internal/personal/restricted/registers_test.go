@@ -6,8 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -20,15 +19,15 @@ func TestARestrictedRegisterOfTheProvinceIsReadOnlyOnMarkedMachines(t *testing.T
 		{ID: 1, Name: "tinh_ten", Label: "Họ tên", Type: definitions.Name, Personal: true},
 		{ID: 2, Name: "tinh_lan", Label: "Số lần", Type: definitions.Integer},
 	}}
-	w.pack = enginetest.Must(packs.Commune(definitions.Files(string(definitions.Overlay(cases)))))
+	w.pack = testkit.Must(packs.Commune(definitions.Files(string(definitions.Overlay(cases)))))
 	c, _ := w.pack.Collection(cases.ID)
 	marked, pc, province := w.laptop("marked"), w.laptop("pc"), w.province()
 	enter := func() crdt.RecordID {
-		desk := &reception.Desk{Engine: pc.engine, Pack: func() *schema.Pack { return w.pack }, Now: nodetest.Now}
+		desk := &reception.Desk{Engine: pc.engine, Pack: func() *schema.Pack { return w.pack }, Now: testkit.Now}
 		office := registers.Office{Engine: pc.engine, Whole: pc.engine, Desk: desk, Me: admin}
 		change := engine.Change{Collection: c.ID, Values: map[string]any{"tinh_ten": marker, "tinh_lan": int64(2)}}
-		changes := enginetest.Must(office.Complete(t.Context(), c, change))
-		return enginetest.Must(pc.engine.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: changes}))[0]
+		changes := testkit.Must(office.Complete(t.Context(), c, change))
+		return testkit.Must(pc.engine.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: changes}))[0]
 	}
 	early := enter() // before any machine is marked
 	behind.mark(marked)
@@ -40,7 +39,7 @@ func TestARestrictedRegisterOfTheProvinceIsReadOnlyOnMarkedMachines(t *testing.T
 
 	for _, id := range []crdt.RecordID{early, late} {
 		for m, name := range map[*machine]any{marked: marker, province: marker, pc: nil} {
-			v := enginetest.Must(m.engine.Get(t.Context(), c.ID, id))
+			v := testkit.Must(m.engine.Get(t.Context(), c.ID, id))
 			equal(t, m.cfg.Self.Claims.Name, []any{v.Values["tinh_ten"], v.Values["tinh_lan"]}, []any{name, 2})
 			sees := func(officer string) bool { return (&schema.Viewer{Names: []string{officer}}).Sees(c, v.Values) }
 			equal(t, "its author and a colleague see it", []bool{sees(admin.ID), sees("lan")}, []bool{true, false})

@@ -14,8 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/personal/privacy"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -29,10 +28,10 @@ func TestNothingIsEncryptedUntilAMachineIsMarked(t *testing.T) {
 	w.meet(main)
 	equal(t, "the log has the name", main.holdsMarker(), true)
 	equal(t, "the flag was written", main.get(id).Values["HanChe"], nil)
-	equal(t, "the checklist is done", enginetest.Must(main.Checklist(t.Context()))[0].Done, false)
+	equal(t, "the checklist is done", testkit.Must(main.Checklist(t.Context()))[0].Done, false)
 
 	main.mark(main)
-	item := enginetest.Must(main.Checklist(t.Context()))[0]
+	item := testkit.Must(main.Checklist(t.Context()))[0]
 	equal(t, "the checklist is done", item.Done, true)
 	equal(t, "it warns", strings.HasPrefix(item.Detail.EN, "only main holds the key"), true)
 	equal(t, "the leaders were told", w.told, []string{"Hoa has let the machine “main” read restricted records."})
@@ -63,18 +62,18 @@ func TestAnUnmarkedMachineTakesAComplaintDownAndCannotReadIt(t *testing.T) {
 
 	w.meet(main, pc)
 	equal(t, "at the marked machine", main.text(id), "one "+marker)
-	equal(t, "its file", enginetest.Must(main.readFile(file.Item())), marker+": scan")
+	equal(t, "its file", testkit.Must(main.readFile(file.Item())), marker+": scan")
 	equal(t, "a log has the marker", pc.holdsMarker() || main.holdsMarker(), false)
-	equal(t, "the state", enginetest.Must(pc.engine.StateHash()), enginetest.Must(main.engine.StateHash()))
+	equal(t, "the state", testkit.Must(pc.engine.StateHash()), testkit.Must(main.engine.StateHash()))
 }
 
 func TestNoTaskIsMadeFromALockedComplaint(t *testing.T) {
 	w, main := newWorld(t)
-	pc, pack := w.laptop("pc"), nodetest.Pack(t)
+	pc, pack := w.laptop("pc"), testkit.Pack(t)
 	main.mark(main)
 	id := main.complain("one")
 	w.meet(main, pc)
-	desk := &reception.Desk{Engine: pc.engine, Pack: func() *schema.Pack { return pack }, Now: nodetest.Now}
+	desk := &reception.Desk{Engine: pc.engine, Pack: func() *schema.Pack { return pack }, Now: testkit.Now}
 	office := registers.Office{Engine: pc.engine, Whole: pc.engine, Desk: desk, Me: admin}
 	tasks, _ := pack.Collection("tasks")
 	values := map[string]any{"NoiDung": "look into it", "TuPhanAnh": id.String()}
@@ -87,14 +86,14 @@ func TestALostMachinesReportNamesTheKindsOfEncryptedData(t *testing.T) {
 	main.mark(main)
 	main.complain("one")
 	reporter := privacy.New(privacy.Config{
-		Engine: main.engine.Engine, Pack: func() *schema.Pack { return nodetest.Pack(t) }, Erasures: main.eraser,
+		Engine: main.engine.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Erasures: main.eraser,
 		Machine: func(crdt.Device) (privacy.MachineFacts, bool) {
 			return privacy.MachineFacts{Scopes: []crdt.Scope{scope}, LostMS: math.MaxInt64}, true
 		},
-		Now: nodetest.Now,
+		Now: testkit.Now,
 	})
 	var kinds []string
-	for _, kind := range enginetest.Must(reporter.Report(main.id)).Registers[0].Kinds {
+	for _, kind := range testkit.Must(reporter.Report(main.id)).Registers[0].Kinds {
 		kinds = append(kinds, kind.EN)
 	}
 	equal(t, "the kinds of data", kinds, []string{"Sender", "Content"})
@@ -107,7 +106,7 @@ func TestListsKeepAnEncryptedComplaintFromTheAccusedLeader(t *testing.T) {
 	for name, want := range map[string]int{"minh": 0, "hoa": 1} {
 		viewer := &schema.Viewer{Names: []string{name}, Roles: []string{"lanh-dao"}}
 		query := engine.Query{Collection: "petitions", Limit: 5, Viewer: viewer}
-		page := enginetest.Must(main.engine.Search(t.Context(), query))
+		page := testkit.Must(main.engine.Search(t.Context(), query))
 		equal(t, name+"'s list", []int{len(page.Items), page.Total}, []int{want, want})
 	}
 }
@@ -123,11 +122,11 @@ func TestAnUnmarkedMachineCannotMarkItself(t *testing.T) {
 
 	for _, m := range []*machine{pc, main} { // Each saves a list all the same: with its own key, and with the office's.
 		claim := list{Scope: string(scope), Version: 2, Machines: []string{m.id, safe.id}, Added: m.id}
-		signed := signedList{List: enginetest.Must(wire.Marshal(claim)), Signer: m.id}
+		signed := signedList{List: testkit.Must(wire.Marshal(claim)), Signer: m.id}
 		if signed.Signature = m.cfg.Self.Sign(append([]byte(listContext), signed.List...)); m == main {
-			signed.Signer, signed.Signature = "", enginetest.Must(identity.IssueMarking(w.authority.Key, signed.List))
+			signed.Signer, signed.Signature = "", testkit.Must(identity.IssueMarking(w.authority.Key, signed.List))
 		}
-		check(t, m.save(t.Context(), m.own(), "minh", fieldList, enginetest.Must(wire.Marshal(signed)), []byte("junk")))
+		check(t, m.save(t.Context(), m.own(), "minh", fieldList, testkit.Must(wire.Marshal(signed)), []byte("junk")))
 	}
 	late := w.laptop("late")
 	w.meet(main, safe, pc, late)
@@ -209,10 +208,10 @@ func TestOldValuesAreCopiedWithTheirHistoryAndErasedEverywhere(t *testing.T) {
 	w, a := newWorld(t)
 	b, away := w.laptop("b"), w.laptop("away")
 	file := w.readableFile(marker+".txt", "scan")
-	id := enginetest.Must(a.try(engine.Change{Values: map[string]any{"NoiDung": marker + " 1", "NguoiGui": marker}}))
+	id := testkit.Must(a.try(engine.Change{Values: map[string]any{"NoiDung": marker + " 1", "NguoiGui": marker}}))
 	a.edit(id, map[string]any{"NoiDung": marker + " 2", "TepDinhKem": []string{file.Item()}})
 	deleted := a.complain(marker)
-	enginetest.Must(a.try(engine.Change{Record: &deleted, Delete: true}))
+	testkit.Must(a.try(engine.Change{Record: &deleted, Delete: true}))
 	a.push(away)
 	a.mark(a)
 	a.mark(b)
@@ -223,9 +222,9 @@ func TestOldValuesAreCopiedWithTheirHistoryAndErasedEverywhere(t *testing.T) {
 	equal(t, "the record", []any{v.Values["NoiDung"], v.Values["TraLoi"], v.Values["VeCanBo"], v.Conflicts},
 		"[quagga 2 quagga answer minh []]")
 	for _, item := range v.Values["TepDinhKem"].([]string) {
-		equal(t, "its file", enginetest.Must(b.readFile(item)), marker+".txt: scan")
+		equal(t, "its file", testkit.Must(b.readFile(item)), marker+".txt: scan")
 	}
-	gone := enginetest.Must(b.engine.DeletedRecord(t.Context(), "petitions", deleted))
+	gone := testkit.Must(b.engine.DeletedRecord(t.Context(), "petitions", deleted))
 	equal(t, "the deleted one", []any{gone.Values["NoiDung"], gone.Edited, gone.Officer}, []any{marker, false, "lan"})
 
 	away.edit(id, map[string]any{"NoiDung": marker + " 3"})
@@ -235,7 +234,7 @@ func TestOldValuesAreCopiedWithTheirHistoryAndErasedEverywhere(t *testing.T) {
 	equal(t, "the late edit stands beside the copy", b.sortedTexts(id), "[quagga 2 quagga 3]")
 	equal(t, "the same on both", a.texts(id), b.texts(id))
 	history := func(m *machine) string {
-		return fmt.Sprint(enginetest.Must(m.engine.History(t.Context(), "petitions", id, "", 50)).Saves)
+		return fmt.Sprint(testkit.Must(m.engine.History(t.Context(), "petitions", id, "", 50)).Saves)
 	}
 	for _, text := range []string{"quagga 1", "quagga 2", "quagga 3", "quagga.txt"} {
 		equal(t, "the history has "+text, strings.Contains(history(b), text), true)
@@ -243,7 +242,7 @@ func TestOldValuesAreCopiedWithTheirHistoryAndErasedEverywhere(t *testing.T) {
 	equal(t, "the unmarked machine's history", strings.Contains(history(away), marker), false)
 
 	target := erasures.Target{Collection: "petitions", Record: id, Fields: []string{"NoiDung", "NguoiGui", "TraLoi"}}
-	enginetest.Must(a.eraser.Order(t.Context(), erasures.Request{Officer: "hoa", Targets: []erasures.Target{target}}))
+	testkit.Must(a.eraser.Order(t.Context(), erasures.Request{Officer: "hoa", Targets: []erasures.Target{target}}))
 	equal(t, "the history, once erased for good", strings.Contains(history(a), marker), false)
 }
 
@@ -265,11 +264,11 @@ func TestAComplaintThatWasErasedForGoodIsEncryptedOnce(t *testing.T) {
 	id := main.complain("one")
 	target := erasures.Target{Collection: "petitions", Record: id, Fields: []string{"NoiDung", "NguoiGui"}}
 	request := erasures.Request{Officer: "hoa", Targets: []erasures.Target{target}}
-	enginetest.Must(main.eraser.Order(t.Context(), request))
+	testkit.Must(main.eraser.Order(t.Context(), request))
 	main.mark(main)
 	w.meet(main) // It fails if the machine keeps writing.
 	equal(t, "the officer complained of", main.get(id).Values["VeCanBo"], "minh")
-	equal(t, "exposed records", enginetest.Must(main.Marking()).Exposed, 0)
+	equal(t, "exposed records", testkit.Must(main.Marking()).Exposed, 0)
 }
 
 func TestALostMachineCopiesAndErasesNothing(t *testing.T) {
@@ -279,7 +278,7 @@ func TestALostMachineCopiesAndErasesNothing(t *testing.T) {
 	main.mark(safe)
 	w.lose(safe)
 	w.meet(main, safe)
-	equal(t, "orders", len(enginetest.Must(safe.eraser.Orders())), 0)
+	equal(t, "orders", len(testkit.Must(safe.eraser.Orders())), 0)
 }
 
 func TestAnUnmarkedMachineHandsOnAKeyThatNoReaderHas(t *testing.T) {
@@ -317,7 +316,7 @@ func TestReadableValuesStayWhileAFileIsMissing(t *testing.T) {
 	w.meet(main)
 	equal(t, "the file", main.get(id).Values["TepDinhKem"], []string{missing.Item()})
 	equal(t, "the text is readable", main.holdsMarker(), false)
-	equal(t, "exposed records", enginetest.Must(main.Marking()).Exposed, 1)
+	equal(t, "exposed records", testkit.Must(main.Marking()).Exposed, 1)
 }
 
 func TestLiftingTheRestrictionMakesTheTextReadableAgain(t *testing.T) {
@@ -327,7 +326,7 @@ func TestLiftingTheRestrictionMakesTheTextReadableAgain(t *testing.T) {
 	id := main.complain("one")
 	main.edit(id, map[string]any{"VeCanBo": nil, "HanChe": false})
 	w.meet(main, pc)
-	petitions, _ := nodetest.Pack(t).Collection("petitions")
+	petitions, _ := testkit.Pack(t).Collection("petitions")
 	equal(t, "at the PC", []any{pc.text(id), petitions.IsSecret(pc.get(id).Values)}, []any{"one", false})
 }
 
@@ -336,12 +335,12 @@ func TestAnOlderProgramCannotLiftTheRestrictionOfWhatItCannotRead(t *testing.T) 
 	main.mark(main)
 	id := main.complain("one")
 	old := &machine{w: w}
-	pack := enginetest.Must(packs.Commune(fstest.MapFS{})) // An overlay makes it a pack of its own.
+	pack := testkit.Must(packs.Commune(fstest.MapFS{})) // An overlay makes it a pack of its own.
 	petitions, _ := pack.Collection("petitions")
 	petitions.Secret = nil // The engine then takes encrypted values for an unknown form, as older ones do.
 	self := w.authority.Certify("old", identity.RoleLaptop, scope)
-	old.engine = enginetest.Must(engine.OpenBare(t.TempDir(), self.Keys.Seal, engine.Config{
-		Pack: pack, Role: identity.RoleLaptop, Scopes: self.Config.Scopes, Now: nodetest.Now,
+	old.engine = testkit.Must(engine.OpenBare(t.TempDir(), self.Keys.Seal, engine.Config{
+		Pack: pack, Role: identity.RoleLaptop, Scopes: self.Config.Scopes, Now: testkit.Now,
 		Rand: main.cfg.Rand,
 	}))
 	t.Cleanup(func() { check(t, old.engine.Close()) })
@@ -386,7 +385,7 @@ func TestAComplaintIsRefusedWhileNobodyCouldReadIt(t *testing.T) {
 	w.lose(safe)
 	_, err := main.try(engine.Change{Values: map[string]any{"NoiDung": "one", "HanChe": true}})
 	equal(t, "a complaint", err, errNoReader)
-	enginetest.Must(main.try(engine.Change{Values: map[string]any{"NoiDung": "a road"}}))
+	testkit.Must(main.try(engine.Change{Values: map[string]any{"NoiDung": "a road"}}))
 	main.mark(main)
 	equal(t, "after a new mark", main.text(main.complain("two")), "two")
 }
@@ -395,8 +394,8 @@ func TestACiphertextIsBoundToItsLabelAndHidesShortLengths(t *testing.T) {
 	_, main := newWorld(t)
 	main.mark(main)
 	check(t, main.Prepare(t.Context()))
-	short := enginetest.Must(main.Encrypt("a", []byte{0}))
-	equal(t, "the lengths", len(short), len(enginetest.Must(main.Encrypt("a", make([]byte, 100)))))
+	short := testkit.Must(main.Encrypt("a", []byte{0}))
+	equal(t, "the lengths", len(short), len(testkit.Must(main.Encrypt("a", make([]byte, 100)))))
 	plain, ok := main.Decrypt("a", short)
 	equal(t, "the value", []any{plain, ok}, []any{[]byte{0}, true})
 	for label, ciphertext := range map[string][]byte{"b": short, "a": short[:len(short)-1], "": nil} {
@@ -413,7 +412,7 @@ func TestAnUnmarkedHolderNumbersAnEncryptedReplyWithoutReadingIt(t *testing.T) {
 		change.Collection = "outgoing"
 		return m.engine.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: []engine.Change{change}})
 	}
-	id := enginetest.Must(save(main, engine.Change{Values: map[string]any{
+	id := testkit.Must(save(main, engine.Change{Values: map[string]any{
 		"Loai": "CV", "KyHieu": "UBND-VP", "TrichYeu": marker, "KinhGui": []string{marker}, "HanChe": true,
 	}}))[0]
 	w.meet(main, pc)
@@ -423,7 +422,7 @@ func TestAnUnmarkedHolderNumbersAnEncryptedReplyWithoutReadingIt(t *testing.T) {
 	number["HanChe"] = false
 	_, err = save(pc, engine.Change{Record: &id, Values: number})
 	equal(t, "anything more", err, engine.ErrLocked)
-	v := enginetest.Must(pc.engine.Get(t.Context(), "outgoing", id))
+	v := testkit.Must(pc.engine.Get(t.Context(), "outgoing", id))
 	equal(t, "at the PC", []any{v.Locked, v.Values["KyHieu"], v.Values["SoDi"]}, "[true UBND-VP 01/UBND-VP]")
 	equal(t, "a log has the marker", pc.holdsMarker(), false)
 }

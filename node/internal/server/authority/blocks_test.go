@@ -8,19 +8,19 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func TestBlockedMachineIsRevokedOnlyAfterItsEarlierWorkHasArrived(t *testing.T) {
 	s := newServer(t)
-	laptop, work := s.laptop.Claims.Device, nodetest.Petition(t, s.laptop)
-	box := nodetest.Engine(t, s.box).Engine
+	laptop, work := s.laptop.Claims.Device, testkit.Petition(t, s.laptop)
+	box := testkit.EngineOf(t, s.box).Engine
 	must(t, box.Ingest(t.Context(), work))
 	s.box.Keys.Office = s.root.Key
 	list, err := blocklist.Open(blocklist.Config{
 		Self: s.box, Engine: box, Audit: (&acts.Log{Engine: box}).Note, Province: func() string { return "" },
-		Disconnect: func(identity.Claims) {}, Now: nodetest.Now,
+		Disconnect: func(identity.Claims) {}, Now: testkit.Now,
 	})
 	must(t, err)
 	_, err = list.Block(t.Context(), auth.Officer{ID: "lan", Name: "Lò Thị Mẫu"}, laptop.String(), "mất ở bến xe")

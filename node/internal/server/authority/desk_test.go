@@ -7,7 +7,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/province"
 )
 
@@ -15,26 +16,26 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	s := newServer(t)
 	s.Self.Config.Sync = "0.0.0.0:8740"
 	invite := func(host string) error {
-		_, err := s.Desk.Invite("admin", api.InviteOrder{Communes: []string{nodetest.Commune}, Address: host})
+		_, err := s.Desk.Invite("admin", api.InviteOrder{Communes: []string{testkit.Commune}, Address: host})
 		return err
 	}
 	if err := invite("tinh.example:8741/"); node.CodeOf(err) != node.Invalid {
 		t.Errorf("a host with a port: %v", err)
 	}
-	if _, err := s.Desk.Code(nodetest.Commune); node.CodeOf(err) != node.NotFound {
+	if _, err := s.Desk.Code(testkit.Commune); node.CodeOf(err) != node.NotFound {
 		t.Errorf("a code without an invitation: %v", err)
 	}
 	must(t, invite("tinh.example"))
 	must(t, invite(""))
-	if code, err := s.Desk.Code(nodetest.Commune); err != nil || !strings.HasPrefix(code, "tinh.example/") {
+	if code, err := s.Desk.Code(testkit.Commune); err != nil || !strings.HasPrefix(code, "tinh.example/") {
 		t.Errorf("with the usual port: %q, %v", code, err)
 	}
 	s.Self.Config.Join = "127.0.0.1:9001"
-	if code, err := s.Desk.Code(nodetest.Commune); err != nil || !strings.HasPrefix(code, "tinh.example:9001/") {
+	if code, err := s.Desk.Code(testkit.Commune); err != nil || !strings.HasPrefix(code, "tinh.example:9001/") {
 		t.Errorf("with another port: %q, %v", code, err)
 	}
 	for by, named := range map[string]bool{"Trần Văn Thử": true, "console:root": false} {
-		_, err := s.Desk.Invite(by, api.InviteOrder{Communes: []string{nodetest.Commune}, Days: province.DaysDefault})
+		_, err := s.Desk.Invite(by, api.InviteOrder{Communes: []string{testkit.Commune}, Days: province.DaysDefault})
 		must(t, err)
 		if letter, err := s.Desk.Letters(nil); err != nil || strings.Contains(letter, by) != named {
 			t.Errorf("the letter names %s: want %v (%v)", by, named, err)
@@ -48,7 +49,7 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 
 func TestOtherNodesRefuseEachOfTheDesksCommands(t *testing.T) {
 	for _, job := range newServer(t).Desk.Part().Jobs {
-		if _, err := nodetest.Run[any](t, NoDesk(), job.Name, nil); !errors.Is(err, ErrNoProvince) {
+		if _, err := parttest.Run[any](t, NoDesk(), job.Name, nil); !errors.Is(err, ErrNoProvince) {
 			t.Errorf("%s: %v", job.Name, err)
 		}
 	}

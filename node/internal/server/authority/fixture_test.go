@@ -13,61 +13,61 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-var must = nodetest.Must
+var must = testkit.Check
 
-const commune = nodetest.CommuneScope
+const commune = testkit.CommuneScope
 
 // server is a province's only server, with a real engine and Raft. It knows an office's box and laptop.
 type server struct {
 	*Revoker
 	t           *testing.T
-	root        *nodetest.Authority
+	root        *testkit.Authority
 	box, laptop *home.Self
 	now         time.Time
 }
 
 func newServer(t *testing.T) *server {
-	root := nodetest.NewAuthority(t)
-	self := root.Certify("Server", identity.RoleHub, nodetest.ProvinceScope, commune)
-	self.Config.Province, self.Config.Join = &home.Commune{Code: nodetest.Province}, "127.0.0.1:8741"
+	root := testkit.NewAuthority(t)
+	self := root.Certify("Server", identity.RoleHub, testkit.ProvinceScope, commune)
+	self.Config.Province, self.Config.Join = &home.Commune{Code: testkit.ProvinceCode}, "127.0.0.1:8741"
 	must(t, self.Directory.Learn(root.Group(1, self)))
 	s := &server{
-		t: t, root: root, now: nodetest.Now(),
+		t: t, root: root, now: testkit.Now(),
 		box:    root.Certify("Máy một cửa", identity.RoleBox, commune),
 		laptop: root.Certify("Máy xách tay", identity.RoleLaptop, commune),
 	}
-	bare, dir, now := nodetest.Engine(t, self), t.TempDir(), func() time.Time { return s.now }
+	bare, dir, now := testkit.EngineOf(t, self), t.TempDir(), func() time.Time { return s.now }
 
 	var raft *hub.Hub
 	currentRaft := func() *hub.Hub { return raft }
 	follower := &checkpoints.Follower{Self: self, Engine: bare.Engine, Disconnect: func(identity.Claims) {}}
 	c := cluster.New(cluster.Config{
-		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: nodetest.Sealer, Raft: currentRaft,
-		Now: now, Log: nodetest.Log,
+		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: testkit.Sealer, Raft: currentRaft,
+		Now: now, Log: testkit.Log,
 	})
 	desk, err := NewDesk(DeskConfig{
 		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower,
 		Writer: &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
-		Drives: func() []api.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: nodetest.Log,
+		Drives: func() []api.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
 	})
 	must(t, err)
 	keeper, err := health.Open(health.Config{
 		Own: self.Claims.Device, Store: bare.Store, Sign: self.Sign, Claims: self.Directory.ByDevice,
-		Now: now, Log: nodetest.Log,
+		Now: now, Log: testkit.Log,
 	})
 	must(t, err)
-	sync := nodetest.Replica(t, self, bare.Engine)
+	sync := testkit.Replica(t, self, bare.Engine)
 	s.Revoker = &Revoker{
 		Self: self, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Desk: desk,
 		Signer: NewSigner(SignerConfig{
 			Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Raft: currentRaft,
-			Now: now, Log: nodetest.Log,
+			Now: now, Log: testkit.Log,
 		}),
 		Audit:   &acts.Log{Engine: bare.Engine},
 		Replica: func() *replica.Replica { return sync }, Health: func() *health.Keeper { return keeper },

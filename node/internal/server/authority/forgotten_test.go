@@ -7,12 +7,12 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestRevocationWithoutProofIsOnlyListedAndOnlyOnce(t *testing.T) {
 	s := newServer(t)
-	laptop, box := s.laptop.Claims.Device, nodetest.Engine(t, s.box).Engine
+	laptop, box := s.laptop.Claims.Device, testkit.EngineOf(t, s.box).Engine
 	_, err := box.Save(t.Context(), engine.Save{
 		Officer: "vungxa", Class: crdt.ClassRecords, Keeper: checkpoints.Collection, Changes: []engine.Change{{
 			Collection: checkpoints.Collection, Values: map[string]any{"May": laptop.String(), "LenhCat": "bịa"},

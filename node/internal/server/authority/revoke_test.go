@@ -7,13 +7,14 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T) {
 	s := newServer(t)
-	segments := nodetest.Petition(t, s.laptop)
+	segments := testkit.Petition(t, s.laptop)
 	must(t, s.Cluster.Commit(t.Context(), segments))
 	request := api.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
 	_, err := s.Revoke(t.Context(), "admin", request)
@@ -63,7 +64,7 @@ func TestOfficeIsToldToCallTheProvinceThatItHasJoinedSince(t *testing.T) {
 	name := ""
 	p := NoRevoker(func() string { return name })
 	name = "Tỉnh Cao Bằng"
-	_, err := nodetest.Run[api.Revoked](t, p, jobRevoke, api.RevokeOrder{})
+	_, err := parttest.Run[api.Revoked](t, p, jobRevoke, api.RevokeOrder{})
 	if node.CodeOf(err) != node.Conflict || !strings.Contains(node.Reason(err).VI, name) {
 		t.Errorf("got %v", err)
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -27,14 +27,14 @@ func TestFirstCheckpointIsSignedAtOnceAndProgressOncePerInterval(t *testing.T) {
 	if s.signs(periodic) {
 		t.Error("a checkpoint was signed with nothing to say")
 	}
-	must(t, s.Cluster.Commit(t.Context(), nodetest.Petition(t, s.box)))
+	must(t, s.Cluster.Commit(t.Context(), testkit.Petition(t, s.box)))
 	if s.signs(due) {
 		t.Error("progress was signed before the interval ended")
 	}
 	if !s.signs(periodic) || !s.Checkpoints.IsNamed(s.box.Claims.Device) {
 		t.Error("progress wasn't signed at the interval")
 	}
-	must(t, s.Cluster.Commit(t.Context(), nodetest.Petition(t, s.laptop)))
+	must(t, s.Cluster.Commit(t.Context(), testkit.Petition(t, s.laptop)))
 	if s.now = s.now.Add(time.Hour); !s.signs(due) {
 		t.Error("a server that starts after more than an interval waits for another")
 	}
@@ -51,7 +51,7 @@ func TestNewGroupSignsAtOnceEvenWithNothingToSay(t *testing.T) {
 
 func TestServerSignsAloneOnlyIfItIsTheWholeGroup(t *testing.T) {
 	s := newServer(t)
-	other := s.root.Certify("Other", identity.RoleHub, nodetest.ProvinceScope, commune)
+	other := s.root.Certify("Other", identity.RoleHub, testkit.ProvinceScope, commune)
 	must(t, s.Self.Directory.Learn(s.root.Group(2, s.Self, other)))
 	if err := s.Signer.Sign(t.Context(), commune); !errors.Is(err, cluster.ErrOutdated) {
 		t.Errorf("as one of two: %v", err)
@@ -86,7 +86,7 @@ func (s *server) proposal(groupEpoch uint64, checkpoint *crdt.Checkpoint) []byte
 
 func TestMemberCountersignsOnlyWhatItHoldsInItsOwnEpochs(t *testing.T) {
 	s := newServer(t)
-	segments := nodetest.Petition(t, s.box)
+	segments := testkit.Petition(t, s.box)
 	must(t, s.Cluster.Commit(t.Context(), segments))
 	heads, err := s.Engine.Heads(commune)
 	must(t, err)

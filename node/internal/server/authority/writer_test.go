@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -26,7 +26,7 @@ func (s *server) countTemplates() (n int) {
 
 func TestSaveInCommitsSeveralSavesOfOneScope(t *testing.T) {
 	s := newServer(t)
-	saves := []engine.Save{template(commune), template(nodetest.ProvinceScope), template(commune)}
+	saves := []engine.Save{template(commune), template(testkit.ProvinceScope), template(commune)}
 	ids, err := s.Desk.cfg.Writer.SaveIn(t.Context(), saves)
 	if err != nil || len(ids) != 3 || ids[0][0] == ids[2][0] || s.countTemplates() != 3 {
 		t.Errorf("got %v, %v; want three records", ids, err)

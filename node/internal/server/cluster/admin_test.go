@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -51,7 +51,7 @@ func TestInvitationIsReplacedByTheNextAndExpiresAfterAnHour(t *testing.T) {
 	if a.Invitation(first) != nil || a.Invitation(second) == nil {
 		t.Error("want only the second invitation to hold")
 	}
-	a.cluster.cfg.Now = func() time.Time { return nodetest.Now().Add(time.Hour + time.Second) }
+	a.cluster.cfg.Now = func() time.Time { return testkit.Now().Add(time.Hour + time.Second) }
 	if a.Invitation(second) != nil || a.invitation != nil {
 		t.Error("an expired invitation, with the province's key, stays in memory")
 	}

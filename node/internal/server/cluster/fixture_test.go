@@ -9,30 +9,30 @@ import (
 
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-var must = nodetest.Must
+var must = testkit.Check
 
 // testProvince has three certified servers and an office's box. No group certificate is known at first.
 type testProvince struct {
-	*nodetest.Authority
+	*testkit.Authority
 	t               *testing.T
 	one, two, three *home.Self
 	box             *home.Self
 }
 
 func newProvince(t *testing.T) *testProvince {
-	p := &testProvince{Authority: nodetest.NewAuthority(t), t: t}
+	p := &testProvince{Authority: testkit.NewAuthority(t), t: t}
 	server := func(name string) *home.Self {
-		return p.Certify(name, identity.RoleHub, nodetest.ProvinceScope, nodetest.CommuneScope)
+		return p.Certify(name, identity.RoleHub, testkit.ProvinceScope, testkit.CommuneScope)
 	}
 	p.one, p.two, p.three = server("Máy một"), server("Máy hai"), server("Máy ba")
-	p.box = p.Certify("Box", identity.RoleBox, nodetest.CommuneScope)
+	p.box = p.Certify("Box", identity.RoleBox, testkit.CommuneScope)
 	return p
 }
 
@@ -43,13 +43,13 @@ func (p *testProvince) certify(epoch uint64, servers ...*home.Self) {
 
 // open returns a machine's Cluster as it is before Raft and syncing are opened.
 func (p *testProvince) open(self *home.Self) *Cluster {
-	bare, dir := nodetest.Engine(p.t, self), p.t.TempDir()
+	bare, dir := testkit.EngineOf(p.t, self), p.t.TempDir()
 	self.Config.Authority = hex.EncodeToString(self.Authority)
 	self.Config.HTTP, self.Config.Sync = "127.0.0.1:0", "127.0.0.1:0"
 	must(p.t, self.Config.Write(dir))
 	return New(Config{
-		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: nodetest.Sealer,
-		Now: nodetest.Now, Log: nodetest.Log, AddToReport: func(*members.Report) {},
+		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: testkit.Sealer,
+		Now: testkit.Now, Log: testkit.Log, AddToReport: func(*members.Report) {},
 		Raft: func() *hub.Hub { return nil }, Replica: func() *replica.Replica { return nil },
 	})
 }
@@ -69,7 +69,7 @@ func (p *testProvince) openAlone() *Cluster {
 	raft, err := c.OpenRaft(nil, c.MemberPart().Items)
 	must(p.t, err)
 	p.t.Cleanup(func() { must(p.t, raft.Close()) })
-	sync := nodetest.Replica(p.t, p.one, c.cfg.Engine)
+	sync := testkit.Replica(p.t, p.one, c.cfg.Engine)
 	c.cfg.Raft, c.cfg.Replica = func() *hub.Hub { return raft }, func() *replica.Replica { return sync }
 	must(p.t, c.AwaitReady(p.t.Context()))
 	return c

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -46,7 +46,7 @@ func TestOfficeDialsCertifiedMembersAndDropsFormerOnes(t *testing.T) {
 	p.box.Config.Peers = []home.Peer{{Device: deviceID(p.one), Address: "127.0.0.1:1"}}
 	c := p.open(p.box)
 	first := replica.Peer{Device: p.one.Claims.Device, PeerKey: p.one.Claims.PeerKey, Address: "127.0.0.1:1"}
-	sync := nodetest.Replica(t, p.box, c.cfg.Engine, first)
+	sync := testkit.Replica(t, p.box, c.cfg.Engine, first)
 	c.cfg.Replica = func() *replica.Replica { return sync }
 	follow := c.OfficePart(func(p home.Peer) string { return p.Address }).Loops[0]
 	wantPeers := func(when string, want ...string) {
@@ -65,7 +65,7 @@ func TestOfficeDialsCertifiedMembersAndDropsFormerOnes(t *testing.T) {
 	addresses, err := p.roster(1, p.one, p.two, p.three).Word()
 	must(t, err)
 
-	laptop := p.Certify("Laptop", identity.RoleLaptop, nodetest.CommuneScope)
+	laptop := p.Certify("Laptop", identity.RoleLaptop, testkit.CommuneScope)
 	must(t, c.receiveAside(laptop.Claims.Device, addresses))
 	if c.holds(t, kindMembers, nameAddresses) || follow.Changed[0]() != nil {
 		t.Error("addresses from a laptop are taken")

@@ -10,7 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -150,7 +150,7 @@ func TestMemberServesThroughAnElectionButNotLongWithoutALeader(t *testing.T) {
 func TestServerFromAnOldBackupCommitsNothing(t *testing.T) {
 	p := newProvince(t)
 	c := p.openAlone()
-	segments := nodetest.Petition(t, p.box)
+	segments := testkit.Petition(t, p.box)
 	p.certify(2, p.one, p.two)
 	if err := c.Commit(t.Context(), segments); !errors.Is(err, ErrOutdated) || c.CheckApplied(segments) == nil {
 		t.Errorf("got %v, want a refusal and nothing stored", err)

@@ -8,21 +8,21 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/watch"
 )
 
 func TestOwnRoadmapReplacesTheShippedOneWithoutARestart(t *testing.T) {
 	file, err := os.ReadFile("../../../../deploy/roadmap/roadmap.yaml")
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 	var own roadmap.Override
 	var errOwn error
-	current := monitoring.CurrentRoadmap(file, nodetest.Pack(t), func() (roadmap.Override, bool, error) {
+	current := monitoring.CurrentRoadmap(file, testkit.Pack(t), func() (roadmap.Override, bool, error) {
 		return own, false, errOwn
 	})
 	shipped, err := current()
-	nodetest.Must(t, err)
+	testkit.Check(t, err)
 
 	own = roadmap.Override{Present: true, Content: file}
 	if got, err := current(); err != nil || got == shipped {

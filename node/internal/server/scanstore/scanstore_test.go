@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/s3"
 	"github.com/vungxa/vungxa/node/internal/base/s3/s3test"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -26,15 +26,15 @@ import (
 )
 
 var (
-	check = enginetest.Check
-	equal = enginetest.Equal
+	check = testkit.Check
+	equal = testkit.Equal
 )
 
 // province is one office and the members of its province.
 type province struct {
 	t       *testing.T
-	world   *enginetest.World
-	office  *enginetest.Node
+	world   *testkit.World
+	office  *testkit.Node
 	server  *s3test.Server
 	members []*member
 	ahead   time.Duration // of the members' clocks
@@ -42,16 +42,16 @@ type province struct {
 
 type member struct {
 	*Service
-	node  *enginetest.Node
+	node  *testkit.Node
 	files *attach.Store
 }
 
 func newProvince(t *testing.T, members int) *province {
-	p := &province{t: t, world: enginetest.New(t), server: s3test.New(t, time.Now)}
+	p := &province{t: t, world: testkit.NewWorld(t), server: s3test.New(t, time.Now)}
 	p.office = p.world.Box("01290")
 	for i := range members {
 		m := &member{node: p.world.Province("01290")}
-		m.files = enginetest.Must(attach.OpenStore(t.TempDir(), attach.Options{
+		m.files = testkit.Must(attach.OpenStore(t.TempDir(), attach.Options{
 			Keys: keyring.Keys{Data: [32]byte{1, byte(i)}}, TrackPuts: true,
 		}))
 		m.Service = New(Config{
@@ -101,7 +101,7 @@ func (p *province) put(content string) attach.Hash {
 // moveAll names the bucket, and lets enough time pass for every file to leave the directory.
 func (p *province) moveAll() *member {
 	m := p.members[0]
-	enginetest.Must(m.Use(p.t.Context(), p.server.Bucket))
+	testkit.Must(m.Use(p.t.Context(), p.server.Bucket))
 	p.ahead += 2 * keepLocal
 	check(p.t, m.Move(p.t.Context()))
 	return m
@@ -117,7 +117,7 @@ func (m *member) read(h attach.Hash) (string, error) {
 }
 
 func (m *member) counts(t *testing.T) string {
-	status := enginetest.Must(m.Status(t.Context(), struct{}{}))
+	status := testkit.Must(m.Status(t.Context(), struct{}{}))
 	return fmt.Sprintf("%d stored, %d local", status.Stored, status.Local)
 }
 
@@ -133,22 +133,22 @@ func TestFilesMoveToTheBucketAndEveryMemberReadsThem(t *testing.T) {
 	unused := p.put("no record refers to this")
 	first, second := p.moveAll(), p.members[1]
 	equal(t, "after the move", first.counts(t), "2 stored, 1 local")
-	equal(t, "the unused file is uploaded", enginetest.Must(first.Holds(unused)), false)
+	equal(t, "the unused file is uploaded", testkit.Must(first.Holds(unused)), false)
 
 	check(t, second.Move(t.Context()))
 	equal(t, "the other member", second.counts(t), "2 stored, 0 local")
 	equal(t, "files that it lacks", second.lacks(t), 0)
 	for _, m := range p.members {
-		equal(t, "the content is the same", enginetest.Must(m.read(hashes[0])) == large, true)
-		equal(t, "the empty file", enginetest.Must(m.read(hashes[1])), "")
+		equal(t, "the content is the same", testkit.Must(m.read(hashes[0])) == large, true)
+		equal(t, "the empty file", testkit.Must(m.read(hashes[1])), "")
 	}
 	check(t, second.Move(t.Context()))
 	equal(t, "after the copies have expired", second.counts(t), "2 stored, 0 local")
 
-	key := enginetest.Must(first.bucket()).keyOf(hashes[0])
-	body := enginetest.Must(p.server.Get(t.Context(), key))
+	key := testkit.Must(first.bucket()).keyOf(hashes[0])
+	body := testkit.Must(p.server.Get(t.Context(), key))
 	defer body.Close()
-	if bytes.Contains(enginetest.Must(io.ReadAll(body)), []byte("of a scan")) ||
+	if bytes.Contains(testkit.Must(io.ReadAll(body)), []byte("of a scan")) ||
 		strings.Contains(key, hashes[0].String()[:16]) {
 		t.Error("the bucket can tell what the file is")
 	}
@@ -161,19 +161,19 @@ func TestAnOutageOfTheBucketLosesNothing(t *testing.T) {
 	p.server.Stop()
 	fresh := p.attach("arrived during the outage")[0]
 	m.Want(fresh)
-	enginetest.Refused(t, "a pass", m.Move(t.Context()), node.Unavailable)
-	equal(t, "the new file counts as stored", enginetest.Must(m.Holds(fresh)), false)
-	equal(t, "the new file", enginetest.Must(m.read(fresh)), "arrived during the outage")
+	testkit.Refused(t, "a pass", m.Move(t.Context()), node.Unavailable)
+	equal(t, "the new file counts as stored", testkit.Must(m.Holds(fresh)), false)
+	equal(t, "the new file", testkit.Must(m.read(fresh)), "arrived during the outage")
 	_, err := m.read(old)
-	enginetest.Refused(t, "the old file", err, node.Unavailable)
+	testkit.Refused(t, "the old file", err, node.Unavailable)
 	_, err = m.Check(t.Context(), CheckRequest{})
-	enginetest.Refused(t, "a check", err, node.Unavailable)
-	equal(t, "the status has a problem", enginetest.Must(m.Status(t.Context(), struct{}{})).Problem != nil, true)
+	testkit.Refused(t, "a check", err, node.Unavailable)
+	equal(t, "the status has a problem", testkit.Must(m.Status(t.Context(), struct{}{})).Problem != nil, true)
 
 	p.server.Start()
 	check(t, m.Move(t.Context()))
 	equal(t, "after the outage", m.counts(t), "2 stored, 0 local")
-	equal(t, "the old file", enginetest.Must(m.read(old)), "moved before the outage")
+	equal(t, "the old file", testkit.Must(m.read(old)), "moved before the outage")
 }
 
 func TestWhatTheBucketLosesIsRequestedAgain(t *testing.T) {
@@ -181,13 +181,13 @@ func TestWhatTheBucketLosesIsRequestedAgain(t *testing.T) {
 	contents := []string{"deleted", "damaged", "sound"}
 	hashes := p.attach(contents...)
 	m := p.moveAll()
-	b := enginetest.Must(m.bucket())
+	b := testkit.Must(m.bucket())
 	check(t, p.server.Delete(t.Context(), b.keyOf(hashes[0])))
 	check(t, b.write(t.Context(), hashes[1], strings.NewReader("another file's content")))
 
 	_, err := m.read(hashes[0])
-	enginetest.Refused(t, "the deleted file", err, node.NotFound)
-	result := enginetest.Must(m.Check(t.Context(), CheckRequest{Read: true}))
+	testkit.Refused(t, "the deleted file", err, node.NotFound)
+	result := testkit.Must(m.Check(t.Context(), CheckRequest{Read: true}))
 	equal(t, "the check", result, CheckResult{Checked: 2, Lost: 1})
 	m.Want(hashes[1])
 	check(t, m.Move(t.Context()))
@@ -198,7 +198,7 @@ func TestWhatTheBucketLosesIsRequestedAgain(t *testing.T) {
 	check(t, m.Move(t.Context()))
 	equal(t, "after they were sent again", m.counts(t), "3 stored, 0 local")
 	for i, h := range hashes {
-		equal(t, "the content", enginetest.Must(m.read(h)), contents[i])
+		equal(t, "the content", testkit.Must(m.read(h)), contents[i])
 	}
 }
 
@@ -208,9 +208,9 @@ func TestAMemberReadsFromTheBucketWhatAnotherHasJustUploaded(t *testing.T) {
 	first, second := p.members[0], p.members[1]
 	h := p.attach("a scan")[0]
 	_, err := second.read(h)
-	enginetest.Refused(t, "before the upload", err, node.NotFound)
+	testkit.Refused(t, "before the upload", err, node.NotFound)
 	check(t, first.Move(t.Context()))
-	equal(t, "after the upload", enginetest.Must(second.read(h)), "a scan")
+	equal(t, "after the upload", testkit.Must(second.read(h)), "a scan")
 	equal(t, "the second member", second.counts(t), "1 stored, 1 local")
 }
 
@@ -220,11 +220,11 @@ func TestEveryMemberRequestsWhatTheBucketHasLost(t *testing.T) {
 	h := p.attach("a scan")[0]
 	first, second := p.moveAll(), p.members[1]
 	check(t, second.Move(t.Context()))
-	check(t, p.server.Delete(t.Context(), enginetest.Must(first.bucket()).keyOf(h)))
-	equal(t, "the check", enginetest.Must(second.Check(t.Context(), CheckRequest{})), CheckResult{Checked: 1, Lost: 1})
+	check(t, p.server.Delete(t.Context(), testkit.Must(first.bucket()).keyOf(h)))
+	equal(t, "the check", testkit.Must(second.Check(t.Context(), CheckRequest{})), CheckResult{Checked: 1, Lost: 1})
 	for _, m := range p.members {
 		check(t, m.Move(t.Context()))
-		equal(t, "it counts as stored", enginetest.Must(m.Holds(h)), false)
+		equal(t, "it counts as stored", testkit.Must(m.Holds(h)), false)
 		equal(t, "files to request", m.lacks(t), 1)
 	}
 }
@@ -236,19 +236,19 @@ func TestAWrongBucketIsRefused(t *testing.T) {
 		target := p.server.Bucket
 		change(&target)
 		_, err := m.Use(t.Context(), target)
-		enginetest.Refused(t, what, err, code)
+		testkit.Refused(t, what, err, code)
 	}
 	try("no scheme", node.Invalid, func(b *s3.Bucket) { b.Endpoint = "127.0.0.1:8333" })
 	try("a path", node.Invalid, func(b *s3.Bucket) { b.Endpoint += "/scans" })
 	try("a slash in the name", node.Invalid, func(b *s3.Bucket) { b.Name = "a/b" })
 	try("no secret", node.Invalid, func(b *s3.Bucket) { b.SecretKey = "" })
 	try("a wrong key", node.Unavailable, func(b *s3.Bucket) { b.AccessKey = "wrong" })
-	equal(t, "in use after the refusals", enginetest.Must(m.InUse()), false)
+	equal(t, "in use after the refusals", testkit.Must(m.InUse()), false)
 
 	p.moveAll()
 	try("a bucket without the files", node.Unavailable, func(b *s3.Bucket) { b.Name = "empty" })
 	p.moveAll() // Naming the same bucket again keeps the key.
-	equal(t, "the file", enginetest.Must(m.read(h)), "a scan")
+	equal(t, "the file", testkit.Must(m.read(h)), "a scan")
 }
 
 // The same scan may be attached again before a member has deleted its object.
@@ -259,7 +259,7 @@ func TestAnErasureLeavesAFileInTheBucketThatIsUsedAgain(t *testing.T) {
 	check(t, m.Erase(h))
 	check(t, m.DeleteErased(t.Context()))
 	check(t, m.Move(t.Context()))
-	equal(t, "the file", enginetest.Must(m.read(h)), "a scan")
+	equal(t, "the file", testkit.Must(m.read(h)), "a scan")
 }
 
 // The second member hasn't purged yet when the first deletes the object, and then the scan is attached again.
@@ -275,14 +275,14 @@ func TestNoMemberCountsAnObjectAsStoredThatAnotherHasDeleted(t *testing.T) {
 	first.cfg.UpToDate = func(ctx context.Context) error { return second.Move(ctx) } // It still finds the object.
 	check(t, first.DeleteErased(t.Context()))
 	first.cfg.UpToDate = succeed
-	equal(t, "it counts as stored", enginetest.Must(second.Holds(h)), false)
+	equal(t, "it counts as stored", testkit.Must(second.Holds(h)), false)
 	equal(t, "files to request", second.lacks(t), 1)
 
 	p.attach("a scan")
 	p.ahead += deletionLasts
 	for _, m := range p.members {
 		check(t, m.Move(t.Context()))
-		equal(t, "it counts as stored after the upload", enginetest.Must(m.Holds(h)), true)
+		equal(t, "it counts as stored after the upload", testkit.Must(m.Holds(h)), true)
 	}
-	equal(t, "the file", enginetest.Must(second.read(h)), "a scan")
+	equal(t, "the file", testkit.Must(second.read(h)), "a scan")
 }

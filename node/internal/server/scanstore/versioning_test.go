@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/attach/refs"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -26,7 +26,7 @@ func withErasedScan(t *testing.T) (*province, *member) {
 func (m *member) refusesToConfirm(t *testing.T) {
 	t.Helper()
 	equal(t, "the erasure is held up by versioning", errors.Is(m.DeleteErased(t.Context()), errVersioned), true)
-	problem := enginetest.Must(m.Status(t.Context(), struct{}{})).Problem
+	problem := testkit.Must(m.Status(t.Context(), struct{}{})).Problem
 	equal(t, "the status says what to do", problem != nil && strings.Contains(problem.EN, "scans use"), true)
 }
 
@@ -37,15 +37,15 @@ func TestABucketWithVersioningHoldsUpAnErasureAndNoUpload(t *testing.T) {
 		m.refusesToConfirm(t)
 		h := p.attach("a scan while it is " + status)[0]
 		p.moveAll() // It names the same bucket again, as for new credentials.
-		equal(t, "the new scan is stored", enginetest.Must(m.Holds(h)), true)
+		equal(t, "the new scan is stored", testkit.Must(m.Holds(h)), true)
 	}
 
 	// The administrator does as she is told.
-	old, fresh := enginetest.Must(m.bucket()), p.server.Client
+	old, fresh := testkit.Must(m.bucket()), p.server.Client
 	fresh.Name = "fresh"
 	check(t, fresh.Put(t.Context(), "", nil))
 	check(t, fresh.Put(t.Context(), old.key(markerName), []byte(markerText)))
-	equal(t, "the problem afterwards", enginetest.Must(m.Use(t.Context(), fresh.Bucket)).Problem == nil, true)
+	equal(t, "the problem afterwards", testkit.Must(m.Use(t.Context(), fresh.Bucket)).Problem == nil, true)
 	check(t, m.DeleteErased(t.Context()))
 }
 
@@ -54,7 +54,7 @@ func TestANewBucketWithVersioningIsRefused(t *testing.T) {
 	p.server.SetVersioning(t, "Enabled")
 	_, err := p.members[0].Use(t.Context(), p.server.Bucket)
 	equal(t, "it is refused for its versioning", errors.Is(err, errVersioned), true)
-	equal(t, "it is in use", enginetest.Must(p.members[0].InUse()), false)
+	equal(t, "it is in use", testkit.Must(p.members[0].InUse()), false)
 }
 
 // mayNotAsk answers like a store whose key lacks the right to read the bucket's versioning.

@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
-	"github.com/vungxa/vungxa/node/internal/testkit/nodetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
@@ -70,17 +70,17 @@ type fixture struct {
 }
 
 func newFixture(t *testing.T) *fixture {
-	authority := nodetest.NewAuthority(t)
-	self := authority.Certify("Server", identity.RoleHub, nodetest.ProvinceScope)
-	self.Config.Province = &home.Commune{Code: nodetest.Province, Name: "Tỉnh Cao Bằng"}
-	other := authority.Certify("Second", identity.RoleHub, nodetest.ProvinceScope).Claims.Device
-	e := nodetest.Engine(t, self)
-	inner := nodetest.Engine(t, authority.Certify("Uplink", identity.RoleBox, "c/"+nodetest.Province))
+	authority := testkit.NewAuthority(t)
+	self := authority.Certify("Server", identity.RoleHub, testkit.ProvinceScope)
+	self.Config.Province = &home.Commune{Code: testkit.ProvinceCode, Name: "Tỉnh Cao Bằng"}
+	other := authority.Certify("Second", identity.RoleHub, testkit.ProvinceScope).Claims.Device
+	e := testkit.EngineOf(t, self)
+	inner := testkit.EngineOf(t, authority.Certify("Uplink", identity.RoleBox, "c/"+testkit.ProvinceCode))
 	f := &fixture{T: t, inner: &scriptedNode{engine: inner.Engine}, other: other.String()}
 	f.Uplink = New(Config{
 		Dir: t.TempDir(), Self: self, Engine: e.Engine, Audit: &acts.Log{Engine: e},
-		Rand: rand.Reader, Now: nodetest.Now,
-		Pack:          func() *schema.Pack { return nodetest.Pack(t) },
+		Rand: rand.Reader, Now: testkit.Now,
+		Pack:          func() *schema.Pack { return testkit.Pack(t) },
 		Open:          func(string, keyring.Secret) (Node, error) { return f.inner, nil },
 		Machines:      func() ([]overview.Machine, error) { return nil, nil },
 		IsOtherMember: func(device crdt.Device) bool { return device == other },
@@ -93,7 +93,7 @@ func newFixture(t *testing.T) *fixture {
 func (f *fixture) enterCode() {
 	f.Helper()
 	_, err := f.Join(f.Context(), "127.0.0.1/"+strings.Repeat("A", join.Long))
-	nodetest.Must(f.T, err)
+	testkit.Check(f.T, err)
 }
 
 // sends makes one pass of sending, and reports whether the node has the figures afterwards.
@@ -101,21 +101,21 @@ func (f *fixture) sends() bool {
 	f.Helper()
 	f.cfg.Engine.Figures().Wait()
 	n := f.current.Load()
-	nodetest.Must(f.T, f.send(f.Context(), n))
+	testkit.Check(f.T, f.send(f.Context(), n))
 	list, err := n.post.List()
-	nodetest.Must(f.T, err)
+	testkit.Check(f.T, err)
 	return list.FiguresMS != 0
 }
 
 func (f *fixture) holds() bool {
 	holder, err := f.Holder()
-	nodetest.Must(f.T, err)
+	testkit.Check(f.T, err)
 	return holder == f.cfg.Self.Claims.Device.String()
 }
 
 func (f *fixture) moveTo(device string) {
 	joined := acts.Act{Kind: acts.Join, About: places.Country.Name, Device: device}
-	nodetest.Must(f.T, f.cfg.Audit.Note(f.Context(), joined))
+	testkit.Check(f.T, f.cfg.Audit.Note(f.Context(), joined))
 }
 
 func TestOnlyAWellFormedCodeCreatesTheNode(t *testing.T) {
@@ -157,13 +157,13 @@ func TestFormerHolderSendsOnlyAfterANewCodeIsAccepted(t *testing.T) {
 	f := newFixture(t)
 	f.enterCode()
 	f.inner.accept()
-	nodetest.Must(t, f.recordHolder(t.Context(), f.inner))
+	testkit.Check(t, f.recordHolder(t.Context(), f.inner))
 	f.moveTo(f.other)
 	if f.sends() {
 		t.Fatal("two servers send")
 	}
 	f.enterCode()
-	nodetest.Must(t, f.StopJoining())
+	testkit.Check(t, f.StopJoining())
 	if f.sends() || f.holds() {
 		t.Fatal("an abandoned code has moved the uplink")
 	}
@@ -216,7 +216,7 @@ func TestRejectedNodeIsReportedWithItsDirectory(t *testing.T) {
 
 func TestFailedNodeIsReportedAndNotRunAgain(t *testing.T) {
 	f := newFixture(t)
-	nodetest.Must(t, f.runNode(t.Context()))
+	testkit.Check(t, f.runNode(t.Context()))
 	f.enterCode()
 	for range 2 {
 		if err := f.runNode(t.Context()); err == nil || f.inner.runs != 1 {
@@ -227,7 +227,7 @@ func TestFailedNodeIsReportedAndNotRunAgain(t *testing.T) {
 
 func TestBusyProvinceSlowsDownAfterABurstAndRecovers(t *testing.T) {
 	var p pacer
-	now := nodetest.Now()
+	now := testkit.Now()
 	send := func() time.Duration {
 		pause := p.pause(now)
 		now = now.Add(pause)

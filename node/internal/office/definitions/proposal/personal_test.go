@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -58,10 +58,10 @@ func TestAColumnIsJudgedByItsCellsWhateverItsHeading(t *testing.T) {
 		{"Loại hộ", "Hộ Nghèo|Cận Nghèo|Hộ Nghèo|Cận Nghèo", "choice/Hộ Nghèo/Cận Nghèo"},
 	} {
 		file := sheet.Bytes(listWith(c.heading, c.cells))
-		columns, _ := columnsOf(enginetest.Must(imports.ReadList(t.Context(), file, "", maxRows)))
+		columns, _ := columnsOf(testkit.Must(imports.ReadList(t.Context(), file, "", maxRows)))
 		var p Proposal
 		p.addAll(columns)
-		enginetest.Equal(t, c.cells, describe(p.Definition.Fields), "Họ và tên=name*!, "+c.heading+"="+c.want)
+		testkit.Equal(t, c.cells, describe(p.Definition.Fields), "Họ và tên=name*!, "+c.heading+"="+c.want)
 	}
 }
 
@@ -81,9 +81,9 @@ func TestAColumnOfStatesBecomesAStatus(t *testing.T) {
 		for _, state := range d.Fields[1].Choices {
 			states = append(states, state.Label+map[bool]string{true: " closes"}[state.Closes])
 		}
-		enginetest.Equal(t, c.cells, []any{d.Fields[1].Type, d.Fields[1].Personal}, "[status false]")
-		enginetest.Equal(t, c.cells, strings.Join(states, ", "), c.want)
-		enginetest.Equal(t, "refusals", try(t, d, content).Refusals, "[]")
+		testkit.Equal(t, c.cells, []any{d.Fields[1].Type, d.Fields[1].Personal}, "[status false]")
+		testkit.Equal(t, c.cells, strings.Join(states, ", "), c.want)
+		testkit.Equal(t, "refusals", try(t, d, content).Refusals, "[]")
 	}
 }
 
@@ -109,9 +109,9 @@ func TestNoTypeRefusesARowOfItsOwnList(t *testing.T) {
 	}
 	content = append(content, odd...)
 	d := proposalOf(t, content).Definition
-	enginetest.Equal(t, "the fields", describe(d.Fields), want)
+	testkit.Equal(t, "the fields", describe(d.Fields), want)
 	trial := try(t, d, content)
-	enginetest.Equal(t, "rows taken, and refusals", []any{trial.Rows, trial.Refusals}, "[12 []]")
+	testkit.Equal(t, "rows taken, and refusals", []any{trial.Rows, trial.Refusals}, "[12 []]")
 }
 
 func TestUntidyWorkbooksGivePrivateRegistersThatTakeEveryRow(t *testing.T) {
@@ -120,9 +120,9 @@ func TestUntidyWorkbooksGivePrivateRegistersThatTakeEveryRow(t *testing.T) {
 		"names-not-personal":        "Người hưởng=name*!, Số tiền=money",
 		"map-sheet-as-whole-number": "Họ và tên=name*!, Số tờ=text",
 	} {
-		content := enginetest.Must(os.ReadFile("testdata/" + name + ".xlsx"))
+		content := testkit.Must(os.ReadFile("testdata/" + name + ".xlsx"))
 		p := proposalOf(t, content)
-		enginetest.Equal(t, name, describe(p.Definition.Fields), want)
-		enginetest.Equal(t, "the rows taken", try(t, p.Definition, content).Rows, p.Rows)
+		testkit.Equal(t, name, describe(p.Definition.Fields), want)
+		testkit.Equal(t, "the rows taken", try(t, p.Definition, content).Rows, p.Rows)
 	}
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -47,13 +47,13 @@ func describe(fields []definitions.Field) string {
 }
 
 func province(t *testing.T) Config {
-	book := &definitions.Book{Engine: enginetest.New(t).Province(), Scope: enginetest.ProvinceScope, Packs: packs.Commune}
-	return Config{Check: book.Check, Now: func() time.Time { return enginetest.Start.AddDate(1, 0, 0) }}
+	book := &definitions.Book{Engine: testkit.NewWorld(t).Province(), Scope: testkit.ProvinceScope, Packs: packs.Commune}
+	return Config{Check: book.Check, Now: func() time.Time { return testkit.Start.AddDate(1, 0, 0) }}
 }
 
 func proposalOf(t *testing.T, content []byte) Proposal {
 	t.Helper()
-	return enginetest.Must(province(t).Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
+	return testkit.Must(province(t).Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
 }
 
 // try checks a definition as a province does, and imports the content into it.
@@ -63,8 +63,8 @@ func try(t *testing.T, d definitions.Definition, content []byte) Trial {
 	if err != nil || len(problems) > 0 {
 		t.Fatalf("the definition is refused: %v, %v", problems, err)
 	}
-	list := imports.Job{File: sheet.Bytes(content), Now: enginetest.Start.AddDate(1, 0, 0)}
-	return enginetest.Must(Try(t.Context(), d, pack, list))
+	list := imports.Job{File: sheet.Bytes(content), Now: testkit.Start.AddDate(1, 0, 0)}
+	return testkit.Must(Try(t.Context(), d, pack, list))
 }
 
 func results(trial Trial) (all []string) {
@@ -82,9 +82,9 @@ func TestAListBecomesARegisterThatImportsItEvenAfterRenaming(t *testing.T) {
 	t.Parallel()
 	p := proposalOf(t, []byte(landslides))
 	d := p.Definition
-	enginetest.Equal(t, "the name", d.Label, "Nhà ở có nguy cơ sạt lở")
-	enginetest.Equal(t, "rows, skipped rows, dropped columns", []any{p.Rows, p.Skipped, p.Dropped}, "[6 1 [STT]]")
-	enginetest.Equal(t, "the fields", describe(d.Fields), "Họ tên chủ hộ=name*!, Điện thoại=phone!, Thôn=hamlet, "+
+	testkit.Equal(t, "the name", d.Label, "Nhà ở có nguy cơ sạt lở")
+	testkit.Equal(t, "rows, skipped rows, dropped columns", []any{p.Rows, p.Skipped, p.Dropped}, "[6 1 [STT]]")
+	testkit.Equal(t, "the fields", describe(d.Fields), "Họ tên chủ hộ=name*!, Điện thoại=phone!, Thôn=hamlet, "+
 		"Số người=integer, Mức nguy cơ=choice/Rất cao/Cao/Trung bình, Đã di dời=bool, Ngày kiểm tra=date, "+
 		"Diện tích=decimal ha, Hỗ trợ=money, Ghi chú=multiline!")
 	if text := fmt.Sprint(d); strings.Contains(text, "A Thử") || strings.Contains(text, "0912") {
@@ -93,8 +93,8 @@ func TestAListBecomesARegisterThatImportsItEvenAfterRenaming(t *testing.T) {
 
 	d.Fields[3].Label, d.Fields[4].Choices[2].Label = "Nhân khẩu", "Vừa"
 	trial := try(t, d, []byte(landslides))
-	enginetest.Equal(t, "rows taken, and refusals", []any{trial.Rows, trial.Refusals}, "[6 []]")
-	enginetest.Equal(t, "the counts", results(trial), "[6/Rất cao 2/Cao 1/Vừa 3 21 33.33333333 5.425 6500000]")
+	testkit.Equal(t, "rows taken, and refusals", []any{trial.Rows, trial.Refusals}, "[6 []]")
+	testkit.Equal(t, "the counts", results(trial), "[6/Rất cao 2/Cao 1/Vừa 3 21 33.33333333 5.425 6500000]")
 }
 
 func TestATrialNamesTheFieldThatRowsDontFit(t *testing.T) {
@@ -106,7 +106,7 @@ func TestATrialNamesTheFieldThatRowsDontFit(t *testing.T) {
 	for _, r := range trial.Refusals {
 		refusals = append(refusals, fmt.Sprintf("field %d: %d from row %d", r.Field, r.Rows, r.First))
 	}
-	enginetest.Equal(t, "refusals", refusals, "[field 8: 1 from row 7 field 2: 3 from row 8]")
+	testkit.Equal(t, "refusals", refusals, "[field 8: 1 from row 7 field 2: 3 from row 8]")
 }
 
 func TestColumnsUnderATwoRowHeaderAreJoinedAsAnImportJoinsThem(t *testing.T) {
@@ -119,22 +119,22 @@ func TestColumnsUnderATwoRowHeaderAreJoinedAsAnImportJoinsThem(t *testing.T) {
 		{2, "Lò Thị", "Mẫu", nil, 1975, 1, nil, nil, "x"},
 		{3, "Vàng A", "Thử", 1990, nil, nil, 4, "x"},
 	} {
-		enginetest.Check(t, book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), &row))
+		testkit.Check(t, book.SetSheetRow("Sheet1", fmt.Sprint("A", i+1), &row))
 	}
 	for _, cells := range []string{"A1:A2", "B1:C1", "D1:E1", "F1:G1", "H1:I1", "J1:J2"} {
-		enginetest.Check(t, book.MergeCell("Sheet1", cells[:2], cells[3:]))
+		testkit.Check(t, book.MergeCell("Sheet1", cells[:2], cells[3:]))
 	}
-	content := enginetest.Must(book.WriteToBuffer()).Bytes()
+	content := testkit.Must(book.WriteToBuffer()).Bytes()
 	p := proposalOf(t, content)
-	enginetest.Equal(t, "the name is the file's", p.Definition.Label, "Rà soát")
-	enginetest.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, Năm sinh=integer!, "+
+	testkit.Equal(t, "the name is the file's", p.Definition.Label, "Rà soát")
+	testkit.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, Năm sinh=integer!, "+
 		"Gia súc chết: Trâu=integer con, Gia súc chết: Bò=integer con, Loại hộ=choice/Nghèo/Cận nghèo")
-	enginetest.Equal(t, "the counts", results(try(t, p.Definition, content)), "[3/Nghèo 2/Cận nghèo 1 3 5]")
+	testkit.Equal(t, "the counts", results(try(t, p.Definition, content)), "[3/Nghèo 2/Cận nghèo 1 3 5]")
 }
 
 func TestABlankFormIsJudgedByItsHeadings(t *testing.T) {
 	p := proposalOf(t, []byte("STT,HỌ VÀ TÊN,Ngày sinh,Số CCCD,Số con,Kinh phí,Diện tích (m2),Đã nhận,Lớp,Lớp\n"))
-	enginetest.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, Ngày sinh=date!, "+
+	testkit.Equal(t, "the fields", describe(p.Definition.Fields), "Họ và tên=name*!, Ngày sinh=date!, "+
 		"Số CCCD=identity!, Số con=integer, Kinh phí=money, Diện tích=decimal m2, Đã nhận=bool, Lớp=text, Lớp (2)=text")
 }
 
@@ -155,7 +155,7 @@ func TestSpellingsAreFoldedOnlyWhereOneMeaningIsPossible(t *testing.T) {
 		for _, c := range choicesIn(cells) {
 			labels = append(labels, c.label())
 		}
-		enginetest.Equal(t, written, labels, want)
+		testkit.Equal(t, written, labels, want)
 	}
 }
 
@@ -165,7 +165,7 @@ func TestAFileWithoutAUsableListIsRefused(t *testing.T) {
 		"too long": "Họ tên,Thôn\n" + strings.Repeat("a,b\n", maxRows+1),
 	} {
 		_, err := province(t).Propose(t.Context(), sheet.Bytes([]byte(content)), name, "")
-		enginetest.Refused(t, name, err, node.Invalid)
+		testkit.Refused(t, name, err, node.Invalid)
 	}
 }
 
@@ -180,8 +180,8 @@ func TestOddlyWrittenNumbersKeepTheirColumnsType(t *testing.T) {
 	} {
 		content := fmt.Appendf(nil, list, numbers)
 		d := proposalOf(t, content).Definition
-		enginetest.Equal(t, "the fields with "+numbers, strings.ReplaceAll(describe(d.Fields), "*", ""),
+		testkit.Equal(t, "the fields with "+numbers, strings.ReplaceAll(describe(d.Fields), "*", ""),
 			"Họ và tên=name!, Số người=integer, Diện tích=decimal, Hỗ trợ=money")
-		enginetest.Equal(t, "the counts with "+numbers, results(try(t, d, content)), want)
+		testkit.Equal(t, "the counts with "+numbers, results(try(t, d, content)), want)
 	}
 }

@@ -8,23 +8,23 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-func outlookOn(t *testing.T, box *enginetest.Node, day string) Outlook {
+func outlookOn(t *testing.T, box *testkit.Node, day string) Outlook {
 	t.Helper()
-	return enginetest.Must(Read(box, enginetest.Pack(t), enginetest.Must(time.Parse(time.DateOnly, day))))
+	return testkit.Must(Read(box, testkit.Pack(t), testkit.Must(time.Parse(time.DateOnly, day))))
 }
 
 func TestTheAmountFollowsTheDate(t *testing.T) {
-	box := enginetest.New(t).Box("03646")
-	enginetest.Check(t, stored.Check(enginetest.Pack(t)))
-	enginetest.Equal(t, "in June", outlookOn(t, box, "2026-06-30").Today().Amount, int64(500_000))
-	enginetest.Equal(t, "in July", outlookOn(t, box, "2026-07-01").Today().Amount, int64(540_000))
+	box := testkit.NewWorld(t).Box("03646")
+	testkit.Check(t, stored.Check(testkit.Pack(t)))
+	testkit.Equal(t, "in June", outlookOn(t, box, "2026-06-30").Today().Amount, int64(500_000))
+	testkit.Equal(t, "in July", outlookOn(t, box, "2026-07-01").Today().Amount, int64(540_000))
 }
 
 func TestEntitlement(t *testing.T) {
-	outlook := outlookOn(t, enginetest.New(t).Box("03646"), "2027-01-31")
+	outlook := outlookOn(t, testkit.NewWorld(t).Box("03646"), "2027-01-31")
 	for _, c := range []struct {
 		born  Birth
 		class households.Class
@@ -44,24 +44,24 @@ func TestEntitlement(t *testing.T) {
 		if e, ok := outlook.Entitlement(c.born, c.class); ok {
 			got = fmt.Sprint(e.Age, " ", e.Birthday, " ", e.From)
 		}
-		enginetest.Equal(t, fmt.Sprint(c.born, c.class), got, c.want)
+		testkit.Equal(t, fmt.Sprint(c.born, c.class), got, c.want)
 	}
 }
 
 func TestARowChangesOnlyWhatItFillsIn(t *testing.T) {
-	box := enginetest.New(t).Box("03646")
+	box := testkit.NewWorld(t).Box("03646")
 	box.Create(Collection, map[string]any{
 		"TuNgay": "2027-01-01", "CanCu": "NQ 1", "LoaiHo": "poor", "ChiCoNamSinh": "12-31", "SoThangXemTruoc": int64(0),
 	})
 	outlook := outlookOn(t, box, "2027-01-15")
 	rule := outlook.Today()
-	enginetest.Equal(t, "the ages", []int{rule.AgeFor(households.Poor), rule.AgeFor(households.NearPoor)}, []int{70, 75})
-	enginetest.Equal(t, "a year alone", rule.Reaches(Birth{Year: 1952}, rule.Age), "2027-12-31")
-	enginetest.Equal(t, "the last day", outlook[len(outlook)-1].Until, "2027-01-31")
+	testkit.Equal(t, "the ages", []int{rule.AgeFor(households.Poor), rule.AgeFor(households.NearPoor)}, []int{70, 75})
+	testkit.Equal(t, "a year alone", rule.Reaches(Birth{Year: 1952}, rule.Age), "2027-12-31")
+	testkit.Equal(t, "the last day", outlook[len(outlook)-1].Until, "2027-01-31")
 }
 
 func TestImpossibleValuesAreRefused(t *testing.T) {
-	box := enginetest.New(t).Box("03646")
+	box := testkit.NewWorld(t).Box("03646")
 	for field, value := range map[string]int64{
 		"Tuoi": 7, "MucTroCap": 540, "ThangRaSoat": 13, "SoThangXemTruoc": 99, "NgayGuiDanhSach": 31,
 	} {
@@ -69,6 +69,6 @@ func TestImpossibleValuesAreRefused(t *testing.T) {
 		_, err := box.Save(t.Context(), engine.Save{
 			Officer: "a", Changes: []engine.Change{{Collection: Collection, Values: values}},
 		})
-		enginetest.Refused(t, field, err, node.Invalid)
+		testkit.Refused(t, field, err, node.Invalid)
 	}
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func residentsOf(all ...facts) (descriptions []*description) {
@@ -86,7 +86,7 @@ func TestGeneratedCommune(t *testing.T) {
 	}
 	var planted, proposed, right, likely, likelyRight, compared, people int
 	for seed := first; seed < first+count; seed++ {
-		c := samplecommune.Generate(samplecommune.Options{Seed: seed, Today: enginetest.Start})
+		c := samplecommune.Generate(samplecommune.Options{Seed: seed, Today: testkit.Start})
 		var all []facts
 		for _, p := range c.People {
 			r := p.Resident("c/" + commune)

@@ -18,30 +18,30 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 const commune, number1, number2, phone = "03646", "099190000001", "099190000002", "0900000001"
 
-var check, equal = enginetest.Check, enginetest.Equal
+var check, equal = testkit.Check, testkit.Equal
 
 type office struct {
 	*Service
 	t     *testing.T
-	world *enginetest.World
-	box   *enginetest.Node
+	world *testkit.World
+	box   *testkit.Node
 }
 
 func newOffice(t *testing.T) *office {
 	t.Parallel()
-	world := enginetest.New(t)
+	world := testkit.NewWorld(t)
 	return officeOn(t, world, world.Box(commune))
 }
 
-func officeOn(t *testing.T, world *enginetest.World, box *enginetest.Node) *office {
-	pack := func() *schema.Pack { return enginetest.Pack(t) }
+func officeOn(t *testing.T, world *testkit.World, box *testkit.Node) *office {
+	pack := func() *schema.Pack { return testkit.Pack(t) }
 	return &office{New(Config{Engine: box.Engine, Pack: pack, Index: duplicates.New(box.Engine, pack)}), t, world, box}
 }
 
@@ -100,7 +100,7 @@ func (o *office) officer(hidden ...string) route.Caller {
 }
 
 func (o *office) pairs(hidden ...string) (reasons []string) {
-	for _, p := range enginetest.Must(o.Pairs(o.t.Context(), o.officer(hidden...), &PairsRequest{})).Pairs {
+	for _, p := range testkit.Must(o.Pairs(o.t.Context(), o.officer(hidden...), &PairsRequest{})).Pairs {
 		reasons = append(reasons, p.Reason.EN)
 	}
 	return reasons
@@ -113,7 +113,7 @@ func (o *office) decide(verdict DuplicateVerdict, hidden ...string) error {
 }
 
 func (o *office) decisions(of string, hidden ...string) []DuplicateDecision {
-	return enginetest.Must(o.Decisions(o.t.Context(), o.officer(hidden...), &DecisionsRequest{of})).Decisions
+	return testkit.Must(o.Decisions(o.t.Context(), o.officer(hidden...), &DecisionsRequest{of})).Decisions
 }
 
 func (o *office) undo(id string, hidden ...string) error {
@@ -128,7 +128,7 @@ func (o *office) desk(hidden ...string) *reception.Desk {
 // page returns what a person's page shows: her name and number, and how many records she has.
 func (o *office) page(of string, hidden ...string) string {
 	ref, _ := duplicates.ParseRef(of)
-	stored := enginetest.Must(o.box.Get(o.t.Context(), ref.Collection, ref.ID))
+	stored := testkit.Must(o.box.Get(o.t.Context(), ref.Collection, ref.ID))
 	p, views, err := o.desk(hidden...).PersonOf(o.t.Context(), stored)
 	check(o.t, err)
 	return fmt.Sprintf("%s, %s, %d", p.Name, p.Number, len(views))
@@ -141,7 +141,7 @@ func TestApplicantsAreMergedAndSeparatedAgain(t *testing.T) {
 	equal(t, "pairs of one whom reception knows", o.pairs(), []string(nil))
 	second := o.dossier("Vàng Thị Mỹ", "NgaySinh", "1998-05-20", "SoDienThoai", "0900000002")
 	proposal := []string{"Same date of birth, names differ only in accents"}
-	suggested := func() int { return len(enginetest.Must(o.desk().People(t.Context(), "vang thi my", 10))) }
+	suggested := func() int { return len(testkit.Must(o.desk().People(t.Context(), "vang thi my", 10))) }
 	equal(t, "before", []any{o.pairs(), suggested(), o.page(second)}, []any{proposal, 2, "Vàng Thị Mỹ, , 1"})
 
 	check(t, o.decide(DuplicateVerdict{Same: true, Kept: first, Other: second}))
@@ -169,11 +169,11 @@ func TestMergingByHandWarnsOrRefuses(t *testing.T) {
 		"herself":                         living,
 	} {
 		verdict := DuplicateVerdict{Same: true, Kept: living, Other: other, Checked: true}
-		enginetest.Refused(t, what, o.decide(verdict), node.Conflict)
+		testkit.Refused(t, what, o.decide(verdict), node.Conflict)
 	}
-	enginetest.Refused(t, "nonsense", o.decide(DuplicateVerdict{Kept: living, Other: "officers/x"}), node.NotFound)
+	testkit.Refused(t, "nonsense", o.decide(DuplicateVerdict{Kept: living, Other: "officers/x"}), node.NotFound)
 
-	c := enginetest.Must(o.Compare(t.Context(), o.officer(), &CompareRequest{living, dead}))
+	c := testkit.Must(o.Compare(t.Context(), o.officer(), &CompareRequest{living, dead}))
 	differing := slices.DeleteFunc(c.Facts, func(f DuplicateFact) bool { return !f.Differs })
 	equal(t, "warnings", len(c.Warnings), 2)
 	equal(t, "differences", []any{len(differing), differing[0].B.EN}, []any{1, "Has died"})
@@ -182,7 +182,7 @@ func TestMergingByHandWarnsOrRefuses(t *testing.T) {
 	equal(t, "unchecked", o.decide(verdict), errUnchecked)
 	verdict.Checked = true
 	check(t, o.decide(verdict))
-	merged := enginetest.Must(o.MergedResidents(t.Context(), o.officer(), nil))
+	merged := testkit.Must(o.MergedResidents(t.Context(), o.officer(), nil))
 	equal(t, "the marked record", merged.IDs, []string{strings.TrimPrefix(dead, "residents/")})
 }
 
@@ -192,22 +192,22 @@ func TestHiddenRecordsDontShowThroughPairs(t *testing.T) {
 	resident := o.resident("Giàng A Sử", "NgaySinh", "1964-03-07", "SoDinhDanh", number1)
 	applicant := o.dossier("Giàng A Sứ", "NgaySinh", "1964-03-07", "SoDienThoai", phone)
 	equal(t, "pairs", []int{len(o.pairs()), len(o.pairs(residents)), len(o.pairs(applicant))}, []int{1, 0, 0})
-	ofResidents := enginetest.Must(o.Pairs(t.Context(), o.officer(), &PairsRequest{Residents: true}))
+	ofResidents := testkit.Must(o.Pairs(t.Context(), o.officer(), &PairsRequest{Residents: true}))
 	equal(t, "pairs of two residents", ofResidents.Total, 0)
 	verdict := DuplicateVerdict{Same: true, Kept: applicant, Other: resident}
-	enginetest.Refused(t, "a merge without the right", o.decide(verdict, residents), node.NotFound)
+	testkit.Refused(t, "a merge without the right", o.decide(verdict, residents), node.NotFound)
 
 	check(t, o.decide(verdict))
 	equal(t, "her page with the right", o.page(applicant), "Giàng A Sử, "+number1+", 1")
 	equal(t, "the resident's page", o.page(resident), o.page(applicant))
 	equal(t, "her page without", o.page(applicant, residents), "Giàng A Sứ, , 1")
 	equal(t, "decisions without", len(o.decisions("", residents))+len(o.decisions(applicant, residents)), 0)
-	enginetest.Refused(t, "undoing without", o.undo(o.decisions("")[0].ID, residents), node.NotFound)
+	testkit.Refused(t, "undoing without", o.undo(o.decisions("")[0].ID, residents), node.NotFound)
 	_, err := o.MergedResidents(t.Context(), o.officer(residents), nil)
-	enginetest.Refused(t, "merged residents without", err, node.Forbidden)
+	testkit.Refused(t, "merged residents without", err, node.Forbidden)
 
 	other := o.dossier("Giàng A Sứ", "MaDoiTuong", "099064000002")
-	c := enginetest.Must(o.Compare(t.Context(), o.officer(residents), &CompareRequest{applicant, other}))
+	c := testkit.Must(o.Compare(t.Context(), o.officer(residents), &CompareRequest{applicant, other}))
 	equal(t, "the refusal without", *c.Refusal, errNotAllSeen.Message)
 	if text := fmt.Sprint(c); strings.Contains(text, number1) || strings.Contains(text, residents) {
 		t.Errorf("the comparison tells of the resident: %s", text)
@@ -217,7 +217,7 @@ func TestHiddenRecordsDontShowThroughPairs(t *testing.T) {
 func TestRestrictedRecordsAreInNoPair(t *testing.T) {
 	o := newOffice(t)
 	resident := o.resident("Giàng A Sử", "SoDienThoai", phone)
-	petitions, _ := enginetest.Pack(t).Collection("petitions")
+	petitions, _ := testkit.Pack(t).Collection("petitions")
 	petition := o.add("petitions", map[string]any{
 		"NguoiGui": "Giàng A Sử", "SoDienThoai": phone, "NoiDung": "Đường hỏng",
 		petitions.KPI.Received: o.world.Now().UnixMilli(),
@@ -227,7 +227,7 @@ func TestRestrictedRecordsAreInNoPair(t *testing.T) {
 	o.box.Edit(ref.Collection, ref.ID, map[string]any{petitions.Secret.Flag: true})
 	equal(t, "pairs once it is restricted", len(o.pairs()), 0)
 	verdict := DuplicateVerdict{Same: true, Kept: resident, Other: petition}
-	enginetest.Refused(t, "a merge", o.decide(verdict), node.NotFound)
+	testkit.Refused(t, "a merge", o.decide(verdict), node.NotFound)
 }
 
 func TestDisputesComeFirstAndCanBeAnswered(t *testing.T) {
@@ -266,9 +266,9 @@ func TestMemoryIsReleasedWhileNobodyAsks(t *testing.T) {
 
 // BenchmarkPairs reports what the pairs of 14,000 residents cost at first, after one edit, and in memory at rest.
 func BenchmarkPairs(b *testing.B) {
-	box, pack := enginetest.New(b).Box(commune), enginetest.Pack(b)
-	generated := samplecommune.Generate(samplecommune.Options{Seed: 1001, Today: enginetest.Start})
-	enginetest.Must(households.Save(b.Context(), box, pack, "nhung", generated.Changes("c/"+commune)...))
+	box, pack := testkit.NewWorld(b).Box(commune), testkit.Pack(b)
+	generated := samplecommune.Generate(samplecommune.Options{Seed: 1001, Today: testkit.Start})
+	testkit.Must(households.Save(b.Context(), box, pack, "nhung", generated.Changes("c/"+commune)...))
 	edited, groups := generated.People[0].ID("c/"+commune), &duplicates.Groups{}
 	heapBytes := func() int64 {
 		var stats runtime.MemStats
@@ -278,11 +278,11 @@ func BenchmarkPairs(b *testing.B) {
 		return int64(stats.HeapAlloc)
 	}
 	f, start := &finder{}, time.Now()
-	enginetest.Must(f.candidates(box.Engine, pack, groups))
+	testkit.Must(f.candidates(box.Engine, pack, groups))
 	first := time.Since(start)
 	for i := 0; b.Loop(); i++ {
 		box.Edit(duplicates.Residents, edited, map[string]any{"SoDienThoai": fmt.Sprint(900_000_000 + i)})
-		enginetest.Must(f.candidates(box.Engine, pack, groups))
+		testkit.Must(f.candidates(box.Engine, pack, groups))
 	}
 	held := heapBytes()
 	f.registers, f.found = nil, nil

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // couple returns a list of a man and his wife, in which she has a cell in a further column.
@@ -29,7 +29,7 @@ func (o *office) confirmDeaths(upload ListUpload) ListUpload {
 func (o *office) expectStatus(name string, status households.Status, since, note string) {
 	o.t.Helper()
 	r := o.resident(name)
-	enginetest.Equal(o.t, name, []string{string(r.Status), r.Since, r.Note}, []string{string(status), since, note})
+	testkit.Equal(o.t, name, []string{string(r.Status), r.Since, r.Note}, []string{string(status), since, note})
 }
 
 func TestDeathIsProposedAndRecordedOnlyOnceItIsConfirmed(t *testing.T) {
@@ -37,7 +37,7 @@ func TestDeathIsProposedAndRecordedOnlyOnceItIsConfirmed(t *testing.T) {
 	o, upload := newOffice(t, "Thôn Thượng"), sample(t, "death-in-its-own-column")
 	o.expect(o.take(upload), "new Lò Văn Thử", "new Lò Văn Ví", "died Lường Thị Mẫu")
 	o.expectStatus("Lường Thị Mẫu", households.Unlisted, "2026-12-01", "Đã chết")
-	enginetest.Equal(t, "saves of the same file", o.look(upload).Saves, 0)
+	testkit.Equal(t, "saves of the same file", o.look(upload).Saves, 0)
 
 	o.take(o.confirmDeaths(upload))
 	o.expectStatus("Lường Thị Mẫu", households.Died, "", "Đã chết")
@@ -120,7 +120,7 @@ func TestPaymentOfADeadPayeeIsImportedWithTheNote(t *testing.T) {
 	o := newOffice(t)
 	paid := list("2026-12-01", "Họ và tên|Năm sinh|Loại trợ cấp|Trạng thái\nVi Thị Lả|1950|Hưu trí xã hội|Đã chết")
 	o.expect(o.take(paid), "new Vi Thị Lả", "died Vi Thị Lả")
-	enginetest.Equal(t, "note", o.payments()[0].Note, "Đã chết")
+	testkit.Equal(t, "note", o.payments()[0].Note, "Đã chết")
 }
 
 func TestDeathInARefusedRowIsStillShown(t *testing.T) {

@@ -6,13 +6,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 )
 
 func sample(t *testing.T, name string) ListUpload {
 	return workbook(t, func(w io.Writer) error {
-		_, err := w.Write(enginetest.Must(os.ReadFile("testdata/" + name + ".xlsx")))
+		_, err := w.Write(testkit.Must(os.ReadFile("testdata/" + name + ".xlsx")))
 		return err
 	})
 }
@@ -29,7 +29,7 @@ STT|Họ và tên|Năm sinh|Quan hệ với chủ hộ|Thôn
 6||||`)
 	for _, upload := range []ListUpload{sample(t, "dragged-formula-splits-households"), serials} {
 		o := newOffice(t, "Thôn Thượng")
-		enginetest.Equal(t, "counts", o.take(upload).Counts, ListCounts{Households: 1, People: 3, New: 3})
+		testkit.Equal(t, "counts", o.take(upload).Counts, ListCounts{Households: 1, People: 3, New: 3})
 	}
 }
 
@@ -46,5 +46,5 @@ func TestListInAnOldWorkbookIsRead(t *testing.T) {
 	o, upload := newOffice(t), list("2026-12-01", "")
 	upload.Content = testbook.Old{Sheet: cells}.Bytes()
 	o.take(upload)
-	enginetest.Equal(t, "residents", o.describe(), []string{"Lò Văn Inh|1950|||Chủ hộ|Lò Văn Inh|Thôn Đông"})
+	testkit.Equal(t, "residents", o.describe(), []string{"Lò Văn Inh|1950|||Chủ hộ|Lò Văn Inh|Thôn Đông"})
 }

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestHeadingsAreRecognisedByAllTheirWords(t *testing.T) {
@@ -45,7 +45,7 @@ func TestColumnsUnderTheHeadsGroupAreAboutTheHead(t *testing.T) {
 			columns = append(columns, imports.ListColumn{Headings: []string{group, heading}})
 		}
 	}
-	enginetest.Equal(t, "with members", proposeRoles(columns),
+	testkit.Equal(t, "with members", proposeRoles(columns),
 		[]Role{roleHead, roleHeadBorn, roleHeadSex, roleHeadNumber, roleName, roleBorn, roleSex, roleNumber})
-	enginetest.Equal(t, "heads alone", proposeRoles(columns[:4]), []Role{roleHead, roleBorn, roleSex, roleNumber})
+	testkit.Equal(t, "heads alone", proposeRoles(columns[:4]), []Role{roleHead, roleBorn, roleSex, roleNumber})
 }

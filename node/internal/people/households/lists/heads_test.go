@@ -3,14 +3,14 @@ package lists
 import (
 	"testing"
 
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestMembersDoNotGetTheHeadsNumber(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t, "Thôn Thượng")
 	o.take(sample(t, "heads-number-on-every-row"))
-	enginetest.Equal(t, "residents", o.describe(), []string{
+	testkit.Equal(t, "residents", o.describe(), []string{
 		"Lò Văn Thử|1948-03-02||004048900001|Chủ hộ|Lò Văn Thử|Thôn Thượng",
 		"Lò Văn Ví|1980-07-21|||Con|Lò Văn Thử|Thôn Thượng",
 		"Lường Thị Mẫu|1949-05-14||004149900002|Vợ|Lò Văn Thử|Thôn Thượng",
@@ -26,7 +26,7 @@ Lò Văn Inh|1950|Nam|004050000001|Đã chết|Vi Thị Lả|1952|Đông
 Lò Văn Inh|1950|Nam|004050000001|Đã chết|Lò Văn Inh||Đông
 Cà Văn Xôm|1951|Nam|004051000002||Lò Thị Ón|1955|Đông`))
 	o.expect(preview, "new Vi Thị Lả", "died Lò Văn Inh", "new Lò Thị Ón", "noted Lò Thị Ón")
-	enginetest.Equal(t, "residents", o.describe(), []string{
+	testkit.Equal(t, "residents", o.describe(), []string{
 		"Lò Thị Ón|1955|||Chủ hộ|Lò Thị Ón|Thôn Đông", "Lò Văn Inh|1950|nam|004050000001|Chủ hộ|Lò Văn Inh|Thôn Đông",
 		"Vi Thị Lả|1952||||Lò Văn Inh|Thôn Đông",
 	})
@@ -43,5 +43,5 @@ Lò Văn Inh|1950|Lò Văn Inh|004050000001|Hưu trí xã hội`))
 	for _, p := range o.payments() {
 		numbers[p.Name] = p.Number
 	}
-	enginetest.Equal(t, "numbers", numbers, map[string]string{"Vi Thị Lả": "", "Lò Văn Inh": "004050000001"})
+	testkit.Equal(t, "numbers", numbers, map[string]string{"Vi Thị Lả": "", "Lò Văn Inh": "004050000001"})
 }

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,22 +22,22 @@ var today = time.Date(2026, time.December, 26, 3, 0, 0, 0, time.UTC)
 
 // office is a machine that imports lists.
 type office struct {
-	*enginetest.Node
+	*testkit.Node
 	*Service
 	t *testing.T
 }
 
 func newOffice(t *testing.T, hamlets ...string) *office {
-	return officeOn(t, enginetest.New(t).Box("00001"), hamlets...)
+	return officeOn(t, testkit.NewWorld(t).Box("00001"), hamlets...)
 }
 
-func officeOn(t *testing.T, n *enginetest.Node, hamlets ...string) *office {
+func officeOn(t *testing.T, n *testkit.Node, hamlets ...string) *office {
 	var items []schema.ListItem
 	for _, name := range append([]string{"Thôn Đông", "Thôn Nà Ca"}, hamlets...) {
 		item := schema.Item{Code: name, Label: say("%s", "%s", name)}
 		items = append(items, schema.ListItem{List: schema.HamletList, Item: item})
 	}
-	withHamlets := enginetest.Pack(t).WithItems(items)
+	withHamlets := testkit.Pack(t).WithItems(items)
 	pack := func() *schema.Pack { return withHamlets }
 	return &office{t: t, Node: n, Service: &Service{
 		Engine: n.Engine, Pack: pack, Scope: scope, Now: func() time.Time { return today },
@@ -53,14 +53,14 @@ func list(date, text string) ListUpload {
 
 func workbook(t *testing.T, write func(io.Writer) error) ListUpload {
 	var content bytes.Buffer
-	enginetest.Check(t, write(&content))
+	testkit.Check(t, write(&content))
 	return ListUpload{Content: content.Bytes(), Source: "Công an xã", Choices: ListChoices{Date: "2026-12-01"}}
 }
 
 func (o *office) look(upload ListUpload) ListPreview {
 	o.t.Helper()
 	preview, err := o.Preview(o.t.Context(), upload)
-	enginetest.Check(o.t, err)
+	testkit.Check(o.t, err)
 	return preview
 }
 
@@ -70,7 +70,7 @@ func (o *office) take(upload ListUpload) ListPreview {
 	preview := o.look(upload)
 	for upload.Expect = preview.Plan; ; upload.Expect = "" {
 		progress, err := o.Import(o.t.Context(), "an", upload)
-		enginetest.Check(o.t, err)
+		testkit.Check(o.t, err)
 		if progress.Remaining == 0 {
 			return preview
 		}
@@ -90,7 +90,7 @@ func (o *office) expect(preview ListPreview, want ...string) {
 }
 
 func (o *office) residents() (all []households.Resident) {
-	enginetest.Check(o.t, households.EachResident(o.Node, func(r households.Resident) { all = append(all, r) }))
+	testkit.Check(o.t, households.EachResident(o.Node, func(r households.Resident) { all = append(all, r) }))
 	return all
 }
 
@@ -110,14 +110,14 @@ func (o *office) payments() (all []households.Payment) {
 		}
 		return nil
 	})
-	enginetest.Check(o.t, err)
+	testkit.Check(o.t, err)
 	return all
 }
 
 // describe returns a sorted line for each resident, with her household's head.
 func (o *office) describe() (lines []string) {
 	heads := map[households.ID]string{}
-	enginetest.Check(o.t, households.EachHousehold(o.Node, func(h households.Household) { heads[h.ID] = h.Head }))
+	testkit.Check(o.t, households.EachHousehold(o.Node, func(h households.Household) { heads[h.ID] = h.Head }))
 	for _, r := range o.residents() {
 		lines = append(lines, describeResident(r, heads[r.Household]))
 	}

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestGeneratedPovertyAndPaymentListsAreReadAsGenerated(t *testing.T) {
@@ -25,9 +25,9 @@ func TestGeneratedPovertyAndPaymentListsAreReadAsGenerated(t *testing.T) {
 			}
 		}
 	}
-	enginetest.Check(t, households.EachReview(o.Node, func(r households.Review) {
+	testkit.Check(t, households.EachReview(o.Node, func(r households.Review) {
 		if r.Class != households.NotPoor {
-			head := enginetest.Must(o.Get(t.Context(), households.Households, r.Household)).Values["ChuHo"]
+			head := testkit.Must(o.Get(t.Context(), households.Households, r.Household)).Values["ChuHo"]
 			got = append(got, fmt.Sprint(head, r.Year, r.Class))
 		}
 	}))
@@ -42,7 +42,7 @@ func TestGeneratedPovertyAndPaymentListsAreReadAsGenerated(t *testing.T) {
 	}
 	slices.Sort(got)
 	slices.Sort(want)
-	enginetest.Equal(t, "reviews and payments", got, want)
+	testkit.Equal(t, "reviews and payments", got, want)
 }
 
 func TestPovertyListKeepsEarlierYearsAndGuessesNoHousehold(t *testing.T) {
@@ -58,14 +58,14 @@ B|Hộ cận nghèo||
 1|Giàng A Sử|1964|Nà Ca`)
 	o.expect(o.take(next), "unmatched Cà Văn Hặc", "new Giàng A Sử", "gone Lò Văn Inh")
 	var got []string
-	enginetest.Check(t, households.EachReview(o.Node, func(r households.Review) {
+	testkit.Check(t, households.EachReview(o.Node, func(r households.Review) {
 		if r.Household != (households.ID{}) {
 			got = append(got, fmt.Sprint(r.Year, " ", r.Class))
 		}
 	}))
 	slices.Sort(got)
-	enginetest.Equal(t, "reviews", got, []string{"2025 poor", "2026 near_poor", "2026 not_poor"})
-	enginetest.Equal(t, "saves of the same list", o.look(next).Saves, 0)
+	testkit.Equal(t, "reviews", got, []string{"2025 poor", "2026 near_poor", "2026 not_poor"})
+	testkit.Equal(t, "saves of the same list", o.look(next).Saves, 0)
 }
 
 func TestNamesakesInAdjacentRowsOfAPovertyListAreTwoHouseholds(t *testing.T) {
@@ -104,10 +104,10 @@ func TestPreviewNamesANewPaymentsKindAndAYearThatBecomesADate(t *testing.T) {
 		}
 		return all
 	}
-	enginetest.Equal(t, "a new row", details(o.take(list("2026-10-01", payees+widow))),
+	testkit.Equal(t, "a new row", details(o.take(list("2026-10-01", payees+widow))),
 		[]string{"Loại chi trả:  > Trợ cấp hưu trí xã hội", "Mức hằng tháng:  > 540000"})
 	dated := strings.Replace(widow, "1948", "25/03/1948", 1)
-	enginetest.Equal(t, "a whole date", details(o.look(list("2026-11-01", payees+dated))),
+	testkit.Equal(t, "a whole date", details(o.look(list("2026-11-01", payees+dated))),
 		[]string{"Ngày sinh: 1948 > 25/03/1948"})
 }
 
@@ -116,10 +116,10 @@ func TestPaymentEndsWhenAListOfItsKindLacksIt(t *testing.T) {
 	o := newOffice(t)
 	o.take(list("2026-10-01", payees+pensioner+elder+widow))
 	o.expect(o.take(list("2026-11-01", payees+elder)), "gone Vi Thị Lả")
-	enginetest.Equal(t, "October", len(o.paidFor("2026-10")), 3)
-	enginetest.Equal(t, "November", o.paidFor("2026-11"), []string{"Giàng A Sử", "Lò Văn Inh"})
+	testkit.Equal(t, "October", len(o.paidFor("2026-10")), 3)
+	testkit.Equal(t, "November", o.paidFor("2026-11"), []string{"Giàng A Sử", "Lò Văn Inh"})
 	o.expect(o.take(list("2026-12-01", payees+widow+elder)), "changed Vi Thị Lả")
-	enginetest.Equal(t, "December", len(o.paidFor("2026-12")), 3)
+	testkit.Equal(t, "December", len(o.paidFor("2026-12")), 3)
 }
 
 func TestListNeitherResumesAStoppedPaymentNorEndsANamesakes(t *testing.T) {
@@ -127,12 +127,12 @@ func TestListNeitherResumesAStoppedPaymentNorEndsANamesakes(t *testing.T) {
 	o := newOffice(t)
 	o.take(list("2026-10-01", payees+elder+elder))
 	o.expect(o.take(list("2026-10-02", payees+elder)), "held Lò Văn Inh")
-	enginetest.Equal(t, "paid while it is unclear", len(o.paidFor("2026-10")), 2)
+	testkit.Equal(t, "paid while it is unclear", len(o.paidFor("2026-10")), 2)
 
 	o.Edit(households.Payments, o.payments()[0].ID, map[string]any{"DenNgay": "2026-10-31"})
 	o.expect(o.take(list("2026-11-01", payees+elder+elder+widow)), "held Lò Văn Inh", "new Vi Thị Lả")
 	o.expect(o.take(list("2026-12-01", payees+elder+widow)))
-	enginetest.Equal(t, "December", o.paidFor("2026-12"), []string{"Lò Văn Inh", "Vi Thị Lả"})
+	testkit.Equal(t, "December", o.paidFor("2026-12"), []string{"Lò Văn Inh", "Vi Thị Lả"})
 }
 
 func TestPaymentListWithoutHamletsBringsBackNobodyWhoWasErased(t *testing.T) {
@@ -140,8 +140,8 @@ func TestPaymentListWithoutHamletsBringsBackNobodyWhoWasErased(t *testing.T) {
 	o := newOffice(t)
 	o.take(list("2026-11-01", payees+pensioner))
 	order, err := o.ErasureOf(t.Context(), "1", households.Payments, o.payments()[0].ID, "HoTen", "NamSinh")
-	enginetest.Check(t, err)
-	enginetest.Check(t, o.Erase(order))
+	testkit.Check(t, err)
+	testkit.Check(t, o.Erase(order))
 	newer := list("2026-12-01", "Họ và tên|Năm sinh|Loại trợ cấp|Số tiền\nGiàng A Sử|1964|Lương hưu|3.200.000")
 	o.expect(o.take(newer), "held Giàng A Sử")
 }

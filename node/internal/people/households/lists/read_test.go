@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -32,13 +32,13 @@ func TestEveryLayoutGivesTheGeneratedCommune(t *testing.T) {
 	for i, layout := range layouts {
 		o := newOffice(t, c.Hamlets...)
 		counts := o.take(workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, layout) })).Counts
-		enginetest.Equal(t, "counts", counts, ListCounts{Households: 24, People: 112, New: 112, Noted: 1})
-		enginetest.Equal(t, fmt.Sprint("residents of layout ", i), o.describe(), want)
+		testkit.Equal(t, "counts", counts, ListCounts{Households: 24, People: 112, New: 112, Noted: 1})
+		testkit.Equal(t, fmt.Sprint("residents of layout ", i), o.describe(), want)
 
 		// The same people in another layout are all recognised. Only one layout has the households' codes.
 		next := layouts[(i+1)%len(layouts)]
 		counts = o.look(workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, next) })).Counts
-		enginetest.Equal(t, "unchanged, new and gone",
+		testkit.Equal(t, "unchanged, new and gone",
 			[]int{counts.Unchanged, counts.New, counts.Gone}, []int{112, 0, 0})
 	}
 }
@@ -89,9 +89,9 @@ STT|Hä vµ tªn|N¨m sinh|Th«n|Ghi chó
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := newOffice(t)
-			enginetest.Equal(t, "counts", o.take(list("2026-12-01", text)).Counts,
+			testkit.Equal(t, "counts", o.take(list("2026-12-01", text)).Counts,
 				ListCounts{Households: 2, People: 4, New: 4})
-			enginetest.Equal(t, "residents", o.describe(), want)
+			testkit.Equal(t, "residents", o.describe(), want)
 		})
 	}
 }
@@ -121,8 +121,8 @@ STT|Họ và tên|Ngày sinh|Số CCCD|Ghi chú
 			delete(want, line.Row)
 		}
 	}
-	enginetest.Equal(t, "reasons that weren't given", want, map[int]string{})
-	enginetest.Equal(t, "residents", o.describe(), []string{"Lò Văn Inh|1950|||Chủ hộ|Lò Văn Inh|Thôn Đông"})
+	testkit.Equal(t, "reasons that weren't given", want, map[int]string{})
+	testkit.Equal(t, "residents", o.describe(), []string{"Lò Văn Inh|1950|||Chủ hộ|Lò Văn Inh|Thôn Đông"})
 }
 
 func TestBirthsAndNumbersSurviveExcel(t *testing.T) {
@@ -154,20 +154,20 @@ STT|Họ và tên|Năm sinh|Nhà|Thôn
 1|Lò Văn Inh|1950|a|Nà Cả Trên
 2|Vi Thị Lả|1952|a|Nà Cả Trên
 3|Lò Thị Ón|1990|b|Phiêng Mường`)
-	enginetest.Equal(t, "problem", o.look(upload).Problem, &errNoHouseholds)
+	testkit.Equal(t, "problem", o.look(upload).Problem, &errNoHouseholds)
 	upload.Choices.Columns = map[string]Role{"Nhà": roleHouseholdCode}
-	enginetest.Equal(t, "words", o.look(upload).Words, []ListWord{
+	testkit.Equal(t, "words", o.look(upload).Words, []ListWord{
 		{Topic: topicHamlet, Word: "Nà Cả Trên", Rows: 2}, {Topic: topicHamlet, Word: "Phiêng Mường", Rows: 1},
 	})
 	_, err := o.Import(t.Context(), "an", upload)
-	enginetest.Refused(t, "an import with open questions", err, node.Invalid)
+	testkit.Refused(t, "an import with open questions", err, node.Invalid)
 
 	upload.Choices.Words = map[string]map[string]string{
 		topicHamlet: {"Nà Cả Trên": "Thôn Nà Ca", "Phiêng Mường": answerAdd},
 	}
 	o.take(upload)
-	enginetest.Equal(t, "hamlet", o.resident("Vi Thị Lả").Hamlet, "Thôn Nà Ca")
-	enginetest.Equal(t, "new hamlet", o.All("hamlets")[0].Values["Ten"], o.resident("Lò Thị Ón").Hamlet)
+	testkit.Equal(t, "hamlet", o.resident("Vi Thị Lả").Hamlet, "Thôn Nà Ca")
+	testkit.Equal(t, "new hamlet", o.All("hamlets")[0].Values["Ten"], o.resident("Lò Thị Ón").Hamlet)
 }
 
 func TestWrongFilesChangeNothing(t *testing.T) {
@@ -183,11 +183,11 @@ func TestWrongFilesChangeNothing(t *testing.T) {
 		"poverty first":  list("2026-12-01", "Chủ hộ|Năm sinh|Phân loại\nLò Văn Inh|1950|Nghèo"),
 	} {
 		_, err := o.Import(t.Context(), "an", upload)
-		enginetest.Refused(t, name, err, node.Invalid)
+		testkit.Refused(t, name, err, node.Invalid)
 	}
 	_, err := o.Preview(t.Context(), ListUpload{Content: make([]byte, MaxBytes+1)})
-	enginetest.Refused(t, "too many bytes", err, node.TooLarge)
-	enginetest.Equal(t, "copies", len(o.All(households.Copies)), 0)
+	testkit.Refused(t, "too many bytes", err, node.TooLarge)
+	testkit.Equal(t, "copies", len(o.All(households.Copies)), 0)
 
 	upload := workbook(t, smallCommune().WritePayments)
 	upload.Choices.Kind = households.ResidentList
@@ -196,5 +196,5 @@ func TestWrongFilesChangeNothing(t *testing.T) {
 	}
 	o.Unprotected = true
 	_, err = o.Preview(t.Context(), list("", first))
-	enginetest.Refused(t, "an unprotected machine", err, node.Forbidden)
+	testkit.Refused(t, "an unprotected machine", err, node.Forbidden)
 }

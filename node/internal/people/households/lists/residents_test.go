@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/people/samplecommune"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const (
@@ -43,9 +43,9 @@ func TestSameListTwiceWritesNothing(t *testing.T) {
 	o := withFirstList(t)
 	before := o.Position()
 	again := o.take(list("2026-12-01", first))
-	enginetest.Equal(t, "saves, unchanged, source", []any{again.Saves, again.Counts.Unchanged, again.Source},
+	testkit.Equal(t, "saves, unchanged, source", []any{again.Saves, again.Counts.Unchanged, again.Source},
 		[]any{0, 5, "Công an xã"})
-	enginetest.Equal(t, "position in the log", o.Position(), before)
+	testkit.Equal(t, "position in the log", o.Position(), before)
 }
 
 func TestNewerListShowsWhoIsNewGoneOrChanged(t *testing.T) {
@@ -57,19 +57,19 @@ func TestNewerListShowsWhoIsNewGoneOrChanged(t *testing.T) {
 		"1966||Nà Ca\n", "1966||Nà Ca\nLò Thị Ón|Con dâu|1990|099190000001|Nà Ca\nGiàng A Dế|Cháu|2026||Nà Ca\n")
 	before := o.describe()
 	o.look(newer)
-	enginetest.Equal(t, "residents after a preview", o.describe(), before)
+	testkit.Equal(t, "residents after a preview", o.describe(), before)
 	o.expect(o.take(newer), "changed Lò Văn Inh", "gone Vi Thị Lả", "changed Lò Thị Ón", "new Giàng A Dế")
 
 	moved, gone := o.resident("Lò Thị Ón"), o.resident("Vi Thị Lả")
-	enginetest.Equal(t, "who moved", []any{moved.ID, moved.Born, moved.Household},
+	testkit.Equal(t, "who moved", []any{moved.ID, moved.Born, moved.Household},
 		[]any{daughter.ID, daughter.Born, o.resident("Giàng A Sử").Household})
-	enginetest.Equal(t, "who is gone", []any{gone.Status, gone.Since}, []any{households.Unlisted, "2026-12-20"})
-	stored := enginetest.Must(households.NewestCopy(o.Node, households.ResidentList))
-	enginetest.Equal(t, "copy", []any{stored.Date, stored.People, stored.New, stored.Changed, stored.Gone},
+	testkit.Equal(t, "who is gone", []any{gone.Status, gone.Since}, []any{households.Unlisted, "2026-12-20"})
+	stored := testkit.Must(households.NewestCopy(o.Node, households.ResidentList))
+	testkit.Equal(t, "copy", []any{stored.Date, stored.People, stored.New, stored.Changed, stored.Gone},
 		[]any{"2026-12-20", 5, 1, 2, 1})
 
 	o.take(list("2026-12-25", first+"Cộng||||"))
-	enginetest.Equal(t, "who is listed again", o.resident("Vi Thị Lả").Status, households.Present)
+	testkit.Equal(t, "who is listed again", o.resident("Vi Thị Lả").Status, households.Present)
 }
 
 func TestNamesakesInOtherHouseholdsAreOtherPeople(t *testing.T) {
@@ -86,8 +86,8 @@ func TestHouseholdOutlivesItsHead(t *testing.T) {
 	home := o.resident("Vi Thị Lả").Household
 	o.expect(o.take(later("Lò Văn Inh|Chủ hộ|1950||Đông\n", "", "Lả|Vợ", "Lả|Chủ hộ")),
 		"gone Lò Văn Inh", "changed Vi Thị Lả")
-	stored := enginetest.Must(o.Get(t.Context(), households.Households, home))
-	enginetest.Equal(t, "head", stored.Values["ChuHo"], "Vi Thị Lả")
+	stored := testkit.Must(o.Get(t.Context(), households.Households, home))
+	testkit.Equal(t, "head", stored.Values["ChuHo"], "Vi Thị Lả")
 }
 
 func TestPartialListsMakeNobodyGone(t *testing.T) {
@@ -102,13 +102,13 @@ func TestPartialListsMakeNobodyGone(t *testing.T) {
 	}
 	partial := list("2026-12-11", many)
 	partial.Choices.Absent = absentStay
-	enginetest.Equal(t, "gone if the officer says that it is partial", o.take(partial).Counts.Gone, 0)
+	testkit.Equal(t, "gone if the officer says that it is partial", o.take(partial).Counts.Gone, 0)
 	most := later()
 	preview := o.look(most)
-	enginetest.Equal(t, "gone and notes if most of a hamlet is missing", []int{preview.Counts.Gone, len(preview.Notes)},
+	testkit.Equal(t, "gone and notes if most of a hamlet is missing", []int{preview.Counts.Gone, len(preview.Notes)},
 		[]int{0, 1})
 	most.Choices.Absent = absentGone
-	enginetest.Equal(t, "gone if the officer insists", o.look(most).Counts.Gone, 7)
+	testkit.Equal(t, "gone if the officer insists", o.look(most).Counts.Gone, 7)
 }
 
 func TestOlderListChangesOnlyHamletsWithoutANewerOne(t *testing.T) {
@@ -118,7 +118,7 @@ func TestOlderListChangesOnlyHamletsWithoutANewerOne(t *testing.T) {
 	o.expect(o.take(list("2026-12-01", first)),
 		"new Lò Văn Inh", "new Vi Thị Lả", "new Lò Thị Ón", "refused Giàng A Sử", "refused Sùng Thị Chở")
 	_, err := o.Import(t.Context(), "an", list("2026-11-01", heading+inDong))
-	enginetest.Refused(t, "an older list", err, node.Invalid)
+	testkit.Refused(t, "an older list", err, node.Invalid)
 }
 
 func TestOfficersCorrectionsStayUnlessSheTakesTheList(t *testing.T) {
@@ -129,11 +129,11 @@ func TestOfficersCorrectionsStayUnlessSheTakesTheList(t *testing.T) {
 	o.expect(o.take(list("2026-12-01", first)), "held Vi Thị Lả")
 	newer := later("1952||", "1952|099152000002|")
 	o.expect(o.take(newer), "held Vi Thị Lả", "changed Vi Thị Lả")
-	enginetest.Equal(t, "number", o.resident("Vi Thị Lan").Number, "099152000002")
+	testkit.Equal(t, "number", o.resident("Vi Thị Lan").Number, "099152000002")
 
 	newer.Choices.Take = []string{o.look(newer).Lines[0].Take}
 	o.take(newer)
-	enginetest.Equal(t, "ID", o.resident("Vi Thị Lả").ID, id)
+	testkit.Equal(t, "ID", o.resident("Vi Thị Lả").ID, id)
 }
 
 func TestListBringsBackNobodyWhoDiedLeftOrWasDeleted(t *testing.T) {
@@ -145,8 +145,8 @@ func TestListBringsBackNobodyWhoDiedLeftOrWasDeleted(t *testing.T) {
 	newer := later()
 	preview := o.take(newer)
 	o.expect(preview, "held Lò Văn Inh", "held Lò Thị Ón", "held Sùng Thị Chở")
-	enginetest.Equal(t, "residents", len(o.residents()), 4)
-	enginetest.Equal(t, "who left", o.resident("Lò Thị Ón").Status, households.Left)
+	testkit.Equal(t, "residents", len(o.residents()), 4)
+	testkit.Equal(t, "who left", o.resident("Lò Thị Ón").Status, households.Left)
 
 	for _, line := range preview.Lines {
 		newer.Choices.Take = append(newer.Choices.Take, line.Take)
@@ -155,7 +155,7 @@ func TestListBringsBackNobodyWhoDiedLeftOrWasDeleted(t *testing.T) {
 	for name, want := range map[string]households.Status{
 		"Lò Văn Inh": households.Died, "Lò Thị Ón": households.Present, "Sùng Thị Chở": households.Present,
 	} {
-		enginetest.Equal(t, name, o.resident(name).Status, want)
+		testkit.Equal(t, name, o.resident(name).Status, want)
 	}
 }
 
@@ -164,12 +164,12 @@ func TestListBringsBackNobodyWhoWasErased(t *testing.T) {
 	o := withFirstList(t)
 	id := o.resident("Vi Thị Lả").ID
 	order, err := o.ErasureOf(t.Context(), "1", households.Residents, id, "HoTen", "NamSinh", "Ho", "QuanHe")
-	enginetest.Check(t, err)
-	enginetest.Check(t, o.Erase(order))
+	testkit.Check(t, err)
+	testkit.Check(t, o.Erase(order))
 	o.expect(o.take(list("2026-12-01", first)), "refused")
 	o.expect(o.take(later("1966||Nà Ca\n", "1966||Nà Ca\nGiàng A Dế|Con|1990||Nà Ca\n")),
 		"held Vi Thị Lả", "new Giàng A Dế")
-	enginetest.Equal(t, "residents", len(o.residents()), 5)
+	testkit.Equal(t, "residents", len(o.residents()), 5)
 }
 
 func TestMergedPersonIsListedIfEitherRecordIs(t *testing.T) {
@@ -178,12 +178,12 @@ func TestMergedPersonIsListedIfEitherRecordIs(t *testing.T) {
 	o.take(list("2026-12-01", first+"Sùng Thị Chởi|Vợ|1966||Nà Ca"))
 	kept := duplicates.Resident(o.resident("Sùng Thị Chởi").ID)
 	other := duplicates.Resident(o.resident("Sùng Thị Chở").ID)
-	enginetest.Check(t, o.Duplicates.Merge(t.Context(), auth.Officer{ID: "an", Name: "An"}, kept, other))
+	testkit.Check(t, o.Duplicates.Merge(t.Context(), auth.Officer{ID: "an", Name: "An"}, kept, other))
 	o.expect(o.look(later("1966||Nà Ca\n", "1966||Nà Ca\nSùng Thị Chởi|Vợ|1966||Nà Ca\n")))
 	o.expect(o.look(later()))
 	o.expect(o.take(later("Sùng Thị Chở|Vợ|1966||Nà Ca\n", "")), "gone Sùng Thị Chởi")
 	for _, name := range []string{"Sùng Thị Chở", "Sùng Thị Chởi"} {
-		enginetest.Equal(t, name, o.resident(name).Status, households.Unlisted)
+		testkit.Equal(t, name, o.resident(name).Status, households.Unlisted)
 	}
 }
 
@@ -194,31 +194,31 @@ func TestImportIsRefusedIfThePreviewIsOutOfDate(t *testing.T) {
 	newer.Expect = o.look(newer).Plan
 	o.Edit(households.Residents, o.resident("Lò Văn Inh").ID, map[string]any{"TinhTrang": "died"})
 	_, err := o.Import(t.Context(), "an", newer)
-	enginetest.Refused(t, "import", err, node.Conflict)
+	testkit.Refused(t, "import", err, node.Conflict)
 }
 
 func TestInterruptedImportEndsLikeAWholeOneOnAnotherMachine(t *testing.T) {
 	t.Parallel()
-	c, world := smallCommune(), enginetest.New(t)
+	c, world := smallCommune(), testkit.NewWorld(t)
 	box, laptop := officeOn(t, world.Box("00001"), c.Hamlets...), officeOn(t, world.Laptop("00001"), c.Hamlets...)
 	upload := workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, samplecommune.Numbered) })
 	box.take(upload)
 
 	laptop.step = 23
-	progress := enginetest.Must(laptop.Import(t.Context(), "binh", upload))
-	enginetest.Equal(t, "progress", progress, ListProgress{Saved: 23, Remaining: 24 + 112 - 23})
-	unfinished := enginetest.Must(households.NewestCopy(laptop.Node, households.ResidentList))
-	enginetest.Equal(t, "an unfinished copy", unfinished.Source, "")
+	progress := testkit.Must(laptop.Import(t.Context(), "binh", upload))
+	testkit.Equal(t, "progress", progress, ListProgress{Saved: 23, Remaining: 24 + 112 - 23})
+	unfinished := testkit.Must(households.NewestCopy(laptop.Node, households.ResidentList))
+	testkit.Equal(t, "an unfinished copy", unfinished.Source, "")
 	upload.Source, upload.Choices.Date = "Trưởng thôn", "2026-12-02"
 	laptop.take(upload)
-	enginetest.Equal(t, "new", enginetest.Must(households.NewestCopy(laptop.Node, households.ResidentList)).New, 112)
+	testkit.Equal(t, "new", testkit.Must(households.NewestCopy(laptop.Node, households.ResidentList)).New, 112)
 
 	want := box.describe()
 	world.Sync(box.Node, laptop.Node)
 	for _, o := range []*office{box, laptop} {
-		enginetest.Equal(t, "residents", o.describe(), want)
-		enginetest.Equal(t, "households and copies",
+		testkit.Equal(t, "residents", o.describe(), want)
+		testkit.Equal(t, "households and copies",
 			[]int{len(o.All(households.Households)), len(o.All(households.Copies))}, []int{24, 1})
-		enginetest.Equal(t, "what waits in the inbox", enginetest.Must(o.Waiting(10)), engine.Waiting{})
+		testkit.Equal(t, "what waits in the inbox", testkit.Must(o.Waiting(10)), engine.Waiting{})
 	}
 }

@@ -6,11 +6,11 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/households"
-	"github.com/vungxa/vungxa/node/internal/testkit/enginetest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func (o *office) keptReviews() (all []households.Review) {
-	enginetest.Check(o.t, households.EachReview(o.Node, func(r households.Review) { all = append(all, r) }))
+	testkit.Check(o.t, households.EachReview(o.Node, func(r households.Review) { all = append(all, r) }))
 	return slices.DeleteFunc(all, func(r households.Review) bool { return r.Name == "" })
 }
 
@@ -24,7 +24,7 @@ func TestUnmatchedRowIsKeptOnceUntilItFitsAHousehold(t *testing.T) {
 	o.take(couple("2026-09-01", "Ngày chết", ""))
 	poor := poorList("2026-12-01", "Cà Văn Xôm|1951|Đông|Nghèo")
 	o.expect(o.take(poor), "unmatched Cà Văn Xôm")
-	enginetest.Equal(t, "saves of the same file", o.look(poor).Saves, 0)
+	testkit.Equal(t, "saves of the same file", o.look(poor).Saves, 0)
 	poor = poorList("2026-12-02", "Cà Văn Xôm|1951|Đông|Cận nghèo")
 	o.take(poor)
 	if kept := o.keptReviews(); len(kept) != 1 || kept[0].Class != households.NearPoor {
@@ -33,7 +33,7 @@ func TestUnmatchedRowIsKeptOnceUntilItFitsAHousehold(t *testing.T) {
 
 	o.take(list("2026-12-01", "Họ và tên|Năm sinh|Quan hệ|Thôn\nCà Văn Xôm|1951|Chủ hộ|Đông"))
 	o.expect(o.take(poor), "new Cà Văn Xôm")
-	enginetest.Equal(t, "kept rows", len(o.keptReviews()), 0)
+	testkit.Equal(t, "kept rows", len(o.keptReviews()), 0)
 }
 
 func TestUnmatchedRowKeepsTheNumberByWhichAnErasureFindsIt(t *testing.T) {
@@ -41,7 +41,7 @@ func TestUnmatchedRowKeepsTheNumberByWhichAnErasureFindsIt(t *testing.T) {
 	o := newOffice(t)
 	o.take(couple("2026-09-01", "Ngày chết", ""))
 	o.take(list("2026-12-01", "Chủ hộ|Số CCCD|Phân loại\nCà Văn Xôm|004051000002|Nghèo"))
-	enginetest.Equal(t, "number", o.keptReviews()[0].Number, "004051000002")
+	testkit.Equal(t, "number", o.keptReviews()[0].Number, "004051000002")
 }
 
 func TestDeletedUnmatchedRowDoesNotComeBack(t *testing.T) {
@@ -52,7 +52,7 @@ func TestDeletedUnmatchedRowDoesNotComeBack(t *testing.T) {
 	o.take(poor)
 	o.Write(engine.Change{Collection: households.Reviews, Record: &o.keptReviews()[0].ID, Delete: true})
 	o.expect(o.take(poor), "refused Cà Văn Xôm")
-	enginetest.Equal(t, "kept rows", len(o.keptReviews()), 0)
+	testkit.Equal(t, "kept rows", len(o.keptReviews()), 0)
 }
 
 func TestUnmatchedRowOfADeletedResidentWaitsForATick(t *testing.T) {
@@ -61,7 +61,7 @@ func TestUnmatchedRowOfADeletedResidentWaitsForATick(t *testing.T) {
 	o.take(couple("2026-09-01", "Ngày chết", ""))
 	o.Write(engine.Change{Collection: households.Residents, Record: new(o.resident("Lò Văn Inh").ID), Delete: true})
 	o.expect(o.take(poorList("2026-12-01", "Lò Văn Inh|1950|Đông|Nghèo")), "held Lò Văn Inh")
-	enginetest.Equal(t, "kept rows", len(o.keptReviews()), 0)
+	testkit.Equal(t, "kept rows", len(o.keptReviews()), 0)
 }
 
 func TestAnotherSpellingMatchesAndLeavesTheStoredName(t *testing.T) {
@@ -71,5 +71,5 @@ func TestAnotherSpellingMatchesAndLeavesTheStoredName(t *testing.T) {
 	o.take(list("2026-09-01", heading+"Cơlâu Nâm|1953|Chủ hộ|A Hu\nH'Bia Niê|1955|Vợ|A Hu"))
 	before := o.describe()
 	o.expect(o.take(list("2026-12-01", heading+"Cơ‑lâu Nâm|1953|Chủ hộ|Ahu\nHʼ Bia Niê|1955|Vợ|Ahu")))
-	enginetest.Equal(t, "residents", o.describe(), before)
+	testkit.Equal(t, "residents", o.describe(), before)
 }

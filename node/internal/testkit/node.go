@@ -1,182 +1,20 @@
-// Package enginetest gives tests real engines on temporary stores, without a daemon, Raft or a network.
-//
-// A [World] is a set of nodes with one clock, which moves only when the test says so. Its province commits saves as a
-// single-member cluster would, and can be told to fail half way. [World.Sync] stands for a contact between two nodes.
-package enginetest
+package testkit
 
 import (
-	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 	"math/rand/v2"
 	"os"
-	"slices"
-	"sync"
-	"sync/atomic"
-	"testing"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/internal/order"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
-
-// Start is where a world's clock begins: Monday, 23 November 2026, at 09:30 in Vietnam.
-var Start = time.Date(2026, 11, 23, 2, 30, 0, 0, time.UTC)
-
-// ProvinceScope is the province's own scope.
-const ProvinceScope crdt.Scope = "p/04"
-
-// ErrInterrupted is what [Node.SaveIn] returns after [Node.FailAfter].
-var ErrInterrupted = errors.New("the save was interrupted")
-
-var loadPack = sync.OnceValues(func() (*schema.Pack, error) { return packs.Commune() })
-
-// Pack returns the built-in pack. All tests share it, so they must not change it.
-func Pack(t testing.TB) *schema.Pack {
-	t.Helper()
-	pack, err := loadPack()
-	Check(t, err)
-	return pack
-}
-
-// Check ends the test if err isn't nil.
-func Check(t testing.TB, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
-// Must returns v, and panics if err isn't nil.
-func Must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
-
-// Equal fails the test unless got and want print alike.
-func Equal(t testing.TB, what string, got, want any) {
-	t.Helper()
-	if fmt.Sprint(got) != fmt.Sprint(want) {
-		t.Errorf("%s: got %v, want %v", what, got, want)
-	}
-}
-
-// Refused fails the test unless err is an error with the given code.
-func Refused(t testing.TB, what string, err error, code node.Code) {
-	t.Helper()
-	if err == nil || node.CodeOf(err) != code {
-		t.Errorf("%s: got the error %v, want one with the code %s", what, err, code)
-	}
-}
-
-// World is a set of nodes that know each other's roles.
-type World struct {
-	// Pack is what the nodes use that are added from now on. It is the built-in one if nil.
-	Pack *schema.Pack
-
-	t       testing.TB
-	elapsed atomic.Int64
-	roles   sync.Map // identity.Role by crdt.Device
-	nodes   int
-}
-
-// New returns a world without nodes. The nodes that are added are closed when the test ends.
-func New(t testing.TB) *World { return &World{t: t} }
-
-// Now returns the world's time.
-func (w *World) Now() time.Time { return Start.Add(time.Duration(w.elapsed.Load())) }
-
-// Advance moves the clock.
-func (w *World) Advance(d time.Duration) { w.elapsed.Add(int64(d)) }
-
-// Province adds the server of a province that has the communes with the given codes.
-func (w *World) Province(communes ...string) *Node {
-	scopes := []crdt.Scope{ProvinceScope}
-	for _, code := range communes {
-		scopes = append(scopes, crdt.Scope("c/"+code))
-	}
-	return w.add(identity.RoleHub, scopes...)
-}
-
-// Box adds the box of a commune's office.
-func (w *World) Box(commune string) *Node { return w.add(identity.RoleBox, crdt.Scope("c/"+commune)) }
-
-// Laptop adds a laptop of a commune's office.
-func (w *World) Laptop(commune string) *Node {
-	return w.add(identity.RoleLaptop, crdt.Scope("c/"+commune))
-}
-
-// Impostor adds a machine that is certified as a commune's box, but whose [Node.SaveIn] writes what a province does.
-func (w *World) Impostor(commune string) *Node {
-	n := w.add(identity.RoleHub, crdt.Scope("c/"+commune))
-	w.roles.Store(n.ID, identity.RoleBox)
-	return n
-}
-
-func (w *World) add(role identity.Role, scopes ...crdt.Scope) *Node {
-	w.t.Helper()
-	w.nodes++
-	seed := sha256.Sum256(fmt.Append(nil, "node ", w.nodes))
-	n := &Node{world: w, dir: w.t.TempDir(), key: ed25519.NewKeyFromSeed(seed[:]), savesLeft: -1}
-	n.ID = identity.DeviceOf(identity.Public(n.key))
-	n.config = engine.Config{
-		Pack: cmp.Or(w.Pack, Pack(w.t)), Role: role, Scopes: scopes, RoleOf: w.roleOf, Now: w.Now,
-		Rand: rand.NewChaCha8(seed),
-	}
-	w.roles.Store(n.ID, role)
-	n.open()
-	w.t.Cleanup(func() { Check(w.t, n.Close()) })
-	return n
-}
-
-func (w *World) roleOf(device crdt.Device) (identity.Role, bool) {
-	stored, _ := w.roles.Load(device)
-	role, known := stored.(identity.Role)
-	return role, known
-}
-
-// Sync gives each of two nodes the entries and the receipt of the other, in the scopes that they share.
-func (w *World) Sync(a, b *Node) {
-	w.t.Helper()
-	w.Push(a, b)
-	w.Push(b, a)
-	for _, scope := range sharedScopes(a, b) {
-		Check(w.t, a.StoreReceipt(b.Receipt(scope)))
-		Check(w.t, b.StoreReceipt(a.Receipt(scope)))
-	}
-}
-
-// Push gives one node the entries of another. No receipt comes back, as with a USB drive that goes one way.
-func (w *World) Push(from, to *Node) {
-	w.t.Helper()
-	for _, scope := range sharedScopes(from, to) {
-		held := Must(to.Heads(scope))
-		for log, head := range Must(from.Heads(scope)) {
-			for seq := held[log].Seq; seq < head.Seq; {
-				segment := Must(from.Segment(log, seq, head.Seq))
-				Check(w.t, to.Ingest(w.t.Context(), []*wire.Segment{segment}))
-				seq = segment.Last()
-			}
-		}
-	}
-}
-
-func sharedScopes(a, b *Node) []crdt.Scope {
-	return slices.DeleteFunc(slices.Clone(a.config.Scopes), func(scope crdt.Scope) bool {
-		return !slices.Contains(b.config.Scopes, scope)
-	})
-}
 
 // Node is an engine on its own store.
 type Node struct {
@@ -192,9 +30,7 @@ type Node struct {
 
 func (n *Node) open() {
 	n.world.t.Helper()
-	var err error
-	n.Bare, err = engine.OpenBare(n.dir, n.key, n.config)
-	Check(n.world.t, err)
+	n.Bare = OpenEngine(n.world.t, n.dir, n.key, n.config)
 	n.Figures().Wait()
 }
 

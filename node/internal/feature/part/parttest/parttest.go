@@ -1,0 +1,25 @@
+// Package parttest runs the jobs of a part in tests.
+package parttest
+
+import (
+	"encoding/json"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+)
+
+// Run sends a request to one of a part's jobs as the command line does, and returns the result.
+func Run[Result any](t testing.TB, p part.Part, job string, request any) (result Result, err error) {
+	body, err := json.Marshal(request)
+	if err != nil {
+		t.Fatal(err)
+	}
+	i := slices.IndexFunc(p.Jobs, func(j part.Job) bool { return j.Name == job })
+	if i < 0 {
+		t.Fatalf("the part %s has no job %q", p.Name, job)
+	}
+	answer, err := p.Jobs[i].Run(t.Context(), body, nil)
+	result, _ = answer.(Result) // A refused job has no result.
+	return result, err
+}
