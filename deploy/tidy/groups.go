@@ -50,6 +50,40 @@ func Groups(t *Tree) []Finding {
 	return found
 }
 
+// HTTPLayer finds features that import node/api, directly or through a public package. Tests and their kit may.
+func HTTPLayer(t *Tree) []Finding {
+	imports := map[string][]string{} // of the public packages
+	for f := range t.Source {
+		if _, internal := groupOf(f.Dir()); !internal {
+			for _, p := range f.imports {
+				imports[Module+"/"+f.Dir()] = append(imports[Module+"/"+f.Dir()], p)
+			}
+		}
+	}
+	reached := map[string]bool{Module + "/node/api": true}
+	var reaches func(string) bool
+	reaches = func(p string) bool {
+		if _, known := reached[p]; !known {
+			reached[p] = false // Files for different systems could form a cycle.
+			reached[p] = slices.ContainsFunc(imports[p], reaches)
+		}
+		return reached[p]
+	}
+	var found []Finding
+	for f := range t.Source {
+		if group, internal := groupOf(f.Dir()); !internal || group == "testkit" {
+			continue
+		}
+		for spec, p := range f.imports {
+			if reaches(p) {
+				found = append(found, f.at(spec, "a feature depends on the HTTP layer through "+p,
+					"declare routes with feature/route, and connect the feature to api.Config in node/daemon"))
+			}
+		}
+	}
+	return found
+}
+
 // PublicPackages finds packages that other modules could import, and that the latest release doesn't have. Each would
 // have to be kept for ever.
 func PublicPackages(t *Tree) []Finding {

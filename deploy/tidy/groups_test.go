@@ -18,6 +18,20 @@ func TestGroupsImportOnlyLowerGroups(t *testing.T) {
 	}, "node/internal/people/a/up.go:2", "node/internal/senders/ungrouped.go")
 }
 
+func TestFeaturesDoNotDependOnTheHTTPLayer(t *testing.T) {
+	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
+	planted(t, HTTPLayer, map[string]string{
+		"node/api/a.go":                      uses("engine"),
+		"node/api/client/a.go":               uses("api"),
+		"node/daemon/a.go":                   uses("api"),
+		"node/internal/people/a/engine.go":   uses("engine"),
+		"node/internal/people/a/direct.go":   uses("api"),
+		"node/internal/people/a/indirect.go": uses("api/client"),
+		"node/internal/people/a/a_test.go":   uses("api"),
+		"node/internal/testkit/a/a.go":       uses("api"),
+	}, "node/internal/people/a/direct.go:2", "node/internal/people/a/indirect.go:2")
+}
+
 func TestANewPublicPackageIsRefused(t *testing.T) {
 	planted(t, PublicPackages, map[string]string{
 		releasedPackages:            "-- " + Module + "/node/store --\npackage store\n",

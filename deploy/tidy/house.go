@@ -19,6 +19,12 @@ var globbingFiles = Excuses{
 	"firmware/cmd/boxinit/devices.go": "its patterns hold only the box's fixed paths, the kernel's names and our own",
 }
 
+// httpServers are the files of features that may import node/api.
+var httpServers = Excuses{
+	"node/internal/peers/remotepage/remotepage.go": "it runs an HTTP server that shows this node's page to others",
+	"node/internal/peers/remotepage/proxy.go":      "it runs an HTTP server that shows another node's page here",
+}
+
 // builtFiles may be in the repository although they are built, or heavy.
 var builtFiles = Excuses{
 	"node/infer/models/models.bin": "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
@@ -40,6 +46,7 @@ func Rules(std []string) []Rule {
 		{"layers", Layers},
 		{"floors of a node", Floors},
 		{"groups of a node", Groups},
+		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(HTTPLayer(t)) }},
 		{"new public packages", PublicPackages},
 		{"purity", Purity},
 		{"package comments", PackageComments},

@@ -19,13 +19,6 @@ type Care interface {
 	BackUp(ctx context.Context, order BackupOrder) (BackupMade, error)
 }
 
-// KeySlot is one way to open the encrypted store, such as a password or a key file.
-type KeySlot struct {
-	Number int    `json:"number"`
-	Kind   string `json:"kind" enum:"password,key-file,environment,none,unknown,damaged,recovery-sheet,province" doc:"none: a key beside the disk, which opens the store without asking."`
-	Label  string `json:"label" doc:"What people call it."`
-}
-
 type keysAnswer struct {
 	Protection protection    `json:"protection"`
 	Slots      list[KeySlot] `json:"slots"`
@@ -33,38 +26,7 @@ type keysAnswer struct {
 
 type keysOutput struct{ Body keysAnswer }
 
-// Backups describes a node's latest backup and the possible destinations for the next.
-type Backups struct {
-	Last   optional[BackupNote] `json:"last" doc:"The newest; null: none is known."`
-	Places list[StickPlace]     `json:"places" doc:"Where a backup can go: a folder on each stick that is plugged in."`
-}
-
-// BackupNote is what a node remembers of its newest backup.
-type BackupNote struct {
-	To       string `json:"to" doc:"The directory."`
-	MadeMS   int64  `json:"made_ms"`
-	Recovery bool   `json:"recovery" doc:"A recovery key opens it, when this machine is gone."`
-}
-
-// Noted wraps a note for [Backups.Last]. The result is empty if n is nil.
-func Noted(n *BackupNote) optional[BackupNote] { return optional[BackupNote]{Value: n} }
-
 type backupsOutput struct{ Body Backups }
-
-// BackupOrder is a request to make a backup in a directory.
-type BackupOrder struct {
-	To     string `json:"to" minLength:"1" maxLength:"4096" doc:"A directory, best on a stick or another disk. It is made, but not what it lies in."`
-	NewKey bool   `json:"new_key,omitempty" doc:"Hand out another recovery key, where the first is lost."`
-}
-
-// BackupMade is the result of a backup.
-type BackupMade struct {
-	BackupNote
-	Bytes       uint64      `json:"bytes" doc:"Written now."`
-	RecoveryKey string      `json:"recovery_key" doc:"Of a first backup, or a new key: shown this once, to be printed or saved away from the backup. Else empty."`
-	SameDisk    bool        `json:"same_disk" doc:"It lies on the node's own disk, and is lost with it."`
-	LeftOut     list[label] `json:"left_out" doc:"What is damaged here, and so not in it."`
-}
 
 type backupInput struct{ Body BackupOrder }
 

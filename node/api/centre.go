@@ -6,7 +6,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -19,20 +18,7 @@ type Upwards interface {
 	SendToCentre(ctx context.Context, by string, o SendOrder) (SentUp, error)
 }
 
-// SendOrder is a request to send reviewed records to the centre. Each mark identifies one version of a record.
-type SendOrder struct {
-	Marks []string `json:"marks" minItems:"1" maxItems:"500" nullable:"false" doc:"From the list. A record that has changed since stays."`
-}
-
-// SentUp counts the records that were sent to the centre.
-type SentUp struct {
-	Sent int `json:"sent"`
-}
-
 type sendUpInput struct{ Body SendOrder }
-
-// ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.
-var ErrNoProvince = node.Errorf(node.NotFound, "Chỉ máy chủ của tỉnh mới gửi lên trung ương.", "only a province's server sends to the centre")
 
 func (s *server) registerCentre(api huma.API) {
 	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/centre", "for-centre", "What goes to the centre, and the records that wait for an administrator."),
@@ -49,16 +35,4 @@ func (s *server) registerCentre(api huma.API) {
 			}
 			return answerWith(s.Upwards.SendToCentre(ctx, sessionOf(ctx).Officer.Name, in.Body))
 		})
-}
-
-// Raised is the state in the words of a province that joins the centre.
-//
-// Deprecated: The state that a province returns has these words already.
-func (j JoiningState) Raised() JoiningState {
-	for _, said := range []*optional[label]{&j.Why, &j.Clock} {
-		if l, ok := said.Get(); ok {
-			*said = Trouble(&node.Error{Message: node.Text{VI: centre.Raise(l.VI), EN: centre.Raise(l.EN)}})
-		}
-	}
-	return j
 }

@@ -7,12 +7,14 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 type (
 	list[T any]     = jsontype.List[T]
 	optional[T any] = jsontype.Optional[T]
+	label           = payload.Label
 )
 
 // confidence is "V", "S", "?" or null.
@@ -25,12 +27,6 @@ func (confidence) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{Type: huma.TypeString, Nullable: true, Enum: []any{"V", "S", "?", nil}}
 }
 
-// label is a text in both languages.
-type label struct {
-	VI string `json:"vi"`
-	EN string `json:"en"`
-}
-
 func labelOf(t node.Text) label { return label(t) }
 
 // orNull is nil for an empty string.
@@ -40,6 +36,3 @@ func orNull(s string) *string {
 	}
 	return &s
 }
-
-// Text returns the label for a reader other than the page.
-func (l label) Text() node.Text { return node.Text(l) }

@@ -24,17 +24,6 @@ type Joining interface {
 	StopJoining() error
 }
 
-// JoiningState is an office's progress in joining its province.
-type JoiningState struct {
-	Province string          `json:"province" doc:"The province that the office has joined; empty: none."`
-	Can      bool            `json:"can" doc:"This machine has the office's key, so it can ask."`
-	SinceMS  *int64          `json:"since_ms" doc:"Since when a code waits here; null: none does."`
-	Why      optional[label] `json:"why" doc:"What it waits for. Without a code, at a province: that its way to the centre is another member's, or lost."`
-	Offer    string          `json:"offer" doc:"The province that has answered, as its key names it, and that somebody has to agree to; else empty."`
-	OnStick  string          `json:"on_stick" doc:"The stick on which the request was just written; else empty."`
-	Clock    optional[label] `json:"clock" doc:"That this machine's clock is far from the province's."`
-}
-
 type joiningOutput struct{ Body JoiningState }
 
 type joinInput struct {

@@ -23,25 +23,6 @@ type Inviting interface {
 	Uninvite()
 }
 
-// Invitation is the state of an invitation for a new machine to join the office.
-type Invitation struct {
-	State     string          `json:"state" enum:"none,opening,waiting,words,joined,failed" doc:"opening: this machine is opening its port for others; ask again. words: compare them with those on the new machine."`
-	Code      string          `json:"code" doc:"To be typed on the new machine."`
-	Addresses list[string]    `json:"addresses" doc:"Of this machine, the likeliest first, where the new one doesn't find it by itself."`
-	UntilMS   int64           `json:"until_ms" doc:"Until when the code is good."`
-	Machine   string          `json:"machine" doc:"What people call the new machine, once it has called."`
-	Words     list[string]    `json:"words"`
-	Agreed    bool            `json:"agreed" doc:"The person here has said that the words are the same."`
-	Device    string          `json:"device" doc:"The new machine, once it has joined."`
-	Problem   optional[label] `json:"problem" doc:"Why it failed, or why the last try did; and what to do."`
-}
-
-// StickInvite is a request to admit a new machine by USB drive.
-type StickInvite struct {
-	Code string `json:"code" maxLength:"64" doc:"As the new machine shows it."`
-	Path string `json:"path,omitempty" maxLength:"4096" doc:"Of the stick; left out: all that are plugged in are looked at."`
-}
-
 type stickInviteInput struct{ Body StickInvite }
 
 type invitationOutput struct{ Body Invitation }

@@ -21,37 +21,9 @@ type Newcomer interface {
 	EnterByStick(context.Context, EnterByStick) (Entering, error)
 }
 
-// EnterByStick names the USB drive that carries a request to join an office, or the office's answer.
-type EnterByStick struct {
-	Path    string `json:"path" minLength:"1" maxLength:"4096"`
-	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
-
-	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
-}
-
 type enterByStickInput struct{ Body EnterByStick }
 
 type enterSticksOutput struct{ Body list[StickPlace] }
-
-// EnterOrder is a request to join this machine to an existing office.
-type EnterOrder struct {
-	Code    string `json:"code" maxLength:"64" doc:"As the office's machine shows it."`
-	Address string `json:"address,omitempty" maxLength:"255" doc:"Of that machine; left out: it is looked for on the local network."`
-	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
-
-	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
-}
-
-// Entering is this machine's progress in joining an office.
-type Entering struct {
-	State   string          `json:"state" enum:"none,looking,words,waiting,stick,joined,failed" doc:"words: compare them with those on the office's machine. waiting: for the person there. stick: the request is on a stick; take that to the office's machine, type the code there, and bring it back. joined: the node opens, ask /setup."`
-	Office  string          `json:"office" doc:"The commune's name, once the office's machine has answered."`
-	Words   list[string]    `json:"words"`
-	Code    string          `json:"code" doc:"To be typed on the office's machine, where a stick goes there."`
-	Problem optional[label] `json:"problem" doc:"Why it failed, and what to do."`
-
-	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"The office is protected: send the request again with a sheet."`
-}
 
 type enterInput struct{ Body EnterOrder }
 

@@ -38,13 +38,6 @@ type Stuck struct {
 	Why  node.Text
 }
 
-// Damage summarizes the known corruption in the store.
-type Damage struct {
-	Count    int  // the number of damaged places
-	ReadOnly bool // the extent is unknown, so the store accepts no saves
-	SinceMS  *int64
-}
-
 // Checking is the progress of the background check of the store against its digests.
 type Checking struct{ Left, Total int64 } // in bytes; Left is 0 when it is done
 

@@ -29,27 +29,6 @@ type Setup struct {
 	FoundProvince func(context.Context, ProvinceFounding) (officer string, err error)
 }
 
-// Founding is a request to create a new office on this machine.
-type Founding struct {
-	Commune string          `json:"commune" maxLength:"5" doc:"Its code in the national list."`
-	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
-	Officer FoundingOfficer `json:"officer" doc:"The first officer, who has every role."`
-
-	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
-}
-
-// RecoverySheet is a sheet that a person has printed and typed back. The node keeps only a public key for it.
-type RecoverySheet struct {
-	Code  string `json:"code" maxLength:"200" doc:"As /recovery/new-code has drawn it."`
-	Typed string `json:"typed" maxLength:"200" doc:"As a person has typed it from the paper."`
-}
-
-// FoundingOfficer is the person who founds an office.
-type FoundingOfficer struct {
-	Name     string `json:"name" minLength:"1" maxLength:"64"`
-	Password string `json:"password" minLength:"1"`
-}
-
 type setupAnswer struct {
 	Machine  string    `json:"machine,omitempty" doc:"Whose page this is: it may be seen from another machine."`
 	Office   string    `json:"office,omitempty"`
@@ -60,12 +39,6 @@ type setupAnswer struct {
 	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`
 	Locked      bool   `json:"locked,omitempty" doc:"The machine is protected, and waits for /unlock."`
 	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
-}
-
-// Arriving is the progress of a machine's first sync with the office that it has joined.
-type Arriving struct {
-	Have uint64 `json:"have" doc:"Entries that are here."`
-	Of   uint64 `json:"of" doc:"Entries that the office had when this machine joined it."`
 }
 
 type setupOutput struct{ Body setupAnswer }

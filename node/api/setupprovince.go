@@ -9,15 +9,6 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// ProvinceFounding is a request to create a province's server on this machine.
-type ProvinceFounding struct {
-	Province   string          `json:"province" maxLength:"2" doc:"Its code in the national list."`
-	Officer    FoundingOfficer `json:"officer" doc:"The first administrator."`
-	Passphrase string          `json:"passphrase" minLength:"1" maxLength:"256" doc:"Seals the province's key, and is asked for when offices are certified."`
-
-	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the server is a protected one."`
-}
-
 type setupProvince struct {
 	Code string `json:"code"`
 	Name string `json:"name"`

@@ -34,6 +34,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
+	"github.com/vungxa/vungxa/node/internal/machine/integrations"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -161,16 +162,18 @@ type Daemon struct {
 // services are the parts that another part or a released method uses. Those that a node lacks are nil.
 type services struct {
 	// On every node.
-	signIn      *signin.Service
-	notices     *notices.Board
-	access      *accesslog.Log     // see accessLog
-	scheduler   *backups.Scheduler // see dailyBackups
-	eraser      *erasures.Service  // see erasures
-	heartbeats  *heartbeat.Sender
-	usb         *usbdrive.Service
-	remotePages *remotepage.Service
-	enrolment   enrolment
-	loader      *definitions.Loader
+	signIn       *signin.Service
+	notices      *notices.Board
+	access       *accesslog.Log     // see accessLog
+	scheduler    *backups.Scheduler // see dailyBackups
+	eraser       *erasures.Service  // see erasures
+	heartbeats   *heartbeat.Sender
+	usb          *usbdrive.Service
+	remotePages  *remotepage.Service
+	enrolment    enrolment
+	guard        *cmdguard.Guard
+	integrations *integrations.Service
+	loader       *definitions.Loader
 
 	// In an office.
 	errands       *errands.Office
@@ -186,6 +189,8 @@ type services struct {
 	roadmap    *roadmap.Province
 	sender     *submit.Sender
 	uplink     *uplink.Uplink
+
+	provinceErrands errands.Province
 }
 
 // New opens the node in a data directory, and starts listening. Call Run to serve it, and Close afterwards.

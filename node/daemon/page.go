@@ -38,29 +38,6 @@ func ignoreClosed(err error) error {
 	return err
 }
 
-func (d *Daemon) apiConfig() api.Config {
-	cfg := api.Config{
-		Hosts: hosts(d.front.listener),
-		UI:    d.opts.UI, Engine: d.engine, Files: d.attachments, Pack: d.Pack, Numbers: d.numbers, Node: d,
-		EncryptedFiles: d.vault,
-		Scopes:         d.self.Config.Scopes,
-		Control:        api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
-		Proxy:          d.self.Config.ProxyHost(),
-		Adapters:       authorityAdapters(),
-		Now:            d.opts.Now, Log: d.opts.Log, Done: d.closing,
-	}
-	if d.self.Config.Demo {
-		cfg.Lines = d
-	}
-	for _, p := range d.parts {
-		cfg.Routes = append(cfg.Routes, p.Routes...)
-		if p.API != nil {
-			p.API(&cfg)
-		}
-	}
-	return cfg
-}
-
 // hosts returns the names by which a browser on this machine may address the page.
 func hosts(l net.Listener) []string {
 	_, port, _ := net.SplitHostPort(l.Addr().String())

@@ -57,7 +57,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.backups().Part(),
 		d.dailyBackups().Part(),
 		d.dataPart(),
-		d.newIntegrations().Part(),
+		d.integrationsPart(),
 		d.newMaintenance().Part(),
 		d.erasures().Part(),
 		d.newPrivacy(func() *auth.Auth { return d.signIn.Auth }).Part(),
@@ -98,7 +98,6 @@ func (d *Daemon) officeParts() []part.Part {
 		d.postersPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
-		d.firewallPart(),
 		uplink.Unavailable(),
 	})
 }
@@ -129,8 +128,6 @@ func (d *Daemon) centreParts() []part.Part {
 func (d *Daemon) plainHubParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.withoutAuthority(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
-		d.firewallPart(),
-		errands.RulesOnly(d.errandsConfig()),
 		updater.Unavailable(),
 		uplink.Unavailable(),
 	})
@@ -156,7 +153,7 @@ func (d *Daemon) authorityParts() []part.Part {
 		d.revoker().Part(),
 		d.monitoring.Part(),
 		d.provinceUpdatesPart(),
-		d.provinceErrands().Part(),
+		d.provinceErrandsPart(),
 		d.rolloutPart(),
 	}
 }

@@ -55,7 +55,10 @@ func (s *Setup) URL() string {
 func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	s.front.serve()
 	s.front.setHandler(api.New(api.Config{
-		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log, Setup: s.wizard.API(s.secret),
+		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log,
+		Setup: &api.Setup{
+			Secret: s.secret, Found: s.wizard.FoundOffice, FoundProvince: s.wizard.FoundProvince, Newcomer: s.wizard,
+		},
 		Routes: []route.Route{protection.SheetRoute(s.opts.Rand)},
 	}))
 	defer s.wizard.Close()

@@ -9,9 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/health"
-	"github.com/vungxa/vungxa/node/internal/base/firewall"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/auditlog"
@@ -154,26 +152,18 @@ func (d *Daemon) auditPart() part.Part {
 	return part.Part{
 		Name: "audit log",
 		Open: func() error { return d.orLater(func() error { return d.auditor().CatchUp(d.dir) }) },
-		API:  func(cfg *api.Config) { cfg.Acts = d.acts() },
 		Jobs: []part.Job{part.NewStreamingJob("audit", check)},
 	}
 }
 
 // dataPart has the jobs that hand records and figures to the command line.
 func (d *Daemon) dataPart() part.Part {
-	return part.Part{Name: "data", API: func(cfg *api.Config) { cfg.Writers = d.Writers }, Jobs: []part.Job{
+	return part.Part{Name: "data", Jobs: []part.Job{
 		part.NewStreamingJob("export", d.ExportList),
 		part.NewStreamingJob("code-lists", d.codeLists),
 		part.NewJob(RegistersJob, d.registerOverlays),
 		part.NewStreamingJob("import-words", d.ImportWords),
 		part.NewStreamingJob("dump", d.Dump),
 		part.NewStreamingJob("kpi", d.Figures),
-	}}
-}
-
-// firewallPart lets an administrator open the office's ports from the page.
-func (d *Daemon) firewallPart() part.Part {
-	return part.Part{Name: "firewall", API: func(cfg *api.Config) {
-		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
 	}}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
@@ -89,7 +90,8 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 // definitionsPart comes after rolloutPart in a list, because registers may go out in waves.
 func (d *Daemon) definitionsPart() part.Part {
 	book := &definitions.Book{
-		Engine: d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
+		Describe: func(p *schema.Pack, c *schema.Collection) any { return api.SchemaOf(p, c) },
+		Engine:   d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
 		CatchUp: d.cluster.CatchUp, Program: d.opts.Program, Audit: d.acts(),
 		Communes: func() ([]roadmap.Commune, error) { return monitoring.RoadmapCommunes(d.monitoring) },
 		MachineName: func(device crdt.Device) string {

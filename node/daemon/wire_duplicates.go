@@ -1,7 +1,6 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates/review"
@@ -17,7 +16,5 @@ func (d *Daemon) duplicates() *duplicates.Index {
 }
 
 func (d *Daemon) duplicatesPart() part.Part {
-	p := review.New(review.Config{Engine: d.engine, Pack: d.Pack, Index: d.duplicates()}).Part()
-	p.API = func(cfg *api.Config) { cfg.Merges = d.duplicates() }
-	return p
+	return review.New(review.Config{Engine: d.engine, Pack: d.Pack, Index: d.duplicates()}).Part()
 }

@@ -24,7 +24,7 @@ func (d *Daemon) errandsConfig() errands.Config {
 
 func (d *Daemon) officeErrandsPart() part.Part {
 	if _, ok := d.pack.Collection(asks.Collection); !ok { // This organisation never joins a province.
-		return errands.RulesOnly(d.errandsConfig())
+		return part.Part{Name: "errands"}
 	}
 	d.errands = errands.NewOffice(d.errandsConfig(), errands.Machine{
 		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir,
@@ -43,12 +43,13 @@ func (d *Daemon) officeErrandsPart() part.Part {
 	return d.errands.Part()
 }
 
-func (d *Daemon) provinceErrands() errands.Province {
+func (d *Daemon) provinceErrandsPart() part.Part {
 	_, communes, _ := places.Members(d.self.Config.Province.Code)
-	return errands.NewProvince(d.errandsConfig(), communes, d.SaveIn)
+	d.provinceErrands = errands.NewProvince(d.errandsConfig(), communes, d.SaveIn)
+	return d.provinceErrands.Part()
 }
 
-// rolloutPart comes after provinceUpdatesPart in a list, because the roadmap offers releases.
+// rolloutPart comes after the parts for updates and errands, because the roadmap offers releases and rules.
 func (d *Daemon) rolloutPart() part.Part {
 	if d.opts.Roadmap == nil {
 		return part.Part{Name: "rollout"}
@@ -57,7 +58,7 @@ func (d *Daemon) rolloutPart() part.Part {
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
 		Map:      monitoring.CurrentRoadmap(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
 		Communes: func() ([]roadmap.Commune, error) { return monitoring.RoadmapCommunes(d.monitoring) },
-		Rules:    d.provinceErrands().Rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
+		Rules:    d.provinceErrands.Rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
 	return monitoring.RoadmapPart(d.roadmap)
 }

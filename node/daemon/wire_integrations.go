@@ -3,11 +3,17 @@ package daemon
 import (
 	"context"
 
+	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/integrations"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/tokens"
 )
+
+func (d *Daemon) integrationsPart() part.Part {
+	d.integrations = d.newIntegrations()
+	return d.integrations.Part()
+}
 
 func (d *Daemon) newIntegrations() *integrations.Service {
 	book := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}

@@ -31,12 +31,9 @@ func (d *Daemon) openLost() (err error) {
 	return err
 }
 
-// revokedPart closes the page of a revoked machine, and lets the command line rescue its work.
+// revokedPart lets the command line rescue the work of a revoked machine.
 func (d *Daemon) revokedPart() part.Part {
-	return part.Part{
-		Name: "revoked", API: func(cfg *api.Config) { cfg.Revoked = d.revocation.Revoked() },
-		Jobs: []part.Job{part.NewStreamingJob("rescue", d.Rescue)},
-	}
+	return part.Part{Name: "revoked", Jobs: []part.Job{part.NewStreamingJob("rescue", d.Rescue)}}
 }
 
 // Rescue sends the work that no other machine has, as the pieces of a ZIP archive.

@@ -48,7 +48,8 @@ func NeedsRecoveryCode(dir string) bool {
 }
 
 func (d *Daemon) guardPart() part.Part {
-	return d.newGuard(func() *auth.Auth { return d.signIn.Auth }, d.newIntegrations().Tokens).Part()
+	d.guard = d.newGuard(func() *auth.Auth { return d.signIn.Auth }, d.newIntegrations().Tokens)
+	return d.guard.Part()
 }
 
 // announceToken tells the leaders of a token for commands, also when it is made on a node at rest.

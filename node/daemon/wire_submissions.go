@@ -1,7 +1,6 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/submit"
@@ -17,7 +16,6 @@ func (d *Daemon) submissionsPart() part.Part {
 	})
 	return part.Part{
 		Name:  "submissions",
-		API:   func(cfg *api.Config) { cfg.Sender = d.sender },
 		Loops: []loop.Loop{d.sender.Loop()},
 		Items: []part.Item{{Kind: submit.Kind, Apply: func(_ hub.Item, store func() error) error {
 			defer d.sender.Reconfigured()

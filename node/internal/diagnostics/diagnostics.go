@@ -20,10 +20,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
@@ -86,8 +86,8 @@ type Stored struct {
 	RevokedAtMS func() int64 // of this machine; zero if it isn't revoked
 	Unsent      func() (count int, oldestMS *int64, err error)
 	Conflicts   func() (int, error)
-	Damage      func() api.Damage
-	Joining     func() (api.JoiningState, error)
+	Damage      func() payload.Damage
+	Joining     func() (payload.JoiningState, error)
 	LastBackup  func() (time.Time, bool)
 	Daily       func() (backups.DailyBackups, error)
 	Machines    func() ([]MachineFacts, error)
@@ -102,9 +102,9 @@ type Live struct {
 	Page  func() string
 	Loops func() []loop.Status
 	// Members is nil except on a server of a province or the centre.
-	Members func(context.Context) (api.ProvinceMembers, error)
+	Members func(context.Context) (payload.ProvinceMembers, error)
 	// Communes says how far each has come in joining. It is nil in an office.
-	Communes func() (api.ProvinceCommunes, error)
+	Communes func() (payload.ProvinceCommunes, error)
 	// ColleaguesBackup returns the newest backup of another machine with the same records, or the zero time.
 	ColleaguesBackup func() time.Time
 	// Update returns what this machine reports of the newest version that it was offered.

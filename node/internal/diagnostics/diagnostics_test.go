@@ -16,9 +16,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
@@ -49,7 +49,7 @@ type situation struct {
 	room      store.Room
 	revokedMS int64
 	backup    time.Time
-	joining   api.JoiningState
+	joining   payload.JoiningState
 	loops     []loop.Status
 }
 
@@ -92,11 +92,11 @@ func healthy() *situation {
 		Room:     func() (store.Room, error) { return s.room, nil },
 		Networks: func() []Network { return []Network{network} },
 		Stored: &Stored{
-			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() api.Damage { return api.Damage{} },
+			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() payload.Damage { return payload.Damage{} },
 			Unsent:     func() (int, *int64, error) { return 0, nil, nil },
 			OfficeName: func() string { return "" },
 			Conflicts:  func() (int, error) { return 0, nil },
-			Joining:    func() (api.JoiningState, error) { return s.joining, nil },
+			Joining:    func() (payload.JoiningState, error) { return s.joining, nil },
 			LastBackup: func() (time.Time, bool) { return s.backup, !s.backup.IsZero() },
 			Daily:      func() (backups.DailyBackups, error) { return backups.DailyBackups{}, nil },
 		},
@@ -150,8 +150,10 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 		}, "clock:failed", "This machine's clock"},
 		"an office waits to be certified": {func(s *situation) {
 			s.Self.Config.Province = &home.Commune{Code: "04"}
-			s.Live.Communes = func() (api.ProvinceCommunes, error) {
-				return api.ProvinceCommunes{Communes: []api.ProvinceCommune{{State: "joined"}, {State: "waits"}}}, nil
+			s.Live.Communes = func() (payload.ProvinceCommunes, error) {
+				return payload.ProvinceCommunes{
+					Communes: []payload.ProvinceCommune{{State: "joined"}, {State: "waits"}},
+				}, nil
 			}
 		}, "certificate:warning", "Offices that wait to be certified: 1."},
 		"the server's own name": {func(s *situation) {

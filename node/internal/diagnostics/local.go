@@ -7,9 +7,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/updates"
@@ -132,7 +132,7 @@ func (s *Service) checkWaitingOffices() []HealthCheck {
 	if err != nil {
 		return unreadable(id, err)
 	}
-	waiting := slices.DeleteFunc(all.Communes, func(c api.ProvinceCommune) bool {
+	waiting := slices.DeleteFunc(all.Communes, func(c payload.ProvinceCommune) bool {
 		return province.State(c.State) != province.Waits
 	})
 	if len(waiting) == 0 {

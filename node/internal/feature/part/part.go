@@ -19,7 +19,6 @@ import (
 	"encoding/json"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -31,8 +30,6 @@ type Part struct {
 
 	// Routes are the HTTP routes that the feature declares itself.
 	Routes []route.Route
-	// API backs the routes that package api declares, by setting the feature's fields of its Config.
-	API func(*api.Config)
 	// Jobs are what the command line can ask the running node to do.
 	Jobs []Job
 	// Loops run in the background while the node runs.
@@ -58,7 +55,7 @@ type Item struct {
 // Job is a task that the command line sends to the running node, because only one process can open the store.
 type Job struct {
 	Name string
-	Run  api.Job
+	Run  route.Job
 }
 
 // NewJob returns a job whose request is decoded from JSON.

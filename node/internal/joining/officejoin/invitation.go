@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -28,7 +28,7 @@ type invitation struct {
 	serving sync.WaitGroup
 
 	mu      sync.Mutex // guards the rest
-	state   api.Invitation
+	state   payload.Invitation
 	changed chan struct{}       // closed and replaced when state changes
 	verdict chan bool           // takes the verdict on the words that are shown; nil while none are
 	caller  crdt.Device         // the machine whose words are shown
@@ -36,7 +36,7 @@ type invitation struct {
 }
 
 // isOpen reports whether a machine can still join by an invitation.
-func isOpen(i api.Invitation) bool { return i.State == stateWaiting || i.State == stateWords }
+func isOpen(i payload.Invitation) bool { return i.State == stateWaiting || i.State == stateWords }
 
 // newCode returns a random code of the given length. Only one is in use at a time, so it can't collide.
 func newCode(rand io.Reader, length int) (string, error) {
@@ -58,7 +58,7 @@ func (v *Inviter) startInvitation(officer string) (*invitation, error) {
 	}
 	ctx, stop := context.WithTimeout(context.Background(), invitationLifetime)
 	i := &invitation{inviter: v, officer: officer, code: code, stop: stop, changed: make(chan struct{})}
-	i.state = api.Invitation{
+	i.state = payload.Invitation{
 		State: stateWaiting, Code: text, Addresses: ports.Advertised(l.Addr()),
 		UntilMS: v.cfg.Now().Add(invitationLifetime).UnixMilli(),
 	}
@@ -74,7 +74,7 @@ func (v *Inviter) startInvitation(officer string) (*invitation, error) {
 }
 
 // finishedInvitation returns an invitation that only reports a result.
-func finishedInvitation(result api.Invitation) *invitation {
+func finishedInvitation(result payload.Invitation) *invitation {
 	return &invitation{state: result, stop: func() {}, changed: make(chan struct{})}
 }
 
@@ -85,14 +85,14 @@ func (i *invitation) close() {
 }
 
 // snapshot returns the state, and a channel that is closed when it changes.
-func (i *invitation) snapshot() (api.Invitation, <-chan struct{}) {
+func (i *invitation) snapshot() (payload.Invitation, <-chan struct{}) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	return i.state, i.changed
 }
 
 // update calls change with the lock held, and wakes those who wait for a change.
-func (i *invitation) update(change func(*api.Invitation)) {
+func (i *invitation) update(change func(*payload.Invitation)) {
 	i.mu.Lock()
 	defer i.mu.Unlock()
 	change(&i.state)
@@ -101,7 +101,7 @@ func (i *invitation) update(change func(*api.Invitation)) {
 }
 
 func (i *invitation) fail(err error) {
-	i.update(func(s *api.Invitation) { s.State, s.Problem = stateFailed, api.Trouble(err) })
+	i.update(func(s *payload.Invitation) { s.State, s.Problem = stateFailed, payload.Trouble(err) })
 }
 
 // giveVerdict passes on whether the words match, and reports whether a verdict was awaited.
@@ -128,9 +128,9 @@ func (i *invitation) serve(ctx context.Context, l net.Listener) {
 		i.fail(err)
 		return
 	}
-	i.update(func(s *api.Invitation) {
+	i.update(func(s *payload.Invitation) {
 		if isOpen(*s) {
-			s.State, s.Problem = stateFailed, api.Trouble(errExpired)
+			s.State, s.Problem = stateFailed, payload.Trouble(errExpired)
 		}
 	})
 }
@@ -142,13 +142,13 @@ func (i *invitation) handle(ctx context.Context, conn *join.Conn) {
 	if errors.Is(err, errDisconnected) && i.inviter.cfg.Self.Config.Protected {
 		err = errMayReturn // A newcomer hangs up when it learns that it needs a recovery sheet.
 	}
-	i.update(func(s *api.Invitation) {
+	i.update(func(s *payload.Invitation) {
 		if i.verdict != verdict {
 			return // The words that are shown belong to another connection.
 		}
 		i.verdict = nil
 		if err != nil && s.State == stateWords {
-			s.State, s.Words, s.Agreed, s.Problem = stateWaiting, nil, false, api.Trouble(err)
+			s.State, s.Words, s.Agreed, s.Problem = stateWaiting, nil, false, payload.Trouble(err)
 		}
 	})
 }
@@ -174,7 +174,7 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 			i.fail(err)
 			return errors.Join(conn.Send(join.MachineAnswer{Refused: join.RefusedFailed}), err)
 		}
-		i.update(func(s *api.Invitation) {
+		i.update(func(s *payload.Invitation) {
 			i.answer, s.State, s.Device = answer, stateJoined, claims.Device.String()
 		})
 	}
@@ -194,7 +194,7 @@ func (i *invitation) welcome(
 	caller identity.Claims, words [4]string, verdict chan bool,
 ) (welcome join.Welcome, earlier *join.MachineAnswer) {
 	welcome.Office = i.inviter.describeOffice()
-	i.update(func(s *api.Invitation) {
+	i.update(func(s *payload.Invitation) {
 		switch {
 		case i.answer != nil && s.Device == caller.Device.String():
 			welcome.Admitted, earlier = true, i.answer
@@ -202,7 +202,7 @@ func (i *invitation) welcome(
 			welcome.Refused = join.RefusedUsed
 		case s.State == stateWaiting || s.State == stateWords && i.caller == caller.Device:
 			s.State, s.Machine, s.Words = stateWords, caller.Name, words[:]
-			s.Agreed, s.Problem = false, api.Trouble(nil)
+			s.Agreed, s.Problem = false, payload.Trouble(nil)
 			i.verdict, i.caller = verdict, caller.Device
 		default:
 			welcome.Refused = join.RefusedBusy

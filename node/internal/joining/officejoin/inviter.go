@@ -11,11 +11,11 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -36,7 +36,7 @@ type InviterConfig struct {
 	// Reopen closes the node, lets change write to its directory, and opens it again.
 	Reopen func(ctx context.Context, change func(dir string) error) error
 	// Export writes the office's records to a USB drive.
-	Export func(context.Context, usbdrive.Request) (api.StickSwapped, error)
+	Export func(context.Context, usbdrive.Request) (payload.StickSwapped, error)
 
 	ConsoleUser string // who invites from the command line, for the audit log
 	Now         func() time.Time
@@ -57,7 +57,7 @@ type Digits interface {
 	Give(ctx context.Context, officer, device string, digit int) error
 }
 
-// The states of an api.Invitation.
+// The states of an payload.Invitation.
 const (
 	stateNone    = "none"
 	stateOpening = "opening"
@@ -87,7 +87,6 @@ type WordsRequest struct {
 func (v *Inviter) Part() part.Part {
 	return part.Part{
 		Name: "officejoin.invite",
-		API:  func(cfg *api.Config) { cfg.Inviting = v },
 		Jobs: []part.Job{
 			part.NewStreamingJob("invite", v.inviteFromConsole),
 			part.NewJob("invite-words", func(_ context.Context, r WordsRequest) (struct{}, error) {
@@ -102,7 +101,7 @@ func (v *Inviter) Part() part.Part {
 }
 
 // Invite starts an invitation, or returns the one that is still open.
-func (v *Inviter) Invite(ctx context.Context, officer string) (api.Invitation, error) {
+func (v *Inviter) Invite(ctx context.Context, officer string) (payload.Invitation, error) {
 	if state, ready, err := v.prepare(ctx); !ready {
 		return state, err
 	}
@@ -115,11 +114,11 @@ func (v *Inviter) Invite(ctx context.Context, officer string) (api.Invitation, e
 		v.current.close()
 	}
 	if err := v.cfg.Audit(ctx, acts.Act{Kind: acts.InviteMachine, By: officer}); err != nil {
-		return api.Invitation{}, err
+		return payload.Invitation{}, err
 	}
 	started, err := v.startInvitation(officer)
 	if err != nil {
-		return api.Invitation{}, err
+		return payload.Invitation{}, err
 	}
 	v.current = started
 	state, _ := started.snapshot()
@@ -134,7 +133,7 @@ func (v *Inviter) OpenPort(ctx context.Context) error {
 
 // prepare reports whether this machine is ready to invite. An office's only machine listens on loopback, so before its
 // first invitation the node is reopened on a port that others can reach. The caller then has to ask again.
-func (v *Inviter) prepare(ctx context.Context) (state api.Invitation, ready bool, err error) {
+func (v *Inviter) prepare(ctx context.Context) (state payload.Invitation, ready bool, err error) {
 	self := v.cfg.Self
 	if self.Keys.Office == nil || self.Config.Commune == nil {
 		return state, false, errNoOfficeKey
@@ -172,10 +171,10 @@ func (v *Inviter) listen() (net.Listener, error) {
 }
 
 // Invited returns the state of the latest invitation.
-func (v *Inviter) Invited() api.Invitation {
+func (v *Inviter) Invited() payload.Invitation {
 	i := v.latest()
 	if i == nil {
-		return api.Invitation{State: stateNone}
+		return payload.Invitation{State: stateNone}
 	}
 	state, _ := i.snapshot()
 	return state
@@ -210,7 +209,7 @@ func (v *Inviter) latest() *invitation {
 
 // inviteFromConsole invites a machine, sends each state to the command, and returns the last one. The invitation ends
 // if the command goes away.
-func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(any) error) (api.Invitation, error) {
+func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(any) error) (payload.Invitation, error) {
 	state, err := v.Invite(ctx, v.cfg.ConsoleUser)
 	i := v.latest()
 	if err != nil || i == nil {

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -27,11 +27,13 @@ const (
 
 // InviteByStick admits the machine whose request on a USB drive matches the code. Without a path, it searches all
 // drives that are plugged in.
-func (v *Inviter) InviteByStick(ctx context.Context, officer string, r api.StickInvite) (api.Invitation, error) {
+func (v *Inviter) InviteByStick(
+	ctx context.Context, officer string, r payload.StickInvite,
+) (payload.Invitation, error) {
 	if state, ready, err := v.prepare(ctx); !ready {
 		return state, err
 	}
-	drives := []api.StickPlace{{Path: r.Path}}
+	drives := []payload.StickPlace{{Path: r.Path}}
 	if r.Path == "" {
 		drives = usbdrive.Mounted()
 	}
@@ -39,7 +41,7 @@ func (v *Inviter) InviteByStick(ctx context.Context, officer string, r api.Stick
 	for _, drive := range drives {
 		names, err := usbdrive.Files(drive.Path, requestPattern)
 		if err != nil {
-			return api.Invitation{}, usbdrive.Explain(err)
+			return payload.Invitation{}, usbdrive.Explain(err)
 		}
 		for _, name := range names {
 			result, err := v.answerRequest(ctx, officer, r.Code, drive.Path, name)
@@ -58,12 +60,14 @@ func (v *Inviter) InviteByStick(ctx context.Context, officer string, r api.Stick
 			}
 		}
 	}
-	return api.Invitation{}, failure
+	return payload.Invitation{}, failure
 }
 
 // answerRequest admits one machine. It writes the records before the answer, so a drive with an answer is complete.
-func (v *Inviter) answerRequest(ctx context.Context, officer, code, path, name string) (_ api.Invitation, err error) {
-	var none api.Invitation
+func (v *Inviter) answerRequest(
+	ctx context.Context, officer, code, path, name string,
+) (_ payload.Invitation, err error) {
+	var none payload.Invitation
 	drive, err := usbdrive.Open(v.cfg.Dir, path)
 	if err != nil {
 		return none, err
@@ -100,5 +104,6 @@ func (v *Inviter) answerRequest(ctx context.Context, officer, code, path, name s
 	if err := drive.Write(answerFile(name), b); err != nil {
 		return none, err
 	}
-	return api.Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String()}, drive.Remove(name)
+	joined := payload.Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String()}
+	return joined, drive.Remove(name)
 }

@@ -17,11 +17,11 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -86,8 +86,10 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 		Dir: dir, Self: self, Records: store, Digits: store, Audit: store.audit,
 		Revoked: func(crdt.Device) bool { return false },
 		Network: "127.0.0.1", SyncAddress: syncPort.Addr().String,
-		Export: func(context.Context, usbdrive.Request) (api.StickSwapped, error) { return api.StickSwapped{}, nil },
-		Now:    time.Now, Rand: rand.Reader, Log: quiet,
+		Export: func(context.Context, usbdrive.Request) (payload.StickSwapped, error) {
+			return payload.StickSwapped{}, nil
+		},
+		Now: time.Now, Rand: rand.Reader, Log: quiet,
 	})
 	t.Cleanup(v.Uninvite)
 	return v, store
@@ -116,7 +118,7 @@ func verdicts(t *testing.T, v *Inviter, atInviter, atNewcomer bool) func(context
 }
 
 // outcome waits until the invitation has stopped serving by itself, and returns its state.
-func outcome(v *Inviter) api.Invitation {
+func outcome(v *Inviter) payload.Invitation {
 	v.latest().serving.Wait()
 	return v.Invited()
 }
@@ -205,7 +207,7 @@ func TestNewcomerThatIsStoppedAfterTheWordsComesBackAsTheSameMachine(t *testing.
 		default:
 			drive := t.TempDir()
 			code, _, err := n.ByStick(t.Context(), drive, request.Machine)
-			must(v.InviteByStick(t.Context(), officer, api.StickInvite{Path: drive, Code: must(code, err)}))
+			must(v.InviteByStick(t.Context(), officer, payload.StickInvite{Path: drive, Code: must(code, err)}))
 			_, _, err = n.ByStick(t.Context(), drive, "")
 			must(0, err)
 		}
@@ -228,7 +230,7 @@ func TestRevokedMachineIsNotAdmittedAgain(t *testing.T) {
 func TestOnlyTheSameMachineMayResumeAnInvitationThatIsTaken(t *testing.T) {
 	v, _ := newInviter(t)
 	first, other := identity.Claims{Device: crdt.Device{1}}, identity.Claims{Device: crdt.Device{2}}
-	i := &invitation{inviter: v, state: api.Invitation{State: stateWaiting}, changed: make(chan struct{})}
+	i := &invitation{inviter: v, state: payload.Invitation{State: stateWaiting}, changed: make(chan struct{})}
 	check := func(caller identity.Claims, refused uint64, admitted bool) {
 		t.Helper()
 		if w, answer := i.welcome(caller, [4]string{}, nil); w.Refused != refused || (answer != nil) != admitted {
@@ -284,7 +286,7 @@ func TestFirstInvitationReopensTheNodeOnAnOfficePort(t *testing.T) {
 }
 
 // requestOnDrive has a newcomer write its request to a drive.
-func requestOnDrive(t *testing.T) (n *Newcomer, invite api.StickInvite) {
+func requestOnDrive(t *testing.T) (n *Newcomer, invite payload.StickInvite) {
 	n, invite.Path = newNewcomer(t.TempDir()), t.TempDir()
 	code, joined, err := n.ByStick(t.Context(), invite.Path, "Máy bản xa")
 	if err != nil || joined {
@@ -297,7 +299,7 @@ func requestOnDrive(t *testing.T) (n *Newcomer, invite api.StickInvite) {
 func TestMachineJoinsByDriveAcrossARestart(t *testing.T) {
 	v, store := newInviter(t)
 	n, right := requestOnDrive(t)
-	for wrong, want := range map[api.StickInvite]error{
+	for wrong, want := range map[payload.StickInvite]error{
 		{Path: right.Path, Code: "2222-2222-2222"}: errWrongDriveCode,
 		{Path: right.Path, Code: "too short"}:      errWrongDriveCode,
 		{Path: t.TempDir(), Code: right.Code}:      errNoRequest,
@@ -343,8 +345,8 @@ func TestMachineJoinsThoughItsAnswerCantBeRemovedFromTheDrive(t *testing.T) {
 
 func TestDriveGetsNoAnswerWithoutTheRecords(t *testing.T) {
 	v, _ := newInviter(t)
-	v.cfg.Export = func(context.Context, usbdrive.Request) (out api.StickSwapped, _ error) {
-		out.Written = append(out.Written, api.StickWritten{Problem: api.Trouble(errors.New("the drive is full"))})
+	v.cfg.Export = func(context.Context, usbdrive.Request) (out payload.StickSwapped, _ error) {
+		out.Written = append(out.Written, payload.StickWritten{Problem: payload.Trouble(errors.New("the drive is full"))})
 		return out, nil
 	}
 	n, request := requestOnDrive(t)
@@ -374,15 +376,15 @@ func TestDamagedAnswerOnADriveIsRefused(t *testing.T) {
 func TestFirstSyncImportsTheDriveOnceAndEndsWhenAllHasArrived(t *testing.T) {
 	store := &memoryStore{}
 	s := &FirstSync{Dir: t.TempDir(), Records: store, Drive: "drive", Log: quiet}
-	s.Import = func(context.Context, usbdrive.Request) (api.StickSwapped, error) {
+	s.Import = func(context.Context, usbdrive.Request) (payload.StickSwapped, error) {
 		store.entries += 4
-		return api.StickSwapped{}, nil
+		return payload.StickSwapped{}, nil
 	}
 	err := errors.Join(writeExpected(s.Dir, 7), s.readExpected(), s.pass(t.Context()), s.pass(t.Context()))
 	if err != nil {
 		t.Fatal(err)
 	}
-	if progress := s.Progress(); progress == nil || *progress != (api.Arriving{Have: 4, Of: 7}) {
+	if progress := s.Progress(); progress == nil || *progress != (payload.Arriving{Have: 4, Of: 7}) {
 		t.Errorf("the progress is %+v; want 4 of 7", progress)
 	}
 	store.entries = 7

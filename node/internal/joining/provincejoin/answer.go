@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -80,26 +80,26 @@ func (j *Joiner) hasJoined(key []byte) bool {
 }
 
 // EnterProvince confirms the province that has answered, by the name that a person has read.
-func (j *Joiner) EnterProvince(name string) (api.JoiningState, error) {
+func (j *Joiner) EnterProvince(name string) (payload.JoiningState, error) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	p, err := j.pending()
 	if err != nil {
-		return api.JoiningState{}, err
+		return payload.JoiningState{}, err
 	}
 	if p == nil || p.Offer == nil || p.Offer.Province != name {
-		return api.JoiningState{}, errNoOffer(name)
+		return payload.JoiningState{}, errNoOffer(name)
 	}
 	_, code, err := ParseLetter(p.Code)
 	if err != nil {
-		return api.JoiningState{}, err
+		return payload.JoiningState{}, err
 	}
 	answer, err := province.Take(code, p.Offer.Answer)
 	if err == nil {
 		err = j.enter(p, answer)
 	}
 	if err := errors.Join(err, j.setPending(nil)); err != nil {
-		return api.JoiningState{}, err
+		return payload.JoiningState{}, err
 	}
 	return j.Joining()
 }

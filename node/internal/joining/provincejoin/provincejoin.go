@@ -21,11 +21,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
@@ -88,7 +88,6 @@ func New(cfg Config) *Joiner {
 func (j *Joiner) Part() part.Part {
 	return part.Part{
 		Name:  "provincejoin",
-		API:   func(cfg *api.Config) { cfg.Joining = j },
 		Jobs:  []part.Job{part.NewJob("join", j.Do)},
 		Loops: []loop.Loop{j.Loop()},
 	}
@@ -127,7 +126,7 @@ type Request struct {
 }
 
 // Do carries out a request of the command line.
-func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
+func (j *Joiner) Do(ctx context.Context, r Request) (payload.JoiningState, error) {
 	switch {
 	case r.Into != "":
 		return j.EnterProvince(r.Into)
@@ -137,7 +136,7 @@ func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
 		return j.refresh(ctx)
 	case r.Code != "":
 		if err := j.saveCode(r); err != nil {
-			return api.JoiningState{}, err
+			return payload.JoiningState{}, err
 		}
 	}
 	if r.Stick != "" {
@@ -148,7 +147,7 @@ func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
 		return state, err
 	}
 	if err := j.Retry(ctx); err != nil {
-		return api.JoiningState{}, err
+		return payload.JoiningState{}, err
 	}
 	j.justAsked.Store(true)
 	j.wake.Notify()
@@ -156,40 +155,40 @@ func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
 }
 
 // refresh returns the present state. It fails on a revoked machine, which is no longer in its province.
-func (j *Joiner) refresh(ctx context.Context) (api.JoiningState, error) {
+func (j *Joiner) refresh(ctx context.Context) (payload.JoiningState, error) {
 	if j.cfg.Revoked != nil && j.cfg.Revoked() != nil {
-		return api.JoiningState{}, j.cfg.Revoked()
+		return payload.JoiningState{}, j.cfg.Revoked()
 	}
 	if err := j.Retry(ctx); err != nil {
-		return api.JoiningState{}, err
+		return payload.JoiningState{}, err
 	}
 	return j.Joining()
 }
 
 // Join sends a request over the network. If it has to wait, the loop repeats it.
-func (j *Joiner) Join(ctx context.Context, code string) (api.JoiningState, error) {
+func (j *Joiner) Join(ctx context.Context, code string) (payload.JoiningState, error) {
 	if err := j.check(code); err != nil { // Do would take an empty code for a question about the state.
-		return api.JoiningState{}, err
+		return payload.JoiningState{}, err
 	}
 	return j.Do(ctx, Request{Code: code})
 }
 
 // Joining returns how far the office has come.
-func (j *Joiner) Joining() (api.JoiningState, error) {
-	state := api.JoiningState{Province: ProvinceName(j.cfg.Self), Can: j.cfg.Self.Keys.Office != nil}
+func (j *Joiner) Joining() (payload.JoiningState, error) {
+	state := payload.JoiningState{Province: ProvinceName(j.cfg.Self), Can: j.cfg.Self.Keys.Office != nil}
 	p, err := j.pending()
 	if err != nil {
 		return state, err
 	}
 	if p != nil {
-		state.SinceMS, state.Why = &p.SinceMS, api.Trouble(&node.Error{Message: p.Why})
+		state.SinceMS, state.Why = &p.SinceMS, payload.Trouble(&node.Error{Message: p.Why})
 		if p.Offer != nil {
 			state.Offer = p.Offer.Province
 		}
 	}
 	warning, err := load[node.Text](j.cfg.Items, itemClock)
 	if warning != nil {
-		state.Clock = api.Trouble(&node.Error{Message: *warning})
+		state.Clock = payload.Trouble(&node.Error{Message: *warning})
 	}
 	return state, err
 }

@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -38,7 +38,7 @@ type Wizard struct {
 	joining sync.WaitGroup // the attempt to join over the network
 
 	mu      sync.Mutex // guards the rest
-	state   api.Entering
+	state   payload.Entering
 	verdict chan bool          // takes the verdict on the words that are shown; nil while none are
 	cancel  context.CancelFunc // ends the attempt to join over the network
 	drive   string
@@ -51,16 +51,11 @@ var errBusy = node.Errorf(node.Conflict, "Máy đang lập văn phòng hoặc đ
 // New returns a Wizard.
 func New(cfg Config) *Wizard {
 	w := &Wizard{cfg: cfg, done: make(chan struct{}), cancel: func() {}}
-	w.state = api.Entering{State: "none"}
+	w.state = payload.Entering{State: "none"}
 	if code := officejoin.DriveCode(cfg.Newcomer); code != "" { // A request was written before this start.
-		w.state = api.Entering{State: "stick", Code: code}
+		w.state = payload.Entering{State: "stick", Code: code}
 	}
 	return w
-}
-
-// API returns the wizard as package api serves it. Only a caller who knows the secret may use it.
-func (w *Wizard) API(secret string) *api.Setup {
-	return &api.Setup{Secret: secret, Found: w.foundOffice, FoundProvince: w.foundProvince, Newcomer: w}
 }
 
 // Done is closed when the directory has become a node.
@@ -84,7 +79,7 @@ func (w *Wizard) Secrets() []keyring.Secret {
 }
 
 // begin locks busy, and returns the secret of the request's recovery sheet. That is empty if there is none.
-func (w *Wizard) begin(sheet *api.RecoverySheet) (secret keyring.Secret, err error) {
+func (w *Wizard) begin(sheet *payload.RecoverySheet) (secret keyring.Secret, err error) {
 	if sheet != nil {
 		if secret, err = protection.SheetSecret(*sheet); err != nil {
 			return secret, err
@@ -117,8 +112,9 @@ func (w *Wizard) finish(madeNode bool) {
 	}
 }
 
-// foundOffice goes on even if the browser disconnects.
-func (w *Wizard) foundOffice(ctx context.Context, f api.Founding) (officer string, err error) {
+// FoundOffice creates an office, and returns its first officer's handle. It goes on
+// even if the browser disconnects.
+func (w *Wizard) FoundOffice(ctx context.Context, f payload.Founding) (officer string, err error) {
 	sheet, err := w.begin(f.Sheet)
 	if err != nil {
 		return "", err
@@ -131,8 +127,9 @@ func (w *Wizard) foundOffice(ctx context.Context, f api.Founding) (officer strin
 	return result.Officer, err
 }
 
-// foundProvince goes on even if the browser disconnects.
-func (w *Wizard) foundProvince(ctx context.Context, f api.ProvinceFounding) (officer string, err error) {
+// FoundProvince creates a province's server, and returns its first administrator's handle. It goes on
+// even if the browser disconnects.
+func (w *Wizard) FoundProvince(ctx context.Context, f payload.ProvinceFounding) (officer string, err error) {
 	sheet, err := w.begin(f.Sheet)
 	if err != nil {
 		return "", err
@@ -146,7 +143,7 @@ func (w *Wizard) foundProvince(ctx context.Context, f api.ProvinceFounding) (off
 }
 
 // Enter starts to join an office over the network. Entering reports the progress.
-func (w *Wizard) Enter(r api.EnterOrder) error {
+func (w *Wizard) Enter(r payload.EnterOrder) error {
 	sheet, err := w.begin(r.Sheet)
 	if err != nil {
 		return err
@@ -155,15 +152,15 @@ func (w *Wizard) Enter(r api.EnterOrder) error {
 	ctx, cancel := context.WithCancel(context.Background())
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.cancel, w.state = cancel, api.Entering{State: "looking"}
+	w.cancel, w.state = cancel, payload.Entering{State: "looking"}
 	w.joining.Go(func() {
 		defer cancel()
 		request := officejoin.Request{Code: r.Code, Address: r.Address, Machine: r.Machine}
-		result := api.Entering{State: "joined"}
+		result := payload.Entering{State: "joined"}
 		_, err := w.cfg.Newcomer.Join(ctx, request, w.compare)
 		if err != nil {
 			w.cfg.Log.Warn("the machine has not joined an office", "error", err)
-			result = api.Entering{State: "failed", Problem: api.Trouble(err)}
+			result = payload.Entering{State: "failed", Problem: payload.Trouble(err)}
 			result.NeedsSheet = errors.Is(err, officejoin.ErrNeedsSheet)
 		}
 		w.mu.Lock() // Held across finish, so whoever sees the failure can try again at once.
@@ -178,7 +175,7 @@ func (w *Wizard) Enter(r api.EnterOrder) error {
 func (w *Wizard) compare(ctx context.Context, c officejoin.Comparison) (same bool, err error) {
 	verdict := make(chan bool, 1)
 	w.mu.Lock()
-	w.verdict, w.state = verdict, api.Entering{State: "words", Office: c.Office, Words: c.Words[:]}
+	w.verdict, w.state = verdict, payload.Entering{State: "words", Office: c.Office, Words: c.Words[:]}
 	w.mu.Unlock()
 	select {
 	case same = <-verdict:
@@ -201,35 +198,35 @@ func (w *Wizard) SameWords(same bool) error {
 }
 
 // Entering returns how far joining has come.
-func (w *Wizard) Entering() api.Entering {
+func (w *Wizard) Entering() payload.Entering {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.state
 }
 
 // Sticks returns the USB drives that are plugged in.
-func (w *Wizard) Sticks() []api.StickPlace { return usbdrive.Mounted() }
+func (w *Wizard) Sticks() []payload.StickPlace { return usbdrive.Mounted() }
 
 // EnterByStick joins an office if its answer is on a USB drive, and otherwise writes the request there.
-func (w *Wizard) EnterByStick(ctx context.Context, r api.EnterByStick) (api.Entering, error) {
+func (w *Wizard) EnterByStick(ctx context.Context, r payload.EnterByStick) (payload.Entering, error) {
 	sheet, err := w.begin(r.Sheet)
 	if err != nil {
-		return api.Entering{}, err
+		return payload.Entering{}, err
 	}
 	w.cfg.Newcomer.UseSheet(sheet)
 	code, joined, err := w.cfg.Newcomer.ByStick(ctx, r.Path, r.Machine)
 	defer w.finish(joined && err == nil)
 	if errors.Is(err, officejoin.ErrNeedsSheet) {
-		return api.Entering{State: "stick", Code: officejoin.DriveCode(w.cfg.Newcomer), NeedsSheet: true}, nil
+		return payload.Entering{State: "stick", Code: officejoin.DriveCode(w.cfg.Newcomer), NeedsSheet: true}, nil
 	}
 	if err != nil {
-		return api.Entering{}, err
+		return payload.Entering{}, err
 	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
-	w.state = api.Entering{State: "stick", Code: code}
+	w.state = payload.Entering{State: "stick", Code: code}
 	if joined {
-		w.state, w.drive = api.Entering{State: "joined"}, r.Path
+		w.state, w.drive = payload.Entering{State: "joined"}, r.Path
 	}
 	return w.state, nil
 }

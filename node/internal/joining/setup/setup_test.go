@@ -10,8 +10,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -19,7 +19,7 @@ import (
 
 const page = "127.0.0.1:8765" // Only written to node.json.
 
-var office = api.Founding{Commune: "01290", Officer: api.FoundingOfficer{Name: "Nông Thị Hoa"}}
+var office = payload.Founding{Commune: "01290", Officer: payload.FoundingOfficer{Name: "Nông Thị Hoa"}}
 
 func newWizard(t *testing.T, dir string) *Wizard {
 	t.Helper()
@@ -47,13 +47,13 @@ func isDone(w *Wizard) bool {
 func TestWizardMakesOneNodeAfterAnyNumberOfFailures(t *testing.T) {
 	dir := t.TempDir()
 	w := newWizard(t, dir)
-	if _, err := w.foundOffice(t.Context(), api.Founding{Commune: "99999"}); node.CodeOf(err) != node.Invalid {
+	if _, err := w.FoundOffice(t.Context(), payload.Founding{Commune: "99999"}); node.CodeOf(err) != node.Invalid {
 		t.Errorf("an unknown commune: %v", err)
 	}
-	if _, err := w.foundProvince(t.Context(), api.ProvinceFounding{Province: "xx"}); node.CodeOf(err) != node.Invalid {
+	if _, err := w.FoundProvince(t.Context(), payload.ProvinceFounding{Province: "xx"}); node.CodeOf(err) != node.Invalid {
 		t.Errorf("an unknown province: %v", err)
 	}
-	if err := w.Enter(api.EnterOrder{Code: "too short"}); err != nil {
+	if err := w.Enter(payload.EnterOrder{Code: "too short"}); err != nil {
 		t.Fatal(err)
 	}
 	w.joining.Wait()
@@ -61,13 +61,13 @@ func TestWizardMakesOneNodeAfterAnyNumberOfFailures(t *testing.T) {
 		t.Errorf("after a malformed code: %+v", w.Entering())
 	}
 
-	if _, err := w.foundOffice(t.Context(), office); err != nil || !isDone(w) {
+	if _, err := w.FoundOffice(t.Context(), office); err != nil || !isDone(w) {
 		t.Fatalf("got %v; done: %v", err, isDone(w))
 	}
 	if config, err := home.ReadConfig(dir); err != nil || config.HTTP != page {
 		t.Errorf("the node doesn't keep the wizard's address: %+v, %v", config, err)
 	}
-	if _, err := w.foundOffice(t.Context(), office); !errors.Is(err, errBusy) {
+	if _, err := w.FoundOffice(t.Context(), office); !errors.Is(err, errBusy) {
 		t.Errorf("a second office: %v", err)
 	}
 }
@@ -77,9 +77,9 @@ func TestFoundingExcludesOtherWorkAndOutlivesTheBrowser(t *testing.T) {
 	browser, disconnect := context.WithCancel(t.Context())
 	defer disconnect()
 	w.cfg.Founding.InitStore = func(ctx context.Context, _ *home.Self, _ *keyring.Ring, _ string) error {
-		_, byDrive := w.EnterByStick(ctx, api.EnterByStick{Path: t.TempDir()})
-		_, province := w.foundProvince(ctx, api.ProvinceFounding{})
-		for _, err := range []error{w.Enter(api.EnterOrder{}), byDrive, province} {
+		_, byDrive := w.EnterByStick(ctx, payload.EnterByStick{Path: t.TempDir()})
+		_, province := w.FoundProvince(ctx, payload.ProvinceFounding{})
+		for _, err := range []error{w.Enter(payload.EnterOrder{}), byDrive, province} {
 			if !errors.Is(err, errBusy) {
 				t.Errorf("during founding: %v", err)
 			}
@@ -89,14 +89,14 @@ func TestFoundingExcludesOtherWorkAndOutlivesTheBrowser(t *testing.T) {
 	}
 	request := office
 	request.Officer.Password = "một câu dài dễ nhớ"
-	if _, err := w.foundOffice(browser, request); err != nil || browser.Err() == nil {
+	if _, err := w.FoundOffice(browser, request); err != nil || browser.Err() == nil {
 		t.Errorf("got %v, with the browser's context at %v", err, browser.Err())
 	}
 }
 
 func TestRequestOnADriveIsShownAfterARestartAndDoesNotPreventFounding(t *testing.T) {
 	dir := t.TempDir()
-	sent, err := newWizard(t, dir).EnterByStick(t.Context(), api.EnterByStick{Path: t.TempDir(), Machine: "Máy hai"})
+	sent, err := newWizard(t, dir).EnterByStick(t.Context(), payload.EnterByStick{Path: t.TempDir(), Machine: "Máy hai"})
 	if err != nil || sent.Code == "" {
 		t.Fatalf("%+v, %v", sent, err)
 	}
@@ -104,7 +104,7 @@ func TestRequestOnADriveIsShownAfterARestartAndDoesNotPreventFounding(t *testing
 	if state := w.Entering(); state.State != "stick" || state.Code != sent.Code {
 		t.Errorf("after a restart: %+v; want the code %s", state, sent.Code)
 	}
-	if _, err := w.foundOffice(t.Context(), office); err != nil {
+	if _, err := w.FoundOffice(t.Context(), office); err != nil {
 		t.Error(err)
 	}
 }

@@ -23,7 +23,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/access"
@@ -80,7 +79,6 @@ func (l *Log) Part() part.Part {
 	}
 	return part.Part{
 		Name:   "access log",
-		API:    func(cfg *api.Config) { cfg.Access = l.Note },
 		Routes: Routes(l),
 		Jobs:   []part.Job{part.NewStreamingJob("audit-access", l.Print)},
 		Loops: []loop.Loop{

@@ -19,10 +19,11 @@ import (
 
 	"filippo.io/age"
 
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -38,7 +39,7 @@ type Service struct {
 	Node    *care.Node
 	Version string // of the program, which a backup names
 	// Drives lists the USB drives that are plugged in.
-	Drives func() []api.StickPlace
+	Drives func() []payload.StickPlace
 }
 
 // Part returns what backups add to a node.
@@ -48,7 +49,6 @@ func (s Service) Part() part.Part {
 	}
 	return part.Part{
 		Name: "backups",
-		API:  func(cfg *api.Config) { cfg.Care = s },
 		Jobs: []part.Job{part.NewJob("backup", s.Make), part.NewStreamingJob("verify", verify)},
 	}
 }
@@ -71,13 +71,13 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	return report, readonly.Ignore(err)
 }
 
-func (s Service) noteOf(r care.BackupReport) api.BackupNote {
-	return api.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
+func (s Service) noteOf(r care.BackupReport) payload.BackupNote {
+	return payload.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
 }
 
 // Last returns the note of the newest backup, or nil if there is none.
-func (s Service) Last() (*api.BackupNote, error) {
-	var last *api.BackupNote
+func (s Service) Last() (*payload.BackupNote, error) {
+	var last *payload.BackupNote
 	if err := s.read(itemName, &last); err != nil {
 		return nil, err
 	}
@@ -94,12 +94,12 @@ func (s Service) LastTime() (time.Time, bool) {
 }
 
 // Backups returns the newest backup, and a folder for the next one on each USB drive.
-func (s Service) Backups() (api.Backups, error) {
+func (s Service) Backups() (payload.Backups, error) {
 	last, err := s.Last()
 	if err != nil {
-		return api.Backups{}, err
+		return payload.Backups{}, err
 	}
-	answer := api.Backups{Last: api.Noted(last)}
+	answer := payload.Backups{Last: jsontype.Optional[payload.BackupNote]{Value: last}}
 	for _, drive := range s.Drives() {
 		drive.Path = s.FolderOn(drive.Path)
 		answer.Places = append(answer.Places, drive)
@@ -122,7 +122,7 @@ func (s Service) FolderOn(drive string) string {
 
 // BackUp makes a backup for the page. With the first one in a folder, it returns a new recovery key, unless
 // the machine has a recovery sheet.
-func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.BackupMade, err error) {
+func (s Service) BackUp(ctx context.Context, o payload.BackupOrder) (made payload.BackupMade, err error) {
 	if made.SameDisk, err = care.BackupPlace(s.Node.Dir, o.To); err != nil {
 		return made, err
 	}
@@ -143,7 +143,7 @@ func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.Backup
 		made.RecoveryKey = key.String()
 	}
 	for _, finding := range report.LeftOut {
-		made.LeftOut = append(made.LeftOut, api.NewLabel(finding.What))
+		made.LeftOut = append(made.LeftOut, payload.Label(finding.What))
 	}
 	return made, nil
 }
@@ -166,13 +166,13 @@ func (s Service) sheetOpens() bool {
 }
 
 // KeySlots returns the keys that open the store.
-func (s Service) KeySlots() (slots []api.KeySlot, err error) {
+func (s Service) KeySlots() (slots []payload.KeySlot, err error) {
 	protection, err := keyring.Read(s.Node.Dir)
 	for _, slot := range protection.Slots {
 		if strings.HasPrefix(slot.Kind, "unknown") { // A later release wrote it.
 			slot.Kind = "unknown"
 		}
-		slots = append(slots, api.KeySlot{Number: slot.Number, Kind: slot.Kind, Label: slot.Label})
+		slots = append(slots, payload.KeySlot{Number: slot.Number, Kind: slot.Kind, Label: slot.Label})
 	}
 	return slots, err
 }

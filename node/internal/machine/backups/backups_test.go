@@ -14,11 +14,11 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/boxkey"
@@ -39,7 +39,7 @@ type pc struct {
 	*Scheduler
 	t       *testing.T
 	now     time.Time
-	drives  []api.StickPlace
+	drives  []payload.StickPlace
 	others  time.Time
 	audited []string
 }
@@ -54,7 +54,7 @@ func newPC(t *testing.T) *pc {
 	}))
 	t.Cleanup(func() { check(t, kept.Close()) })
 	p.Scheduler = NewScheduler(SchedulerConfig{
-		Service: Service{Drives: func() []api.StickPlace { return p.drives }, Node: &care.Node{
+		Service: Service{Drives: func() []payload.StickPlace { return p.drives }, Node: &care.Node{
 			Options: care.Options{Now: func() time.Time { return p.now }, Rand: rand.Reader, Log: testkit.Log},
 			Dir:     dir, Ring: ring, Self: must(home.ReadSelf(dir, ring.Keys())), Store: kept,
 			Attached: must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})),
@@ -128,12 +128,12 @@ func TestAKnownDriveIsFoundUnderAnotherNameAndAStrangerIsLeftAlone(t *testing.T)
 
 	check(t, os.Rename(first, later))
 	check(t, os.Mkdir(first, 0o700)) // Another drive, or the empty mount point.
-	p.drives = []api.StickPlace{{Path: first}}
+	p.drives = []payload.StickPlace{{Path: first}}
 	p.after(2 * day)
 	if len(must(os.ReadDir(first))) > 0 || p.destination().Connected {
 		t.Fatal("an unknown drive was taken for the known one")
 	}
-	p.drives = append(p.drives, api.StickPlace{Path: later})
+	p.drives = append(p.drives, payload.StickPlace{Path: later})
 	p.after(time.Minute)
 	p.wantBackups(later, "[1 2]")
 	equal(t, "a second drive's key", must(p.choose(first)).RecoveryKey, "")
@@ -239,8 +239,8 @@ func TestABackupThatCannotBeReadBackDoesNotCount(t *testing.T) {
 func TestTheWarningCountsEveryMachineOfTheOffice(t *testing.T) {
 	p := newPC(t)
 	equal(t, "at first", p.warning(), "none")
-	made := must(p.cfg.BackUp(t.Context(), api.BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
-	if made.RecoveryKey == "" || must(p.cfg.BackUp(t.Context(), api.BackupOrder{To: made.To})).RecoveryKey != "" {
+	made := must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
+	if made.RecoveryKey == "" || must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: made.To})).RecoveryKey != "" {
 		t.Error("a recovery key should come with the first backup by hand, and only with that")
 	}
 	p.now = p.now.Add(3 * day)
@@ -275,7 +275,7 @@ func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
 	check(t, must(box.WriteToDrive(keyDrive)).AddTo(p.cfg.Node.Ring))
 
 	_, daily := p.choose(keyDrive)
-	_, once := p.cfg.BackUp(t.Context(), api.BackupOrder{To: p.cfg.FolderOn(keyDrive)})
+	_, once := p.cfg.BackUp(t.Context(), payload.BackupOrder{To: p.cfg.FolderOn(keyDrive)})
 	for _, err := range []error{daily, once} {
 		if err == nil || !strings.Contains(node.Reason(err).EN, "holds this machine's key") {
 			t.Errorf("a backup to the key's drive answered %v", err)

@@ -28,7 +28,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -166,7 +165,6 @@ func New(cfg Config) *Guard { return &Guard{cfg: cfg, grants: map[[sha256.Size]b
 func (g *Guard) Part() part.Part {
 	return part.Part{
 		Name: "command guard", Jobs: []part.Job{part.NewJob(Job, g.issueGrant)},
-		API: func(cfg *api.Config) { cfg.Control.Authorize, cfg.BeforeBackup = g.Authorize, g.AnnounceBackup },
 	}
 }
 
@@ -308,7 +306,7 @@ var ErrNotAdmitted = node.Errorf(node.Forbidden,
 	"this machine is protected: the command needs an administrator's password, the recovery sheet, "+
 		"or a token in VUNGXA_TOKEN")
 
-// Authorize implements the function of that name in [api.Control].
+// Authorize implements the function of that name in api.Control.
 func (g *Guard) Authorize(ctx context.Context, job, secret string) (_ context.Context, name string, err error) {
 	held, ok := g.useGrant(secret, commandOf(job))
 	switch {

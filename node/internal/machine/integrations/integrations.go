@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -34,7 +33,6 @@ type Service struct {
 func (s *Service) Part() part.Part {
 	return part.Part{
 		Name:  "integrations",
-		API:   func(cfg *api.Config) { cfg.Tokens = s.Tokens },
 		Jobs:  []part.Job{part.NewJob("tokens", s.ManageTokens), part.NewJob("database", s.DatabaseRows)},
 		Items: []part.Item{{Kind: tokens.Kind, Apply: s.applyToken}},
 		Loops: []loop.Loop{{

@@ -11,12 +11,12 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -188,8 +188,8 @@ func (s *Service) announce(ctx context.Context) error {
 
 // ProtectionChange is a new recovery sheet, with the password of the administrator who has printed it.
 type ProtectionChange struct {
-	Password string            `json:"password" maxLength:"256"`
-	Sheet    api.RecoverySheet `json:"sheet"`
+	Password string                `json:"password" maxLength:"256"`
+	Sheet    payload.RecoverySheet `json:"sheet"`
 }
 
 var errUnprotected = node.Errorf(node.Conflict, "Máy này chưa được bảo vệ. Hãy bật bảo vệ trước.",

@@ -7,14 +7,14 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // SheetSecret returns a sheet's secret, if it was typed back correctly.
-func SheetSecret(s api.RecoverySheet) (keyring.Secret, error) {
+func SheetSecret(s payload.RecoverySheet) (keyring.Secret, error) {
 	typed, err := keyring.SheetSecret(s.Typed)
 	if err != nil {
 		return typed, err

@@ -20,7 +20,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
@@ -72,7 +71,6 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 func (s *Service) Part() part.Part {
 	return part.Part{
 		Name: "sign-in", Open: s.open, Close: s.close, Routes: Routes(s),
-		API: func(cfg *api.Config) { cfg.Auth, cfg.Office = s.Auth, s.Office },
 		// The hourly pass is for officers whose last day has passed. The backoff is short because a disabled officer
 		// must not stay signed in.
 		Loops: []loop.Loop{{

@@ -16,7 +16,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -68,7 +67,7 @@ type OfficeConfig struct {
 type Office struct {
 	cfg     OfficeConfig
 	host    host
-	machine *updates.Machine
+	Machine *updates.Machine
 
 	proved, waiting bool // used only by the loop
 }
@@ -82,7 +81,7 @@ func NewOffice(cfg OfficeConfig) *Office {
 	}
 	t := cfg.Transfer
 	o := &Office{cfg: cfg, host: host{cfg: cfg, startedMS: cfg.Now().UnixMilli()}}
-	o.machine = &updates.Machine{
+	o.Machine = &updates.Machine{
 		Records: t.cfg.Records, Save: cfg.Save, Carrier: t.offered, Node: o.host, Now: cfg.Now, Wake: t.arrived.Notify,
 		Self: updates.Report{
 			Device: t.offered.Device, Name: t.cfg.Self.Claims.Name,
@@ -106,7 +105,6 @@ func memoryMiB() int64 {
 func (o *Office) Part() part.Part {
 	p := part.Part{
 		Name: partName,
-		API:  func(cfg *api.Config) { cfg.Updating = o.machine },
 		Jobs: []part.Job{o.cfg.Console.job(o.handle)},
 	}
 	if o.cfg.Restart != nil {
@@ -120,13 +118,13 @@ func (o *Office) Part() part.Part {
 }
 
 // Standing returns the running version, and what has become of the newest that was offered.
-func (o *Office) Standing() (updates.Standing, error) { return o.machine.Standing() }
+func (o *Office) Standing() (updates.Standing, error) { return o.Machine.Standing() }
 
 // followOffers takes the next step of an update. Before the first, a program on trial has to prove itself.
 func (o *Office) followOffers(ctx context.Context) (err error) {
 	if !o.proved {
 		o.proved = true
-		stays, err := o.machine.Prove(ctx, o.checkPage)
+		stays, err := o.Machine.Prove(ctx, o.checkPage)
 		if err != nil {
 			o.cfg.Log.Error("the outcome of a new program's trial can't be recorded", "error", err)
 		}
@@ -134,7 +132,7 @@ func (o *Office) followOffers(ctx context.Context) (err error) {
 			return loop.ErrDone
 		}
 	}
-	o.waiting, err = o.machine.Step(ctx)
+	o.waiting, err = o.Machine.Step(ctx)
 	o.cfg.Syncer().Speak() // Other parts may be needed now.
 	return err
 }
@@ -183,23 +181,23 @@ func (o *Office) handle(ctx context.Context, r Request) (response Response, err 
 	case r.Do == "add" && standalone:
 		response.Added = &updates.Release{}
 		*response.Added, err = own.Add(r.Folder)
-		o.machine.Wake()
+		o.Machine.Wake()
 	case r.Do == "add":
 		var parts []update.Part
 		response.Added = &updates.Release{}
-		*response.Added, parts, err = o.machine.Add(r.Folder)
+		*response.Added, parts, err = o.Machine.Add(r.Folder)
 		for _, p := range parts {
 			o.cfg.Syncer().Came(p.Hash)
 		}
 	case r.Do == "now":
-		err = o.machine.Ask()
+		err = o.Machine.Ask()
 	case r.Do != "status":
 		err = o.cfg.NotProvince
 	}
 	if err != nil {
 		return response, err
 	}
-	standing, err := o.machine.Standing()
+	standing, err := o.Machine.Standing()
 	response.Office = &standing
 	return response, err
 }

@@ -9,7 +9,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -68,7 +67,6 @@ func NewProvince(cfg ProvinceConfig) *Province {
 func (p *Province) Part() part.Part {
 	result := part.Part{
 		Name: partName,
-		API:  func(cfg *api.Config) { cfg.Releases = p.Releases },
 		Jobs: []part.Job{p.cfg.Console.job(p.handle)},
 		Items: []part.Item{{Kind: kindRelease, Apply: func(_ hub.Item, store func() error) error {
 			defer p.itemsChanged.Notify()

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -66,11 +66,11 @@ func Files(path string, pattern *regexp.Regexp) (names []string, err error) {
 }
 
 // describe returns the drive at a mount point, if this user can open it.
-func describe(path string) (api.StickPlace, bool) {
+func describe(path string) (payload.StickPlace, bool) {
 	drive, err := bundle.OpenStick(path)
 	if err != nil {
-		return api.StickPlace{}, false
+		return payload.StickPlace{}, false
 	}
-	place := api.StickPlace{Path: path, Label: filepath.Base(path), Free: drive.Free()}
+	place := payload.StickPlace{Path: path, Label: filepath.Base(path), Free: drive.Free()}
 	return place, drive.Close() == nil
 }

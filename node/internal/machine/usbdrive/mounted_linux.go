@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 )
 
 // Mounted returns the drives that are plugged in.
-func Mounted() (drives []api.StickPlace) {
+func Mounted() (drives []payload.StickPlace) {
 	table, err := os.ReadFile("/proc/self/mounts")
 	if err != nil {
 		return nil // The user can still type a path.

@@ -5,11 +5,11 @@ package usbdrive
 import (
 	"path/filepath"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 )
 
 // Mounted returns the volumes of macOS. On other systems the user types a path.
-func Mounted() (drives []api.StickPlace) {
+func Mounted() (drives []payload.StickPlace) {
 	names, err := filepath.Glob("/Volumes/*")
 	if err != nil {
 		return nil

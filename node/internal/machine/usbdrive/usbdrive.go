@@ -16,9 +16,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -101,11 +101,10 @@ func (s *Service) Part() part.Part {
 	return part.Part{
 		Name: "usbdrive",
 		Open: s.Open,
-		API:  func(cfg *api.Config) { cfg.Sticks = s },
 		Jobs: []part.Job{
 			part.NewJob("bundle-export", s.Export),
 			part.NewJob("bundle-import", s.Import),
-			part.NewJob("bundle-inspect", func(ctx context.Context, r Request) (api.StickContents, error) {
+			part.NewJob("bundle-inspect", func(ctx context.Context, r Request) (payload.StickContents, error) {
 				return s.InspectStick(ctx, r.Path)
 			}),
 		},
@@ -144,17 +143,17 @@ func (s *Service) withDrive(path string, use func(*bundle.Stick) error) error {
 }
 
 // InspectStick lists what lies on a drive, and changes nothing.
-func (s *Service) InspectStick(_ context.Context, path string) (contents api.StickContents, err error) {
+func (s *Service) InspectStick(_ context.Context, path string) (contents payload.StickContents, err error) {
 	err = s.withDrive(path, func(drive *bundle.Stick) error {
 		files, err := s.bundles.Inspect(drive)
 		if err != nil {
 			return Explain(err)
 		}
-		contents = api.StickContents{
+		contents = payload.StickContents{
 			Path: path, Free: drive.Free(), Files: s.describeFiles(files), Asks: s.cfg.JoinRequests(path),
 		}
 		if home.SameDisk(s.cfg.Dir, path) {
-			warning := api.NewLabel(OwnDisk)
+			warning := payload.Label(OwnDisk)
 			contents.Note = &warning
 		}
 		return nil
@@ -163,7 +162,7 @@ func (s *Service) InspectStick(_ context.Context, path string) (contents api.Sti
 }
 
 // SwapStick imports what is addressed to this node, and exports what the recipients lack.
-func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.StickSwapped, err error) {
+func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result payload.StickSwapped, err error) {
 	to, err := s.resolve(r.To)
 	if err != nil {
 		return result, err
@@ -176,7 +175,7 @@ func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.S
 		if err != nil {
 			return Explain(err)
 		}
-		result = api.StickSwapped{
+		result = payload.StickSwapped{
 			Path: r.Path, Entries: swap.Entries, Receipts: swap.Receipts, Files: s.describeFiles(swap.Files),
 		}
 		for device, exported := range swap.Exported {
@@ -184,14 +183,14 @@ func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.S
 			result.Written = append(result.Written, written)
 		}
 		s.leaveNotices(drive, swap.Files, &result)
-		order.Sort(result.Written, func(a, b api.StickWritten) int { return strings.Compare(a.Name, b.Name) })
+		order.Sort(result.Written, func(a, b payload.StickWritten) int { return strings.Compare(a.Name, b.Name) })
 		return nil
 	})
 	return result, err
 }
 
 // Export writes what the recipients lack, and imports nothing. A failure for one recipient is part of the result.
-func (s *Service) Export(ctx context.Context, r Request) (result api.StickSwapped, err error) {
+func (s *Service) Export(ctx context.Context, r Request) (result payload.StickSwapped, err error) {
 	to, err := s.resolve(r.To)
 	if err != nil {
 		return result, err
@@ -215,12 +214,12 @@ func (s *Service) Export(ctx context.Context, r Request) (result api.StickSwappe
 }
 
 // Import takes in what is addressed to this node, and writes answers if the request asks for them.
-func (s *Service) Import(ctx context.Context, r Request) (result api.StickSwapped, err error) {
+func (s *Service) Import(ctx context.Context, r Request) (result payload.StickSwapped, err error) {
 	if err := s.cfg.Ready(ctx); err != nil {
 		return result, err
 	}
 	if r.Answer {
-		return s.SwapStick(ctx, api.StickOrder{Path: r.Path, To: []string{}})
+		return s.SwapStick(ctx, payload.StickOrder{Path: r.Path, To: []string{}})
 	}
 	err = s.withDrive(r.Path, func(drive *bundle.Stick) error {
 		if err := s.takeNotice(drive); err != nil {
@@ -230,7 +229,7 @@ func (s *Service) Import(ctx context.Context, r Request) (result api.StickSwappe
 		if err != nil {
 			return Explain(err)
 		}
-		result = api.StickSwapped{
+		result = payload.StickSwapped{
 			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts,
 			Files: s.describeFiles(imported.Files),
 		}

@@ -13,8 +13,8 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -85,7 +85,7 @@ func TestNothingIsOnItsWayToAProvinceThatHasSignedForEverything(t *testing.T) {
 }
 
 func TestNodeWithManyRecipientsProposesNone(t *testing.T) {
-	all := slices.Repeat([]api.StickReader{{Key: true}}, bundle.MaxReaders+1)
+	all := slices.Repeat([]payload.StickReader{{Key: true}}, bundle.MaxReaders+1)
 	if propose(all); all[0].Proposed {
 		t.Error("a recipient is proposed among too many")
 	}
@@ -166,10 +166,10 @@ func TestNoticeOfRevocationIsWrittenOnlyWithAnAnswer(t *testing.T) {
 		says    node.Text
 		written bool
 	}{{nil, noticeNotWanted, false}, {drive, noticeLeft, true}} {
-		result := api.StickSwapped{Files: make([]api.StickFile, 1)}
+		result := payload.StickSwapped{Files: make([]payload.StickFile, 1)}
 		s.leaveNotices(c.drive, []bundle.File{{By: devices["Lost"]}}, &result)
 		_, err := drive.Read(noticeFile(devices["Lost"]))
-		if got := result.Files[0].Says; got != api.NewLabel(c.says) || (err == nil) != c.written {
+		if got := result.Files[0].Says; got != payload.Label(c.says) || (err == nil) != c.written {
 			t.Errorf("got %q and the error %v; want %q and a notice: %v", got.EN, err, c.says.EN, c.written)
 		}
 	}

@@ -21,6 +21,9 @@ import (
 
 // Book keeps a province's drafts and versions, and sends them to its communes.
 type Book struct {
+	// Describe returns a collection in the form of GET /schema, so that the page can show a draft's form.
+	Describe func(*schema.Pack, *schema.Collection) any
+
 	Engine interface {
 		Records
 		HeldBy(collection string, id crdt.RecordID) ([]crdt.Device, error)

@@ -5,9 +5,10 @@ import (
 	"net/http"
 	"strings"
 
+	"github.com/danielgtaylor/huma/v2"
+
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -85,9 +86,9 @@ type Laggard struct {
 
 // Checked is the result of a check.
 type Checked struct {
-	Definition Definition                    `json:"definition" doc:"With its id, names and codes."`
-	Problems   jsontype.List[Problem]        `json:"problems"`
-	Preview    jsontype.Optional[api.Schema] `json:"preview" doc:"Its one collection; null while there are problems."`
+	Definition Definition             `json:"definition" doc:"With its id, names and codes."`
+	Problems   jsontype.List[Problem] `json:"problems"`
+	Preview    preview                `json:"preview" doc:"Its one collection; null while there are problems."`
 }
 
 // File is a definition as YAML.
@@ -201,12 +202,20 @@ func (b *Book) behind(_ context.Context, _ route.Caller, in *byID) (laggards Lag
 	return laggards, err
 }
 
+// preview is null, or what [Book.Describe] returns.
+type preview struct{ jsontype.Optional[any] }
+
+// Schema implements huma.SchemaProvider. It refers to the answer of GET /schema.
+func (preview) Schema(huma.Registry) *huma.Schema {
+	return &huma.Schema{AnyOf: []*huma.Schema{{Ref: "#/components/schemas/Schema"}, {Type: "null"}}}
+}
+
 func (b *Book) checkRoute(_ context.Context, _ route.Caller, in *struct{ Body Definition }) (Checked, error) {
 	d, problems, pack, err := b.Check(in.Body)
 	checked := Checked{Definition: d, Problems: problems}
 	if pack != nil {
 		c, _ := pack.Collection(d.ID)
-		checked.Preview.Value = new(api.SchemaOf(pack, c))
+		checked.Preview.Value = new(b.Describe(pack, c))
 	}
 	return checked, err
 }

@@ -15,7 +15,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -46,11 +45,6 @@ func (c Config) reader() asks.Reader { return asks.Reader{Records: c.Engine, Pac
 // Rules returns the rules of a node that can't send any.
 func (c Config) Rules() *rules.Book { return &rules.Book{Pack: c.Pack, Engine: c.Engine} }
 
-// RulesOnly returns the part of a node that neither sends nor receives requests. Its page still shows the rules.
-func RulesOnly(cfg Config) part.Part {
-	return part.Part{Name: partName, API: func(api *api.Config) { api.Rules = cfg.Rules() }}
-}
-
 // Province sends questions and rules to a province's communes.
 type Province struct {
 	Asks  *asks.Province
@@ -67,20 +61,15 @@ func NewProvince(
 }
 
 // Part returns what questions and rules add to a province's server.
-func (p Province) Part() part.Part {
-	return part.Part{
-		Name: partName, Routes: Routes(p.Rules),
-		API: func(cfg *api.Config) { cfg.Asking, cfg.Rules = p.Asks, p.Rules },
-	}
-}
+func (p Province) Part() part.Part { return part.Part{Name: partName, Routes: Routes(p.Rules)} }
 
 // Office runs the errands of one machine in a commune's office.
 type Office struct {
-	Asks *asks.Office
+	Asks    *asks.Office
+	Roadmap *roadmap.Office
 
 	cfg     Config
 	machine Machine
-	roadmap *roadmap.Office
 
 	mu       sync.Mutex // held while errands run; guards the next two fields
 	settled  bool       // whether the last run left nothing to do
@@ -89,7 +78,7 @@ type Office struct {
 
 // NewOffice returns an office's side.
 func NewOffice(cfg Config, m Machine, road *roadmap.Office) *Office {
-	return &Office{cfg: cfg, machine: m, roadmap: road, Asks: &asks.Office{
+	return &Office{cfg: cfg, machine: m, Roadmap: road, Asks: &asks.Office{
 		Reader: cfg.reader(), Engine: cfg.Engine, Machine: machine{m, cfg}, Device: m.Device.String(), Name: m.Name,
 	}}
 }
@@ -98,7 +87,6 @@ func NewOffice(cfg Config, m Machine, road *roadmap.Office) *Office {
 func (o *Office) Part() part.Part {
 	return part.Part{
 		Name: partName,
-		API:  func(cfg *api.Config) { cfg.Asked, cfg.Rules, cfg.OnRoad = o.Asks, o.cfg.Rules(), o.roadmap },
 		Loops: []loop.Loop{
 			{
 				// Any change counts, because a backup that a person makes settles an errand too.
@@ -140,7 +128,7 @@ func (o *Office) run(ctx context.Context) error {
 	if o.settled && o.revision == revision {
 		return nil
 	}
-	errConfirm := errors.Join(o.cfg.Rules().Confirm(ctx), o.roadmap.Confirm(ctx))
+	errConfirm := errors.Join(o.cfg.Rules().Confirm(ctx), o.Roadmap.Confirm(ctx))
 	waitsForPerson, err := o.Asks.Work(ctx)
 	err = errors.Join(errConfirm, err)
 	o.settled, o.revision = err == nil && !waitsForPerson, revision

@@ -69,7 +69,6 @@ func New(cfg Config) *Service { return &Service{cfg: cfg, proxies: map[string]*h
 func (s *Service) Part() part.Part {
 	return part.Part{
 		Name: "remote pages", Open: s.open, Close: s.close,
-		API:   func(cfg *api.Config) { cfg.Visit = s.Visit },
 		Loops: []loop.Loop{loop.Service("page.remote", s.serve)},
 		Jobs: []part.Job{part.NewJob("visit", func(ctx context.Context, r Request) (api.Visited, error) {
 			return s.Visit(ctx, r.To)

@@ -8,9 +8,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -18,12 +18,12 @@ import (
 )
 
 // Communes reports how far each commune has come in joining.
-func (d *Desk) Communes() (api.ProvinceCommunes, error) {
+func (d *Desk) Communes() (payload.ProvinceCommunes, error) {
 	all, err := d.List()
 	if err != nil {
-		return api.ProvinceCommunes{}, err
+		return payload.ProvinceCommunes{}, err
 	}
-	status := api.ProvinceCommunes{
+	status := payload.ProvinceCommunes{
 		Name: d.Province.Name, Address: d.host(), Key: "away", Ports: FirewallPorts(d.cfg.Self.Config),
 	}
 	if d.isWebOnly() {
@@ -77,21 +77,21 @@ func (d *Desk) officeStates() map[string]officeState {
 }
 
 // admittedSince returns the offices that were certified after a listing was made.
-func (d *Desk) admittedSince(before []province.Standing) (admitted []api.Admitted, err error) {
+func (d *Desk) admittedSince(before []province.Standing) (admitted []payload.Admitted, err error) {
 	after, err := d.List()
 	for i, now := range after {
 		if was := before[i]; now.State == province.Joined && was.State != province.Joined {
 			if used := now.Newest.Used; used != nil {
 				admitted = append(admitted,
-					api.Admitted{Code: now.Code, Name: now.Name, Machine: used.Machine, Again: was.JoinedMS != 0})
+					payload.Admitted{Code: now.Code, Name: now.Name, Machine: used.Machine, Again: was.JoinedMS != 0})
 			}
 		}
 	}
 	return admitted, err
 }
 
-func describeCommune(s province.Standing) api.ProvinceCommune {
-	commune := api.ProvinceCommune{Code: s.Code, Name: s.Name, State: string(s.State)}
+func describeCommune(s province.Standing) payload.ProvinceCommune {
+	commune := payload.ProvinceCommune{Code: s.Code, Name: s.Name, State: string(s.State)}
 	if s.JoinedMS != 0 {
 		commune.JoinedMS = &s.JoinedMS
 	}
@@ -116,7 +116,7 @@ func (d *Desk) JoinedCommunes() (joined []places.Commune, err error) {
 }
 
 // Invite makes invitations, and remembers the address that they name. by is who asks for them.
-func (d *Desk) Invite(by string, request api.InviteOrder) (invited api.Invited, err error) {
+func (d *Desk) Invite(by string, request payload.InviteOrder) (invited payload.Invited, err error) {
 	if err := d.SetHost(request.Address); err != nil {
 		return invited, err
 	}
@@ -167,7 +167,7 @@ func (d *Desk) openInvitations(communes []string) (open []*province.Invitation, 
 
 // Certify takes in the requests on USB drives. With the passphrase, it also certifies all offices that wait, and writes
 // their answers to the drives.
-func (d *Desk) Certify(request api.CertifyOrder) (result api.Certifying, err error) {
+func (d *Desk) Certify(request payload.CertifyOrder) (result payload.Certifying, err error) {
 	before, err := d.List()
 	if err != nil {
 		return result, err
@@ -178,7 +178,7 @@ func (d *Desk) Certify(request api.CertifyOrder) (result api.Certifying, err err
 	}()
 	drives := d.cfg.Drives()
 	if request.Stick != "" {
-		drives = append(drives, api.StickPlace{Path: request.Stick})
+		drives = append(drives, payload.StickPlace{Path: request.Stick})
 	}
 	if err := provincejoin.AnswerRequests(d.cfg.Dir, d.Desk, drives, &result); err != nil || request.Passphrase == "" {
 		return result, err
@@ -195,14 +195,19 @@ func (d *Desk) Certify(request api.CertifyOrder) (result api.Certifying, err err
 	return result, err
 }
 
-// communeRecords implements api.Communes.
-type communeRecords struct {
+// Records returns the records of the communes, to read and to write.
+func (d *Desk) Records() CommuneRecords { return CommuneRecords{d.cfg.Writer, d} }
+
+// CommuneRecords implements api.Communes.
+type CommuneRecords struct {
 	*Writer
 	desk *Desk
 }
 
-func (c communeRecords) Joined() ([]places.Commune, error) { return c.desk.JoinedCommunes() }
+// Joined lists the communes whose offices have joined.
+func (c CommuneRecords) Joined() ([]places.Commune, error) { return c.desk.JoinedCommunes() }
 
-func (c communeRecords) EachPlaced(collection string, f func(engine.Placed) error) error {
+// EachPlaced calls f with every commune's records of a collection.
+func (c CommuneRecords) EachPlaced(collection string, f func(engine.Placed) error) error {
 	return c.Engine.EachPlaced(collection, f)
 }

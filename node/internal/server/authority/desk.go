@@ -14,13 +14,13 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -66,8 +66,8 @@ type DeskConfig struct {
 	Cluster     *cluster.Cluster
 	Checkpoints *checkpoints.Follower
 	Writer      *Writer
-	Console     string                  // the audit log's name for whoever uses the command line
-	Drives      func() []api.StickPlace // returns the USB drives that are plugged in
+	Console     string                      // the audit log's name for whoever uses the command line
+	Drives      func() []payload.StickPlace // returns the USB drives that are plugged in
 	// LastContacts, unless nil, returns when each machine was last in touch, in milliseconds.
 	LastContacts func() map[crdt.Device]int64
 	// MemberInvitation returns the invitation for a new member that has an ID, or nil.
@@ -107,11 +107,12 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 func (d *Desk) Part() part.Part {
 	p := part.Part{
 		Name:  "desk",
-		API:   func(cfg *api.Config) { cfg.Province, cfg.Communes = d, communeRecords{d.cfg.Writer, d} },
 		Items: []part.Item{{Kind: kindInvitation}},
 		Jobs: []part.Job{
-			newJob(jobCommunes, func(struct{}) (api.ProvinceCommunes, error) { return d.Communes() }),
-			newJob(jobInvite, func(r api.InviteOrder) (api.Invited, error) { return d.Invite(d.cfg.Console, r) }),
+			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),
+			newJob(jobInvite, func(r payload.InviteOrder) (payload.Invited, error) {
+				return d.Invite(d.cfg.Console, r)
+			}),
 			newJob(CodesJob, d.CodesOf),
 			newJob(jobLetters, d.Letters),
 			newJob(jobCertify, d.Certify),

@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -16,7 +16,7 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	s := newServer(t)
 	s.Self.Config.Sync = "0.0.0.0:8740"
 	invite := func(host string) error {
-		_, err := s.Desk.Invite("admin", api.InviteOrder{Communes: []string{testkit.Commune}, Address: host})
+		_, err := s.Desk.Invite("admin", payload.InviteOrder{Communes: []string{testkit.Commune}, Address: host})
 		return err
 	}
 	if err := invite("tinh.example:8741/"); node.CodeOf(err) != node.Invalid {
@@ -35,7 +35,7 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 		t.Errorf("with another port: %q, %v", code, err)
 	}
 	for by, named := range map[string]bool{"Trần Văn Thử": true, "console:root": false} {
-		_, err := s.Desk.Invite(by, api.InviteOrder{Communes: []string{testkit.Commune}, Days: province.DaysDefault})
+		_, err := s.Desk.Invite(by, payload.InviteOrder{Communes: []string{testkit.Commune}, Days: province.DaysDefault})
 		must(t, err)
 		if letter, err := s.Desk.Letters(nil); err != nil || strings.Contains(letter, by) != named {
 			t.Errorf("the letter names %s: want %v (%v)", by, named, err)

@@ -7,10 +7,10 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -54,7 +54,7 @@ func newServer(t *testing.T) *server {
 	desk, err := NewDesk(DeskConfig{
 		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower,
 		Writer: &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
-		Drives: func() []api.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
+		Drives: func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
 	})
 	must(t, err)
 	keeper, err := health.Open(health.Config{

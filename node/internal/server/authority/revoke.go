@@ -8,13 +8,13 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -44,12 +44,11 @@ type Revoker struct {
 
 // Part returns the command and the API for revoking.
 func (r *Revoker) Part() part.Part {
-	revoke := func(ctx context.Context, request api.RevokeOrder) (api.Revoked, error) {
+	revoke := func(ctx context.Context, request payload.RevokeOrder) (payload.Revoked, error) {
 		return r.Revoke(ctx, r.Console, request)
 	}
 	return part.Part{
 		Name:  "revocation",
-		API:   func(cfg *api.Config) { cfg.Cutting = r },
 		Jobs:  []part.Job{part.NewJob(jobRevoke, revoke)},
 		Loops: []loop.Loop{r.blocksLoop(), r.forgottenLoop()},
 	}
@@ -58,8 +57,8 @@ func (r *Revoker) Part() part.Part {
 // NoRevoker returns the part of a node that can't revoke. province is asked at each command, since an office may join
 // one while it runs.
 func NoRevoker(province func() string) part.Part {
-	refuse := func(context.Context, api.RevokeOrder) (api.Revoked, error) {
-		return api.Revoked{}, CannotRevoke(province())
+	refuse := func(context.Context, payload.RevokeOrder) (payload.Revoked, error) {
+		return payload.Revoked{}, CannotRevoke(province())
 	}
 	return part.Part{Name: "revocation", Jobs: []part.Job{part.NewJob(jobRevoke, refuse)}}
 }
@@ -79,7 +78,9 @@ func CannotRevoke(province string) error {
 }
 
 // Revoke revokes a machine for good, and the office's key too if the machine holds it. by is who asks for it.
-func (r *Revoker) Revoke(ctx context.Context, by string, request api.RevokeOrder) (result api.Revoked, err error) {
+func (r *Revoker) Revoke(
+	ctx context.Context, by string, request payload.RevokeOrder,
+) (result payload.Revoked, err error) {
 	reason := strings.TrimSpace(request.Reason)
 	if reason == "" {
 		return result, node.Errorf(node.Invalid, "Hãy ghi lý do, ví dụ: mất ở bến xe ngày 3/12.",
@@ -92,7 +93,7 @@ func (r *Revoker) Revoke(ctx context.Context, by string, request api.RevokeOrder
 	if err != nil {
 		return result, err
 	}
-	result = api.Revoked{Machine: machine.Name, Office: machine.Issuer}
+	result = payload.Revoked{Machine: machine.Name, Office: machine.Issuer}
 	devices := []crdt.Device{machine.Device}
 	officeKey, err := r.Desk.KeyHeldBy(machine.Device)
 	if err != nil {
@@ -164,7 +165,7 @@ func communeOf(c identity.Claims) string {
 }
 
 // Machines lists the offices' machines. For a revoked one, it says which others of its office know that.
-func (r *Revoker) Machines() (machines []api.ProvinceMachine, err error) {
+func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 	devices, err := r.Engine.Devices()
 	if err != nil {
 		return nil, err
@@ -183,7 +184,7 @@ func (r *Revoker) Machines() (machines []api.ProvinceMachine, err error) {
 		if c.Role == identity.RoleHub {
 			continue
 		}
-		machine := api.ProvinceMachine{
+		machine := payload.ProvinceMachine{
 			Device: c.Device.String(), Name: c.Name, Office: r.Desk.renamed(c).Issuer,
 			Commune: communeOf(c), Main: c.Role == identity.RoleBox,
 		}

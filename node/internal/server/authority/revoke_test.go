@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -16,7 +16,7 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 	s := newServer(t)
 	segments := testkit.Petition(t, s.laptop)
 	must(t, s.Cluster.Commit(t.Context(), segments))
-	request := api.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
+	request := payload.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
 	_, err := s.Revoke(t.Context(), "admin", request)
 	must(t, err)
 	if seq, revoked := s.Engine.Authority(commune).Cut(segments[0].Log); !revoked || seq != segments[0].Last() {
@@ -45,7 +45,7 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 
 func TestRevokeRefusesUnclearRequestsAndCurrentMembers(t *testing.T) {
 	s := newServer(t)
-	for request, want := range map[api.RevokeOrder]node.Code{
+	for request, want := range map[payload.RevokeOrder]node.Code{
 		{Machine: "Máy xách tay", Reason: " "}: node.Invalid,
 		{Machine: "Test", Reason: "mất"}:       node.Invalid, // the office of both machines
 		{Machine: "Máy lạ", Reason: "mất"}:     node.NotFound,
@@ -64,7 +64,7 @@ func TestOfficeIsToldToCallTheProvinceThatItHasJoinedSince(t *testing.T) {
 	name := ""
 	p := NoRevoker(func() string { return name })
 	name = "Tỉnh Cao Bằng"
-	_, err := parttest.Run[api.Revoked](t, p, jobRevoke, api.RevokeOrder{})
+	_, err := parttest.Run[payload.Revoked](t, p, jobRevoke, payload.RevokeOrder{})
 	if node.CodeOf(err) != node.Conflict || !strings.Contains(node.Reason(err).VI, name) {
 		t.Errorf("got %v", err)
 	}

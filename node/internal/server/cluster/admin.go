@@ -9,8 +9,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -69,10 +69,9 @@ func NewAdmin(cfg AdminConfig) *Admin { return &Admin{cfg: cfg, cluster: cfg.Clu
 
 // Part returns the commands and the API for the members.
 func (a *Admin) Part() part.Part {
-	status := func(ctx context.Context, _ struct{}) (api.ProvinceMembers, error) { return a.Members(ctx) }
+	status := func(ctx context.Context, _ struct{}) (payload.ProvinceMembers, error) { return a.Members(ctx) }
 	return part.Part{
 		Name: "cluster-admin",
-		API:  func(cfg *api.Config) { cfg.Members = a },
 		Jobs: []part.Job{
 			part.NewJob(jobStatus, status), part.NewJob(jobAdd, a.Invite),
 			part.NewJob(jobRemove, a.Remove), part.NewJob(jobRecover, a.Recover),

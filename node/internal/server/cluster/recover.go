@@ -9,10 +9,10 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -21,7 +21,7 @@ import (
 
 // Recover makes this server the only member, in a new hub epoch, after the majority is lost for good. It returns the
 // members as they were, when the node begins to reopen.
-func (a *Admin) Recover(ctx context.Context, request ChangeRequest) (status api.ProvinceMembers, err error) {
+func (a *Admin) Recover(ctx context.Context, request ChangeRequest) (status payload.ProvinceMembers, err error) {
 	c := a.cluster
 	key, err := a.openKey(request)
 	if err != nil {
@@ -52,7 +52,7 @@ func (a *Admin) Recover(ctx context.Context, request ChangeRequest) (status api.
 	})
 }
 
-func (a *Admin) checkRecoverable(ctx context.Context, status api.ProvinceMembers) error {
+func (a *Admin) checkRecoverable(ctx context.Context, status payload.ProvinceMembers) error {
 	if !a.cluster.Clustered() {
 		if _, _, err := a.currentRoster(ctx); errors.Is(err, ErrOutdated) {
 			return nil

@@ -14,10 +14,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/reception"
@@ -81,7 +81,6 @@ func (s *Service) Part() part.Part {
 	self, _ := s.cfg.Directory.ByDevice(s.cfg.Device)
 	return part.Part{
 		Name:  "monitoring",
-		API:   func(cfg *api.Config) { cfg.Offices, cfg.Watch, cfg.Alarms = s, s.Watch, s.Alarms },
 		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost)},
 		Items: []part.Item{
 			{Kind: kindWatch, Apply: func(_ hub.Item, store func() error) error {
@@ -151,7 +150,7 @@ func (s *Service) machinesByCommune(heard map[crdt.Device]fleet.Machine) (map[st
 }
 
 // Expect sets when an office is expected to connect. The office must have joined.
-func (s *Service) Expect(by, commune string, e api.Expected) error {
+func (s *Service) Expect(by, commune string, e officestatus.Expected) error {
 	communes, err := s.cfg.Communes()
 	if err != nil {
 		return err

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -24,7 +23,6 @@ const roundEvery = 5 * time.Minute
 func RoadmapPart(province *roadmap.Province) part.Part {
 	return part.Part{
 		Name: "rollout",
-		API:  func(cfg *api.Config) { cfg.Roadmap = province },
 		Loops: []loop.Loop{{
 			Name: "rollout.round", Run: province.Round, LeaderOnly: true,
 			Delay: roundEvery, Every: roundEvery, Backoff: loop.Backoff{Min: roundEvery},

@@ -5,8 +5,8 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -16,7 +16,7 @@ var errNoDrives = node.Errorf(node.Conflict,
 	"a province joins the centre over a line, not by stick")
 
 // Do carries out a request of `vungxa join`. The first code creates the uplink's node.
-func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.JoiningState, err error) {
+func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.JoiningState, err error) {
 	if r.Stick != "" {
 		return state, errNoDrives
 	}
@@ -37,7 +37,7 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.Join
 	if err == nil && state.SinceMS == nil { // No code is waiting, so the user needs to hear of any other trouble.
 		other, err := u.elsewhere()
 		if other != nil {
-			return api.JoiningState{Can: true, Why: api.Trouble(&node.Error{Message: other.advice})}, nil
+			return payload.JoiningState{Can: true, Why: payload.Trouble(&node.Error{Message: other.advice})}, nil
 		}
 		if err == nil && n != nil && r.Code == "" { // A new code may mend a refusal.
 			err = u.rejected(n)
@@ -47,7 +47,7 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.Join
 		}
 	}
 	if state.Offer != "" {
-		state.Why = api.Trouble(node.Errorf(node.Conflict,
+		state.Why = payload.Trouble(node.Errorf(node.Conflict,
 			"Kết nối với %s? Số liệu của cả tỉnh sẽ tự gửi tới đó; "+
 				"hồ sơ thì chỉ gửi khi quản trị viên đã xem danh sách.",
 			"Join %s? The province's figures will go to it by themselves; "+
@@ -57,7 +57,7 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.Join
 }
 
 // forward passes a request to the node. Once the centre accepts a new code, this server holds the uplink.
-func (u *Uplink) forward(ctx context.Context, n Node, r provincejoin.Request) (api.JoiningState, error) {
+func (u *Uplink) forward(ctx context.Context, n Node, r provincejoin.Request) (payload.JoiningState, error) {
 	state, err := n.Joiner().Do(ctx, r)
 	if err != nil || r.Code == "" && r.Into == "" {
 		return state, err
@@ -69,22 +69,22 @@ func (u *Uplink) forward(ctx context.Context, n Node, r provincejoin.Request) (a
 }
 
 // Joining returns how far the province has come.
-func (u *Uplink) Joining() (api.JoiningState, error) {
+func (u *Uplink) Joining() (payload.JoiningState, error) {
 	return u.Do(context.Background(), provincejoin.Request{})
 }
 
 // Join calls the centre with the code of its invitation.
-func (u *Uplink) Join(ctx context.Context, code string) (api.JoiningState, error) {
+func (u *Uplink) Join(ctx context.Context, code string) (payload.JoiningState, error) {
 	return u.Do(ctx, provincejoin.Request{Code: code})
 }
 
 // JoinByStick refuses, because a province joins only over a connection.
-func (u *Uplink) JoinByStick(context.Context, string) (api.JoiningState, error) {
-	return api.JoiningState{}, errNoDrives
+func (u *Uplink) JoinByStick(context.Context, string) (payload.JoiningState, error) {
+	return payload.JoiningState{}, errNoDrives
 }
 
 // EnterProvince confirms the name of the centre that has answered.
-func (u *Uplink) EnterProvince(name string) (api.JoiningState, error) {
+func (u *Uplink) EnterProvince(name string) (payload.JoiningState, error) {
 	return u.Do(context.Background(), provincejoin.Request{Into: name})
 }
 

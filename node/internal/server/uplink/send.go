@@ -8,9 +8,9 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -126,7 +126,7 @@ func (u *Uplink) joinedNode() (*openNode, error) {
 // ForCentre lists what is sent automatically, and the records that wait for an administrator's approval.
 func (u *Uplink) ForCentre() (centre.List, error) {
 	if u == nil {
-		return centre.List{}, api.ErrNoProvince
+		return centre.List{}, payload.ErrNoProvince
 	}
 	n, err := u.joinedNode()
 	if n == nil {
@@ -142,9 +142,9 @@ var errNotJoined = node.Errorf(node.Conflict,
 	"the province hasn't joined the centre; type the code of its letter first (vungxa join)")
 
 // SendToCentre sends the records that an administrator has approved, and audits that.
-func (u *Uplink) SendToCentre(ctx context.Context, by string, r api.SendOrder) (result api.SentUp, err error) {
+func (u *Uplink) SendToCentre(ctx context.Context, by string, r payload.SendOrder) (result payload.SentUp, err error) {
 	if u == nil {
-		return result, api.ErrNoProvince
+		return result, payload.ErrNoProvince
 	}
 	n, err := u.joinedNode()
 	if err != nil {

@@ -21,12 +21,12 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -69,8 +69,8 @@ type Node interface {
 
 // Joiner is what the uplink needs of a [provincejoin.Joiner].
 type Joiner interface {
-	Do(context.Context, provincejoin.Request) (api.JoiningState, error)
-	Joining() (api.JoiningState, error)
+	Do(context.Context, provincejoin.Request) (payload.JoiningState, error)
+	Joining() (payload.JoiningState, error)
 	StopJoining() error
 }
 
@@ -147,11 +147,10 @@ func New(cfg Config) *Uplink {
 func (u *Uplink) Part() part.Part {
 	return part.Part{
 		Name: partName,
-		API:  func(cfg *api.Config) { cfg.Joining, cfg.Upwards = u, u },
 		Jobs: []part.Job{
 			part.NewJob("join", u.Do),
 			part.NewJob("centre-list", func(context.Context, struct{}) (centre.List, error) { return u.ForCentre() }),
-			part.NewJob("centre-send", func(ctx context.Context, r api.SendOrder) (api.SentUp, error) {
+			part.NewJob("centre-send", func(ctx context.Context, r payload.SendOrder) (payload.SentUp, error) {
 				return u.SendToCentre(ctx, u.cfg.Console, r)
 			}),
 		},
@@ -162,7 +161,7 @@ func (u *Uplink) Part() part.Part {
 
 // Unavailable returns the part of any other node than a province's server. It only refuses the commands.
 func Unavailable() part.Part {
-	return part.Part{Name: partName, Jobs: part.RefusedJobs(api.ErrNoProvince, "centre-list", "centre-send")}
+	return part.Part{Name: partName, Jobs: part.RefusedJobs(payload.ErrNoProvince, "centre-list", "centre-send")}
 }
 
 // runNode runs the node, if there is one. Its failure doesn't stop the server, but lasts until the next start.

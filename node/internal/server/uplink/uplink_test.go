@@ -12,9 +12,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -31,7 +31,7 @@ import (
 // scriptedNode has a real engine, and plays the centre's side of joining. `make centre` tests the real exchange.
 type scriptedNode struct {
 	engine     *engine.Engine
-	state      api.JoiningState
+	state      payload.JoiningState
 	connection Connection
 	runs       int
 }
@@ -49,12 +49,12 @@ func (n *scriptedNode) Run(context.Context) error {
 	n.runs++
 	return errors.New("the store is damaged")
 }
-func (n *scriptedNode) Close() error                       { return nil }
-func (n *scriptedNode) Joining() (api.JoiningState, error) { return n.state, nil }
-func (n *scriptedNode) StopJoining() error                 { n.state.SinceMS = nil; return nil }
-func (n *scriptedNode) accept()                            { n.state = api.JoiningState{Province: places.Country.Name} }
+func (n *scriptedNode) Close() error                           { return nil }
+func (n *scriptedNode) Joining() (payload.JoiningState, error) { return n.state, nil }
+func (n *scriptedNode) StopJoining() error                     { n.state.SinceMS = nil; return nil }
+func (n *scriptedNode) accept()                                { n.state = payload.JoiningState{Province: places.Country.Name} }
 
-func (n *scriptedNode) Do(_ context.Context, r provincejoin.Request) (api.JoiningState, error) {
+func (n *scriptedNode) Do(_ context.Context, r provincejoin.Request) (payload.JoiningState, error) {
 	if r.Code != "" {
 		n.state.SinceMS = new(int64)
 	}
@@ -140,7 +140,7 @@ func TestOnlyAWellFormedCodeCreatesTheNode(t *testing.T) {
 func TestNothingIsSentUntilTheCentreAcceptsTheCode(t *testing.T) {
 	f := newFixture(t)
 	f.enterCode()
-	if _, err := f.SendToCentre(t.Context(), "Lan", api.SendOrder{}); !errors.Is(err, errNotJoined) || f.sends() {
+	if _, err := f.SendToCentre(t.Context(), "Lan", payload.SendOrder{}); !errors.Is(err, errNotJoined) || f.sends() {
 		t.Fatalf("while the code waits: %v", err)
 	}
 	f.inner.accept()

@@ -1,0 +1,71 @@
+package api
+
+import (
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+)
+
+// The requests and answers of the features that back a [Config]. Package payload describes them.
+type (
+	KeySlot     = payload.KeySlot
+	Backups     = payload.Backups
+	BackupNote  = payload.BackupNote
+	BackupOrder = payload.BackupOrder
+	BackupMade  = payload.BackupMade
+	Damage      = payload.Damage
+
+	StickPlaces   = payload.StickPlaces
+	StickPlace    = payload.StickPlace
+	StickReader   = payload.StickReader
+	StickContents = payload.StickContents
+	StickFile     = payload.StickFile
+	StickOrder    = payload.StickOrder
+	StickSwapped  = payload.StickSwapped
+	StickWritten  = payload.StickWritten
+
+	Founding         = payload.Founding
+	RecoverySheet    = payload.RecoverySheet
+	FoundingOfficer  = payload.FoundingOfficer
+	ProvinceFounding = payload.ProvinceFounding
+
+	Invitation   = payload.Invitation
+	StickInvite  = payload.StickInvite
+	EnterOrder   = payload.EnterOrder
+	EnterByStick = payload.EnterByStick
+	Entering     = payload.Entering
+	Arriving     = payload.Arriving
+
+	JoiningState = payload.JoiningState
+
+	ProvinceCommunes = payload.ProvinceCommunes
+	ProvinceCommune  = payload.ProvinceCommune
+	InviteOrder      = payload.InviteOrder
+	Invited          = payload.Invited
+	CertifyOrder     = payload.CertifyOrder
+	Certifying       = payload.Certifying
+	Admitted         = payload.Admitted
+	ProvinceMachine  = payload.ProvinceMachine
+	RevokeOrder      = payload.RevokeOrder
+	Revoked          = payload.Revoked
+
+	ProvinceMembers = payload.ProvinceMembers
+	ProvinceMember  = payload.ProvinceMember
+
+	SendOrder = payload.SendOrder
+	SentUp    = payload.SentUp
+
+	//lint:ignore U1000 The released type of ProvinceMachine.Cut has this name.
+	cut = payload.Cut
+)
+
+// ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.
+var ErrNoProvince = payload.ErrNoProvince
+
+// NewLabel converts a text into the bilingual form that responses use.
+func NewLabel(t node.Text) label { return label(t) }
+
+// Trouble converts an error into a message for [StickWritten.Problem]. The result is empty if err is nil.
+func Trouble(err error) optional[label] { return payload.Trouble(err) }
+
+// Noted wraps a note for [Backups.Last]. The result is empty if n is nil.
+func Noted(n *BackupNote) optional[BackupNote] { return optional[BackupNote]{Value: n} }

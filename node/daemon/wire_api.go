@@ -1,0 +1,61 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/base/firewall"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// This file gives package api the services behind the routes that it declares. The lists in parts.go construct them.
+
+func (d *Daemon) apiConfig() api.Config {
+	cfg := api.Config{
+		Hosts: hosts(d.front.listener), Proxy: d.self.Config.ProxyHost(), UI: d.opts.UI, Scopes: d.self.Config.Scopes,
+		Node: d, Engine: d.engine, Files: d.attachments, EncryptedFiles: d.vault, Pack: d.Pack, Numbers: d.numbers,
+		Auth: d.signIn.Auth, Office: d.signIn.Office, Tokens: d.integrations.Tokens, Revoked: d.revocation.Revoked(),
+		Acts: d.acts(), Access: d.accessLog().Note, Care: d.backups(), BeforeBackup: d.guard.AnnounceBackup,
+		Sticks: d.usb, Inviting: d.inviter(), Joining: d.provinceJoiner(), Visit: d.remotePages.Visit,
+		Writers: d.Writers, Merges: d.duplicates(), Adapters: authorityAdapters(),
+		Control: api.Control{
+			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,
+		},
+		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
+	}
+	if d.self.Config.Demo {
+		cfg.Lines = d
+	}
+	if d.self.Claims.Role == identity.RoleHub && d.self.Config.Province != nil {
+		d.configureAuthority(&cfg)
+	} else {
+		d.configureOffice(&cfg)
+	}
+	for _, p := range d.parts {
+		cfg.Routes = append(cfg.Routes, p.Routes...)
+	}
+	return cfg
+}
+
+// configureOffice adds the services of an office's machine, or those of them that a plain hub has.
+func (d *Daemon) configureOffice(cfg *api.Config) {
+	cfg.Firewall, cfg.Rules = firewall.New(d.dir, d.self.Config.Sync), d.errandsConfig().Rules()
+	if d.self.Claims.Role != identity.RoleHub {
+		cfg.Arriving = d.enrolment.firstSync.Progress
+	}
+	if d.errands != nil {
+		cfg.Asked, cfg.OnRoad = d.errands.Asks, d.errands.Roadmap
+	}
+	if d.officeUpdates != nil {
+		cfg.Updating = d.officeUpdates.Machine
+	}
+}
+
+// configureAuthority adds the services of a province or of the centre.
+func (d *Daemon) configureAuthority(cfg *api.Config) {
+	cfg.Province, cfg.Communes, cfg.Members, cfg.Cutting = d.desk, d.desk.Records(), d.admin, d.revoker()
+	cfg.Offices, cfg.Watch, cfg.Alarms = d.monitoring, d.monitoring.Watch, d.monitoring.Alarms
+	cfg.Asking, cfg.Rules = d.provinceErrands.Asks, d.provinceErrands.Rules
+	cfg.Releases, cfg.Roadmap, cfg.Sender = d.updater.Releases, d.roadmap, d.sender
+	if !d.isCentre() {
+		cfg.Joining, cfg.Upwards = d.uplink, d.uplink
+	}
+}

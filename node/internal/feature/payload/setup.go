@@ -1,0 +1,31 @@
+package payload
+
+// Founding is a request to create a new office on this machine.
+type Founding struct {
+	Commune string          `json:"commune" maxLength:"5" doc:"Its code in the national list."`
+	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
+	Officer FoundingOfficer `json:"officer" doc:"The first officer, who has every role."`
+
+	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
+}
+
+// RecoverySheet is a sheet that a person has printed and typed back. The node keeps only a public key for it.
+type RecoverySheet struct {
+	Code  string `json:"code" maxLength:"200" doc:"As /recovery/new-code has drawn it."`
+	Typed string `json:"typed" maxLength:"200" doc:"As a person has typed it from the paper."`
+}
+
+// FoundingOfficer is the person who founds an office.
+type FoundingOfficer struct {
+	Name     string `json:"name" minLength:"1" maxLength:"64"`
+	Password string `json:"password" minLength:"1"`
+}
+
+// ProvinceFounding is a request to create a province's server on this machine.
+type ProvinceFounding struct {
+	Province   string          `json:"province" maxLength:"2" doc:"Its code in the national list."`
+	Officer    FoundingOfficer `json:"officer" doc:"The first administrator."`
+	Passphrase string          `json:"passphrase" minLength:"1" maxLength:"256" doc:"Seals the province's key, and is asked for when offices are certified."`
+
+	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the server is a protected one."`
+}

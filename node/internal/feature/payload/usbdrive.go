@@ -1,0 +1,84 @@
+package payload
+
+import "github.com/vungxa/vungxa/node/internal/base/jsontype"
+
+// StickPlaces lists the USB drives that are plugged in, and the devices that they can be written for.
+type StickPlaces struct {
+	Sticks  jsontype.List[StickPlace]  `json:"sticks"`
+	Readers jsontype.List[StickReader] `json:"readers" doc:"The devices that can be written for."`
+	Ready   bool                       `json:"ready" doc:"This device's certificate names a key for bundles, so it can read them."`
+}
+
+// StickPlace is a mounted USB drive or other removable disk.
+type StickPlace struct {
+	Path  string `json:"path"`
+	Label string `json:"label"`
+	Free  int64  `json:"free" doc:"Bytes."`
+}
+
+// StickReader is a device to which data can be sent by USB drive.
+type StickReader struct {
+	Device    string `json:"device"`
+	Name      string `json:"name"`
+	Role      string `json:"role" enum:"box,laptop,province"`
+	Connected bool   `json:"connected"`
+	Proposed  bool   `json:"proposed" doc:"A stick is for it: no line reaches it, or lines reach all. Where there are many, none is."`
+	Key       bool   `json:"key" doc:"Its certificate names a key for bundles."`
+	Carried   uint64 `json:"carried" doc:"Saves that are on their way to it and not known to have arrived."`
+}
+
+// StickContents lists the bundles on a USB drive.
+type StickContents struct {
+	Path  string                   `json:"path"`
+	Free  int64                    `json:"free" doc:"Bytes."`
+	Note  *Label                   `json:"note,omitempty" doc:"A warning: this is the machine's own disk."`
+	Files jsontype.List[StickFile] `json:"files"`
+	Asks  jsontype.List[string]    `json:"asks,omitempty" doc:"Communes whose requests to join this province are on it."`
+}
+
+// StickFile describes a bundle on a USB drive.
+type StickFile struct {
+	Name       string                `json:"name"`
+	Size       int64                 `json:"size" doc:"Bytes."`
+	ModifiedMS int64                 `json:"modified_ms" doc:"By the clock of the machine that wrote it."`
+	State      string                `json:"state" enum:"ready,taken,waiting,no-room,refused,ours,arrived,foreign,partial,short,altered,unknown,irregular,stranger,unread,stuck"`
+	Says       Label                 `json:"says" doc:"What that means, and what to do."`
+	By         string                `json:"by" doc:"Name of the device that wrote it, where that can be read."`
+	To         jsontype.List[string] `json:"to" doc:"Names of its readers, of one that was written here."`
+	Readers    int                   `json:"readers" doc:"0: unknown."`
+	Part       uint64                `json:"part" doc:"From 1; 0: unknown."`
+	Last       bool                  `json:"last" doc:"No part follows."`
+	Entries    uint64                `json:"entries" doc:"Saves in it, by the word of the device that wrote it."`
+	Refused    jsontype.List[Label]  `json:"refused" doc:"Why something of it was not taken."`
+}
+
+// StickOrder is a request to sync with a USB drive.
+type StickOrder struct {
+	Path string   `json:"path" minLength:"1" maxLength:"4096"`
+	To   []string `json:"to" maxItems:"64" nullable:"false" doc:"Devices to write for, beside those whose bundles are on it."`
+	GoOn bool     `json:"go_on,omitempty" doc:"Write only what had no room on the last stick."`
+}
+
+// StickSwapped is the result of a sync with a USB drive: what was imported and what was written.
+type StickSwapped struct {
+	Path     string                      `json:"path"`
+	Files    jsontype.List[StickFile]    `json:"files" doc:"What the stick brought."`
+	Entries  int                         `json:"entries" doc:"Saves that were taken in."`
+	Receipts int                         `json:"receipts" doc:"Receipts that were."`
+	Written  jsontype.List[StickWritten] `json:"written"`
+}
+
+// StickWritten describes what was written to a USB drive for one recipient.
+type StickWritten struct {
+	Device  string                `json:"device"`
+	Name    string                `json:"name"`
+	Files   jsontype.List[string] `json:"files"`
+	Bytes   int64                 `json:"bytes"`
+	Entries uint64                `json:"entries"`
+	// Attachments are counted where their last piece is written.
+	Attachments int                      `json:"attachments" doc:"How many are in it to their end."`
+	More        bool                     `json:"more" doc:"There was no room for all."`
+	Problem     jsontype.Optional[Label] `json:"problem"`
+	// ReadOnly doesn't prevent importing from the drive.
+	ReadOnly bool `json:"read_only" doc:"The stick can't be written on."`
+}
