@@ -76,7 +76,7 @@ export const parts = {
   api: { Page: ApiPage, State: states.ApiState, at: belowCentre },
 } satisfies Record<string, Part>
 
-export type PartId = keyof typeof parts
+type PartId = keyof typeof parts
 
 export const isPart = (id: string | undefined): id is PartId => id !== undefined && Object.hasOwn(parts, id)
 

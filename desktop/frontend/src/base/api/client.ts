@@ -61,7 +61,7 @@ import { firewallCalls } from './firewall'
 import { watchCalls } from './watch'
 import { wordCalls } from './word'
 
-export type ApiOptions = {
+type ApiOptions = {
   baseUrl?: string
   fetch?: (request: Request) => Promise<Response>
   language: () => string

@@ -22,7 +22,7 @@ export type LeaderRow = Omit<Schemas['LeaderRow'], 'task' | 'steps'> & { task: T
 type LeaderRows = Omit<Schemas['LeaderRows'], 'rows'> & { rows: LeaderRow[] }
 
 export const dimensions = ['hamlet', 'department', 'kind', 'officer'] as const
-export type Dimension = (typeof dimensions)[number]
+type Dimension = (typeof dimensions)[number]
 export type Question = { period?: string; commune?: string; by?: Dimension; key?: string }
 
 export const figureCalls = (client: Http, run: Run) => ({

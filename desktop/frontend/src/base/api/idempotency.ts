@@ -16,7 +16,7 @@ export const isKeyUsed = (error: unknown) => asProblem(error).code === 'conflict
 /** Within this time after an answer, the same content is the second half of a double click. */
 const doubleClickMs = 2_000
 
-export type SendOnce = <T>(content: unknown, send: (key: string) => Promise<T>) => Promise<T>
+type SendOnce = <T>(content: unknown, send: (key: string) => Promise<T>) => Promise<T>
 
 /**
  * The key stays through failures, since a request whose answer was lost may have been saved. It is replaced once the

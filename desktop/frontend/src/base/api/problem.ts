@@ -2,7 +2,7 @@
 import type { FieldProblem } from './types'
 
 /** The codes a node answers with, and `unreachable` for a node that does not answer at all. */
-export const problemCodes = [
+const problemCodes = [
   'invalid',
   'not_found',
   'conflict',
@@ -16,7 +16,7 @@ export const problemCodes = [
   'internal',
   'unreachable',
 ] as const
-export type ProblemCode = (typeof problemCodes)[number]
+type ProblemCode = (typeof problemCodes)[number]
 
 export class Problem extends Error {
   readonly code: ProblemCode

@@ -15,7 +15,7 @@ export type Tie = Schemas['Tie']
 export type TieCondition = Schemas['TieCondition']
 export type TieField = Schemas['TieField']
 export type TieRegister = Schemas['TieRegister']
-export type ReportChange = Schemas['FillReportInputBody']
+type ReportChange = Schemas['FillReportInputBody']
 
 /** One commune's answer instead of the total; an earlier answer instead of the latest. */
 export type Which = { commune?: string; sending?: number }

@@ -5,7 +5,7 @@ import type { operations } from './schema'
 export type AccessLine = Schemas['AccessLine']
 export type AccessQuery = NonNullable<operations['access-log']['parameters']['query']>
 export type BackupDestination = Schemas['BackupDestination']
-export type NewDailyBackup = Schemas['NewDailyBackup']
+type NewDailyBackup = Schemas['NewDailyBackup']
 
 export const safetyCalls = (client: Http, run: Run) => ({
   accessLog: (query: AccessQuery) => run(client.GET('/api/v0/access', { params: { query } })),

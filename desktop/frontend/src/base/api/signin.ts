@@ -1,8 +1,6 @@
 // What a protected machine adds to signing in, and the notices that go with it.
-import type { Http, Run, Schemas } from './calls'
+import type { Http, Run } from './calls'
 import { sessionHeader } from './inSession'
-
-export type UnreadNotice = Schemas['UnreadNotice']
 
 /** The calls that complete a sign-in. They name their session, because the pages must not use it yet. */
 export const stepCalls = (anonymous: Http, knock: Run) => {

@@ -4,7 +4,7 @@ import type { Http, Run, Schemas } from './calls'
 export type Submission = Schemas['Submission']
 export type Submissions = Schemas['Submissions']
 export type SubmitOverview = Schemas['SubmitOverview']
-export type SubmitSettings = Schemas['SubmitSettings']
+type SubmitSettings = Schemas['SubmitSettings']
 
 export const submissionCalls = (client: Http, run: Run) => ({
   submissions: () => run(client.GET('/api/v0/submissions')),

@@ -3,3 +3,6 @@
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
 export const lowerFirst = (text: string) => text.charAt(0).toLowerCase() + text.slice(1)
+
+/** The parts that aren't empty, with a dot between them. */
+export const dotted = (...parts: (string | number | false | null | undefined)[]) => parts.filter(Boolean).join(' · ')

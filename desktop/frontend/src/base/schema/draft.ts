@@ -6,7 +6,7 @@ import { dateKind, findField, fromTyped, listOf, toTyped, type Complaint } from 
 /** Field name to typed text. Lives in memory only: a draft is never put into browser storage. */
 export type Draft = Record<string, string>
 
-export type DraftReading = { values: Values; complaints: Record<string, Complaint> }
+type DraftReading = { values: Values; complaints: Record<string, Complaint> }
 
 export function openDraft(collection: Collection, record: Rec | null): Draft {
   return Object.fromEntries(collection.fields.map((field) => [field.name, toTyped(field, record?.values[field.name])]))

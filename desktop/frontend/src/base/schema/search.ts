@@ -53,7 +53,7 @@ export function firstState(): ListState {
   }
 }
 
-export type FilterKind = 'choice' | 'range' | 'amount' | 'bool' | 'text'
+type FilterKind = 'choice' | 'range' | 'amount' | 'bool' | 'text'
 
 export function filterKind(schema: Schema, field: Field): FilterKind {
   if (field.type === 'date' || field.type === 'datetime') return 'range'

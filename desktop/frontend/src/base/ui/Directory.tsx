@@ -18,7 +18,7 @@ export type DirectoryRow = {
   keywords?: string | undefined
 }
 
-export type DirectoryGroup = { title: string; rows: DirectoryRow[] }
+type DirectoryGroup = { title: string; rows: DirectoryRow[] }
 
 type Props = { title: string; searchHint: string; groups: DirectoryGroup[]; above?: ReactNode; children?: ReactNode }
 

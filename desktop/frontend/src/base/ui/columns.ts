@@ -3,7 +3,7 @@ import type { ReactNode } from 'react'
 import type { Table as ExportedTable } from '../api/sheets'
 import { showMoment } from '../format/time'
 
-export type CellValue = string | number | null | undefined
+type CellValue = string | number | null | undefined
 
 export type Column<Row> = {
   id: string

@@ -21,7 +21,7 @@ const shapes = {
   clock: 'M8 14A6 6 0 1 1 8 2a6 6 0 0 1 0 12ZM8 4.500V8l2.5 1.5',
 } as const
 
-export type IconName = keyof typeof shapes
+type IconName = keyof typeof shapes
 
 export function Icon({ name, size = 14 }: { name: IconName; size?: number }) {
   return (

@@ -13,6 +13,7 @@ import { toSearch, type ListState } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './list.module.css'
+import { dotted } from '../../base/format/text'
 
 const cardsInColumn = 20
 
@@ -135,7 +136,7 @@ function Card({ schema, collection, record }: CollectionProps & { record: Rec })
   return (
     <>
       <p>{record.title}</p>
-      <small>{[record.commune, holder, shownCode(collection, record)].filter(Boolean).join(' · ')}</small>
+      <small>{dotted(record.commune, holder, shownCode(collection, record))}</small>
       <span>
         {record.due !== undefined && <Chip tone={record.due.late ? 'bad' : 'plain'}>{label(record.due)}</Chip>}{' '}
         <ProgressChip progress={record.progress} />

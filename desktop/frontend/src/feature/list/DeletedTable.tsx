@@ -10,6 +10,7 @@ import { shownCode } from '../../base/schema/fields'
 import { focusHeading } from '../../base/ui/focus'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './list.module.css'
+import { dotted } from '../../base/format/text'
 
 type Props = CollectionProps & { records: Rec[]; readOnly: boolean; onOpen: (id: string) => void; footer: ReactNode }
 
@@ -26,7 +27,7 @@ export function DeletedTable({ collection, records, readOnly, onOpen, footer }: 
       id: 'title',
       header: label(collection.label),
       cell: ({ title, damaged }) => <span className={css.content}>{damaged === true ? t('list.damaged') : title}</span>,
-      detail: (record) => [record.commune, shownCode(collection, record)].filter(Boolean).join(' · '),
+      detail: (record) => dotted(record.commune, shownCode(collection, record)),
     },
     { id: 'at', header: t('deleted.at'), kind: 'moment', value: ({ deleted }) => deleted?.at_ms },
     {

@@ -3,7 +3,7 @@ import type { Peer } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import type { Translate } from '../../base/i18n'
 
-export type LineState = 'connected' | 'down' | 'cut' | 'lost' | 'refuses'
+type LineState = 'connected' | 'down' | 'cut' | 'lost' | 'refuses'
 
 export function lineState(peer: Peer): LineState {
   if (peer.lost === true) return 'lost'

@@ -11,6 +11,7 @@ import { DeriveButton } from './Derive'
 import css from './links.module.css'
 import { OfferToClose } from './OfferToClose'
 import page from './record.module.css'
+import { dotted } from '../../base/format/text'
 
 export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {
   const { t, label } = useWords()
@@ -63,7 +64,7 @@ function Origins({ origins }: Pick<Linked, 'origins'>) {
               t('links.gone')
             ) : (
               <Link to={paths.record(record.collection, record.id)}>
-                {[record.code, record.who, record.about].filter(Boolean).join(' · ')}
+                {dotted(record.code, record.who, record.about)}
               </Link>
             )}
           </li>
@@ -82,9 +83,7 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
     <li>
       <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
       <Link to={paths.record(record.collection, record.id)}>{record.about}</Link>
-      {status !== null && (
-        <small>{[record.holder ?? record.department, label(status)].filter(Boolean).join(' · ')}</small>
-      )}
+      {status !== null && <small>{dotted(record.holder ?? record.department, label(status))}</small>}
       {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
       {progress === undefined && targets.length > 0 ? (
         <Chip tone="wait">{t('links.unassigned')}</Chip>

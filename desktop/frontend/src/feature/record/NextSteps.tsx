@@ -22,6 +22,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { MissingPapers } from './MissingPapers'
 import css from './record.module.css'
+import { dotted } from '../../base/format/text'
 
 /** What a step is taken with: a record, or a row that stands for one. */
 type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
@@ -186,7 +187,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
   const code = codeField !== undefined && isTemporary(codeField, task?.code) ? '' : task?.code
   return (
     <FormDialog
-      title={[label(move.label), task?.who || code].filter(Boolean).join(' · ')}
+      title={dotted(label(move.label), task?.who || code)}
       onClose={close}
       data-step={move.id}
       onSubmit={submit}

@@ -2,7 +2,7 @@
 // address and no storage of the browser holds it.
 import type { Values } from '../../base/api/types'
 
-export type Prefill = {
+type Prefill = {
   collection: string
   values: Values
   /** What of the inbox a new record settles. */

@@ -1,12 +1,10 @@
 // A file on its way into a register: drop it, look at its columns, try, import.
 import { Button } from '@mantine/core'
-import type { DragEvent } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Collection, CollectionProps } from '../../base/api/types'
-import { navigate, paths, useLeaveGuard } from '../../base/ui/router'
+import { navigate, paths } from '../../base/ui/router'
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
-import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -15,21 +13,18 @@ import { saveFile } from '../../base/ui/saveFile'
 import { Columns, OpenQuestions } from './Columns'
 import { FileChooser } from './FileChooser'
 import { fileName } from '../../base/format/fileName'
+import { dotted } from '../../base/format/text'
 import { Outcome } from './Outcome'
 import css from './sheets.module.css'
 import { useImport, type Import } from './useImport'
+import { ImportFrame } from './ImportFrame'
 import { useWork } from '../../base/ui/useWork'
 
 export function ImportPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords()
   const steps = useImport(collection.id)
   const { chosen, preview, look, work } = steps
-  const guard = useLeaveGuard(work.isPending && !work.variables.dry)
   const title = t('sheets.title', { list: label(collection.label) })
-  const drop = (event: DragEvent) => {
-    event.preventDefault()
-    steps.pick(event.dataTransfer.files[0])
-  }
   const actions = preview !== null && (
     <>
       <Chooser steps={steps} />
@@ -37,10 +32,10 @@ export function ImportPage({ schema, collection }: CollectionProps) {
     </>
   )
   return (
-    <div className={css.dropArea} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+    <ImportFrame pick={steps.pick} running={work.isPending && !work.variables.dry} ifStopped={t('sheets.stoppedHint')}>
       <Page
         title={title}
-        lead={[chosen?.file.name, preview?.encoding].filter(Boolean).join(' · ')}
+        lead={dotted(chosen?.file.name, preview?.encoding)}
         back={{ to: paths.list(collection.id), label: label(collection.label) }}
         actions={actions}
         width="full"
@@ -66,18 +61,7 @@ export function ImportPage({ schema, collection }: CollectionProps) {
           </div>
         )}
       </Page>
-      <Dialog opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')}>
-        <p>{t('sheets.stoppedHint')}</p>
-        <span className={css.buttons}>
-          <Button data-autofocus onClick={guard.stay}>
-            {t('form.leaveNo')}
-          </Button>
-          <Button variant="default" onClick={guard.leave}>
-            {t('sheets.leaveYes')}
-          </Button>
-        </span>
-      </Dialog>
-    </div>
+    </ImportFrame>
   )
 }
 

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import type { ImportReport, Made } from '../../base/api/sheets'
 import type { Label } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
-import { capital } from '../../base/format/text'
+import { capital, dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -98,7 +98,7 @@ function Findings({ level, column, count, first }: ImportReport['groups'][number
       {first.map(({ row, record, value, stored, reason }, i) => (
         <div key={i}>
           {reason.vi !== first[i - 1]?.reason.vi && <p>{capital(label(reason))}</p>}
-          <small>{[t('sheets.row', { row }), record].filter(Boolean).join(' · ')}</small>{' '}
+          <small>{dotted(t('sheets.row', { row }), record)}</small>{' '}
           {stored === undefined ? <Converted {...value} /> : <BothValues given={value.text} stored={stored} />}
         </div>
       ))}

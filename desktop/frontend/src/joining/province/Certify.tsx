@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { useApi, useWrite } from '../../base/api/queries'
 import type { Certifying, ProvinceCommunes } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { pick, useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
@@ -24,12 +25,10 @@ export function Certify({ province, waits }: { province: ProvinceCommunes; waits
       {(waits > 0 || province.requests > 0) && (
         <Card
           data-waits={waits}
-          title={[
+          title={dotted(
             waits > 0 && t('invite.waiting', { n: waits }),
             province.requests > 0 && t('invite.requests', { n: province.requests }),
-          ]
-            .filter(Boolean)
-            .join(' · ')}
+          )}
         >
           <p>{t(province.key === 'here' ? 'invite.waitingHow' : 'invite.away')}</p>
           <Form

@@ -5,6 +5,7 @@ import { useApi, useStick, useSticks, useWrite } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import type { StickFile, StickPlace, StickReader, StickSwapped } from '../../base/api/types'
 import { showBytes, showCount } from '../../base/format/number'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
@@ -152,7 +153,7 @@ function Files({ files }: { files: StickFile[] }) {
   const columns: Column<StickFile>[] = [
     { id: 'file', header: t('stick.file'), value: ({ name }) => name },
     { id: 'who', header: t('stick.who'), value: (file) => route(file).filter(Boolean).join(', ') || '—' },
-    { id: 'what', header: t('stick.what'), value: (file) => contents(file).filter(Boolean).join(' · ') },
+    { id: 'what', header: t('stick.what'), value: (file) => dotted(...contents(file)) },
     {
       id: 'state',
       header: t('stick.state'),

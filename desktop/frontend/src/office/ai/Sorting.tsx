@@ -14,6 +14,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './ai.module.css'
 import { Suggested, SuggestionMark } from './Suggested'
 import { useSuggests } from '../../base/api/switches'
+import { dotted } from '../../base/format/text'
 
 /** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
 export const petitions = {
@@ -115,7 +116,7 @@ function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
       {earlier.map((task) => (
         <p key={task.id}>
           <Link to={paths.record(task.collection, task.id)}>{task.about}</Link>{' '}
-          <small>{[task.who, task.status && label(task.status)].filter(Boolean).join(' · ')}</small>
+          <small>{dotted(task.who, task.status && label(task.status))}</small>
         </p>
       ))}
     </Note>

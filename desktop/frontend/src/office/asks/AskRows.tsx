@@ -1,5 +1,5 @@
 // What the province has asked, a row each. A row opens the state and replies of every office.
-import { Button, TextInput } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Ask } from '../../base/api/asks'
@@ -14,6 +14,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
+import { FilterInput } from '../../base/ui/FilterInput'
 import css from './asks.module.css'
 import { Due, Replies, Said } from './parts'
 import { useSend } from './queries'
@@ -118,13 +119,7 @@ function EachOffice({ id }: { id: string }) {
         <Due ask={ask} />
       </div>
       <div className={css.buttons}>
-        <TextInput
-          size="xs"
-          aria-label={t('asks.find')}
-          placeholder={t('asks.find')}
-          value={find}
-          onChange={(e) => setFind(e.currentTarget.value)}
-        />
+        <FilterInput label={t('asks.find')} value={find} onChange={setFind} />
         <span className={css.grow}>{countsText(ask, t)}</span>
         <TableExport title={title} columns={columns} rows={rows} />
         {ask.open && <Withdraw id={id} />}

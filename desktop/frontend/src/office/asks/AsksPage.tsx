@@ -1,5 +1,4 @@
 // All that the province and its offices have asked each other. ?kind=backup&commune=CODE opens the form.
-import { TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { useNode } from '../../base/api/queries'
 import { folded } from '../../base/format/fold'
@@ -9,6 +8,7 @@ import { useCommuneName } from '../../feature/network/useJoined'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { FilterInput } from '../../base/ui/FilterInput'
 import { AskedPage } from './AskedPage'
 import { AskRows } from './AskRows'
 import css from './asks.module.css'
@@ -37,13 +37,7 @@ function AskingPage() {
   const helps = data.helps.filter((help) => fits(nameOf(help.commune), help.text, help.answer))
   const actions = (
     <>
-      <TextInput
-        size="xs"
-        aria-label={t('asks.find')}
-        placeholder={t('asks.find')}
-        value={find}
-        onChange={(e) => setFind(e.currentTarget.value)}
-      />
+      <FilterInput label={t('asks.find')} value={find} onChange={setFind} />
       <NewAsk communes={address.getAll('commune')} first={kinds.find((kind) => kind === address.get('kind'))} />
     </>
   )

@@ -3,6 +3,7 @@ import { useState, type ReactNode } from 'react'
 import type { Directive } from '../../base/api/figures'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import css from '../kpi/kpi.module.css'
 import { useDirectives } from '../kpi/queries'
 import { Awaited, Panel, Sheet } from '../kpi/Sheet'
@@ -64,7 +65,7 @@ function Row({ directive }: { directive: Directive }) {
       <div className={css.what}>
         <Link to={paths.record(directive.collection, directive.id)}>{directive.text}</Link>
         <small>
-          {facts.filter(Boolean).join(' · ')}{' '}
+          {dotted(...facts)}{' '}
           {waiting > 0 && (
             <b data-tone="fair">
               {copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}

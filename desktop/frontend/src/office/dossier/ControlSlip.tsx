@@ -3,6 +3,7 @@
 import type { Rec } from '../../base/api/types'
 import { valueText } from '../../feature/fields/FieldValue'
 import { showStoredMoment } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { pick, useWords, type Language, type Translate } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { PrintOnce, Sheet } from '../../base/ui/Paper'
@@ -25,8 +26,8 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
     return field && valueText(schema, field, record.values[name], language, t)
   }
   const head = [
-    ['owner', [record.title, textOf(record, fields.what)].filter(Boolean).join(' · ')],
-    ['code', [shown(fields.number), shown(fields.official)].filter(Boolean).join(' · ')],
+    ['owner', dotted(record.title, textOf(record, fields.what))],
+    ['code', dotted(shown(fields.number), shown(fields.official))],
     ['received', shown(fields.received)],
     ['due', shown(fields.due)],
     ['department', shown(fields.department)],

@@ -31,6 +31,7 @@ import { MissingCard, ReceivedCard } from './Papers'
 import { Progress } from './Progress'
 import { Story } from './Story'
 import { useDeadline, useWhen } from './useWhen'
+import { dotted } from '../../base/format/text'
 
 export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
   const { t, label, language } = useWords()
@@ -104,15 +105,13 @@ function Lead({ record }: { record: Rec }) {
   const deadline = useDeadline()
   const official = textOf(record, fields.official)
   const [received, due] = [momentOf(record, fields.received), momentOf(record, fields.due)]
-  return [
+  return dotted(
     record.commune,
     textOf(record, fields.number),
     official === '' ? t('dossier.noOfficialCode') : t('dossier.officialCode', { code: official }),
     received !== null && t('dossier.received', { at: when(received) }),
     due !== null && t('dossier.promised', { by: deadline(due) }),
-  ]
-    .filter(Boolean)
-    .join(' · ')
+  )
 }
 
 /** What waits for a leader, and what a leader has just said. */

@@ -10,6 +10,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { awaitsPapers, fields, isOpen, momentOf, moves, movesOf, papersOf, textOf } from './dossier'
 import css from './dossier.module.css'
 import { useWhen } from './useWhen'
+import { dotted } from '../../base/format/text'
 
 export function MissingCard({ record, take }: { record: Rec; take: ((move: Move) => void) | null }) {
   const { t, label } = useWords()
@@ -31,7 +32,7 @@ export function MissingCard({ record, take }: { record: Rec; take: ((move: Move)
   const phone = textOf(record, fields.phone)
   const aside = [asked !== null && t('dossier.askedAt', { at: when(asked) }), phone && t('dossier.call', { phone })]
   return (
-    <Card title={t('dossier.missing')} aside={aside.filter(Boolean).join(' · ')} data-missing={missing.length}>
+    <Card title={t('dossier.missing')} aside={dotted(...aside)} data-missing={missing.length}>
       <ul className={css.papers}>
         {missing.map((paper) => (
           <li key={paper}>

@@ -1,6 +1,7 @@
 // What has happened to a dossier, newest first. The history of saves has every value.
 import { useHistory } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Card, Loaded } from '../../base/ui/Page'
 import css from './dossier.module.css'
@@ -25,7 +26,7 @@ export function Story({ schema, collection, record }: DossierProps) {
                   <time title={showMoment(save.at_ms)}>{when(save.at_ms)}</time>
                   <div>
                     {sentence}
-                    <small>{[save.officer, save.device_name, ...consequences].filter(Boolean).join(' · ')}</small>
+                    <small>{dotted(save.officer, save.device_name, ...consequences)}</small>
                   </div>
                 </li>
               )

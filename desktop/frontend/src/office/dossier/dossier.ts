@@ -42,7 +42,7 @@ export const statuses = { awaitsPapers: '5', awaitsPayment: '6', finished: '9', 
 
 export const textOf = ({ values }: Rec, field: string) => textIn(values, field)
 
-export function listIn({ values }: Rec, field: string): string[] {
+function listIn({ values }: Rec, field: string): string[] {
   const value = values[field]
   return Array.isArray(value) ? value : []
 }

@@ -12,6 +12,7 @@ import { byId, describesPerson, hasChoices, hasRole, nextId, put, retype } from 
 import { FieldDialog } from './FieldDialog'
 import { Problems } from './Problems'
 import type { Editing } from './useEditor'
+import { dotted } from '../../base/format/text'
 
 const typeGroups = {
   plain: ['text', 'multiline', 'integer', 'decimal', 'money', 'date', 'bool', 'choice', 'choices'],
@@ -171,7 +172,7 @@ function Summary({ field, dropped, verdict, open }: Editing & { field: DefinedFi
   return (
     <span className={css.summary}>
       {!hasChoices(field.type) ? (
-        <span className={css.clipped}>{[sample, field.unit].filter(Boolean).join(' · ')}</span>
+        <span className={css.clipped}>{dotted(sample, field.unit)}</span>
       ) : folded ? (
         <button type="button" className={css.doubt} onClick={open}>
           {t('editor.folded', { spellings, n: choices.length })} <b>{t('editor.seeFolded')}</b>

@@ -62,7 +62,7 @@ export function retype(definition: Definition, field: DefinedField, type: FieldT
   return { ...definition, fields }
 }
 
-export const countsField = (count: Count, id: number) =>
+const countsField = (count: Count, id: number) =>
   count.field === id || count.by === id || (count.where ?? []).some(({ field }) => field === id)
 
 /** Removes a field, with the counts that can't do without it. */

@@ -4,6 +4,7 @@ import { Button, Menu, type ButtonProps } from '@mantine/core'
 import { useState } from 'react'
 import type { Schema } from '../../base/api/types'
 import { showDay } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { OnPaper, Sheet, usePrintOnce } from '../../base/ui/Paper'
@@ -79,7 +80,7 @@ export function PrintedSheets(props: Props & { purpose: Purpose; onPrinted: () =
         const facts = [name, `${hamlet.rows.length} dòng`, now !== null && `in ngày ${showDay(now)}`]
         return (
           <section key={hamlet.code} className={css.sheet} data-hamlet={hamlet.code}>
-            <Sheet title={title} below={facts.filter(Boolean).join(' · ')}>
+            <Sheet title={title} below={dotted(...facts)}>
               {remark !== undefined && <p className={css.remark}>{remark}</p>}
               <table>
                 <thead>

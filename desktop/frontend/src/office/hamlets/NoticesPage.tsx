@@ -9,6 +9,7 @@ import { Link, paths } from '../../base/ui/router'
 import { fields, textOf } from '../dossier/dossier'
 import { useWhen } from '../dossier/useWhen'
 import { dayMs, officeDay, readDay, showDay } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { copyText } from '../../base/ui/clipboard'
@@ -194,19 +195,17 @@ function People({ hamlet }: { hamlet: Hamlet<Notice> }) {
           {name}
         </Link>
       ),
-      detail: ({ born, dossiers: [first] }) => [born, textOf(first, fields.phone)].filter(Boolean).join(' · '),
+      detail: ({ born, dossiers: [first] }) => dotted(born, textOf(first, fields.phone)),
     },
     {
       id: 'message',
       header: t('today.table.what'),
       cell: ({ message }) => t(`hamlets.notices.says.${message}`),
       detail: ({ state, toldMs }) =>
-        [
+        dotted(
           (state === 'declined' || state === 'conflict') && t(`hamlets.notices.${state}`),
           toldMs === null ? t('hamlets.notices.notTold') : t('hamlets.notices.toldAt', { at: when(toldMs) }),
-        ]
-          .filter(Boolean)
-          .join(' · '),
+        ),
     },
     { id: 'actions', header: t('today.table.next'), kind: 'actions', cell: actions },
   ]

@@ -7,7 +7,7 @@ import { useApi, useRights } from '../../base/api/queries'
 import { paths } from '../../base/ui/router'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { IssueButton } from '../directives/IssueDialog'
-import { capital } from '../../base/format/text'
+import { capital, dotted } from '../../base/format/text'
 import { ExportTasks } from '../../feature/sheets/ExportTasks'
 import { Table, type Column } from '../../base/ui/Table'
 import { Judged, Value } from './Cards'
@@ -51,9 +51,7 @@ export function FigurePage({ id }: { id: string }) {
   )
   return (
     <Sheet
-      title={[capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period)]
-        .filter(Boolean)
-        .join(' · ')}
+      title={dotted(capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period))}
       lead={
         <ReachLine reach={figure.reach} cards={[card]}>
           {t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}

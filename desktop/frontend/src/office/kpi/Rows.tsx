@@ -5,6 +5,7 @@ import { useSchema } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { officeDay, showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
 import { Chip } from '../../base/ui/Chip'
@@ -46,9 +47,7 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
           {[task.about, task.who].filter(Boolean).join(', ') || task.code || task.id}
         </Link>
         <small>
-          {[row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label)]
-            .filter(Boolean)
-            .join(' · ')}
+          {dotted(row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label))}
         </small>
         {asking}
       </div>

@@ -3,7 +3,7 @@ import type { Period } from '../../base/api/figures'
 import { dayMs, plusDays, showDate } from '../../base/format/time'
 
 export const lengths = ['day', 'week', 'month', 'quarter', 'half', 'year'] as const
-export type Length = (typeof lengths)[number]
+type Length = (typeof lengths)[number]
 
 const months = { month: 1, quarter: 3, half: 6, year: 12 }
 const dayAt = (ms: number) => new Date(ms).toISOString().slice(0, 10)

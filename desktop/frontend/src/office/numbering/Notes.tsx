@@ -50,7 +50,7 @@ export function StalledSeries({ collection }: { collection: Collection }) {
     ))
 }
 
-export function SeriesLine({ series, name = '' }: { series: Series; name?: string }) {
+function SeriesLine({ series, name = '' }: { series: Series; name?: string }) {
   const { t } = useWords()
   const state = useSeriesState()
   const count = series.waiting.length

@@ -22,6 +22,7 @@ import {
   type Signer,
 } from './proposals'
 import type { DraftState } from './useDraft'
+import { dotted } from '../../base/format/text'
 
 type Props = CollectionProps & { form: DraftState; recent: Rec[]; office: Values | undefined }
 
@@ -130,7 +131,7 @@ function SignerInput(props: Props) {
   const chosen = signers.find((signer) => signerKey(signer) === signerKey(signerIn(form.draft)))
   const describe = ({ NguoiKy, ChucVu, QuyenHan, ThayCho }: Signer) => {
     const authority = QuyenHan && codeText(schema.code_lists.QuyenHanKy ?? null, QuyenHan, language).toLowerCase()
-    return [[NguoiKy, ChucVu].filter(Boolean).join(', '), `${authority} ${ThayCho}`.trim()].filter(Boolean).join(' · ')
+    return dotted([NguoiKy, ChucVu].filter(Boolean).join(', '), `${authority} ${ThayCho}`.trim())
   }
   const choose = (key: string | null) => {
     const signer = signers.find((known) => signerKey(known) === key)

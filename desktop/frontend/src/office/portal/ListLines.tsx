@@ -6,6 +6,7 @@ import { useWords } from '../../base/i18n'
 import { findField, listOf, toTyped } from '../../base/schema/fields'
 import { Table, type Column } from '../../base/ui/Table'
 import { isOpen, keyOf, toggle } from './choice'
+import { dotted } from '../../base/format/text'
 
 type Props = {
   schema: Schema
@@ -50,14 +51,13 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
       id: 'who',
       header: t('portal.who'),
       cell: (line) => <Link to={paths.record(line.collection, line.id)}>{line.who}</Link>,
-      detail: ({ about, number }) => [about, number].filter(Boolean).join(' · '),
+      detail: ({ about, number }) => dotted(about, number),
     },
     {
       id: 'row',
       header: t('portal.row'),
       value: ({ row, code }) => `${row} · ${code}`,
-      detail: ({ by, doubt }) =>
-        [t(`portal.by.${by}`), doubt && t(`portal.doubt.${doubt}`)].filter(Boolean).join(' · '),
+      detail: ({ by, doubt }) => dotted(t(`portal.by.${by}`), doubt && t(`portal.doubt.${doubt}`)),
     },
     { id: 'changes', header: t('portal.changes'), cell: (line) => line.changes.map((change) => tick(line, change)) },
   ]

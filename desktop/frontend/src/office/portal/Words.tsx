@@ -1,5 +1,5 @@
 // The portal's names for statuses. Each is changed where it stands, and a new one is added below them.
-import { Select, TextInput } from '@mantine/core'
+import { Select } from '@mantine/core'
 import { useState } from 'react'
 import type { Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -9,6 +9,7 @@ import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { FilterInput } from '../../base/ui/FilterInput'
 import { useMeanWord, useStatusWords, wordsRegister, type Word } from './words'
 
 export function Words({ schema }: { schema: Schema }) {
@@ -50,13 +51,7 @@ export function Words({ schema }: { schema: Schema }) {
       submitLabel={t('portal.addWord')}
       inline
     >
-      <TextInput
-        size="xs"
-        aria-label={t('portal.newWord')}
-        placeholder={t('portal.newWord')}
-        value={text}
-        onChange={(event) => setText(event.currentTarget.value)}
-      />
+      <FilterInput label={t('portal.newWord')} value={text} onChange={setText} />
       <StatusSelect schema={schema} word={t('portal.newWord')} value={status} onChange={setStatus} />
     </Form>
   )

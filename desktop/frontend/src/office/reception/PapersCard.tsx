@@ -5,6 +5,7 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import css from './reception.module.css'
 import { isTicked, missingPapers, papersOf, withRequiredPapers, type Draft } from './state'
+import { dotted } from '../../base/format/text'
 
 export const tickAllKey = 'F4'
 
@@ -19,9 +20,7 @@ export function PapersCard({ procedure, draft, set }: Props) {
   const toggle = (name: string) =>
     set({ here: here.includes(name) ? here.filter((other) => other !== name) : [...here, name] })
   const remark = ({ kind, note, optional }: (typeof papers)[number]) =>
-    [optional === true && t('reception.optional'), kind === 'show' && t('reception.onlyShown'), note]
-      .filter(Boolean)
-      .join(' · ')
+    dotted(optional === true && t('reception.optional'), kind === 'show' && t('reception.onlyShown'), note)
   return (
     <Card
       title={t('reception.papers')}

@@ -72,7 +72,7 @@ export function unanswered(questions: Question[], said: Said): Question[] {
   return questions.filter(({ field, required }) => required && (said[field.name] ?? '').trim() === '')
 }
 
-export function linesOf(collection: Collection, values: Values): string[] {
+function linesOf(collection: Collection, values: Values): string[] {
   const lines = values[collection.answers?.lines ?? '']
   return Array.isArray(lines) ? lines : []
 }

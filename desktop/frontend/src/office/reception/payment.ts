@@ -9,7 +9,7 @@ export type FeeDraft = { amount: string; exemption: string; paid: boolean; recei
 export const noFee: FeeDraft = { amount: '', exemption: '', paid: false, receipt: '' }
 
 /** Reads "8000" and "8.000". Null for anything else. */
-export function readAmount(typed: string): number | null {
+function readAmount(typed: string): number | null {
   return /^(\d{1,12}|\d{1,3}([., ]\d{3}){1,3})$/.test(typed.trim()) ? Number(typed.replace(/\D/g, '')) : null
 }
 

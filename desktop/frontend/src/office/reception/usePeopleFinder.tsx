@@ -1,7 +1,8 @@
 // What reception's fields for the name and the telephone find: earlier visitors first, and then residents.
 import { useApi, useNode } from '../../base/api/queries'
 import { showDate } from '../../base/format/time'
-import { asApplicant, describe, joined } from '../../people/households/residents'
+import { dotted } from '../../base/format/text'
+import { asApplicant, describe } from '../../people/households/residents'
 import { useSeesResidents } from '../../people/households/rights'
 import { useSource } from '../../people/households/SourceLine'
 import { useWords } from '../../base/i18n'
@@ -28,11 +29,11 @@ export function usePeopleFinder() {
     return [
       ...visitors.map((known) => ({
         ...known,
-        about: joined(showDate(known.born), known.address, known.phone, known.number),
+        about: dotted(showDate(known.born), known.address, known.phone, known.number),
       })),
       ...newcomers.map((resident) => ({
         ...asApplicant(resident, commune),
-        about: joined(describe(resident, t), t('residents.listed')),
+        about: dotted(describe(resident, t), t('residents.listed')),
         resident: resident.id,
       })),
     ]

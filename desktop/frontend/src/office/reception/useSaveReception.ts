@@ -18,7 +18,7 @@ export const askOf = ({ code, term }: Draft, received: number) => ({
 })
 
 /** It asks the node itself for all that follows from the draft, since who types fast saves before the page has it. */
-export async function dossierOf(api: Api, collection: Collection, draft: Draft, now: number): Promise<Values> {
+async function dossierOf(api: Api, collection: Collection, draft: Draft, now: number): Promise<Values> {
   const listed = draft.code !== ''
   const [procedure, due] = await Promise.all([
     listed ? api.procedure(draft.code) : undefined,

@@ -4,6 +4,7 @@ import { useApi } from '../../base/api/queries'
 import type { ReportCell, ReportCommune, ReportPage } from '../../base/api/reports'
 import { Link, paths } from '../../base/ui/router'
 import { showDay, showMoment } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
@@ -60,9 +61,7 @@ function Rows({ id, cell }: { id: string; cell: string }) {
         .flatMap(({ rows }) => rows)
         .map(({ task, received_ms: received, resolved_ms: resolved }) => (
           <li key={task.id}>
-            <Link to={paths.record(task.collection, task.id)}>
-              {[task.who, task.about].filter(Boolean).join(' · ') || task.code}
-            </Link>
+            <Link to={paths.record(task.collection, task.id)}>{dotted(task.who, task.about) || task.code}</Link>
             <small>
               {[
                 received !== null && t('reports.received', { day: showDay(received) }),
@@ -148,7 +147,7 @@ export function Communes({ page, onOpen }: { page: ReportPage; onOpen: (code: st
               {c.name}
             </button>
           )}
-          <small>{standing(c).filter(Boolean).join(' · ')}</small>
+          <small>{dotted(...standing(c))}</small>
         </li>
       ))}
     </ul>

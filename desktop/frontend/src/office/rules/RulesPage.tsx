@@ -1,5 +1,5 @@
 // The province's rules. There they are written, and say who has them; in an office they are read.
-import { Button, Menu, TextInput } from '@mantine/core'
+import { Button, Menu } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Rule, RuleKind } from '../../base/api/asks'
@@ -17,6 +17,7 @@ import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
+import { FilterInput } from '../../base/ui/FilterInput'
 import { ConfirmYear, YearReminder } from './ConfirmYear'
 import { days, describe, kindName, standing } from './describe'
 import { EndRule } from './EndRule'
@@ -114,13 +115,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
   ]
   const actions = (
     <>
-      <TextInput
-        size="xs"
-        aria-label={t('asks.find')}
-        placeholder={t('asks.find')}
-        value={find}
-        onChange={(e) => setFind(e.currentTarget.value)}
-      />
+      <FilterInput label={t('asks.find')} value={find} onChange={setFind} />
       {writes && (
         <NewRule
           kinds={data.kinds}

@@ -6,6 +6,7 @@ import type { Reminder, Reminders, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useSession } from '../../base/ui/session'
 import { showDay, showMoment } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
 import { ExportTasks } from '../../feature/sheets/ExportTasks'
@@ -15,8 +16,6 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './today.module.css'
 
 const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon', 'undated'] as const
-
-const joined = (...parts: (string | undefined)[]) => parts.filter(Boolean).join(' · ')
 
 function useRegisterName(schema: Schema) {
   const { label } = useWords()
@@ -52,7 +51,7 @@ export function ReminderLine() {
   )
   return (
     <section className={css.reminders} aria-label={t('remind.title')}>
-      {others.length > 0 && t('remind.line', { what: joined(...others) })}{' '}
+      {others.length > 0 && t('remind.line', { what: dotted(...others) })}{' '}
       <Link to={paths.reminders}>{t('remind.open')}</Link>
     </section>
   )
@@ -122,15 +121,15 @@ function MorningSheet({
   const registerOf = useRegisterName(schema)
   const row = ({ record, due_ms, level }: Reminder) => (
     <tr key={record.id}>
-      <td>{joined(registerOf(record), record.code)}</td>
+      <td>{dotted(registerOf(record), record.code)}</td>
       <td>
         {discreet && record.secret === true ? (
           t('links.secret')
         ) : (
-          <Link to={paths.record(record.collection, record.id)}>{joined(record.who, record.about)}</Link>
+          <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, record.about)}</Link>
         )}
       </td>
-      <td>{joined(record.holder, record.department)}</td>
+      <td>{dotted(record.holder, record.department)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>
@@ -138,7 +137,7 @@ function MorningSheet({
   return (
     <Sheet
       title={`${t('remind.sheet')} ${showDay(data.as_of_ms)}`}
-      below={joined(whose, t('remind.asOf', { at: showMoment(data.as_of_ms) }))}
+      below={dotted(whose, t('remind.asOf', { at: showMoment(data.as_of_ms) }))}
     >
       {data.total === 0 && <p>{t('remind.nothing')}</p>}
       {(data.partial || data.items.length < data.total) && <p>{t('remind.partial')}</p>}

@@ -14,6 +14,7 @@ import { Chip } from '../../base/ui/Chip'
 import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './today.module.css'
+import { dotted } from '../../base/format/text'
 
 type Row = { task: Task; collection: Collection }
 
@@ -150,7 +151,7 @@ function About({ task, register, delay }: { task: Task; register: string | undef
         {task.about}{' '}
         {submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />}
       </div>
-      <small>{details.filter(Boolean).join(' · ')}</small>
+      <small>{dotted(...details)}</small>
       {delay !== undefined && <DelayWords delay={delay} />}
     </>
   )

@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Person, Rec } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useSeesResidents } from '../households/rights'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -54,7 +55,7 @@ export function MergeWith({ of, onClose }: { of: string; onClose: () => void }) 
         keyOf={({ ref }) => ref}
         show={({ name, facts }) => (
           <>
-            {name} <small>{facts.filter(Boolean).join(' · ')}</small>
+            {name} <small>{dotted(...facts)}</small>
           </>
         )}
         nothing={t('duplicates.nobody')}

@@ -1,6 +1,7 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import type { DuplicatePerson } from '../../base/api/duplicates'
 import { useApi, useNode, useRights } from '../../base/api/queries'
+import { dotted } from '../../base/format/text'
 
 /** Whether this officer can look for duplicates, and whether she can decide on them. A province does neither. */
 export function useDuplicateRights() {
@@ -56,4 +57,4 @@ export function partsOf({ ref }: DuplicatePerson): [string, string] {
   return [collection, id]
 }
 
-export const about = ({ born, place }: DuplicatePerson) => [born.slice(0, 4), place].filter(Boolean).join(' · ')
+export const about = ({ born, place }: DuplicatePerson) => dotted(born.slice(0, 4), place)

@@ -7,6 +7,7 @@ import type { HouseholdReview, HouseholdView, ResidentCard } from '../../base/ap
 import type { Collection, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { CitizenRequest } from '../../personal/privacy/CitizenRequest'
 import { receives } from '../../office/reception/state'
@@ -15,7 +16,7 @@ import { linksTo } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
-import { joined, statusOf } from './residents'
+import { statusOf } from './residents'
 import { useSeesResidents } from './rights'
 import { SourceLine } from './SourceLine'
 
@@ -111,7 +112,7 @@ function HerHousehold({ household }: { household: HouseholdView }) {
     <Link to={paths.record('households', household.id)}>{t('residents.household', { head: household.head })}</Link>
   )
   return (
-    <Card flush title={title} aside={joined(household.hamlet, poverty)}>
+    <Card flush title={title} aside={dotted(household.hamlet, poverty)}>
       <Members household={household} />
     </Card>
   )

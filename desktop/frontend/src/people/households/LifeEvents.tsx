@@ -7,13 +7,14 @@ import type { LifeEvent, LifeEventDecision, ResidentCard } from '../../base/api/
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
 import { showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { FindingsCard, type FindingRow } from './FindingsCard'
 import { useHousehold } from './HouseholdPanel'
-import { describe, joined } from './residents'
+import { describe } from './residents'
 import { useSeesResidents } from './rights'
 import { SourceLine } from './SourceLine'
 
@@ -38,7 +39,7 @@ function useDecide(onDone?: () => void) {
 function useDays() {
   const { t } = useWords()
   return ({ born, died }: LifeEvent) =>
-    joined(
+    dotted(
       born !== '' && t('residents.events.bornOn', { day: showDate(born) }),
       died !== '' && t('residents.events.diedOn', { day: showDate(died) }),
     )
@@ -98,7 +99,7 @@ export function LifeEvents({ dossier = '' }: { dossier?: string }) {
     const done = t(verdict === 'accepted' ? `residents.events.accepted.${kind}` : 'residents.events.dismissed')
     const reason = candidates.length > 1 ? t('residents.events.several') : done
     return {
-      ...row(event, reason, joined(...candidates.map((resident) => describe(resident, t)), decided_by)),
+      ...row(event, reason, dotted(...candidates.map((resident) => describe(resident, t)), decided_by)),
       ...(changed === undefined ? {} : { href: paths.record('residents', changed.id) }),
       actions: writes && button(t('residents.events.takeBack'), () => decide.mutate({ event, verdict: 'open' })),
     }
@@ -158,7 +159,7 @@ function AcceptDialog({ event, close }: { event: LifeEvent; close: () => void })
   const action = t(`residents.events.accept.${kind}`)
   return (
     <FormDialog title={action} submitLabel={action} onClose={close} mutation={decide} onSubmit={submit}>
-      <p>{t('residents.events.inDossier', { facts: joined(name, days(event), number) })}</p>
+      <p>{t('residents.events.inDossier', { facts: dotted(name, days(event), number) })}</p>
       {!sure && <Note tone="wait">{t('residents.events.careful')}</Note>}
       <Radio.Group
         label={t(`residents.events.ask.${kind}`, { name })}

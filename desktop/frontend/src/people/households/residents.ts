@@ -1,9 +1,8 @@
 // How a resident is described, and what reception takes from her.
 import type { ResidentCard } from '../../base/api/residents'
 import { showDate } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import type { Translate } from '../../base/i18n'
-
-export const joined = (...parts: (string | false)[]) => parts.filter(Boolean).join(' · ')
 
 /** A copy that was made from lists of several dates is never shown with only the newest of them. */
 export function showListDates(t: Translate, oldest: string, latest = oldest): string {
@@ -18,7 +17,7 @@ export function statusOf({ status, since }: ResidentCard, t: Translate): string 
 /** What tells her from her namesakes. */
 export function describe(resident: ResidentCard, t: Translate): string {
   const { born, hamlet, head, number } = resident
-  return joined(showDate(born), hamlet, head !== '' && t('residents.ofHead', { head }), number, statusOf(resident, t))
+  return dotted(showDate(born), hamlet, head !== '' && t('residents.ofHead', { head }), number, statusOf(resident, t))
 }
 
 /** Her address names her hamlet, by which reception chooses that. */

@@ -16,7 +16,7 @@ import { aboutRow, useDecide, type Decision } from './findings'
 import type { FindingRow } from './FindingsCard'
 import { GiveRowDialog } from './GiveRowDialog'
 import css from './households.module.css'
-import { joined } from './residents'
+import { dotted } from '../../base/format/text'
 
 type Asked = { dialog: 'reason' | 'stop' | 'give'; finding: Finding } | { dialog: 'declaration'; dossier: string }
 
@@ -104,7 +104,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
       key: `${kind} ${resident ?? ''} ${payment ?? review ?? ''}`,
       name,
       href: resident === undefined ? row : paths.record('residents', resident),
-      about: joined(
+      about: dotted(
         year,
         codeText(schema.code_lists['Thon'] ?? null, hamlet, language),
         head !== undefined && t('residents.ofHead', { head }),

@@ -6,6 +6,7 @@ import { Link, navigate, paths } from '../../base/ui/router'
 import { HelpRows } from '../../office/asks/HelpRows'
 import { useWaitingAsks } from '../../office/asks/queries'
 import { showSince } from '../../base/format/time'
+import { dotted } from '../../base/format/text'
 import { useWords, type Translate } from '../../base/i18n'
 import { machinesOf } from '../../joining/province/machinesOf'
 import { OpenPage } from '../../machine/settings/OpenPage'
@@ -103,16 +104,14 @@ function ProvinceRows({ needs }: { needs: ProvinceNeed[] }) {
 type Cut = (machine: Lost) => void
 
 function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate): string {
-  return [
+  return dotted(
     ...(need.kind === 'silent'
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
       : []),
     !['silent', 'lost', 'missing'].includes(need.kind) && t('offices.needSince', { at: showSince(need.since_ms, now) }),
     office.unsent > 0 && t('offices.waits', { n: office.unsent }),
     office.needs.length > 1 && t('offices.more', { n: office.needs.length - 1 }),
-  ]
-    .filter(Boolean)
-    .join(' · ')
+  )
 }
 
 /** The one thing that helps most: the machine's own page while there is a line, else the telephone. */

@@ -142,7 +142,7 @@ function readBound([, name = '', sign = '', number = '', unit = '']: RegExpExecA
 }
 
 /** Orders "v1.10.2" after "1.9", as far as the shorter one goes. */
-export function compareVersions(a: string, b: string): number {
+function compareVersions(a: string, b: string): number {
   const parts = (version: string) =>
     version
       .replace(/^v/, '')

@@ -13,13 +13,13 @@ const workDays = 0b0011111
 const everyDay = 0b1111111
 
 /** "3 ngày", "5 giờ": without the "ago" of other ages. */
-export function spanText(hours: number, t: Translate): string {
+function spanText(hours: number, t: Translate): string {
   return hours >= 48
     ? t('offices.daysLong', { n: Math.floor(hours / 24) })
     : t('offices.hours', { n: Math.max(1, Math.floor(hours)) })
 }
 
-export function daysText(days: number, t: Translate): string {
+function daysText(days: number, t: Translate): string {
   if (days === everyDay) return t('offices.everyDay')
   if (days === workDays) return t('offices.workDays')
   return weekdays

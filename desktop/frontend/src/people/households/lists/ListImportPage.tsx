@@ -1,10 +1,10 @@
 // A list on its way into the households' registers: drop it, name it, see what it would change, import.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
-import { useState, type DragEvent } from 'react'
+import { useState } from 'react'
 import type { ListPreview } from '../../../base/api/householdLists'
 import { useRights } from '../../../base/api/queries'
 import type { Schema } from '../../../base/api/types'
-import { Link, paths, useLeaveGuard } from '../../../base/ui/router'
+import { Link, paths } from '../../../base/ui/router'
 import { showCount } from '../../../base/format/number'
 import { readDay, showDate, showMoment } from '../../../base/format/time'
 import { useWords } from '../../../base/i18n'
@@ -12,8 +12,8 @@ import { useNow } from '../../../base/api/useNow'
 import { FileChooser } from '../../../feature/sheets/FileChooser'
 import { Meter } from '../../../base/ui/Meter'
 import sheetsCss from '../../../feature/sheets/sheets.module.css'
+import { ImportFrame } from '../../../feature/sheets/ImportFrame'
 import { DateField } from '../../../base/ui/DateField'
-import { Dialog } from '../../../base/ui/Dialog'
 import { Form } from '../../../base/ui/Form'
 import { Note } from '../../../base/ui/Note'
 import { Card, Page } from '../../../base/ui/Page'
@@ -41,16 +41,11 @@ function Steps({ schema }: { schema: Schema }) {
   const { t, label } = useWords()
   const steps = useListImport()
   const { file, preview, work, error } = steps
-  const guard = useLeaveGuard(work.isPending)
   const imported = work.data ?? null
   const asks = preview?.words.some(({ answer }) => answer === '') === true
-  const drop = (event: DragEvent) => {
-    event.preventDefault()
-    steps.pick(event.dataTransfer.files[0])
-  }
   const chooser = <FileChooser pick={steps.pick} first={preview === undefined} disabled={work.isPending} />
   return (
-    <div className={sheetsCss.dropArea} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+    <ImportFrame pick={steps.pick} running={work.isPending} ifStopped={t('lists.stoppedHint')}>
       <Page
         title={t('lists.title')}
         lead={file?.name ?? t('lists.lead')}
@@ -84,18 +79,7 @@ function Steps({ schema }: { schema: Schema }) {
           </div>
         )}
       </Page>
-      <Dialog opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')}>
-        <p>{t('lists.stoppedHint')}</p>
-        <span className={sheetsCss.buttons}>
-          <Button data-autofocus onClick={guard.stay}>
-            {t('form.leaveNo')}
-          </Button>
-          <Button variant="default" onClick={guard.leave}>
-            {t('sheets.leaveYes')}
-          </Button>
-        </span>
-      </Dialog>
-    </div>
+    </ImportFrame>
   )
 }
 

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import type { ListLine, ListPreview } from '../../../base/api/householdLists'
 import { showCount } from '../../../base/format/number'
 import { showDate } from '../../../base/format/time'
+import { dotted } from '../../../base/format/text'
 import { useWords } from '../../../base/i18n'
 import { Card } from '../../../base/ui/Page'
 import { Table, type Column } from '../../../base/ui/Table'
@@ -48,7 +49,7 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
       id: 'row',
       header: t('lists.row'),
       width: 'fit',
-      value: ({ row, sheet }) => [row, preview.sheets.length > 1 && sheet].filter(Boolean).join(' · '),
+      value: ({ row, sheet }) => dotted(row, preview.sheets.length > 1 && sheet),
     },
     {
       id: 'why',
