@@ -104,7 +104,7 @@ func (s *server) issueDirective(ctx context.Context, book *directives.Book, in *
 		officers = append(officers, o.Name)
 	}
 	if collection, task, ok := book.OwnerTask(id, draft.Owner, officers); ok {
-		if _, err := s.save(context.WithoutCancel(ctx), collection, engine.Change{}, task); err != nil {
+		if _, err := s.save(context.WithoutCancel(ctx), s.saver(ctx), collection, engine.Change{}, task); err != nil {
 			return d, node.Errorf(node.CodeOf(err),
 				"Chỉ đạo đã ban hành, nhưng chưa giao được việc: %w. Hãy mở chỉ đạo và bấm Giao việc.",
 				"the directive was issued, but not its task: %w; open the directive and make one", err)

@@ -25,11 +25,8 @@ var creates = []string{
 	"ask-offices", "send-rule", "issue-directive", "request-report", "begin-disaster", "announce-outage",
 }
 
-// Keys of values in a request's context.
-type (
-	idempotencyKey struct{} // the header
-	createRequest  struct{} // the *engine.Request of a record that is being created
-)
+// idempotencyKey is the context's key for the header.
+type idempotencyKey struct{}
 
 // acceptIdempotencyKey documents the header for an operation that creates, and passes it on in the context.
 func acceptIdempotencyKey(op *huma.Operation) {

@@ -203,12 +203,12 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 	}
 	context.AfterFunc(ctx, done)
 	inEnglish := tongueOf(in.request.Header.Get("Accept-Language")) == english
-	allowed := job.Allow(s.viewer(ctx))
+	allowed, fees := job.Allow(s.viewer(ctx)), s.feeGuard(ctx)
 	allow := func(stored, after map[string]any) error {
 		if err := allowed(stored, after); err != nil {
 			return err
 		}
-		return s.checkFee(ctx, job.Collection, stored, after)
+		return fees.Check(job.Collection, stored, after)
 	}
 	sink := imports.EngineSink{
 		Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow,

@@ -11,7 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -192,42 +192,11 @@ func (s *server) workFields(context.Context, *struct{}) (*answered[list[workFiel
 	return answerWith[list[workField]](fields, err)
 }
 
-// checkFee refuses a save that changes a record's fee, if that right is withheld. before is empty for a new record.
-func (s *server) checkFee(ctx context.Context, c *schema.Collection, before, written map[string]any) error {
-	if c.Fee == nil || !slices.Contains(limitsOf(ctx).withheld, schema.ChangeFee) {
-		return nil
-	}
-	after := map[string]any{}
-	maps.Copy(after, before)
-	maps.Copy(after, written)
-	changes, err := s.desk().ChangesFee(c, before, after)
-	if changes && err == nil {
-		return need(ctx, schema.ChangeFee, c)
-	}
-	return err
-}
-
-// checkFees applies checkFee to each change of a save.
-func (s *server) checkFees(ctx context.Context, changes []engine.Change) error {
+// feeGuard returns nil unless the right to change fees is withheld from the caller.
+func (s *server) feeGuard(ctx context.Context) *saving.FeeGuard {
 	if !slices.Contains(limitsOf(ctx).withheld, schema.ChangeFee) {
 		return nil
 	}
-	for _, change := range changes {
-		c, ok := s.Pack().Collection(change.Collection)
-		if !ok || c.Fee == nil || len(change.Values) == 0 {
-			continue
-		}
-		var before map[string]any
-		if change.Record != nil {
-			v, err := s.sight.Engine.Get(ctx, c.ID, *change.Record)
-			if err != nil {
-				return err
-			}
-			before = v.Values
-		}
-		if err := s.checkFee(ctx, c, before, change.Values); err != nil {
-			return err
-		}
-	}
-	return nil
+	refuse := func(c *schema.Collection) error { return need(ctx, schema.ChangeFee, c) }
+	return &saving.FeeGuard{Desk: s.desk(), Records: s.sight.Engine, Refuse: refuse}
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -86,33 +85,9 @@ func (s *server) move(ctx context.Context, in *moveInput) (*recordOutput, error)
 	if err != nil {
 		return nil, at("values.", err)
 	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
-	if err != nil {
-		return nil, err
-	}
-	values, err := s.registers(ctx).Move(v, in.Body.Version, in.Move, said)
+	v, err := s.saver(ctx).Move(ctx, c, in.Move, engine.Change{Record: &id, Seen: in.Body.Version, Values: said})
 	if err != nil {
 		return nil, at("values.", err)
 	}
-	return s.store(ctx, c, engine.Change{Collection: c.ID, Record: &id, Seen: in.Body.Version, Values: values})
-}
-
-// follow adds to a change the values that follow from the status that it sets.
-func (s *server) follow(ctx context.Context, c *schema.Collection, change *engine.Change) (err error) {
-	if change.Values[c.StatusField] == nil || change.Anew {
-		return nil
-	}
-	var before map[string]any
-	if change.Record != nil {
-		v, err := s.Engine.Get(ctx, c.ID, *change.Record)
-		if node.CodeOf(err) == node.NotFound {
-			return nil // the save will report the error
-		}
-		if err != nil {
-			return err
-		}
-		before = v.Values
-	}
-	change.Values, err = s.desk().Follow(c, before, change.Values)
-	return err
+	return s.whole(ctx, c, v)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/schema"
@@ -167,9 +168,6 @@ func (s *server) takeFromList(ctx context.Context, in *takeInput) (*takenOutput,
 	return out, nil
 }
 
-// fromPortal marks the context of a save that repeats what the portal's list says, and so needs no leader's approval.
-type fromPortal struct{}
-
 // takeRow saves the values that an officer has accepted from a row of the portal's list.
 func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	c, err := s.collection(r.Collection)
@@ -184,10 +182,11 @@ func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	if err != nil {
 		return err
 	}
+	saver := s.saver(ctx)
+	saver.Office.Relays = true // The portal's list says it, so it needs no leader's approval.
+	saver.Office.KeepSignature = true
 	given := portal.ValuesToSave(c, before.Values, r.Values)
-	ctx = context.WithValue(ctx, fromPortal{}, true)
-	body := changeBody{Version: r.Version, Values: given, KeepSignature: true}
-	_, err = s.change(ctx, &changeInput{C: r.Collection, ID: r.ID, Body: body})
+	_, err = s.save(ctx, saver, c.ID, engine.Change{Record: &id, Seen: r.Version}, given)
 	return err
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
-	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -283,7 +283,9 @@ func (s *server) create(ctx context.Context, in *createInput) (*recordOutput, er
 	if err != nil {
 		return nil, err
 	}
-	out, err := s.save(context.WithValue(ctx, createRequest{}, request), in.C, engine.Change{}, in.Body.Values)
+	saver := s.saver(ctx)
+	saver.Request = request
+	out, err := s.save(ctx, saver, in.C, engine.Change{}, in.Body.Values)
 	if err != nil && request != nil {
 		return s.firstRecord(ctx, in.C, *request, err)
 	}
@@ -295,18 +297,27 @@ func (s *server) change(ctx context.Context, in *changeInput) (*recordOutput, er
 	if err != nil {
 		return nil, err
 	}
-	ctx = context.WithValue(ctx, keepSignature{}, in.Body.KeepSignature)
-	out, err := s.save(ctx, in.C, engine.Change{Record: &id, Seen: in.Body.Version, Anew: in.Body.Again}, in.Body.Values)
+	saver := s.saver(ctx)
+	saver.Office.KeepSignature = in.Body.KeepSignature
+	change := engine.Change{Record: &id, Seen: in.Body.Version, Anew: in.Body.Again}
+	out, err := s.save(ctx, saver, in.C, change, in.Body.Values)
 	if signed, ok := errors.AsType[*node.Error](err); ok && errors.Is(err, registers.ErrSigned) {
 		signed.Fields = []node.FieldError{{Field: "keep_signature", Message: signed.Message}}
 	}
 	return out, err
 }
 
-// keepSignature is the context's key for the request's field of that name.
-type keepSignature struct{}
+// saver returns what saves on behalf of a request's officer.
+func (s *server) saver(ctx context.Context) saving.Saver {
+	return saving.Saver{
+		Office: s.registers(ctx), Store: s.sight.Engine.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),
+	}
+}
 
-func (s *server) save(ctx context.Context, collection string, change engine.Change, given map[string]any) (*recordOutput, error) {
+// save parses a form's values, saves them, and answers with the record.
+func (s *server) save(
+	ctx context.Context, saver saving.Saver, collection string, change engine.Change, given map[string]any,
+) (*recordOutput, error) {
 	c, err := s.collection(collection)
 	if err != nil {
 		return nil, err
@@ -314,50 +325,9 @@ func (s *server) save(ctx context.Context, collection string, change engine.Chan
 	if change.Values, err = parseValues(c, given); err != nil {
 		return nil, at("values.", err)
 	}
-	if err := reception.CheckForm(c, change.Values); err != nil {
-		return nil, at("values.", err)
-	}
-	if change.Record == nil {
-		change.Values = s.desk().Start(c, change.Values)
-	}
-	if err := portal.CheckCode(ctx, s.desk(), s.Engine, c, &change); err != nil {
-		return nil, at("values.", err)
-	}
-	if err := s.follow(ctx, c, &change); err != nil {
-		return nil, at("values.", err)
-	}
-	change.Collection = c.ID
-	if c.Single && change.Record == nil {
-		change.Key = c.ID
-	}
-	return s.store(ctx, c, change)
-}
-
-// store saves a change with all that follows from it. It answers with the record even if the
-// officer has just handed it over and will not see it again.
-func (s *server) store(ctx context.Context, c *schema.Collection, change engine.Change) (*recordOutput, error) {
-	office := s.registers(ctx)
-	office.KeepSignature, _ = ctx.Value(keepSignature{}).(bool)
-	changes, err := office.Complete(ctx, c, change)
-	if err == nil {
-		err = s.noteCorrections(ctx, c, &changes[0])
-	}
+	v, err := saver.Save(ctx, c, change)
 	if err != nil {
 		return nil, at("values.", err)
-	}
-	if err := s.checkFees(ctx, changes); err != nil {
-		return nil, err
-	}
-	// Complete has checked that the officer sees the record. What follows may reach others.
-	save := engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes}
-	save.Request, _ = ctx.Value(createRequest{}).(*engine.Request)
-	ids, err := s.sight.Engine.Save(ctx, save)
-	if err != nil {
-		return nil, at("values.", err)
-	}
-	v, err := s.sight.Engine.Get(ctx, c.ID, ids[0])
-	if err != nil {
-		return nil, err
 	}
 	return s.whole(ctx, c, v)
 }

@@ -22,7 +22,7 @@ func (s *server) registers(ctx context.Context) *registers.Office {
 	o := &registers.Office{Engine: s.Engine, Whole: s.sight.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
 	o.History = s.sight.Engine.History // only read for a record that the officer is saving
 	if session := sessionOf(ctx); session != nil {
-		o.Me, o.Relays = s.Auth.Officer(session), programOf(ctx) != nil || ctx.Value(fromPortal{}) != nil
+		o.Me, o.Relays = s.Auth.Officer(session), programOf(ctx) != nil
 	}
 	return o
 }

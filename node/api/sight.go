@@ -171,7 +171,7 @@ func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, e
 			return nil, err
 		}
 	}
-	if err := g.s.checkFees(ctx, save.Changes); err != nil {
+	if err := g.s.feeGuard(ctx).CheckChanges(ctx, save.Changes); err != nil {
 		return nil, err
 	}
 	return g.Engine.Save(ctx, save)

@@ -79,23 +79,6 @@ func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answere
 	return answerWith(out, nil)
 }
 
-// noteCorrections adds to an officer's change what the model would have said instead.
-func (s *server) noteCorrections(ctx context.Context, c *schema.Collection, change *engine.Change) error {
-	var before map[string]any
-	if c.ID == suggest.Petitions && change.Record != nil {
-		v, err := s.Engine.Get(ctx, c.ID, *change.Record)
-		if err != nil {
-			return err
-		}
-		before = v.Values
-	}
-	noted, err := suggest.Corrections(s.Engine, s.Pack(), c, before, change.Values)
-	for name, value := range noted {
-		change.Values[name] = value
-	}
-	return err
-}
-
 type delaysInput struct {
 	Body struct {
 		Records []recordRef `json:"records" maxItems:"200" nullable:"false"`

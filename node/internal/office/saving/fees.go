@@ -1,0 +1,55 @@
+package saving
+
+import (
+	"context"
+	"maps"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// FeeGuard keeps a caller who lacks the right from changing or waiving fees. A nil FeeGuard allows everything.
+type FeeGuard struct {
+	Desk    *reception.Desk
+	Records registers.Engine // leaves out nothing
+	// Refuse returns the error for a change to a fee in a collection.
+	Refuse func(*schema.Collection) error
+}
+
+// Check refuses written values that change a record's fee. before is empty for a new record.
+func (g *FeeGuard) Check(c *schema.Collection, before, written map[string]any) error {
+	if g == nil || c.Fee == nil {
+		return nil
+	}
+	after := map[string]any{}
+	maps.Copy(after, before)
+	maps.Copy(after, written)
+	changes, err := g.Desk.ChangesFee(c, before, after)
+	if changes && err == nil {
+		return g.Refuse(c)
+	}
+	return err
+}
+
+// CheckChanges applies Check to each change of a save.
+func (g *FeeGuard) CheckChanges(ctx context.Context, changes []engine.Change) error {
+	if g == nil {
+		return nil
+	}
+	for _, change := range changes {
+		c, ok := g.Desk.Pack().Collection(change.Collection)
+		if !ok || c.Fee == nil || len(change.Values) == 0 {
+			continue
+		}
+		before, err := stored(ctx, g.Records, c, change.Record)
+		if err != nil {
+			return err
+		}
+		if err := g.Check(c, before, change.Values); err != nil {
+			return err
+		}
+	}
+	return nil
+}

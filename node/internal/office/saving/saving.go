@@ -1,0 +1,146 @@
+// Package saving applies the rules that follow from an officer's save, in their order, and stores the result.
+//
+// The rules themselves belong to packages reception, portal, registers and suggest. A form's save goes through all of
+// these steps, and a step of a workflow through those from the fifth on:
+//
+//  1. An office's own slip template must render.
+//  2. A new record gets its starting values.
+//  3. The portal's code must be well formed and unused.
+//  4. A change of status brings its dates.
+//  5. The register's rules add numbers, deadlines, fees, signatures and changes of linked records.
+//  6. Where the officer has corrected a suggestion, the model's answer is noted.
+//  7. A change to a fee needs its right.
+//  8. All changes are stored as one entry.
+//
+// An import reports what has happened elsewhere, so of these steps it shares only the [FeeGuard].
+package saving
+
+import (
+	"context"
+	"maps"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/suggest"
+)
+
+// Saver saves records on behalf of one officer.
+type Saver struct {
+	// Office says who saves, and which records she may see.
+	Office *registers.Office
+	// Store saves without asking who may see a record, because the rules may reach linked records that she may not.
+	Store func(context.Context, engine.Save) ([]crdt.RecordID, error)
+	// Author is the name that the records' history shows.
+	Author string
+	// Fees is nil if she may change fees.
+	Fees *FeeGuard
+	// Request is stored with the save, and the engine refuses another save with its key. It may be nil.
+	Request *engine.Request
+}
+
+// Save stores a form's parsed values with all that follows from them. It returns the record even if the officer has
+// just handed it over and will not see it again.
+func (s Saver) Save(ctx context.Context, c *schema.Collection, change engine.Change) (*engine.View, error) {
+	if err := reception.CheckForm(c, change.Values); err != nil {
+		return nil, err
+	}
+	if change.Record == nil {
+		change.Values = s.Office.Desk.Start(c, change.Values)
+	}
+	if err := portal.CheckCode(ctx, s.Office.Desk, s.Office.Engine, c, &change); err != nil {
+		return nil, err
+	}
+	if err := s.followStatus(ctx, c, &change); err != nil {
+		return nil, err
+	}
+	if c.Single && change.Record == nil {
+		change.Key = c.ID
+	}
+	return s.complete(ctx, c, change)
+}
+
+// Move takes a step of a record's workflow. The change names the record, the version that the officer saw, and what
+// she said with the step.
+func (s Saver) Move(
+	ctx context.Context, c *schema.Collection, move string, change engine.Change,
+) (*engine.View, error) {
+	v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
+	if err != nil {
+		return nil, err
+	}
+	if change.Values, err = s.Office.Move(v, change.Seen, move, change.Values); err != nil {
+		return nil, err
+	}
+	return s.complete(ctx, c, change)
+}
+
+// complete takes the steps that forms and moves share.
+func (s Saver) complete(ctx context.Context, c *schema.Collection, change engine.Change) (*engine.View, error) {
+	change.Collection = c.ID
+	changes, err := s.Office.Complete(ctx, c, change) // It also checks that the officer sees the record.
+	if err != nil {
+		return nil, err
+	}
+	if err := s.noteCorrections(ctx, c, changes[0]); err != nil {
+		return nil, err
+	}
+	if err := s.Fees.CheckChanges(ctx, changes); err != nil {
+		return nil, err
+	}
+	ids, err := s.Store(ctx, engine.Save{
+		Officer: s.Author, Class: crdt.ClassRecords, Changes: changes, Request: s.Request,
+	})
+	if err != nil {
+		return nil, err
+	}
+	return s.Office.Whole.Get(ctx, c.ID, ids[0])
+}
+
+// followStatus adds to a change the values that follow from the status that it sets.
+func (s Saver) followStatus(ctx context.Context, c *schema.Collection, change *engine.Change) error {
+	if change.Values[c.StatusField] == nil || change.Anew {
+		return nil
+	}
+	before, err := stored(ctx, s.Office.Engine, c, change.Record)
+	if node.CodeOf(err) == node.NotFound {
+		return nil // A later step reports it.
+	}
+	if err != nil {
+		return err
+	}
+	change.Values, err = s.Office.Desk.Follow(c, before, change.Values)
+	return err
+}
+
+// noteCorrections adds to a petition's change what the model would have said instead.
+func (s Saver) noteCorrections(ctx context.Context, c *schema.Collection, change engine.Change) error {
+	if c.ID != suggest.Petitions {
+		return nil
+	}
+	before, err := stored(ctx, s.Office.Engine, c, change.Record)
+	if err != nil {
+		return err
+	}
+	noted, err := suggest.Corrections(s.Office.Engine, s.Office.Desk.Pack(), c, before, change.Values)
+	maps.Copy(change.Values, noted)
+	return err
+}
+
+// stored returns a record's values, or nil for a new record.
+func stored(
+	ctx context.Context, records registers.Engine, c *schema.Collection, id *crdt.RecordID,
+) (map[string]any, error) {
+	if id == nil {
+		return nil, nil
+	}
+	v, err := records.Get(ctx, c.ID, *id)
+	if err != nil {
+		return nil, err
+	}
+	return v.Values, nil
+}
