@@ -2,10 +2,7 @@ package api
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"fmt"
-	"math/rand/v2"
 	"net/url"
 	"strings"
 	"testing"
@@ -15,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -125,13 +123,8 @@ func TestRefusedDeletions(t *testing.T) {
 // laptop is another device of the commune, with an engine of its own.
 func (o *office) laptop() *engine.Engine {
 	o.t.Helper()
-	seed := sha256.Sum256([]byte("laptop"))
-	bare, err := engine.OpenBare(o.t.TempDir(), ed25519.NewKeyFromSeed(seed[:]), engine.Config{
-		Pack: o.pack, Role: identity.RoleLaptop, Scopes: []crdt.Scope{"c/03646"}, Now: o.Now, Rand: rand.NewChaCha8(seed),
-	})
-	o.must(err)
-	o.t.Cleanup(func() { o.must(bare.Close()) })
-	return bare.Engine
+	cfg := engine.Config{Pack: o.pack, Role: identity.RoleLaptop, Scopes: []crdt.Scope{"c/03646"}, Now: o.Now}
+	return testkit.Engine(o.t, testkit.Key("laptop"), cfg).Engine
 }
 
 // carry brings one engine what the other holds and it lacks.

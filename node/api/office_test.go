@@ -4,8 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"io"
@@ -31,8 +29,8 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -193,18 +191,11 @@ func newOffice(t *testing.T, change ...func(*Config)) *office {
 
 func (o *office) openEngine() {
 	o.t.Helper()
-	pack, err := packs.Commune()
-	o.must(err)
-	o.pack = pack
-	seed := sha256.Sum256([]byte("box"))
-	key := ed25519.NewKeyFromSeed(seed[:])
-	bare, err := engine.OpenBare(o.t.TempDir(), key, engine.Config{
-		Pack: pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/03646"}, Now: o.Now, Rand: rand.NewChaCha8(seed),
-		Series: func() (engine.Series, error) { return o.numbers.Series() },
+	key := testkit.Key("box")
+	bare := testkit.Engine(o.t, key, engine.Config{
+		Scopes: []crdt.Scope{"c/03646"}, Now: o.Now, Series: func() (engine.Series, error) { return o.numbers.Series() },
 	})
-	o.must(err)
-	o.engine, o.store = bare.Engine, bare.Store
-	o.t.Cleanup(func() { o.must(bare.Close()) })
+	o.pack, o.engine, o.store = testkit.Pack(o.t), bare.Engine, bare.Store
 	device := identity.DeviceOf(identity.Public(key))
 	o.numbers = &reception.Numbers{Engine: o.engine, Device: device.String(), Commune: "Xã Thử"}
 	o.here = &surroundings{info: Info{

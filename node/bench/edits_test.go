@@ -7,7 +7,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -39,10 +39,7 @@ func TestEditsForPeers(t *testing.T) {
 		times[record]++
 		work.Edits = append(work.Edits, syncEdit{record, newAddress(times[record])})
 	}
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	for seed := uint64(1); len(work.First) < *editsRecords; seed++ {
 		for made := range sample.Generate(seed, lastReceived, pack) {
 			if len(work.First) == *editsRecords {
@@ -52,18 +49,14 @@ func TestEditsForPeers(t *testing.T) {
 		}
 	}
 	b, err := json.Marshal(work)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	if each := len(b) / (len(work.First) + len(work.Changed)); each < 300 || each > 1000 {
 		t.Fatalf("%d bytes a record: no realistic records", each)
 	}
 	if *editsTo == "" {
 		return
 	}
-	if err := os.WriteFile(*editsTo, b, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.WriteFile(*editsTo, b, 0o600))
 }
 
 // editedRecords are the records that Sync changes, in order: one while connected, then

@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -36,9 +37,7 @@ var (
 //	go test ./node/bench -run '^$' -bench Lists -benchtime 50x -lists DIR -lists.records 100000
 func BenchmarkLists(b *testing.B) {
 	office, err := listsOffice(b)
-	if err != nil {
-		b.Fatal(err)
-	}
+	testkit.Check(b, err)
 	defer func() {
 		if err := office.Close(); err != nil {
 			b.Error(err)
@@ -61,9 +60,7 @@ func BenchmarkLists(b *testing.B) {
 					q.Cursor, q.Limit = page.Next, 50
 					page, err = e.Search(context.Background(), q)
 				}
-				if err != nil {
-					b.Fatal(err)
-				}
+				testkit.Check(b, err)
 				took, total = append(took, time.Since(began)), page.Total
 			}
 			b.ReportMetric(0, "ns/op")
@@ -81,9 +78,7 @@ func BenchmarkLists(b *testing.B) {
 //	go test ./node/bench -run '^$' -bench Bar -benchtime 50x -lists DIR -lists.records 100000
 func BenchmarkBar(b *testing.B) {
 	office, err := listsOffice(b)
-	if err != nil {
-		b.Fatal(err)
-	}
+	testkit.Check(b, err)
 	defer func() {
 		if err := office.Close(); err != nil {
 			b.Error(err)
@@ -160,9 +155,7 @@ func listKinds(records int) []listKind {
 
 func processorTime(b *testing.B) int64 {
 	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		b.Fatal(err)
-	}
+	testkit.Check(b, syscall.Getrusage(syscall.RUSAGE_SELF, &u))
 	return u.Utime.Nano() + u.Stime.Nano()
 }
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/reception"
 )
 
@@ -16,17 +17,13 @@ import (
 //	go test ./node/bench -run '^$' -bench Today -benchtime 50x -lists DIR -lists.records 100000
 func BenchmarkToday(b *testing.B) {
 	office, err := listsOffice(b)
-	if err != nil {
-		b.Fatal(err)
-	}
+	testkit.Check(b, err)
 	defer func() {
 		if err := office.Close(); err != nil {
 			b.Error(err)
 		}
 	}()
-	if err := indexed(b, office.Engine()); err != nil {
-		b.Fatal(err)
-	}
+	testkit.Check(b, indexed(b, office.Engine()))
 	desk := &reception.Desk{Engine: office.Engine(), Pack: office.Pack, Now: time.Now}
 	who := reception.Officer{ID: "mot-cua", Name: "Cán bộ một cửa"}
 	page := func(figure string) func() error {
@@ -61,9 +58,7 @@ func BenchmarkToday(b *testing.B) {
 			before := processorTime(b)
 			for b.Loop() {
 				began := time.Now()
-				if err := kind.run(); err != nil {
-					b.Fatal(err)
-				}
+				testkit.Check(b, kind.run())
 				took = append(took, time.Since(began))
 			}
 			b.ReportMetric(0, "ns/op")

@@ -3,6 +3,7 @@ package care
 import (
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -11,9 +12,7 @@ import (
 // clock says.
 func TestARestoredHubsEpochIsALaterOne(t *testing.T) {
 	s, err := store.Open(t.TempDir(), store.Options{Keys: keyring.Keys{StoreID: [16]byte{1}, Data: [32]byte{2}}, Ballast: -1})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer s.Close()
 	last := uint64(0)
 	for _, seconds := range []int64{1_800_000_000, 1_800_000_000, 0, -1, 1_800_000_100} {
@@ -28,8 +27,6 @@ func TestARestoredHubsEpochIsALaterOne(t *testing.T) {
 			last = epoch
 			return err
 		})
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 	}
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -18,9 +19,7 @@ import (
 func TestOnlyWhatWasSeenGoes(t *testing.T) {
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 	}
 	pack, err := packs.Commune()
 	must(err)

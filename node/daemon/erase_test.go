@@ -3,7 +3,6 @@ package daemon_test
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -23,7 +22,6 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
@@ -91,7 +89,7 @@ func (s *raftStore) ApplySegments(index uint64, segments []*wire.Segment) error 
 // inRaft reports whether a copy of a server's Raft directory has a word.
 func inRaft(t *testing.T, dir, word string) bool {
 	t.Helper()
-	s, ring := &raftStore{word: word}, testkit.Must(keyring.Open(dir, rand.Reader))
+	s, ring := &raftStore{word: word}, testkit.Ring(dir)
 	testkit.Check(t, hub.Drain(hub.Config{
 		Dir: copyOf(t, filepath.Join(dir, home.DirRaft)), Store: s, Items: s,
 		Sealer: home.RaftSealer{Keys: ring.Keys()}, Log: inviting().Log,

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -176,15 +177,7 @@ func wantAttached(t *testing.T, dir string, want map[attach.Hash][]byte) {
 
 func attachmentsOf(t *testing.T, dir string) *attach.Store {
 	t.Helper()
-	ring, err := keyring.Open(dir, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	s, err := attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return s
+	return testkit.Must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: testkit.Ring(dir).Keys()}))
 }
 
 func recoveryKey(t *testing.T) *age.X25519Identity {

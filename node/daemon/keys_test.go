@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -19,7 +20,7 @@ import (
 func TestDeviceKeysAreSealed(t *testing.T) {
 	dir := filepath.Join(provision(t), "box")
 	d := open(t, dir)
-	keys, store := d.DeviceKeys(), dataKey(t, dir)
+	keys, store := d.DeviceKeys(), testkit.Ring(dir).Keys()
 	if err := d.Close(); err != nil {
 		t.Fatal(err)
 	}

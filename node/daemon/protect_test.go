@@ -26,7 +26,7 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 	testkit.Check(t, err)
 	d := office(t, dir)
 	save(t, d, 0, 3)
-	want, oldKey := shown(t, d), dataKey(t, dir)
+	want, oldKey := shown(t, d), testkit.Ring(dir).Keys()
 	closed(t, d)
 	attached := attachTo(t, dir)
 	code, err := keyring.NewSheet(rand.Reader)

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -141,29 +142,20 @@ func heads(t *testing.T, dir string) map[crdt.LogID]crdt.Head {
 	return h
 }
 
-func dataKey(t *testing.T, dir string) keyring.Keys {
-	t.Helper()
-	r, err := keyring.Open(dir, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return r.Keys()
-}
-
 // After a change of the data key the node goes on as the same device under another
 // key, raft included, and the old key opens nothing of it.
 func TestRotate(t *testing.T) {
 	all := received(t)
 	for _, name := range []string{"box", "province"} {
 		dir := filepath.Join(all, name)
-		before, key := heads(t, dir), dataKey(t, dir)
+		before, key := heads(t, dir), testkit.Ring(dir).Keys()
 		if len(before) == 0 {
 			t.Fatalf("%s holds nothing", name)
 		}
 		if p, err := daemon.Rotate(t.Context(), dir, options(), false, func() {}); err != nil || p.Rotating || p.Class != keyring.ClassNone {
 			t.Fatalf("%s: %+v, %v", name, p, err)
 		}
-		if now := dataKey(t, dir); now.Data == key.Data || now.StoreID != key.StoreID {
+		if now := testkit.Ring(dir).Keys(); now.Data == key.Data || now.StoreID != key.StoreID {
 			t.Errorf("%s: the data key wasn't changed, or the store id was", name)
 		}
 		if left, _ := filepath.Glob(filepath.Join(dir, "next*")); len(left) > 0 {
@@ -232,7 +224,7 @@ func TestKilledInARotation(t *testing.T) {
 		if err := os.CopyFS(dir, os.DirFS(whole)); err != nil {
 			t.Fatal(err)
 		}
-		before, key := heads(t, dir), dataKey(t, dir)
+		before, key := heads(t, dir), testkit.Ring(dir).Keys()
 		if len(before) == 0 {
 			t.Fatal("the province holds nothing")
 		}
@@ -257,7 +249,7 @@ func TestKilledInARotation(t *testing.T) {
 		if _, statErr := os.Stat(filepath.Join(dir, "next")); statErr == nil {
 			t.Errorf("step %d, %s: what was half made is left", kill, out)
 		}
-		t.Logf("step %d: %s; new key: %v", kill, out, dataKey(t, dir) != key)
+		t.Logf("step %d: %s; new key: %v", kill, out, testkit.Ring(dir).Keys() != key)
 		if err == nil {
 			if kill < 10 {
 				t.Errorf("only %d steps", kill)

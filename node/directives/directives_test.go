@@ -13,29 +13,21 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/sync/identity"
 )
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 	now, dir := time.Date(2026, 12, 1, 5, 0, 0, 0, time.UTC), t.TempDir()
 	daysAgo := func(n int) int64 { return now.AddDate(0, 0, -n).UnixMilli() }
-	pack, err := packs.Commune()
-	must(t, err)
+	pack := testkit.Pack(t)
 	chance := rand.NewChaCha8([32]byte{})
 	open := func(role identity.Role, scopes ...crdt.Scope) *engine.Bare {
 		e, err := engine.OpenBare(dir, ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, 32)), engine.Config{
 			Pack: pack, Role: role, Scopes: scopes, Now: func() time.Time { return now }, Rand: chance,
 		})
-		must(t, err)
+		testkit.Check(t, err)
 		e.Figures().Wait()
 		return e
 	}
@@ -57,18 +49,18 @@ func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 		scope := crdt.Scope("c/" + c.code)
 		office := open(identity.RoleBox, scope)
 		_, err := office.Save(t.Context(), save)
-		must(t, err)
-		must(t, office.Close())
+		testkit.Check(t, err)
+		testkit.Check(t, office.Close())
 		scopes, machines = append(scopes, scope), append(machines, overview.Machine{Commune: c.code, HeardMS: new(daysAgo(c.silentDays))})
 	}
 	province := open(identity.RoleHub, scopes...)
-	defer func() { must(t, province.Close()) }()
+	defer func() { testkit.Check(t, province.Close()) }()
 	desk, err := overview.Open(province, pack, machines)
-	must(t, err)
+	testkit.Check(t, err)
 	var index uint64
 	book := directives.Book{Desk: desk, Records: province, Officer: "lan", SaveIn: func(ctx context.Context, saves []engine.Save) ([][]crdt.RecordID, error) {
 		segment, ids, err := province.Compose(ctx, saves[0])
-		must(t, err)
+		testkit.Check(t, err)
 		index++
 		return [][]crdt.RecordID{ids}, province.ApplySegments(index, []*wire.Segment{segment})
 	}}
@@ -78,10 +70,10 @@ func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 			Text: "Trả lời đúng hạn", Owner: "Chủ tịch", Issued: "2026-11-01", Deadline: "2026-12-31",
 			Units: []string{code}, Aims: []directives.Aim{{Figure: "petitions.on_time", Target: 90}},
 		})
-		must(t, err)
+		testkit.Check(t, err)
 	}
 	d, err := book.Get(t.Context(), id)
-	must(t, err)
+	testkit.Check(t, err)
 
 	// Only the second commune compares: the third has its own directive, and the fourth is silent.
 	e := d.Effects[0]
@@ -89,5 +81,5 @@ func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 	if want := "25 100 1 50 75"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
-	must(t, book.Share(t.Context(), d))
+	testkit.Check(t, book.Share(t.Context(), d))
 }

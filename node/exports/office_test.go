@@ -42,8 +42,6 @@ func TestOfficeFilesOfAShownTableHaveTextsNumbersAndMoments(t *testing.T) {
 		Columns: []exports.ShownColumn{{Heading: "Xã"}, {Heading: "Số"}, {Heading: "Lúc", Moment: true}},
 	}
 	var file bytes.Buffer
-	if err := table.Write(&file, time.UTC); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, table.Write(&file, time.UTC))
 	testkit.Equal(t, "a row", keep(t, "shown", file.Bytes())[1].Filled(), "[Xã Thử 1.5 1970-01-01 00:00:00]")
 }

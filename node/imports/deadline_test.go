@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestImportedDeadlineWithoutAnHourEndsWithItsDay(t *testing.T) {
@@ -17,9 +18,7 @@ columns:
   NoiDung: {from: what}
   HanGiaiQuyet: {from: due, format: dd/MM/yyyy}
 `, "no,what,due\nA1,x,25/12/2026\n")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	for _, s := range []*shelf{plain, mapped} {
 		if _, _, due := s.c.Fact(s.records["A1"]); due == nil || *due != want {
 			t.Errorf("%s: %v is not due until the end of 25 December", s.c.ID, s.records)

@@ -3,6 +3,8 @@ package imports
 import (
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestLayout(t *testing.T) {
@@ -39,9 +41,7 @@ func TestLayoutReadsWhatItWrites(t *testing.T) {
 	moment := time.Date(2026, 11, 23, 15, 4, 5, 678e6, time.UTC)
 	for _, format := range []string{"dd/MM/yyyy HH:mm:ss.SSS", "MM/dd/yyyy hh:mm:ss.SSS a", "yyyy-MM-ddTHH:mm:ss.SSSXXX", "d.M.yyyy h:mm:ss,SSS a"} {
 		l, err := layout(format)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		if back, err := time.Parse(l, moment.Format(l)); err != nil || !back.Equal(moment) {
 			t.Errorf("%s: %s came back as %s, %v", format, moment.Format(l), back, err)
 		}
@@ -66,13 +66,9 @@ func TestMomentWhereClocksChange(t *testing.T) {
 		{"Australia/Lord_Howe", "2012-04-01T01:45:00", "2012-03-31T14:45:00Z", clockTwice},
 	} {
 		zone, err := time.LoadLocation(c.zone)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		wall, err := time.Parse("2006-01-02T15:04:05", c.wall)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		got, odd := moment(wall, zone)
 		if got.UTC().Format(time.RFC3339) != c.want || odd != c.odd {
 			t.Errorf("%s in %s: got %s, %d; want %s, %d", c.wall, c.zone, got.UTC().Format(time.RFC3339), odd, c.want, c.odd)

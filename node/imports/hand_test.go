@@ -17,6 +17,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -228,18 +229,14 @@ func TestASecondNumberUnderAMergedHeadingIsNamed(t *testing.T) {
 func TestAWorkbookOpensWhereverItsPartsLie(t *testing.T) {
 	usual := formattedWorkbook(t)
 	parts, err := zip.NewReader(bytes.NewReader(usual), int64(len(usual)))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	var moved bytes.Buffer
 	out := zip.NewWriter(&moved)
 	names := strings.NewReplacer("xl/workbook.xml", "data/main.xml", "xl/_rels/workbook.xml", "data/_rels/main.xml",
 		"xl/worksheets/sheet1", "trang 1", "worksheets/sheet1", "../trang%201", "xl/", "data/", "UTF-8", "UTF-16")
 	for _, part := range parts.File {
 		content, err := fs.ReadFile(parts, part.Name)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		wide, err := unicode.UTF16(unicode.LittleEndian,
 			unicode.UseBOM).NewEncoder().String(names.Replace(string(content)))
 		w, also := out.Create(names.Replace(part.Name))
@@ -247,9 +244,7 @@ func TestAWorkbookOpensWhereverItsPartsLie(t *testing.T) {
 			t.Fatal(err, also, last)
 		}
 	}
-	if err := out.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, out.Close())
 	if got := list(t, "dossiers", moved.String()).shown(formattedFields); got != formattedRows {
 		t.Errorf("got %s", got)
 	}

@@ -40,9 +40,7 @@ func (o office) take(id, file string, choices imports.Choices) string {
 		Now: func() time.Time { return job.Now }}
 	sink := imports.EngineSink{Engine: o.Node, Officer: "lan", Collection: id, Complete: desk.AddDeadlines}
 	r := testkit.Must(job.Run(o.t.Context(), sink))
-	if err := memory.Remember(o.t.Context(), "lan", r.Learned); err != nil {
-		o.t.Fatal(err)
-	}
+	testkit.Check(o.t, memory.Remember(o.t.Context(), "lan", r.Learned))
 	return fmt.Sprint(r.Created, r.Changed, r.Unchanged, r.Rejected)
 }
 

@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -36,9 +37,7 @@ const header = "no,what,more,opened,public\n"
 func mapping(t testing.TB, text string) *imports.Mapping {
 	t.Helper()
 	m, err := imports.ReadMapping("map.yaml", []byte(text))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return m
 }
 
@@ -59,9 +58,7 @@ func TestRowsAreRead(t *testing.T) {
 		"1,a,b,20/11/2012 07:50,Y\n"+
 		"2,\"two\nlines, one \"\"word\"\"\",N/A,,N\r\n"+
 		"3,N/A,c,N/A,\n")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	want := map[string]map[string]any{
 		"x/1": {"MaNguon": "x/1", "NoiDung": "a; b", "NgayTiepNhan": int64(1353415800000), "CongKhai": true, "TrangThai": "received"},
 		"x/2": {"MaNguon": "x/2", "NoiDung": "two\nlines, one \"word\"", "NgayTiepNhan": nil, "CongKhai": false, "TrangThai": "received"},
@@ -192,13 +189,9 @@ func TestClockChangesAreRemarkedOn(t *testing.T) {
 // What the report shows on a terminal it shows nowhere else.
 func TestValuesStayOutOfLogs(t *testing.T) {
 	report, _, err := run(t, smallMapping, header+"1,a,,secret \x1b[31m,Y\n")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	var printed strings.Builder
-	if err := report.Print(&printed, true); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, report.Print(&printed, true))
 	if !strings.Contains(printed.String(), `row 2, column opened, "secret \x1b[31m"`) {
 		t.Errorf("the person who imports doesn't see the value, or sees it raw:\n%s", printed.String())
 	}
@@ -214,9 +207,7 @@ func TestValuesStayOutOfLogs(t *testing.T) {
 
 func TestPrintInBothLanguages(t *testing.T) {
 	report, _, err := run(t, smallMapping, header+"1,a,,x,Y\n2,b,,,Y\n3,c,,04/11/2012 01:30,Y")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	for english, want := range map[bool]string{
 		false: `petitions: 3 dòng
   mới 2, thay đổi 0, không đổi 0
@@ -464,9 +455,7 @@ columns:
 func TestListsAndNumbers(t *testing.T) {
 	base := os.DirFS("testdata")
 	p, err := schema.Load(base)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	c, _ := p.Collection("things")
 	sink := newShelf(c)
 	m := mapping(t, `collection: things
@@ -511,9 +500,7 @@ func FuzzRun(f *testing.F) {
 		if report.Created+report.Rejected+report.Repeated != report.Rows || report.Rows != planned.Rows || len(sink.records) != report.Created {
 			t.Fatalf("rows are not accounted for: %+v", report)
 		}
-		if err := report.Print(io.Discard, true); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, report.Print(io.Discard, true))
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/internal/testkit/testbook"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -21,9 +22,7 @@ func listedRows(t *testing.T, file string) string {
 			return nil
 		})
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	proposed, err := imports.ReadList(t.Context(), text(file), "", 1000)
 	if err != nil || proposed.Rows != len(numbers) || proposed.Skipped > 0 {
 		t.Errorf("a proposed register has %+v, %v; a household list has the rows %v", proposed, err, numbers)

@@ -14,6 +14,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -210,9 +211,7 @@ func TestTheReportNamesEveryKindAndIsWholeAsAFile(t *testing.T) {
 	job := jobFor(t, "Mã,Họ tên,Ngày\n"+strings.Repeat("A1,Nguy?n,\n", 150)+"A2,Lê Thử,31/02/2026\n", imports.Choices{})
 	var whole, printed strings.Builder
 	file, err := imports.NewReportFile(&whole, sheet.CSV, true)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	job.Found = file.Add
 	report, err := job.Run(t.Context(), newShelf(job.Collection))
 	if err != nil || errors.Join(file.Close(), report.Print(&printed, true)) != nil {

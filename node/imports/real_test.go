@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -54,9 +55,7 @@ var commune = sync.OnceValues(func() (*schema.Pack, error) { return packs.Commun
 func pack(t testing.TB) *schema.Pack {
 	t.Helper()
 	p, err := commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return p
 }
 
@@ -73,13 +72,9 @@ func example(t testing.TB) *imports.Mapping {
 	t.Helper()
 	const name = "../../deploy/examples/requests-2012-11.yaml"
 	b, err := os.ReadFile(name)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	m, err := imports.ReadMapping(name, b)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return m
 }
 
@@ -92,17 +87,11 @@ func TestRealRequests(t *testing.T) {
 	c := collection(t, "petitions")
 	sink := newShelf(c)
 	planned, err := imports.Plan(t.Context(), imports.File(realFile), example(t), c)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	report, err := imports.Run(t.Context(), imports.File(realFile), example(t), c, sink)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	var shown strings.Builder
-	if err := report.Print(&shown, false); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, report.Print(&shown, false))
 	t.Log(shown.String(), sink.batches, "batches")
 	if report.Rows != 1000 || report.Created != 1000 || report.Rejected != 0 || report.Doubtful != 1 || report.Unended { // one was closed in 1900
 		t.Errorf("want 1,000 of 1,000 in, got %+v", report)

@@ -18,9 +18,7 @@ func TestOfficeFilesOfFindingsQuoteTheFaultyValue(t *testing.T) {
 	job := jobFor(t, "Mã hồ sơ,Họ và tên,Ngày tiếp nhận\nA1,Lò Văn Thử,31/02/2026\n", imports.Choices{})
 	job.Found = report.Add
 	_, err := job.Run(t.Context(), newShelf(job.Collection))
-	if err := errors.Join(err, report.Close()); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, errors.Join(err, report.Close()))
 	testbook.Keep(t, "import-findings", file.Bytes())
 	rows := testkit.Must(testkit.Must(sheet.Open(sheet.Bytes(file.Bytes()), sheet.Hint{})).Sheets[0].Head())
 	if !slices.ContainsFunc(rows, func(row sheet.Row) bool { return row.At(2).Text == "31/02/2026" }) {

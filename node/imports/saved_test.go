@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const exportMapping = `collection: dossiers
@@ -69,17 +70,13 @@ func asWorkbook(t *testing.T) []byte {
 		t.Fatal(err)
 	}
 	for i, row := range export {
-		if err := f.SetSheetRow("Danh sách", "A"+string(rune('1'+i)), &row); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, f.SetSheetRow("Danh sách", "A"+string(rune('1'+i)), &row))
 	}
 	if err := f.SetCellValue("Danh sách", "C6", 46380); err != nil { // 24 December 2026, as a workbook counts
 		t.Fatal(err)
 	}
 	var b bytes.Buffer
-	if err := f.Write(&b); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, f.Write(&b))
 	return b.Bytes()
 }
 
@@ -101,9 +98,7 @@ func tonesBehind(s string) string {
 
 func encoded(t *testing.T, s string, err error) []byte {
 	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return []byte(s)
 }
 
@@ -146,9 +141,7 @@ func TestWhatIsNoList(t *testing.T) {
 	if _, err := z.CreateRaw(&zip.FileHeader{Name: "xl/worksheets/sheet1.xml", UncompressedSize64: 1 << 40}); err != nil {
 		t.Fatal(err)
 	}
-	if err := z.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, z.Close())
 	for content, why := range map[string]string{
 		huge.String(): "quá lớn",
 		"":            "trống", "%PDF-1.7": "PDF", "\xd0\xcf\x11\xe0": "hỏng", "PK\x03\x04 and no more": "hỏng", "a,b\n1,2\n": "Mã hồ sơ", "\x00\x01\x02": "không phải danh sách",
@@ -162,9 +155,7 @@ func TestWhatIsNoList(t *testing.T) {
 func TestPlainStillServesOlderCallers(t *testing.T) {
 	m, c := mapping(t, exportMapping), collection(t, "dossiers")
 	table, err := imports.Plain(asWorkbook(t), m)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	table.Rewrite("Chủ hồ sơ", strings.ToUpper)
 	sink := newShelf(c)
 	report, err := imports.Run(t.Context(), table.Open(m), m, c, sink)

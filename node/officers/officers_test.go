@@ -2,8 +2,6 @@ package officers
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -14,9 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 type memory struct{ b []byte }
@@ -35,15 +32,8 @@ func newDesk(t *testing.T) *desk {
 	t.Helper()
 	d := &desk{t: t, now: time.Date(2026, 11, 23, 2, 0, 0, 0, time.UTC)}
 	now := func() time.Time { return d.now }
-	pack, err := packs.Commune()
-	d.must(err)
-	seed := sha256.Sum256([]byte("box"))
-	bare, err := engine.OpenBare(t.TempDir(), ed25519.NewKeyFromSeed(seed[:]), engine.Config{
-		Pack: pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/03646"}, Now: now, Rand: rand.NewChaCha8(seed),
-	})
-	d.must(err)
-	t.Cleanup(func() { d.must(bare.Close()) })
-	a, err := auth.New(&memory{}, now, rand.NewChaCha8(seed))
+	pack, bare := testkit.Pack(t), testkit.Engine(t, testkit.Key("box"), engine.Config{Now: now})
+	a, err := auth.New(&memory{}, now, rand.NewChaCha8([32]byte{}))
 	d.must(err)
 	d.Office = &Office{Engine: bare.Engine, Pack: func() *schema.Pack { return pack }, Auth: a, Now: now}
 	return d
@@ -51,9 +41,7 @@ func newDesk(t *testing.T) *desk {
 
 func (d *desk) must(err error) {
 	d.t.Helper()
-	if err != nil {
-		d.t.Fatal(err)
-	}
+	testkit.Check(d.t, err)
 }
 
 // here is who may sign in.

@@ -1,7 +1,6 @@
 package overview_test
 
 import (
-	"crypto/ed25519"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -17,12 +16,12 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 var (
@@ -68,21 +67,18 @@ func newOffice(t *testing.T) *office {
 
 func (o *office) must(err error) {
 	o.t.Helper()
-	if err != nil {
-		o.t.Fatal(err)
-	}
+	testkit.Check(o.t, err)
 }
 
 func (o *office) restart(more ...crdt.Scope) {
 	if o.Bare != nil {
 		o.must(o.Close())
 	}
-	var err error
-	o.Bare, err = engine.OpenBare(o.dir, ed25519.NewKeyFromSeed(make([]byte, 32)), engine.Config{
-		Pack: o.pack, Role: identity.RoleBox, Scopes: append([]crdt.Scope{"c/03646"}, more...),
-		Now: func() time.Time { return time.UnixMilli(o.now.Load()) }, Rand: rand.NewChaCha8([32]byte{byte(o.chance.Uint32()), byte(o.chance.Uint32())}),
+	o.Bare = testkit.OpenEngine(o.t, o.dir, testkit.Key("box"), engine.Config{
+		Pack: o.pack, Scopes: append([]crdt.Scope{"c/03646"}, more...),
+		Now:  func() time.Time { return time.UnixMilli(o.now.Load()) },
+		Rand: rand.NewChaCha8([32]byte{byte(o.chance.Uint32()), byte(o.chance.Uint32())}),
 	})
-	o.must(err)
 	o.Figures().Wait()
 }
 
@@ -288,9 +284,7 @@ func TestUnknownZeroAndNotApplicableDiffer(t *testing.T) {
 		{"qd766.total", "", "", "unknown <nil>"},
 	} {
 		answers, err := desk.Answer(t.Context(), overview.Order{Question: overview.Question{Period: c.period, Commune: c.commune}, IDs: []string{c.id}})
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		if now := answers[0].Card.Now; fmt.Sprint(now.State, " ", shown(now.Value)) != c.want {
 			t.Errorf("%+v: %s %v", c, now.State, shown(now.Value))
 		}

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // exported starts a server with the cases A and B, of which the analyst may read whatever is granted.
@@ -112,12 +113,12 @@ func TestExportRefusesPoliciesThatHideRowsFromIt(t *testing.T) {
 // silence makes the test's own socket drop all that arrives, as a machine without power does.
 func silence(t *testing.T, conn net.Conn) {
 	raw, err := conn.(*net.TCPConn).SyscallConn()
-	must(t, err)
+	testkit.Check(t, err)
 	dropAll := &unix.SockFprog{Len: 1, Filter: &unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K}}
-	must(t, raw.Control(func(fd uintptr) {
+	testkit.Check(t, raw.Control(func(fd uintptr) {
 		err = unix.SetsockoptSockFprog(int(fd), unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, dropAll)
 	}))
-	must(t, err)
+	testkit.Check(t, err)
 }
 
 func TestDeadExportLosesItsLock(t *testing.T) {
@@ -125,16 +126,16 @@ func TestDeadExportLosesItsLock(t *testing.T) {
 	s, o := exported(t, "")
 	s.idle()
 	target, err := ReadTarget(dsnFile(t, s.dsn()), "vungxa")
-	must(t, err)
+	testkit.Check(t, err)
 	var socket net.Conn
 	target.config.DialFunc = func(ctx context.Context, network, address string) (_ net.Conn, err error) {
 		socket, err = (&net.Dialer{KeepAlive: -1}).DialContext(ctx, network, address)
 		return socket, err
 	}
 	dead, err := target.connect(t.Context())
-	must(t, err)
+	testkit.Check(t, err)
 	defer socket.Close()
-	must(t, dead.enter(t.Context()))
+	testkit.Check(t, dead.enter(t.Context()))
 	silence(t, socket)
 	died := time.Now()
 	if _, err := o.try(s.dsn()); err == nil || !strings.Contains(err.Error(), "another export") {
@@ -150,11 +151,11 @@ func TestDeadExportLosesItsLock(t *testing.T) {
 func TestConnectionStringOverridesKeepalives(t *testing.T) {
 	s := startServer(t)
 	target, err := ReadTarget(dsnFile(t, s.dsn()+"&tcp_keepalives_idle=300"), "vungxa")
-	must(t, err)
+	testkit.Check(t, err)
 	db, err := target.connect(t.Context())
-	must(t, err)
+	testkit.Check(t, err)
 	defer db.conn.Close(t.Context())
-	must(t, db.enter(t.Context()))
+	testkit.Check(t, db.enter(t.Context()))
 	got := s.over(db.conn, "SELECT current_setting('tcp_keepalives_idle'), current_setting('tcp_keepalives_count')")
 	if got != "300|3" {
 		t.Errorf("idle time and count are %s; want 300|3", got)

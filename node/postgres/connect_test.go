@@ -8,19 +8,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 func dsnFile(t *testing.T, dsn string) string {
 	file := filepath.Join(t.TempDir(), "dsn")
-	must(t, os.WriteFile(file, []byte(dsn+"\n"), 0o600))
+	testkit.Check(t, os.WriteFile(file, []byte(dsn+"\n"), 0o600))
 	return file
 }
 
@@ -47,7 +41,7 @@ func TestOnlyVerifiedWaysAreTaken(t *testing.T) {
 	if _, err := ReadTarget(file, `a"; DROP`); err == nil {
 		t.Error("any name of a schema is taken")
 	}
-	must(t, os.Chmod(file, 0o644))
+	testkit.Check(t, os.Chmod(file, 0o644))
 	if _, err := ReadTarget(file, "vungxa"); err == nil || !strings.Contains(err.Error(), "chmod 600") {
 		t.Errorf("a file that everybody reads: %v", err)
 	}

@@ -9,6 +9,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // No built-in register sends a personal field to the database, so this one does.
@@ -29,7 +31,7 @@ const bookings = `collections:
 
 func TestAnErasureReachesTheDatabase(t *testing.T) {
 	s, dir, overlay := startServer(t), filepath.Join(t.TempDir(), "node"), t.TempDir()
-	must(t, os.WriteFile(filepath.Join(overlay, "bookings.yaml"), []byte(bookings), 0o600))
+	testkit.Check(t, os.WriteFile(filepath.Join(overlay, "bookings.yaml"), []byte(bookings), 0o600))
 	vungxa(t, "new", "--dir", dir, "--commune", "03646", "--officer", "Lê Thử", "--password-stdin")
 	var started struct{ URL string }
 	begin(t, &started, "run", "--dir", dir, "--listen", "127.0.0.1:0", "--packs", overlay)

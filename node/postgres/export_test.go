@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -57,21 +58,21 @@ type office struct {
 
 func newOffice(t *testing.T, marked string) *office {
 	_, key, err := ed25519.GenerateKey(nil)
-	must(t, err)
+	testkit.Check(t, err)
 	o := &office{t: t, dir: t.TempDir(), key: key}
 	o.open(marked)
-	t.Cleanup(func() { must(t, o.Close()) })
+	t.Cleanup(func() { testkit.Check(t, o.Close()) })
 	return o
 }
 
 func (o *office) open(marked string, overlays ...fs.FS) {
 	if o.Bare != nil {
-		must(o.t, o.Close())
+		testkit.Check(o.t, o.Close())
 	}
 	pack, err := schema.Load(fstest.MapFS{"pack.yaml": {Data: []byte(strings.NewReplacer("&l", "{vi: Thử, en: Test}", "MARKED", marked).Replace(testPack))}}, overlays...)
-	must(o.t, err)
-	o.Bare, err = engine.OpenBare(o.dir, o.key, engine.Config{Pack: pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/03646"}, Now: time.Now, Rand: rand.Reader})
-	must(o.t, err)
+	testkit.Check(o.t, err)
+	cfg := engine.Config{Pack: pack, Scopes: []crdt.Scope{"c/03646"}, Now: time.Now, Rand: rand.Reader}
+	o.Bare = testkit.OpenEngine(o.t, o.dir, o.key, cfg)
 	o.records = Records{Source: "c/03646", Pack: pack, Changes: o.Changes}
 }
 
@@ -79,13 +80,13 @@ func (o *office) save(c engine.Change) *crdt.RecordID {
 	o.t.Helper()
 	c.Collection = "cases"
 	ids, err := o.Save(o.t.Context(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{c}})
-	must(o.t, err)
+	testkit.Check(o.t, err)
 	return &ids[0]
 }
 
 func (o *office) try(dsn string, change ...func(*Export)) (done Done, err error) {
 	target, err := ReadTarget(dsnFile(o.t, dsn), "vungxa")
-	must(o.t, err)
+	testkit.Check(o.t, err)
 	e := &Export{Target: target, Ask: o.records.Page, InStep: func(d Done) { done = d }}
 	for _, f := range change {
 		f(e)
@@ -152,16 +153,16 @@ func TestADatabaseFollows(t *testing.T) {
 	laptop := newOffice(t, all)
 	laptop.save(engine.Change{Values: values{"Subject": "Bịa"}})
 	_, err := laptop.Heads("c/03646")
-	must(t, err)
-	must(t, laptop.Segments(func(segment *wire.Segment) error { return o.Ingest(t.Context(), []*wire.Segment{segment}) }))
+	testkit.Check(t, err)
+	testkit.Check(t, laptop.Segments(func(segment *wire.Segment) error { return o.Ingest(t.Context(), []*wire.Segment{segment}) }))
 	o.export(s, Done{Written: 1})
 	cut := &crdt.Checkpoint{Scope: "c/03646", At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: time.Now().UnixMilli(), Cuts: []crdt.Cut{
 		{Subject: crdt.Subject{Kind: crdt.SubjectDevice, Device: identity.DeviceOf(identity.Public(laptop.key))}, Epoch: 1},
 	}}
 	raw, err := wire.Marshal(cut)
-	must(t, errors.Join(err, o.ApplyCheckpoint(cut, sha256.Sum256(raw))))
+	testkit.Check(t, errors.Join(err, o.ApplyCheckpoint(cut, sha256.Sum256(raw))))
 	order, err := o.ErasureOf(t.Context(), "12/QĐ", "cases", *first, "Subject")
-	must(t, errors.Join(err, o.Erase(order)))
+	testkit.Check(t, errors.Join(err, o.Erase(order)))
 	o.export(s, Done{Written: 1, Removed: 1})
 	s.has(subjects, "null")
 

@@ -19,6 +19,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var (
@@ -57,11 +59,11 @@ func begin(t *testing.T, first any, args ...string) (end func(os.Signal)) {
 	cmd := exec.Command(*program, append(args, "--json", "--lang", "en")...)
 	cmd.Stderr, cmd.SysProcAttr = t.Output(), &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	out, err := cmd.StdoutPipe()
-	must(t, err)
-	must(t, cmd.Start())
+	testkit.Check(t, err)
+	testkit.Check(t, cmd.Start())
 	end = func(s os.Signal) { _, _ = cmd.Process.Signal(s), cmd.Wait() } // it may have ended before
 	t.Cleanup(func() { end(os.Interrupt) })
-	must(t, json.NewDecoder(out).Decode(first))
+	testkit.Check(t, json.NewDecoder(out).Decode(first))
 	return end
 }
 
@@ -74,15 +76,15 @@ type caller struct {
 func (c caller) ask(method, path, body string, answer any) {
 	c.t.Helper()
 	r, err := http.NewRequest(method, c.url+"api/v0"+path, strings.NewReader(body))
-	must(c.t, err)
+	testkit.Check(c.t, err)
 	r.Header.Set("Authorization", "Bearer "+c.token)
 	resp, err := (&http.Transport{DisableKeepAlives: true}).RoundTrip(r)
-	must(c.t, err)
+	testkit.Check(c.t, err)
 	defer resp.Body.Close()
 	if resp.StatusCode/100 != 2 {
 		c.t.Fatalf("%s %s: %s", method, path, resp.Status)
 	}
-	must(c.t, json.NewDecoder(resp.Body).Decode(answer))
+	testkit.Check(c.t, json.NewDecoder(resp.Body).Decode(answer))
 }
 
 type figureSet struct {
@@ -177,7 +179,7 @@ func TestSQLGivesTheFiguresOfTheProvincesPage(t *testing.T) {
 func listed(t *testing.T, dir, collection string, flags ...string) (n int) {
 	said := vungxa(t, append([]string{"export", "--dir", dir, "--collection", collection, filepath.Join(t.TempDir(), "list.csv")}, flags...)...)
 	_, err := fmt.Sscan(strings.ReplaceAll(said, ",", ""), &n)
-	must(t, err)
+	testkit.Check(t, err)
 	return n
 }
 
@@ -187,7 +189,7 @@ func importDossiers(t *testing.T, dir, status string) {
 		list = fmt.Appendf(list, "T-%d;Đăng ký khai sinh;Nguyễn Văn Thử;%d/%d/2025 8:%02d;%s\n", i, i%28+1, i%12+1, i%60, status)
 	}
 	file := filepath.Join(t.TempDir(), "list.csv")
-	must(t, os.WriteFile(file, list, 0o600))
+	testkit.Check(t, os.WriteFile(file, list, 0o600))
 	vungxa(t, "import", "--dir", dir, "--collection", "dossiers", file)
 }
 

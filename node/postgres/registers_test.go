@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -38,7 +39,7 @@ func TestANewRegisterAndItsNewFieldAppearWithExactNumbers(t *testing.T) {
 	for _, area := range []schema.Fixed{1000, 2000, -1} {
 		change := engine.Change{Collection: "tinh_thua", Values: values{"tinh_dien_tich": area, "tinh_ho_tro": int64(1e12)}}
 		_, err := o.Save(t.Context(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{change}})
-		must(t, err)
+		testkit.Check(t, err)
 	}
 	o.export(s, Done{Loaded: 3})
 	s.has("SELECT sum(tinh_dien_tich) FROM tinh_thua", "0.2999")

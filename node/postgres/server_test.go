@@ -16,6 +16,8 @@ import (
 	"testing"
 
 	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var serverBin = flag.String("postgres", "", "the directory of initdb and pg_ctl")
@@ -33,21 +35,21 @@ func startServer(t *testing.T) *server {
 		t.Skip("needs PostgreSQL: make postgres")
 	}
 	dir, err := os.MkdirTemp("", "vungxa-postgres-")
-	must(t, err)
-	t.Cleanup(func() { must(t, os.RemoveAll(dir)) })
+	testkit.Check(t, err)
+	t.Cleanup(func() { testkit.Check(t, os.RemoveAll(dir)) })
 	s := &server{t: t, dir: dir}
 	if os.Getuid() == 0 {
 		nobody, err := user.Lookup("nobody")
-		must(t, err)
+		testkit.Check(t, err)
 		uid, _ := strconv.Atoi(nobody.Uid)
 		gid, _ := strconv.Atoi(nobody.Gid)
 		s.as = &syscall.Credential{Uid: uint32(uid), Gid: uint32(gid)}
-		must(t, os.Chown(dir, uid, gid))
+		testkit.Check(t, os.Chown(dir, uid, gid))
 	}
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	must(t, err)
+	testkit.Check(t, err)
 	s.port = l.Addr().(*net.TCPAddr).Port
-	must(t, l.Close())
+	testkit.Check(t, l.Close())
 	s.run(*serverBin+"/initdb", "-D", "data", "-U", "admin", "-E", "UTF8", "--no-locale", "--no-sync", "--auth-local=trust", "--auth-host=scram-sha-256")
 	for _, name := range []string{"data/server", "other"} {
 		s.run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
@@ -85,7 +87,7 @@ func (s *server) adminDSN() string {
 func (s *server) connect() *pgconn.PgConn {
 	s.t.Helper()
 	conn, err := pgconn.Connect(s.t.Context(), s.adminDSN())
-	must(s.t, err)
+	testkit.Check(s.t, err)
 	return conn
 }
 
@@ -100,7 +102,7 @@ func (s *server) sql(statements string) string {
 func (s *server) over(conn *pgconn.PgConn, statements string) string {
 	s.t.Helper()
 	results, err := conn.Exec(s.t.Context(), statements).ReadAll()
-	must(s.t, err)
+	testkit.Check(s.t, err)
 	var lines []string
 	for _, row := range results[len(results)-1].Rows {
 		var cells []string

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -34,14 +35,6 @@ func (k kept) Each(f func(string, []byte) error) error {
 	return nil
 }
 
-// must gives the value of what can't fail here.
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
-
 // world is a province, its clock, and what it believes.
 type world struct {
 	*Desk
@@ -52,18 +45,18 @@ type world struct {
 
 func newWorld(t *testing.T, code string) *world {
 	t.Helper()
-	w := &world{key: must(newKey()), now: time.Date(2026, 3, 2, 8, 0, 0, 0, due.Vietnam)}
+	w := &world{key: testkit.Must(newKey()), now: time.Date(2026, 3, 2, 8, 0, 0, 0, due.Vietnam)}
 	p, communes, _ := places.FindProvince(code)
 	scopes := []crdt.Scope{crdt.Scope("p/" + code)}
 	for _, c := range communes {
 		scopes = append(scopes, crdt.Scope("c/"+c.Code))
 	}
 	slices.Sort(scopes)
-	w.dir = must(identity.New(identity.Public(w.key)))
-	keys := must(identity.NewKeys(rand.Reader))
+	w.dir = testkit.Must(identity.New(identity.Public(w.key)))
+	keys := testkit.Must(identity.NewKeys(rand.Reader))
 	claims := identity.Claims{Issuer: p.Name, Name: "Máy chủ tỉnh", ID: [16]byte{1}, Scopes: scopes, Role: identity.RoleHub}
 	keys.Certify(&claims)
-	hub := must(identity.Issue(w.key, claims))
+	hub := testkit.Must(identity.Issue(w.key, claims))
 	w.Desk = &Desk{
 		Province: p, Communes: communes, Root: identity.Public(w.key), Hub: [][]byte{hub}, Items: kept{}, Rand: rand.Reader,
 		Peers: func() []Peer { return []Peer{{Device: keys.Device().String(), Address: "10.0.0.1:8740"}} },
@@ -84,23 +77,23 @@ type commune struct {
 
 func newCommune(t *testing.T, code string) commune {
 	t.Helper()
-	c := commune{key: must(newKey()), name: nameOf(code)}
+	c := commune{key: testkit.Must(newKey()), name: nameOf(code)}
 	scopes := []crdt.Scope{crdt.Scope("c/" + code)}
-	own := must(identity.IssueAuthority(c.key, identity.Authority{
+	own := testkit.Must(identity.IssueAuthority(c.key, identity.Authority{
 		Issuer: c.name, Name: c.name, ID: [16]byte{1}, Key: identity.Public(c.key), Scopes: scopes, Role: identity.AuthorityOffice,
 	}))
-	keys := must(identity.NewKeys(rand.Reader))
+	keys := testkit.Must(identity.NewKeys(rand.Reader))
 	claims := identity.Claims{Issuer: c.name, Name: "Máy chính", ID: [16]byte{2}, Scopes: scopes, Role: identity.RoleBox}
 	keys.Certify(&claims)
-	c.certs, c.machine = [][]byte{own, must(identity.Issue(c.key, claims))}, keys.Device()
+	c.certs, c.machine = [][]byte{own, testkit.Must(identity.Issue(c.key, claims))}, keys.Device()
 	return c
 }
 
 // ask has an office ask a province, as on a stick.
 func (c commune) ask(t *testing.T, w *world, code string) (*Answer, error) {
 	t.Helper()
-	typed := must(join.ParseCode(code))
-	request := must(Ask(typed, c.key, w.now.UnixMilli(), c.certs))
+	typed := testkit.Must(join.ParseCode(code))
+	request := testkit.Must(Ask(typed, c.key, w.now.UnixMilli(), c.certs))
 	answer, _, err := w.Answer(request)
 	if err != nil {
 		return nil, err
@@ -110,7 +103,7 @@ func (c commune) ask(t *testing.T, w *world, code string) (*Answer, error) {
 
 func (w *world) invite(t *testing.T, communes ...string) []*Invitation {
 	t.Helper()
-	return must(w.Invite("Lò Thị Mẫu", communes, DaysDefault))
+	return testkit.Must(w.Invite("Lò Thị Mẫu", communes, DaysDefault))
 }
 
 // An office that comes while the province's key is sealed waits; typing the passphrase once
@@ -118,33 +111,31 @@ func (w *world) invite(t *testing.T, communes ...string) []*Invitation {
 func TestJoin(t *testing.T) {
 	w, c := newWorld(t, "04"), newCommune(t, "01290")
 	code := w.invite(t, "01290")[0].Code
-	a := must(c.ask(t, w, code))
+	a := testkit.Must(c.ask(t, w, code))
 	if _, known := w.dir.ByDevice(c.machine); !a.Waiting() || known {
 		t.Fatalf("the province believes an office that nobody has certified, or says so: %+v", a)
 	}
 	if n, err := w.Open(w.key); n != 1 || err != nil {
 		t.Fatalf("certified %d, %v; want 1", n, err)
 	}
-	a = must(c.ask(t, w, strings.ToLower(code)))
+	a = testkit.Must(c.ask(t, w, strings.ToLower(code)))
 	if _, known := w.dir.ByDevice(c.machine); a.Waiting() || !known {
 		t.Fatal("the province doesn't believe the machine of an office that it has certified")
 	}
-	here := must(identity.New(identity.Public(c.key)))
-	for _, cert := range must(a.Believe(c.key, c.name, rand.Reader)) {
-		if err := here.Learn(cert); err != nil {
-			t.Fatal(err)
-		}
+	here := testkit.Must(identity.New(identity.Public(c.key)))
+	for _, cert := range testkit.Must(a.Believe(c.key, c.name, rand.Reader)) {
+		testkit.Check(t, here.Learn(cert))
 	}
-	hub := must(crdt.ParseDevice(a.Peers[0].Device))
+	hub := testkit.Must(crdt.ParseDevice(a.Peers[0].Device))
 	if claims, known := here.ByDevice(hub); !known || !claims.Covers("c/01290") {
 		t.Fatal("the office doesn't believe the province's hub")
 	}
-	if s := must(w.List()); s[slices.IndexFunc(s, func(s Standing) bool { return s.Code == "01290" })].State != Joined {
+	if s := testkit.Must(w.List()); s[slices.IndexFunc(s, func(s Standing) bool { return s.Code == "01290" })].State != Joined {
 		t.Fatal("the list doesn't say that the office has joined")
 	}
 	// Another office comes while the key is still open.
 	other := newCommune(t, "01273")
-	if a := must(other.ask(t, w, w.invite(t, "01273")[0].Code)); a.Waiting() {
+	if a := testkit.Must(other.ask(t, w, w.invite(t, "01273")[0].Code)); a.Waiting() {
 		t.Fatal("an office waits though the province's key is open")
 	}
 }
@@ -157,7 +148,7 @@ func TestRefusals(t *testing.T) {
 	}{
 		{"used by another office", "another office has used this invitation", func(t *testing.T, w *world) error {
 			code := w.invite(t, "01290")[0].Code
-			must(newCommune(t, "01290").ask(t, w, code))
+			testkit.Must(newCommune(t, "01290").ask(t, w, code))
 			_, err := newCommune(t, "01290").ask(t, w, code)
 			return err
 		}},
@@ -169,9 +160,9 @@ func TestRefusals(t *testing.T) {
 		}},
 		{"refused while it waits", "the newest letter", func(t *testing.T, w *world) error {
 			c, code := newCommune(t, "01290"), w.invite(t, "01290")[0].Code
-			must(c.ask(t, w, code))
+			testkit.Must(c.ask(t, w, code))
 			w.invite(t, "01290")
-			if n := must(w.Open(w.key)); n != 0 {
+			if n := testkit.Must(w.Open(w.key)); n != 0 {
 				t.Errorf("%d certified; want none", n)
 			}
 			_, err := c.ask(t, w, code)
@@ -216,28 +207,24 @@ func TestRefusals(t *testing.T) {
 func TestCopiedCode(t *testing.T) {
 	w, first := newWorld(t, "04"), newCommune(t, "01290")
 	code := w.invite(t, "01290")[0].Code
-	must(first.ask(t, w, code))
+	testkit.Must(first.ask(t, w, code))
 	if _, err := newCommune(t, "01290").ask(t, w, code); err == nil {
 		t.Fatal("a second office came in by one invitation")
 	}
-	s := must(w.List())
+	s := testkit.Must(w.List())
 	i := s[slices.IndexFunc(s, func(s Standing) bool { return s.Code == "01290" })].Newest
 	if i.Others != 1 || string(i.Used.Key) != string(identity.Public(first.key)) {
 		t.Errorf("the province knows of %d others", i.Others)
 	}
-	must(first.ask(t, w, code))
+	testkit.Must(first.ask(t, w, code))
 }
 
 // A stick that keeps something else than was written isn't taken for a copy of the key.
 func TestKeyIsReadBack(t *testing.T) {
 	dir, stick := t.TempDir(), t.TempDir()
-	err := errors.Join(PutKey(dir, must(newKey()), "một câu dễ nhớ", rand.Reader), copyKey(dir, stick), sameKey(dir, stick))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.Truncate(filepath.Join(stick, KeyFolder, fileKey), 9); err != nil {
-		t.Fatal(err)
-	}
+	err := errors.Join(PutKey(dir, testkit.Must(newKey()), "một câu dễ nhớ", rand.Reader), copyKey(dir, stick), sameKey(dir, stick))
+	testkit.Check(t, err)
+	testkit.Check(t, os.Truncate(filepath.Join(stick, KeyFolder, fileKey), 9))
 	if sameKey(dir, stick) == nil {
 		t.Error("half a key passes for the whole")
 	}
@@ -245,10 +232,8 @@ func TestKeyIsReadBack(t *testing.T) {
 
 // The key is sealed by its passphrase, moves to a stick, and comes back from paper.
 func TestKey(t *testing.T) {
-	dir, stick, key := t.TempDir(), t.TempDir(), must(newKey())
-	if err := PutKey(dir, key, "một câu dễ nhớ", rand.Reader); err != nil {
-		t.Fatal(err)
-	}
+	dir, stick, key := t.TempDir(), t.TempDir(), testkit.Must(newKey())
+	testkit.Check(t, PutKey(dir, key, "một câu dễ nhớ", rand.Reader))
 	if err := MoveKey(dir, stick); err != nil || HasKey(dir) {
 		t.Fatalf("the key is still there: %v", err)
 	}
@@ -259,11 +244,11 @@ func TestKey(t *testing.T) {
 	if _, err := OpenKey([]string{dir, stick}, public, "một câu khác", rand.Reader); node.CodeOf(err) != node.Forbidden {
 		t.Errorf("a wrong passphrase: %v", err)
 	}
-	if got := must(OpenKey([]string{dir, stick}, public, "một câu dễ nhớ", rand.Reader)); !got.Equal(key) {
+	if got := testkit.Must(OpenKey([]string{dir, stick}, public, "một câu dễ nhớ", rand.Reader)); !got.Equal(key) {
 		t.Error("another key came back")
 	}
 	lines := Paper(key)
-	if got := must(ReadPaper(strings.ToLower(strings.Join(lines, "\n")))); !got.Equal(key) {
+	if got := testkit.Must(ReadPaper(strings.ToLower(strings.Join(lines, "\n")))); !got.Equal(key) {
 		t.Error("another key came back from the paper")
 	}
 	wrong := []byte(lines[2])

@@ -64,17 +64,17 @@ func TestASlipMarksADateInAnUnconfirmedYear(t *testing.T) {
 }
 
 func TestOnlyAConfirmedDayThatWasNotProposedMovesADate(t *testing.T) {
-	dossiers, _ := enginetest.Pack(t).Collection("dossiers")
+	dossiers, _ := testkit.Pack(t).Collection("dossiers")
 	desk := deskWithDaysOff(t, confirmedDay,
 		"2028-01-24", "2028-01-25", "2028-01-26", "2028-01-27", "2028-01-28", "2028-01-31")
-	calendar := enginetest.Must(desk.Calendar())
+	calendar := testkit.Must(desk.Calendar())
 	at := func(day, hour int) time.Time { return time.Date(2028, 1, day, hour, 0, 0, 0, due.Vietnam) }
 	values := map[string]any{
 		dossiers.KPI.Received: beforeTet.UnixMilli(), dossiers.KPI.Due: at(32, 17).UnixMilli(),
 		dossiers.Clock.Term: "2 ngày làm việc",
 	}
 	for day, want := range map[int]int64{26: 0, 31: at(33, 17).UnixMilli()} {
-		until := enginetest.Must(redate(dossiers, values, at(day, 0), calendar, desk.withoutOwnDaysOff(calendar)))
-		enginetest.Equal(t, "the new date", until, want)
+		until := testkit.Must(redate(dossiers, values, at(day, 0), calendar, desk.withoutOwnDaysOff(calendar)))
+		testkit.Equal(t, "the new date", until, want)
 	}
 }

@@ -2,8 +2,6 @@ package reception
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -15,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -31,32 +29,20 @@ type machine struct {
 
 func start(t *testing.T, name, dir string, founder bool, chance byte) *machine {
 	t.Helper()
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
-	seed := sha256.Sum256([]byte(name))
-	key := ed25519.NewKeyFromSeed(seed[:])
+	key := testkit.Key(name)
 	m := &machine{t: t, numbers: &Numbers{Device: identity.DeviceOf(identity.Public(key)).String(), Commune: "Xã Bảo Lâm (mẫu)", Founder: founder}}
-	m.Bare, err = engine.OpenBare(dir, key, engine.Config{
-		Pack: pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/01290"}, Now: func() time.Time { return morning },
-		Rand: rand.NewChaCha8([32]byte{chance}), Series: func() (engine.Series, error) { return m.numbers.Series() },
+	m.Bare = testkit.OpenEngine(t, dir, key, engine.Config{
+		Now: func() time.Time { return morning }, Rand: rand.NewChaCha8([32]byte{chance}),
+		Series: func() (engine.Series, error) { return m.numbers.Series() },
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
 	m.numbers.Engine = m.Bare
-	if err := m.numbers.Take(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, m.numbers.Take(t.Context()))
 	return m
 }
 
 func (m *machine) close() {
 	m.t.Helper()
-	if err := m.Close(); err != nil {
-		m.t.Fatal(err)
-	}
+	testkit.Check(m.t, m.Close())
 }
 
 // receive saves a dossier of a day and gives its number.
@@ -65,13 +51,9 @@ func (m *machine) receive(at time.Time) string {
 	ids, err := m.Save(context.Background(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{{
 		Collection: "dossiers", Values: map[string]any{"MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Mai", "NgayTiepNhan": at.UnixMilli()},
 	}}})
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	testkit.Check(m.t, err)
 	v, err := m.Get(context.Background(), "dossiers", ids[0])
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	testkit.Check(m.t, err)
 	return v.Values["MaHoSo"].(string)
 }
 
@@ -82,9 +64,7 @@ func TestNumbersWithoutALine(t *testing.T) {
 	got := []string{first.receive(morning), first.receive(morning), first.receive(morning.AddDate(0, 0, -1))}
 	first.close()
 	copied := t.TempDir()
-	if err := os.CopyFS(copied, os.DirFS(dir)); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.CopyFS(copied, os.DirFS(dir)))
 
 	first = start(t, "first", dir, true, 2)
 	got = append(got, first.receive(morning))
@@ -93,9 +73,7 @@ func TestNumbersWithoutALine(t *testing.T) {
 	second := start(t, "second", t.TempDir(), false, 3)
 	defer second.close()
 	got = append(got, second.receive(morning)[:5])
-	if err := second.numbers.Give(t.Context(), "a", second.numbers.Device, 2); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, second.numbers.Give(t.Context(), "a", second.numbers.Device, 2))
 	got = append(got, second.receive(morning))
 
 	// The copy learns that it isn't the newest, and so begins a new incarnation.
@@ -103,19 +81,13 @@ func TestNumbersWithoutALine(t *testing.T) {
 	if err == nil {
 		err = os.WriteFile(filepath.Join(copied, "heads"), heads, 0o600)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	back := start(t, "first", copied, true, 4)
 	defer back.close()
 	got = append(got, back.receive(morning)[:5])
-	if err := back.numbers.Give(t.Context(), "a", back.numbers.Device, 3); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, back.numbers.Give(t.Context(), "a", back.numbers.Device, 3))
 	got = append(got, back.receive(morning))
-	if err := back.numbers.Give(t.Context(), "a", back.numbers.Device, 1); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, back.numbers.Give(t.Context(), "a", back.numbers.Device, 1))
 	got = append(got, back.receive(morning)) // above all that the copy knows of
 	want := []string{"BL-261223-1001", "BL-261223-1002", "BL-261222-1001", "BL-261223-1003", "TẠM", "BL-261223-2001", "TẠM", "BL-261223-3001", "BL-261223-1003"}
 	if !slices.Equal(got, want) {
@@ -129,13 +101,9 @@ func (m *machine) certify(at time.Time, number any) string {
 	ids, err := m.Save(context.Background(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{{
 		Collection: "copies", Values: map[string]any{"SoChungThuc": number, "NgayChungThuc": at.UnixMilli(), "NguoiYeuCau": "Lò Thị Mai", "GiayTo": "Học bạ", "SoBan": int64(1)},
 	}}})
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	testkit.Check(m.t, err)
 	v, err := m.Get(context.Background(), "copies", ids[0])
-	if err != nil {
-		m.t.Fatal(err)
-	}
+	testkit.Check(m.t, err)
 	return v.Values["SoChungThuc"].(string)
 }
 
@@ -146,14 +114,10 @@ func TestNumbersOfARegister(t *testing.T) {
 	defer m.close()
 	newYear := time.Date(2026, 12, 31, 17, 0, 0, 0, time.UTC) // in the office
 	got := []string{m.certify(morning, nil), m.certify(morning, nil), m.certify(newYear, nil), m.certify(newYear.Add(-time.Second), nil)}
-	if err := m.CountOn("copies", 3118); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, m.CountOn("copies", 3118))
 	got = append(got, m.certify(morning, nil), m.certify(morning, "3119-1/2026"))
 	next, err := m.NextNumber("copies")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	got = append(got, next, m.certify(morning, nil))
 
 	second := start(t, "second", t.TempDir(), false, 2)
@@ -164,9 +128,7 @@ func TestNumbersOfARegister(t *testing.T) {
 	if err := second.CountOn("copies", 7); node.CodeOf(err) != node.Conflict {
 		t.Errorf("without a digit a machine counts on: %v", err)
 	}
-	if err := second.numbers.Give(t.Context(), "a", second.numbers.Device, 2); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, second.numbers.Give(t.Context(), "a", second.numbers.Device, 2))
 	got = append(got, second.certify(morning, nil))
 	want := []string{"1-1/2026", "2-1/2026", "1-1/2027", "3-1/2026", "3118-1/2026", "3119-1/2026", "3120-1/2026", "3120-1/2026", "1-2/2026"}
 	if !slices.Equal(got, want) {
@@ -178,18 +140,13 @@ func TestNumbersOfARegister(t *testing.T) {
 func TestFeesOfCopies(t *testing.T) {
 	m := start(t, "first", t.TempDir(), true, 1)
 	defer m.close()
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	now := morning
 	desk := &Desk{Engine: m, Pack: func() *schema.Pack { return pack }, Now: func() time.Time { return now }}
-	_, err = m.Save(t.Context(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{{
+	_, err := m.Save(t.Context(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{{
 		Collection: "copy_fees", Values: map[string]any{"TuNgay": "2027-01-01", "TrangDau": int64(3000), "TrangSau": int64(1500), "CanCu": "Thông tư mẫu"},
 	}}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	if fee, err := desk.CopyFee(); err != nil || fee != (CopyFee{2000, 1000, 200000, "Thông tư 226/2016/TT-BTC, điều 4"}) {
 		t.Errorf("this year: %+v, %v", fee, err)
 	}
@@ -205,16 +162,12 @@ func TestADigitFromElsewhere(t *testing.T) {
 	defer m.close()
 	here := m.numbers.Device
 	m.numbers.Device = "elsewhere"
-	if err := m.numbers.Give(t.Context(), "a", here, 3); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, m.numbers.Give(t.Context(), "a", here, 3))
 	if err := m.numbers.Give(t.Context(), "a", "another", 3); node.CodeOf(err) != node.Conflict {
 		t.Errorf("two machines have the digit 3: %v", err)
 	}
 	m.numbers.Device = here
-	if err := m.numbers.Take(t.Context()); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, m.numbers.Take(t.Context()))
 	if got := m.receive(morning); got != "BL-261223-3001" {
 		t.Errorf("got %s", got)
 	}
@@ -224,20 +177,14 @@ func TestADigitFromElsewhere(t *testing.T) {
 func TestADigitGivenTwice(t *testing.T) {
 	m := start(t, "second", t.TempDir(), false, 1)
 	defer m.close()
-	if err := m.numbers.Give(t.Context(), "a", m.numbers.Device, 3); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, m.numbers.Give(t.Context(), "a", m.numbers.Device, 3))
 	for _, c := range []struct{ other, want string }{{"zz", "BL-261223-3001"}, {"", "TẠM"}} {
-		if err := m.numbers.save(t.Context(), "b", c.other+"0", desk{3, "another"}); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, m.numbers.save(t.Context(), "b", c.other+"0", desk{3, "another"}))
 		if got := m.receive(morning); !strings.HasPrefix(got, c.want) {
 			t.Errorf("beside %q it gives %s; want %s", c.other, got, c.want)
 		}
 	}
-	if err := m.numbers.Give(t.Context(), "a", m.numbers.Device, 4); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, m.numbers.Give(t.Context(), "a", m.numbers.Device, 4))
 	if got := m.receive(morning); got != "BL-261223-4001" {
 		t.Errorf("with a digit of its own it gives %s", got)
 	}

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestWhoIsOnePerson(t *testing.T) {
@@ -27,10 +27,7 @@ func TestWhoIsOnePerson(t *testing.T) {
 }
 
 func TestAFillerForANumberSaysNothingAboutAVisitor(t *testing.T) {
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	c, _ := pack.Collection("dossiers")
 	visitor := func(number, phone string) Person {
 		values := map[string]any{"ChuHoSo": "Giàng A Sử", "MaDoiTuong": number, "SoDienThoai": phone}

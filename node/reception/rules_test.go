@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -37,10 +37,7 @@ func rule(kind, from, until, says string) map[string]any {
 // The province's word counts over what ships from its first day on, and until its last; of the
 // province's and the office's own the one with the later first day.
 func TestTheProvincesWord(t *testing.T) {
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	const births = `{"Ma":"1.001193","DonVi":"working_days","ThoiHan":2}`
 	own := map[string]any{"Ma": "1.001193", "DonVi": "working_days", "ThoiHan": int64(1)}
 	for name, c := range map[string]struct {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 type oneOfficer map[string]any
@@ -17,10 +17,7 @@ func (o oneOfficer) EachRecord(collection string, f func(crdt.RecordID, int64, m
 }
 
 func TestAnOfficerWhoHasLeftIsNamedButNotOffered(t *testing.T) {
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	for left, ended := range map[any]bool{nil: false, "2026-12-02": false, "2026-12-01": true} {
 		items, err := Items(oneOfficer{"TenDangNhap": "mau", "HoTen": "Lò Thị Mẫu", "NgayThoi": left}, pack, "2026-12-01")
 		if err != nil || len(items) != 1 || items[0].Item.Ended != ended {

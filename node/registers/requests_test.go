@@ -4,15 +4,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/registers"
 )
 
 func TestRequestDetailsNameNoHourThatNobodyGave(t *testing.T) {
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	c, _ := pack.Collection("dossiers")
 	for hour, want := range map[int]string{0: "đến 30/12/2026", 15: "đến 15:00 30/12/2026"} {
 		until := time.Date(2026, 12, 30, hour, 0, 0, 0, c.Zone()).UnixMilli()

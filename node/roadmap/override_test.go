@@ -7,6 +7,8 @@ import (
 	"path/filepath"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestTheLastChangedFileCountsOnAllMembers(t *testing.T) {
@@ -29,9 +31,7 @@ func TestTheLastChangedFileCountsOnAllMembers(t *testing.T) {
 		if step.content == "" {
 			err = os.Remove(file)
 		}
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		for i, member := range []string{step.member, "a", "b"} {
 			o, changed, err := ReadOverride(shared, dirs[member], member)
 			if err != nil || string(o.Content) != step.want || o.Present != (step.want != "") || changed && i > 0 {

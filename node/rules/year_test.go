@@ -67,8 +67,8 @@ func TestTheLongestCalendarCanBeReplacedAsAWhole(t *testing.T) {
 		}
 		return days
 	}
-	enginetest.Check(t, f.confirmYear(2028, daysFrom(time.January, crdt.MaxRecords)...))
-	enginetest.Check(t, f.confirmYear(2028, daysFrom(time.May, crdt.MaxRecords)...))
-	enginetest.Equal(t, "the days", f.confirmedDays(), daysFrom(time.May, crdt.MaxRecords))
-	enginetest.Refused(t, "one day more", f.confirmYear(2028, daysFrom(time.May, crdt.MaxRecords+1)...), node.Invalid)
+	testkit.Check(t, f.confirmYear(2028, daysFrom(time.January, crdt.MaxRecords)...))
+	testkit.Check(t, f.confirmYear(2028, daysFrom(time.May, crdt.MaxRecords)...))
+	testkit.Equal(t, "the days", f.confirmedDays(), daysFrom(time.May, crdt.MaxRecords))
+	testkit.Refused(t, "one day more", f.confirmYear(2028, daysFrom(time.May, crdt.MaxRecords+1)...), node.Invalid)
 }

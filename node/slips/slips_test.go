@@ -15,6 +15,7 @@ import (
 	qr "github.com/piglig/go-qr"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden file")
@@ -50,17 +51,11 @@ func TestEverySlipIsFilledIn(t *testing.T) {
 // A scanner at the desk reads the dossier's number from the slip.
 func TestTheCodeCanBeScanned(t *testing.T) {
 	code, err := qr.EncodeText("BL-261223-1007", qr.Medium)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	b, err := code.ToPNGBytes(qr.NewQrCodeImgConfig(4, 2))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	picture, err := png.Decode(bytes.NewReader(b))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	if got, err := qr.Decode(picture); err != nil || got != "BL-261223-1007" {
 		t.Errorf("read %q, %v", got, err)
 	}
@@ -87,17 +82,13 @@ func TestAKeptSlipIsPrintedTheSame(t *testing.T) {
 	s := slip("receipt")
 	s.Printed = s.Printed.In(time.FixedZone("", 7*60*60))
 	line, err := Keep(s)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	again, err := Read(line)
 	if err != nil || again.File != "receipt" {
 		t.Fatalf("read %+v, %v", again, err)
 	}
 	first, err := Render(s)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	if second, err := Render(again); err != nil || !bytes.Equal(first, second) {
 		t.Errorf("printed again it is %s, %v", second, err)
 	}
@@ -125,14 +116,10 @@ func TestFormsNeverChange(t *testing.T) {
 		fmt.Fprintf(&b, "%s %x\n", name, sha256.Sum256(text))
 		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	const golden = "testdata/forms.golden"
 	if *update {
-		if err := os.WriteFile(golden, []byte(b.String()), 0o644); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, os.WriteFile(golden, []byte(b.String()), 0o644))
 	}
 	want, err := os.ReadFile(golden)
 	if err != nil || b.String() != string(want) {

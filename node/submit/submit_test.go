@@ -2,7 +2,6 @@ package submit_test
 
 import (
 	"context"
-	"crypto/ed25519"
 	"crypto/rand"
 	"errors"
 	"fmt"
@@ -20,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
@@ -59,9 +59,7 @@ type world struct {
 
 func (w *world) must(err error) {
 	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	testkit.Check(w.t, err)
 }
 
 func (w *world) now() time.Time { return monday.Add(time.Duration(w.passed.Load())) }
@@ -87,14 +85,8 @@ func newWorld(t *testing.T) *world {
 }
 
 func (w *world) open(role identity.Role) *engine.Bare {
-	pack, err := commune()
-	w.must(err)
-	_, key, err := ed25519.GenerateKey(rand.Reader)
-	w.must(err)
-	e, err := engine.OpenBare(w.t.TempDir(), key, engine.Config{Pack: pack, Role: role, Scopes: []crdt.Scope{scope}, Now: w.now, Rand: rand.Reader})
-	w.must(err)
-	w.t.Cleanup(func() { w.must(e.Close()) })
-	return e
+	key := testkit.Must(identity.NewKey(rand.Reader))
+	return testkit.Engine(w.t, key, engine.Config{Role: role, Scopes: []crdt.Scope{scope}, Now: w.now})
 }
 
 func (w *world) newSender() *submit.Sender {

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -35,9 +36,7 @@ type attack struct {
 func (v *victim) attack(t *testing.T, w wrong) {
 	t.Helper()
 	_, conn, err := v.dial(t, v.thief.Keys.Peer)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	stuck := time.AfterFunc(patience, func() { _ = conn.Close() })
 	defer stuck.Stop()
 	w.do(&attack{t, v, conn})
@@ -99,9 +98,7 @@ func (v *victim) explains(t *testing.T, reason string) {
 func (v *victim) dial(t *testing.T, key ed25519.PrivateKey) (*link.Host, link.Conn, error) {
 	t.Helper()
 	host, err := link.New(link.Config{Key: key, Allow: func(ed25519.PublicKey) bool { return true }, Log: slog.New(slog.DiscardHandler)})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(func() {
 		if err := host.Close(); err != nil {
 			t.Error(err)

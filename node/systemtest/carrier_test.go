@@ -22,6 +22,7 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	"github.com/multiformats/go-multistream"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
@@ -30,13 +31,9 @@ import (
 // garbage writes to the port what is no connection.
 func (v *victim) garbage(t *testing.T) {
 	conn, err := net.Dial("tcp", v.sync)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer conn.Close()
-	if err := conn.SetDeadline(time.Now().Add(patience)); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, conn.SetDeadline(time.Now().Add(patience)))
 	if _, err := io.WriteString(conn, "GET / HTTP/1.1\r\nHost: x\r\n\r\n"+strings.Repeat("\xff", 4096)); err != nil {
 		t.Fatal(err)
 	}
@@ -87,9 +84,7 @@ func (v *victim) oversized(t *testing.T) {
 	if _, err := s.Write([]byte{0xff, 0xff, 'x'}); err != nil {
 		t.Fatal(err)
 	}
-	if err := s.SetReadDeadline(time.Now().Add(patience)); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, s.SetReadDeadline(time.Now().Add(patience)))
 	_, err := io.Copy(io.Discard, s) // its hello may come before the end
 	var timeout net.Error
 	if errors.As(err, &timeout) && timeout.Timeout() {
@@ -104,9 +99,7 @@ func (v *victim) stream(t *testing.T) network.MuxedStream {
 	t.Helper()
 	must := func(err error) {
 		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 	}
 	key, err := crypto.UnmarshalEd25519PrivateKey(v.thief.Keys.Peer)
 	must(err)

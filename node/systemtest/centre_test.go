@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 )
 
@@ -47,9 +48,7 @@ func (p *place) petition(t *testing.T, code, status, resolved string, restricted
 		"MaPhanAnh": code, "NoiDung": "lời riêng tư", "NguoiGui": "Hoàng Văn Kín", "TrangThai": status, "HanChe": restricted,
 		"NgayTiepNhan": "2026-03-04T03:00:00Z", "HanGiaiQuyet": "2026-03-10T03:00:00Z", "NgayGiaiQuyet": resolved + "T03:00:00Z",
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return r
 }
 
@@ -136,9 +135,7 @@ func TestCentre(t *testing.T) {
 
 	_, stale := north.listed(t, "PA-public")
 	public, err := a.page.change("petitions", public, values{"HaiLong": "good"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	list, code := north.listed(t, "hài lòng: ")
 	if n := strings.Count(list, "PA-"); n != 1 {
 		t.Errorf("%d petitions in the list; want the public one alone:\n%s", n, list)
@@ -166,9 +163,7 @@ func TestCentre(t *testing.T) {
 	// One joins anew: nothing counts twice, and it can still withdraw.
 	north.kill()
 	south.kill()
-	if err := os.RemoveAll(filepath.Join(north.dir, "centre")); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.RemoveAll(filepath.Join(north.dir, "centre")))
 	told(t, "", "join", centre.letterTo(t, "04"), "--yes", "--dir", north.dir)
 	north.begun(t)
 	if _, err := a.page.change("petitions", public, values{"HanChe": true, "NgayTiepNhan": "2026-02-04T03:00:00Z"}); err != nil {

@@ -9,6 +9,8 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // overlay is a collection that no program knows: water points of a commune.
@@ -107,9 +109,7 @@ func TestCollectionWithoutCode(t *testing.T) {
 
 func write(t *testing.T, file, text string) {
 	t.Helper()
-	if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.WriteFile(file, []byte(text), 0o600))
 }
 
 // inSchema fails unless every node offers the collection and the code list.

@@ -14,6 +14,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -76,9 +77,7 @@ func joinedOffices(t *testing.T, province *place) (all []*place) {
 		told(t, "một mật khẩu\n", "new", "--dir", office.dir, "--commune", office.name, "--officer", "Nông Thị Hoa", "--password-stdin")
 	})
 	for some := range slices.Chunk(all, 24) { // the key closes by itself after a while
-		if err := province.page.ask("POST", "province/certify", values{"passphrase": passphrase}, nil); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, province.page.ask("POST", "province/certify", values{"passphrase": passphrase}, nil))
 		eachOffice(t, some, func(t *testing.T, _ int, office *place) {
 			told(t, "", "join", province.invited(t, office.name), "--yes", "--dir", office.dir)
 		})
@@ -99,9 +98,7 @@ func eachOffice(t *testing.T, all []*place, f func(*testing.T, int, *place)) {
 			return nil
 		})
 	}
-	if err := few.Wait(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, few.Wait())
 }
 
 // comeBack returns the most memory of its own that the province had until all had their receipts.
@@ -123,9 +120,7 @@ func comeBack(t *testing.T, province *place, offices []*place) (most int64) {
 		case <-look:
 			most = max(most, province.process.anonymous())
 		case err := <-done:
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Check(t, err)
 			return most
 		}
 	}

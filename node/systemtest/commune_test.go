@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
@@ -80,9 +81,7 @@ func tail(s string, n int) string { return s[max(0, len(s)-n):] }
 
 func (c *commune) must(err error) {
 	c.t.Helper()
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	testkit.Check(c.t, err)
 }
 
 func (c *commune) places() []*place { return []*place{c.province, c.box, c.laptop} }
@@ -249,17 +248,11 @@ func look(t *testing.T, dir string, f func(held)) {
 		}
 	}()
 	device, err := daemon.ReadDevice(dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	heads, err := d.Engine().Heads(demo.Scope())
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	receipts, err := d.Engine().Receipts(demo.Scope())
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	f(held{device, heads, receipts, func(log crdt.LogID, seq uint64) crdt.Hash {
 		hash, _, err := d.Engine().HashAt(log, seq)
 		if err != nil {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // opened is what `vungxa demo --json` prints.
@@ -36,9 +37,7 @@ func startDemo(t *testing.T, dir string, flags ...string) (*process, opened) {
 	t.Helper()
 	p := spawn(t, append([]string{"demo", "--dir", dir, "--listen", "127.0.0.1:0", "--json"}, flags...)...)
 	var o opened
-	if err := p.tell(&o); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, p.tell(&o))
 	if len(o.Nodes) != 3 {
 		t.Fatalf("%d nodes were told: %s", len(o.Nodes), p.out.String())
 	}
@@ -130,9 +129,7 @@ func sampleTotals(t *testing.T, pages []*page) map[string]int {
 func listen(t *testing.T, p *page) {
 	t.Helper()
 	r, err := p.request("GET", "events", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	events, err := p.http.Do(r)
 	if err != nil || events.StatusCode != 200 {
 		t.Fatalf("events: %v, %v", events, err)
@@ -187,14 +184,10 @@ func atRest(t *testing.T, dir string) {
 func takenPort(t *testing.T, dir string) {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer l.Close()
 	_, port, err := net.SplitHostPort(l.Addr().String())
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	command(t, "demo", "--dir", dir, "--listen", l.Addr().String()).says(t, 1, "Cổng "+port+" đang có chương trình khác dùng")
 	command(t, "demo", "--dir", dir, "--listen", l.Addr().String(), "--lang", "en").says(t, 1, "port "+port+" is taken by another program")
 	command(t, "demo", "--dir", dir, "--listen", "0.0.0.0:0").says(t, 1, "cần một địa chỉ loopback")
@@ -204,9 +197,7 @@ func takenPort(t *testing.T, dir string) {
 func TestDemoSparesOthersDirectories(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	if err := os.Mkdir(filepath.Join(dir, "box"), 0o700); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.Mkdir(filepath.Join(dir, "box"), 0o700))
 	write(t, filepath.Join(dir, "box", "ho-so.txt"), "của văn phòng")
 	command(t, "demo", "--dir", dir, "--listen", "127.0.0.1:0").says(t, 1, "không phải do lệnh demo tạo")
 	got, err := os.ReadFile(filepath.Join(dir, "box", "ho-so.txt"))
@@ -260,9 +251,7 @@ func demoApart(t *testing.T, dir string, totals map[string]int) {
 			t.Errorf("%s runs in process %d", n.Name, n.PID)
 		}
 	}
-	if err := syscall.Kill(o.Nodes[1].PID, syscall.SIGKILL); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, syscall.Kill(o.Nodes[1].PID, syscall.SIGKILL))
 	eventually(t, "word of the node that was killed", func() error {
 		if said := p.err.String(); !strings.Contains(said, "Nút "+o.Nodes[1].Name+" đã dừng") {
 			return errors.New(said)

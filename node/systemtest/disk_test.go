@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // disk is a file system of its own, in an image, whose power can be cut.
@@ -59,9 +61,7 @@ func (d *disk) cut(p *process, end func()) {
 // more.
 func (p *process) freeze(t *testing.T) {
 	t.Helper()
-	if err := p.Process.Signal(syscall.SIGSTOP); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, p.Process.Signal(syscall.SIGSTOP))
 	eventually(t, "the process to stand still", func() error {
 		threads, err := filepath.Glob(fmt.Sprintf("/proc/%d/task/*/stat", p.Process.Pid))
 		if err != nil {

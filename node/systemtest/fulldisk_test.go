@@ -10,6 +10,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // TestFullDiskOfTheBox fills the box's disk while box and laptop save, import and
@@ -83,9 +85,7 @@ func smallDisk(t *testing.T, size string) string {
 func (c *commune) fillsDisk(name string) {
 	c.t.Helper()
 	f, err := os.Create(name)
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	testkit.Check(c.t, err)
 	piece := make([]byte, 16<<20)
 	for full := false; !full; {
 		if _, err := f.Write(piece); err != nil {

@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -87,19 +87,14 @@ func newHand(t *testing.T, at *place) *hand {
 		t.Fatal(err)
 	}
 	r, err := at.page.create("petitions", values{"NoiDung": "Sổ đếm ở " + at.name, "DiaDiem": "0"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	h.counter = r.ID
 	return h
 }
 
 func petitions(t *testing.T) *schema.Collection {
 	t.Helper()
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	c, ok := pack.Collection("petitions")
 	if !ok {
 		t.Fatal("there are no petitions")

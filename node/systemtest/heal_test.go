@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -25,17 +26,11 @@ import (
 func spoil(t *testing.T, p *place, of *place, pick func(seq, head uint64) bool) {
 	t.Helper()
 	device, err := daemon.ReadDevice(of.dir)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	ring, err := keyring.Open(p.dir, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	s, err := store.Open(filepath.Join(p.dir, "store"), store.Options{Log: slog.New(slog.DiscardHandler), Keys: ring.Keys()})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer func() {
 		if err := s.Close(); err != nil {
 			t.Error(err)

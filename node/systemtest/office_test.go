@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
 
@@ -22,9 +23,7 @@ func TestOffice(t *testing.T) {
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(func() {
 		if err := lan.Close(); err != nil {
 			t.Error(err)

@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // TestOldExportByCommand exports on the box, changes the record, and imports the old file on the box while it runs
@@ -34,9 +36,7 @@ func TestOldExportByCommand(t *testing.T) {
 	if err == nil {
 		err = errors.Join(f.SetCellStr(f.GetSheetName(0), "A2", "Cầu hỏng"), f.Save(), f.Close())
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	for _, p := range []*place{c.box, c.laptop} {
 		run(p, "import").says(t, 3, `in the file "Cầu hỏng", here "Đường đã sửa"`)
 		run(p, "import", "--overwrite").says(t, 0, "new 0, changed 1, unchanged 0")

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // terminal is a pseudo-terminal of which the test holds the other end.
@@ -24,17 +26,11 @@ func terminal(t *testing.T) (ours, theirs *os.File) {
 		t.Skipf("SKIPPED: no pseudo-terminals here: %v", err)
 	}
 	t.Cleanup(func() { _ = ours.Close() })
-	if err := unix.IoctlSetPointerInt(int(ours.Fd()), unix.TIOCSPTLCK, 0); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, unix.IoctlSetPointerInt(int(ours.Fd()), unix.TIOCSPTLCK, 0))
 	n, err := unix.IoctlGetInt(int(ours.Fd()), unix.TIOCGPTN)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	theirs, err = os.OpenFile(fmt.Sprintf("/dev/pts/%d", n), os.O_RDWR|syscall.O_NOCTTY, 0)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(func() { _ = theirs.Close() })
 	return ours, theirs
 }
@@ -42,9 +38,7 @@ func terminal(t *testing.T) (ours, theirs *os.File) {
 func echoes(t *testing.T, tty *os.File) bool {
 	t.Helper()
 	state, err := unix.IoctlGetTermios(int(tty.Fd()), unix.TCGETS)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return state.Lflag&unix.ECHO != 0
 }
 
@@ -54,18 +48,14 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "var")
 	demo := spawn(t, "demo", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
 	var told struct{ Nodes []struct{ URL string } }
-	if err := demo.tell(&told); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, demo.tell(&told))
 	if code := demo.stop(t, os.Interrupt); code != 0 {
 		t.Fatal(code, demo.err.String())
 	}
 	box := filepath.Join(dir, "box")
 	keys := func(input string, args ...string) *process {
 		p, err := beginWith(input, append(args, "--dir", box, "--password-stdin")...)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		t.Cleanup(p.kill)
 		return p
 	}
@@ -73,9 +63,7 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 	keys("mật khẩu dài\n", "keys", "remove", "1").says(t, 0, "mật khẩu")
 	keys("ngắn\n", "verify").says(t, 1, "Mật khẩu của kho không đúng")
 	path, err := program()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	for name, leave := range map[string]func(tty *os.File, p *os.Process) error{
 		"Ctrl-C":  func(tty *os.File, _ *os.Process) error { _, err := tty.Write([]byte{3}); return err },
 		"SIGTERM": func(_ *os.File, p *os.Process) error { return p.Signal(syscall.SIGTERM) },
@@ -87,9 +75,7 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 			cmd.Stdin, cmd.Stdout, cmd.Stderr = theirs, &said, &said
 			cmd.Env = append(os.Environ(), "LANG=C.UTF-8")
 			cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true, Pdeathsig: syscall.SIGKILL}
-			if err := cmd.Start(); err != nil {
-				t.Fatal(err)
-			}
+			testkit.Check(t, cmd.Start())
 			ended := make(chan error, 1)
 			go func() { ended <- cmd.Wait() }()
 			eventually(t, "the prompt", func() error {
@@ -98,9 +84,7 @@ func TestAPasswordPromptIsLeft(t *testing.T) {
 				}
 				return nil
 			})
-			if err := leave(ours, cmd.Process); err != nil {
-				t.Fatal(err)
-			}
+			testkit.Check(t, leave(ours, cmd.Process))
 			select {
 			case <-ended:
 			case <-time.After(patience):
@@ -164,9 +148,7 @@ func TestADemonstrationOnATakenPort(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "first")
 	first := spawn(t, "demo", "--json", "--dir", dir, "--listen", "127.0.0.1:0")
 	var told struct{ Nodes []struct{ URL string } }
-	if err := first.tell(&told); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, first.tell(&told))
 	port := strings.TrimSuffix(strings.TrimPrefix(told.Nodes[0].URL, "http://"), "/")
 	second := filepath.Join(t.TempDir(), "second")
 	command(t, "demo", "--dir", second, "--listen", port).says(t, 1, "")

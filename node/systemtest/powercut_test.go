@@ -13,6 +13,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var powercuts = flag.Int("powercuts", 12, "how often the power is cut: a sixth of it that of a whole province, a sixth that of a laptop, the rest that of a store")
@@ -133,9 +135,7 @@ func needLoop(t *testing.T) {
 
 func mount(t *testing.T, image, at string) string {
 	t.Helper()
-	if err := os.Mkdir(at, 0o700); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.Mkdir(at, 0o700))
 	run(t, "mount", "-o", "loop", image, at)
 	t.Cleanup(func() { run(t, "umount", at) })
 	return at

@@ -15,6 +15,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // output is what a process says. Anyone may read it meanwhile.
@@ -47,9 +49,7 @@ type process struct {
 func spawn(t *testing.T, args ...string) *process {
 	t.Helper()
 	p, err := begin(args...)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(p.kill)
 	return p
 }

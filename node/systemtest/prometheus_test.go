@@ -16,6 +16,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var withPrometheus = flag.Bool("prometheus", false, "try deploy/monitoring with prometheus and promtool from the PATH")
@@ -35,13 +37,9 @@ func TestPrometheus(t *testing.T) {
 	if err == nil {
 		err = page.ask("POST", "province/metrics", nil, &made)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	text, err := fetchWith(province.URL+"metrics", made.Token)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	promtool(t, string(text), "check", "metrics")
 	address := startPrometheus(t, strings.Split(province.URL, "/")[2], made.Token)
 	queries := append(dashboardQueries(t),
@@ -95,9 +93,7 @@ func startPrometheus(t *testing.T, target, token string) (address string) {
 		t.Fatal(err)
 	}
 	p, err := start(exec.Command("prometheus", "--config.file", file, "--storage.tsdb.path", filepath.Join(dir, "data"), "--web.listen-address", "127.0.0.1:0"), "")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(p.kill)
 	listening := regexp.MustCompile(`Listening on.*address=(127\.0\.0\.1:[1-9]\d*)\s`)
 	eventually(t, "Prometheus's address", func() error {

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 const passphrase = "một câu dài của tỉnh"
@@ -20,9 +21,7 @@ const passphrase = "một câu dài của tỉnh"
 func told(t *testing.T, input string, args ...string) {
 	t.Helper()
 	p, err := beginWith(input, args...)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(p.kill)
 	p.says(t, 0, "")
 }
@@ -57,9 +56,7 @@ func (p *place) begun(t *testing.T) {
 func (p *place) dossier(t *testing.T, of string) record {
 	t.Helper()
 	r, err := p.page.create("dossiers", values{"MaTTHC": "2.000815", "ChuHoSo": of, "TrangThaiHoSo": "2", "NgayTiepNhan": "2026-03-04T03:00:00Z"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return r
 }
 

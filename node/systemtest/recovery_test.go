@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // backedUpOffice is an office at rest, and where its backups and their recovery key go.
@@ -60,9 +61,7 @@ func TestVerifyFindsABackupWithoutCertificates(t *testing.T) {
 	o := newBackedUpOffice(t, t.TempDir())
 	certificates, away := filepath.Join(o.dir, home.DirCertificates), filepath.Join(t.TempDir(), "away")
 	for _, move := range [][2]string{{certificates, away}, {away, certificates}} {
-		if err := os.Rename(move[0], move[1]); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, os.Rename(move[0], move[1]))
 		o.backUp()
 	}
 	verified := o.verify()
@@ -81,9 +80,7 @@ func TestCommandsWorkRightAfterARestore(t *testing.T) {
 		rows += fmt.Sprintf("Mương cạn %d,2026-03-04\n", i)
 	}
 	list := filepath.Join(files, "list.csv")
-	if err := os.WriteFile(list, []byte(rows), 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.WriteFile(list, []byte(rows), 0o600))
 	told(t, "", "import", "--dir", o.dir, "--collection", "petitions", list)
 	o.backUp()
 	for i, c := range []struct {
@@ -107,9 +104,7 @@ func TestThePaperResetsAForgottenPassphrase(t *testing.T) {
 			run := func(input string, args ...string) *process {
 				args = append([]string{level}, args...)
 				p, err := beginWith(input+"\n", append(args, "--dir", dir, "--password-stdin", "--lang", "en")...)
-				if err != nil {
-					t.Fatal(err)
-				}
+				testkit.Check(t, err)
 				t.Cleanup(p.kill)
 				return p
 			}
@@ -117,9 +112,7 @@ func TestThePaperResetsAForgottenPassphrase(t *testing.T) {
 				flags...)...).says(t, 0, "")
 			run(passphrase, "key", "print", "--to", page).says(t, 0, "")
 			html, err := os.ReadFile(page)
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Check(t, err)
 			paper := ""
 			for _, line := range regexp.MustCompile(`<li>(.*?)</li>`).FindAllStringSubmatch(string(html), -1) {
 				paper += line[1] + "\n"

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/sample"
 )
@@ -99,9 +100,7 @@ func readDump(t *testing.T, lines string) map[string]dumped {
 	all := map[string]dumped{}
 	for line := range strings.Lines(lines) {
 		var r dumped
-		if err := json.Unmarshal([]byte(line), &r); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, json.Unmarshal([]byte(line), &r))
 		all[r.Collection+"/"+r.ID] = r
 	}
 	return all
@@ -118,9 +117,7 @@ func wantDumped(t *testing.T, p *place, file string) {
 func wantSameRecords(t *testing.T, name, dump, file string) {
 	t.Helper()
 	kept, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	want, got := readDump(t, string(kept)), readDump(t, dump)
 	maps.DeleteFunc(got, func(id string, r dumped) bool {
 		return want[id].ID == "" && slices.Contains([]string{officers.Collection, "desks", acts.Collection}, r.Collection)
@@ -179,18 +176,14 @@ func makeOffice(t *testing.T, to string) {
 func fill(t *testing.T, p *place, left map[string]int) {
 	t.Helper()
 	d, err := daemon.OpenOffice(p.dir, restOptions())
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	for r := range sample.Generate(1, time.Now(), d.Pack()) {
 		if left[r.Collection]--; left[r.Collection] < 0 || err != nil {
 			continue
 		}
 		_, err = d.Engine().Save(t.Context(), engine.Save{Officer: r.Officer, Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: r.Collection, Values: r.Values}}})
 	}
-	if err := errors.Join(err, d.Close()); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, errors.Join(err, d.Close()))
 }
 
 // differ has box and laptop change one dossier without knowing of each other, and

@@ -12,6 +12,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // filled is a commune that has n petitions at every node.
@@ -31,9 +33,7 @@ func filled(t *testing.T, n int) *commune {
 func total(t *testing.T, p *place) int {
 	t.Helper()
 	n, err := p.page.total("petitions", values{})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return n
 }
 

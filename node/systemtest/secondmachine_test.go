@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 )
 
@@ -18,14 +19,10 @@ import (
 func at(t *testing.T, end *linetest.End, typed string, args ...string) *process {
 	t.Helper()
 	path, err := program()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	words := append(append(end.Wrap(), path), args...)
 	p, err := start(exec.Command(words[0], words[1:]...), typed)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(p.kill)
 	return p
 }
@@ -38,9 +35,7 @@ func TestASecondMachine(t *testing.T) {
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(func() {
 		if err := lan.Close(); err != nil {
 			t.Error(err)
@@ -51,20 +46,14 @@ func TestASecondMachine(t *testing.T) {
 	t.Cleanup(first.kill)
 	t.Cleanup(second.kill)
 	at(t, lan.A, "một mật khẩu\n", "new", "--dir", first.dir, "--commune", "01290", "--officer", "Nông Thị Mẫu", "--password-stdin").says(t, 0, "Đã lập văn phòng")
-	if err := first.run(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, first.run())
 	dossier := values{"MaTTHC": "2.000815", "ChuHoSo": "Nông Văn Mẫu", "TrangThaiHoSo": "2", "NgayTiepNhan": "2025-03-04T03:00:00Z"}
 	made, err := first.page.create("dossiers", dossier)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 
 	invite := at(t, lan.A, "có\n", "invite", "--json", "--dir", first.dir)
 	var told struct{ Code string }
-	if err := invite.tell(&told); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, invite.tell(&told))
 	at(t, lan.B, "có\n", "new", "--dir", second.dir, "--join", told.Code, "--machine", "Máy hai").says(t, 0, "Máy này đã vào văn phòng Xã Bảo Lâm")
 	invite.says(t, 0, `"state":"joined"`)
 

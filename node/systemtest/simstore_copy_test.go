@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/simtest"
 )
@@ -23,9 +24,7 @@ func TestACopiedStoreIsFoundToo(t *testing.T) {
 	}
 	begin := func(spec simtest.Spec, image any) *engineStore {
 		s, err := m.Make(spec, image, image != nil)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		t.Cleanup(func() {
 			if err := s.Close(); err != nil {
 				t.Error(err)
@@ -35,37 +34,27 @@ func TestACopiedStoreIsFoundToo(t *testing.T) {
 	}
 	save := func(s *engineStore) string {
 		proof, err := s.Save(rand.New(rand.NewPCG(1, 1)))
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		return proof
 	}
 	box, hub := begin(spec("box", identity.RoleBox), nil), begin(spec("hub", identity.RoleHub), nil)
 	image, err := box.Image()
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	twin := begin(spec("box", identity.RoleBox), image)
 	proofs := []string{save(box), save(twin)}
 	for _, s := range []*engineStore{box, twin} {
-		if err := hub.StoreCertificate(s.card.Certificate); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, hub.StoreCertificate(s.card.Certificate))
 		if _, err := hub.card.Directory.Add(s.card.Certificate); err != nil {
 			t.Fatal(err)
 		}
 		heads, err := s.Heads(scope)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		for log := range heads {
 			seg, err := s.Segment(log, 0, 0)
 			if err == nil {
 				err = hub.Ingest(t.Context(), []*wire.Segment{seg})
 			}
-			if err != nil {
-				t.Fatal(err)
-			}
+			testkit.Check(t, err)
 		}
 	}
 	for _, proof := range proofs {

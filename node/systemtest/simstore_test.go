@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -43,10 +43,7 @@ type engines struct {
 
 func newEngines(t *testing.T) *engines {
 	t.Helper()
-	pack, err := packs.Commune()
-	if err != nil {
-		t.Fatal(err)
-	}
+	pack := testkit.Pack(t)
 	return &engines{t: t, dir: t.TempDir(), pack: pack}
 }
 

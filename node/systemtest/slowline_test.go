@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/linetest"
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
@@ -23,9 +24,7 @@ func TestSlowLine(t *testing.T) {
 	if errors.Is(err, linetest.ErrMissing) {
 		t.Skipf("SKIPPED: %v", err)
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	t.Cleanup(func() {
 		if err := e.Close(); err != nil {
 			t.Error(err)

@@ -7,15 +7,14 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // freeUDP is an address that nothing listens on.
 func freeUDP(t *testing.T) string {
 	t.Helper()
 	l, err := net.ListenPacket("udp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer l.Close()
 	return l.LocalAddr().String()
 }

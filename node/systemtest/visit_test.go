@@ -5,6 +5,8 @@ package systemtest
 import (
 	"regexp"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // seeFromElsewhere signs in at the province on the laptop, which has a line to the box alone.
@@ -12,15 +14,11 @@ func seeFromElsewhere(t *testing.T, o opened, pages []*page, totals map[string]i
 	t.Helper()
 	province, laptop := o.Nodes[0], o.Nodes[2]
 	var visited struct{ Name, URL string }
-	if err := pages[2].ask("POST", "visits", values{"to": "may chu tinh"}, &visited); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, pages[2].ask("POST", "visits", values{"to": "may chu tinh"}, &visited))
 	signedIn := command(t, "signin", "--dir", province.Dir)
 	code := regexp.MustCompile("#code=[0-9A-Z-]+").FindString(signedIn.out.String())
 	p, err := signIn(visited.URL + code)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer p.close()
 	if n, err := p.total("dossiers", values{}); err != nil || n != totals["dossiers"] {
 		t.Errorf("the province's page, seen on the laptop, has %d dossiers: %v; want %d", n, err, totals["dossiers"])

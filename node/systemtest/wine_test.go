@@ -12,6 +12,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 var windowsBuild = flag.String("windows", "", "these tests built for Windows: power cuts then hit that program, under Wine")
@@ -70,9 +72,7 @@ func traceSaves(t *testing.T, dir string, saves int) []string {
 	if err == nil {
 		err = cmd.Start()
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	seen := 0
 	for lines := bufio.NewScanner(out); seen <= saves && lines.Scan(); {
 		seen++
@@ -83,9 +83,7 @@ func traceSaves(t *testing.T, dir string, saves int) []string {
 		t.Fatalf("the writer ended after %d saves: %s", seen, &stderr)
 	}
 	b, err := os.ReadFile(trace)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	return storeCalls(string(b), dir)
 }
 

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -139,9 +140,7 @@ func besieged(t *testing.T) (box, province *victim) {
 	t.Helper()
 	certified := func(name string, role identity.Role, scope crdt.Scope) *memlog.Node {
 		n, err := memlog.New(authority, name, role, scope)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		return n
 	}
 	scope := demo.Scope()
@@ -157,12 +156,8 @@ func besieged(t *testing.T) (box, province *victim) {
 func freePort(t *testing.T) string {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := l.Close(); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
+	testkit.Check(t, l.Close())
 	return l.Addr().String()
 }
 
@@ -207,9 +202,7 @@ func received(t *testing.T, d *daemon.Daemon) {
 	ids, err := d.Engine().Save(t.Context(), engine.Save{Officer: "Lan", Class: crdt.ClassRecords, Changes: []engine.Change{{
 		Collection: "petitions", Values: map[string]any{"NoiDung": "Đường hỏng"},
 	}}})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	eventually(t, "a good save at the province", func() error {
 		r, err := d.Engine().Get(t.Context(), "petitions", ids[0])
 		if err == nil && r.Tick != engine.Province {
@@ -223,9 +216,7 @@ func received(t *testing.T, d *daemon.Daemon) {
 // same device is believed when it says what is right.
 func (v *victim) believes(t *testing.T) {
 	_, conn, err := v.dial(t, v.thief.Keys.Peer)
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	a := &attack{t, v, conn}
 	a.greet()
 	a.segment(v.thief, 0, nil)
@@ -252,22 +243,16 @@ func (v *victim) unchanged(t *testing.T, f func()) {
 func (v *victim) holds(t *testing.T) string {
 	t.Helper()
 	heads, err := v.Engine().Heads(demo.Scope())
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	receipts, err := v.Engine().Receipts(demo.Scope())
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	said := fmt.Sprintln(heads)
 	for _, r := range receipts {
 		said += fmt.Sprintln(r.Signer, r.Heads)
 	}
 	for _, collection := range collections {
 		page, err := v.Engine().Search(t.Context(), engine.Query{Collection: collection, Limit: 1})
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		said += fmt.Sprintln(collection, page.Total)
 	}
 	return said

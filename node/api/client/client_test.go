@@ -2,8 +2,6 @@ package client
 
 import (
 	"context"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"io"
 	"log/slog"
 	"math/rand/v2"
@@ -23,9 +21,8 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -51,17 +48,9 @@ func (b *box) must(err error) {
 
 func newBox(t *testing.T) *box {
 	t.Helper()
-	b := &box{t: t}
-	var err error
-	b.pack, err = packs.Commune()
-	b.must(err)
-	seed := sha256.Sum256([]byte("box"))
-	bare, err := engine.OpenBare(t.TempDir(), ed25519.NewKeyFromSeed(seed[:]), engine.Config{
-		Pack: b.pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/03646"}, Now: now, Rand: rand.NewChaCha8(seed),
-	})
-	b.must(err)
-	b.engine = bare.Engine
-	a, err := auth.New(noOfficers{}, now, rand.NewChaCha8(seed))
+	b := &box{t: t, pack: testkit.Pack(t)}
+	b.engine = testkit.Engine(t, testkit.Key("box"), engine.Config{Scopes: []crdt.Scope{"c/03646"}, Now: now}).Engine
+	a, err := auth.New(noOfficers{}, now, rand.NewChaCha8([32]byte{}))
 	b.must(err)
 	srv := httptest.NewUnstartedServer(nil)
 	host := srv.Listener.Addr().String()
@@ -71,10 +60,7 @@ func newBox(t *testing.T) *box {
 	}), slog.New(slog.DiscardHandler))
 	srv.Start()
 	b.page = "http://" + host + "/"
-	t.Cleanup(func() {
-		srv.Close()
-		b.must(bare.Close())
-	})
+	t.Cleanup(srv.Close)
 	return b
 }
 

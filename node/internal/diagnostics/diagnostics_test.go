@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -122,9 +123,7 @@ func (s *situation) behindReverseProxy(err error) {
 
 func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer taken.Close()
 	for name, c := range map[string]struct {
 		change     func(*situation)

@@ -12,6 +12,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestOnlyMountedPathsAnswerAndTheyGetNoCredentials(t *testing.T) {
@@ -39,9 +41,7 @@ func TestOnlyMountedPathsAnswerAndTheyGetNoCredentials(t *testing.T) {
 
 func TestAClientCannotChooseItsAddress(t *testing.T) {
 	proxies, err := parseProxies([]string{"10.0.0.5", "10.1.0.0/24"})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	for _, c := range []struct{ remote, forwarded, want string }{
 		{"192.0.2.1:9", "198.51.100.1", "192.0.2.1/32"},
 		{"10.0.0.6:9", "198.51.100.1", "10.0.0.6/32"}, // A private address isn't a proxy unless it is listed.
@@ -95,9 +95,7 @@ func TestWhoeverHoldsTheMostConnectionsLosesThem(t *testing.T) {
 
 func TestATakenPortIsReportedAndServedOnceItIsFree(t *testing.T) {
 	taken, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	server := &Server{Listen: taken.Addr().String(), Mounts: func() []Mount { return nil }, Log: slog.Default()}
 	if err := server.Serve(t.Context()); err == nil || server.Status().Error == "" {
 		t.Errorf("got %v and %+v", err, server.Status())
@@ -111,9 +109,7 @@ func TestATakenPortIsReportedAndServedOnceItIsFree(t *testing.T) {
 		runtime.Gosched()
 	}
 	response, err := http.Get("http://" + server.Status().Listen + "/?lang=en")
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	defer response.Body.Close()
 	if page, err := io.ReadAll(response.Body); err != nil || !strings.Contains(string(page), "no such page") {
 		t.Errorf("got %s, %v", page, err)

@@ -12,18 +12,12 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 func newConfig(t *testing.T) founding.Config {
 	return founding.Config{Dir: filepath.Join(t.TempDir(), "node"), Rand: rand.Reader}
@@ -37,7 +31,7 @@ func foundOffice(t *testing.T) (dir string, result founding.OfficeResult) {
 	t.Helper()
 	cfg := newConfig(t)
 	result, err := founding.Office(t.Context(), cfg, officeRequest())
-	must(t, err)
+	testkit.Check(t, err)
 	return cfg.Dir, result
 }
 
@@ -45,9 +39,9 @@ func foundOffice(t *testing.T) (dir string, result founding.OfficeResult) {
 func read(t *testing.T, dir string) (*home.Self, keyring.Keys) {
 	t.Helper()
 	ring, err := keyring.Open(dir, rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	self, err := home.ReadSelf(dir, ring.Keys())
-	must(t, err)
+	testkit.Check(t, err)
 	return self, ring.Keys()
 }
 
@@ -97,7 +91,7 @@ func TestFailedFoundingCanBeRepeatedButAFinishedOneCannot(t *testing.T) {
 	}
 	failure = nil
 	first, err := founding.Office(t.Context(), cfg, request)
-	must(t, err)
+	testkit.Check(t, err)
 	if _, err := founding.Office(t.Context(), cfg, request); node.CodeOf(err) != node.Conflict {
 		t.Errorf("founding over a node: %v", err)
 	}
@@ -113,7 +107,7 @@ func TestFirstServerSignsForAllScopesOfAProvinceOrTheCentre(t *testing.T) {
 			Province: code, Officer: "Lò Thị Mẫu", Passphrase: "một câu dài của tỉnh",
 			HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 		})
-		must(t, err)
+		testkit.Check(t, err)
 		self, _ := read(t, cfg.Dir)
 		if got := string(self.Config.Scopes[0]) + " " + self.Claims.Name; got != want || !province.HasKey(cfg.Dir) {
 			t.Errorf("founded %q; want %q with a sealed key", got, want)
@@ -133,12 +127,12 @@ func TestRecertifyReplacesOnlyALostKeyAndKeepsTheDevice(t *testing.T) {
 	dir, result := foundOffice(t)
 	before, _ := read(t, dir)
 	founder := founding.Machine{Dir: dir, Name: "Máy chính", Role: identity.RoleBox}
-	must(t, founding.Recertify(founder, nil, rand.Reader, nil))
+	testkit.Check(t, founding.Recertify(founder, nil, rand.Reader, nil))
 	if self, _ := read(t, dir); !self.Keys.Office.Equal(result.Office.Key) {
 		t.Error("a key that wasn't lost was replaced")
 	}
-	must(t, os.Remove(filepath.Join(dir, home.FileOfficeKey)))
-	must(t, founding.Recertify(founder, nil, rand.Reader, nil))
+	testkit.Check(t, os.Remove(filepath.Join(dir, home.FileOfficeKey)))
+	testkit.Check(t, founding.Recertify(founder, nil, rand.Reader, nil))
 	after, _ := read(t, dir)
 	if after.Keys.Office == nil || after.Keys.Office.Equal(result.Office.Key) {
 		t.Error("the office has no new key")
@@ -152,19 +146,19 @@ func TestRenewalNeedsAHigherEpochAndKeepsThePreviousKey(t *testing.T) {
 	dir, result := foundOffice(t)
 	before, storeKeys := read(t, dir)
 	key, err := identity.NewAgreementKey(rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	claims := before.Claims
 	claims.NoiseKey = key.PublicKey()
 	install := func() error {
 		cert, err := result.Office.Issue(claims, rand.Reader)
-		must(t, err)
+		testkit.Check(t, err)
 		return founding.Renewal{Dir: dir, Self: before, StoreKeys: storeKeys}.Install(key, cert)
 	}
 	if err := install(); node.CodeOf(err) != node.Invalid {
 		t.Errorf("with the same epoch: %v", err)
 	}
 	claims.Epoch++
-	must(t, install())
+	testkit.Check(t, install())
 	if after, _ := read(t, dir); !after.Keys.Noise.Equal(key) || !after.Keys.NoiseBefore.Equal(before.Keys.Noise) {
 		t.Error("the node doesn't hold the new key and the previous one")
 	}
@@ -173,14 +167,14 @@ func TestRenewalNeedsAHigherEpochAndKeepsThePreviousKey(t *testing.T) {
 func TestAddCertificatesWritesEachOnce(t *testing.T) {
 	dir, result := foundOffice(t)
 	keys, err := identity.NewKeys(rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	cert, err := result.Office.Certify(keys, "Máy hai", identity.RoleLaptop, rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	for range 2 {
-		must(t, founding.AddCertificates(dir, [][]byte{cert}))
+		testkit.Check(t, founding.AddCertificates(dir, [][]byte{cert}))
 	}
 	files, err := os.ReadDir(filepath.Join(dir, home.DirCertificates))
-	must(t, err)
+	testkit.Check(t, err)
 	if self, _ := read(t, dir); len(files) != 2 || len(self.Directory.All()) != 2 {
 		t.Errorf("%d files and %d devices; want two of each", len(files), len(self.Directory.All()))
 	}

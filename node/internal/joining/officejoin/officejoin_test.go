@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -32,17 +33,6 @@ import (
 const officer = "Nông Thị Hoa"
 
 var quiet = slog.New(slog.DiscardHandler)
-
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
-
-func readSelf(dir string) *home.Self {
-	return must(home.ReadSelf(dir, must(keyring.Open(dir, rand.Reader)).Keys()))
-}
 
 // memoryStore keeps what a node would keep in its store.
 type memoryStore struct {
@@ -76,11 +66,11 @@ func (m *memoryStore) audit(_ context.Context, event acts.Act) error {
 // newInviter founds an office whose first machine listens on loopback.
 func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 	dir := filepath.Join(t.TempDir(), "first")
-	must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
+	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
 		founding.OfficeRequest{Commune: "01290", Officer: officer, HTTP: "127.0.0.1:0"}))
-	syncPort := must(net.Listen("tcp", "127.0.0.1:0"))
+	syncPort := testkit.Must(net.Listen("tcp", "127.0.0.1:0"))
 	t.Cleanup(func() { syncPort.Close() })
-	self, store := readSelf(dir), &memoryStore{entries: 7, digits: map[string]int{"first": 1, "third": 3}}
+	self, store := testkit.SelfIn(dir), &memoryStore{entries: 7, digits: map[string]int{"first": 1, "third": 3}}
 	self.Config.Sync = syncPort.Addr().String()
 	v := NewInviter(InviterConfig{
 		Dir: dir, Self: self, Records: store, Digits: store, Audit: store.audit,
@@ -96,14 +86,14 @@ func newInviter(t *testing.T) (*Inviter, *memoryStore) {
 }
 
 func newNewcomer(dir string) *Newcomer {
-	return must(NewNewcomer(NewcomerConfig{
+	return testkit.Must(NewNewcomer(NewcomerConfig{
 		Dir: dir, HTTP: "127.0.0.1:0", Network: "127.0.0.1", Now: time.Now, Rand: rand.Reader, Log: quiet,
 	}))
 }
 
 // invite returns what a person types on the new machine.
 func invite(t *testing.T, v *Inviter) Request {
-	i := must(v.Invite(t.Context(), officer))
+	i := testkit.Must(v.Invite(t.Context(), officer))
 	return Request{Code: i.Code, Address: i.Addresses[0], Machine: "Máy hai"}
 }
 
@@ -126,8 +116,8 @@ func outcome(v *Inviter) payload.Invitation {
 func TestConfirmedMachineGetsACertificateAPeerAndTheLowestFreeDigit(t *testing.T) {
 	v, store := newInviter(t)
 	n := newNewcomer(t.TempDir())
-	answer := must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
-	self, state := readSelf(n.Dir), outcome(v)
+	answer := testkit.Must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
+	self, state := testkit.SelfIn(n.Dir), outcome(v)
 	device := self.Claims.Device.String()
 	if state.State != stateJoined || state.Device != device || store.digits[device] != 2 || answer.Entries != 7 {
 		t.Errorf("the inviter says %+v, with the digits %v and %d entries", state, store.digits, answer.Entries)
@@ -161,15 +151,15 @@ func TestInvitationEndsIfTheInviterRefusesAfterTheNewcomerHasAgreed(t *testing.T
 	for range 5 { // The two verdicts reach the inviter in either order.
 		v, _ := newInviter(t)
 		request := invite(t, v)
-		conn := must(join.Dial(t.Context(), request.Address, must(join.ParseCode(request.Code))))
+		conn := testkit.Must(join.Dial(t.Context(), request.Address, testkit.Must(join.ParseCode(request.Code))))
 		defer conn.Close()
 		var answer join.MachineAnswer
-		must(0, errors.Join(
-			conn.Send(must(join.NewMachineRequest(newNewcomer(t.TempDir()).keys, request.Machine))),
+		testkit.Must(0, errors.Join(
+			conn.Send(testkit.Must(join.NewMachineRequest(newNewcomer(t.TempDir()).keys, request.Machine))),
 			conn.Receive(&join.Welcome{}), conn.Send(join.Agreed{Same: true}),
 		))
 		runtime.Gosched()
-		must(0, errors.Join(v.AgreeWords(false), conn.Receive(&answer)))
+		testkit.Must(0, errors.Join(v.AgreeWords(false), conn.Receive(&answer)))
 		if err := conn.Receive(&answer); answer.Refused != join.RefusedDifferent || !errors.Is(err, io.EOF) {
 			t.Fatalf("got the refusal %d, and then %v; want the inviter to hang up", answer.Refused, err)
 		}
@@ -200,19 +190,19 @@ func TestNewcomerThatIsStoppedAfterTheWordsComesBackAsTheSameMachine(t *testing.
 		n = newNewcomer(n.Dir)
 		switch route {
 		case "the same code":
-			must(n.Join(t.Context(), request, verdicts(t, v, true, true)))
+			testkit.Must(n.Join(t.Context(), request, verdicts(t, v, true, true)))
 		case "a new code":
 			v.Uninvite()
-			must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
+			testkit.Must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
 		default:
 			drive := t.TempDir()
 			code, _, err := n.ByStick(t.Context(), drive, request.Machine)
-			must(v.InviteByStick(t.Context(), officer, payload.StickInvite{Path: drive, Code: must(code, err)}))
+			testkit.Must(v.InviteByStick(t.Context(), officer, payload.StickInvite{Path: drive, Code: testkit.Must(code, err)}))
 			_, _, err = n.ByStick(t.Context(), drive, "")
-			must(0, err)
+			testkit.Must(0, err)
 		}
 		v.Uninvite()
-		if device := readSelf(n.Dir).Claims.Device.String(); device != state.Device || len(store.digits) != 3 {
+		if device := testkit.SelfIn(n.Dir).Claims.Device.String(); device != state.Device || len(store.digits) != 3 {
 			t.Errorf("%s: it was admitted as %s and is %s; digits: %v", route, state.Device, device, store.digits)
 		}
 	}
@@ -275,8 +265,8 @@ func TestFirstInvitationReopensTheNodeOnAnOfficePort(t *testing.T) {
 	v, _ := newInviter(t)
 	v.cfg.Self.Config.Sync = ports.LocalOnly
 	v.cfg.Reopen = func(_ context.Context, change func(string) error) error { return change(v.cfg.Dir) }
-	state := must(v.Invite(t.Context(), officer))
-	if address := must(home.ReadConfig(v.cfg.Dir)).Sync; state.State != stateOpening || ports.Number(address) == 0 {
+	state := testkit.Must(v.Invite(t.Context(), officer))
+	if address := testkit.Must(home.ReadConfig(v.cfg.Dir)).Sync; state.State != stateOpening || ports.Number(address) == 0 {
 		t.Errorf("the state is %q, and node.json says %q", state.State, address)
 	}
 	v.cfg.Self.Keys.Office = nil
@@ -308,14 +298,14 @@ func TestMachineJoinsByDriveAcrossARestart(t *testing.T) {
 			t.Errorf("%+v: %v; want %v", wrong, err, want)
 		}
 	}
-	admitted := must(v.InviteByStick(t.Context(), officer, right))
+	admitted := testkit.Must(v.InviteByStick(t.Context(), officer, right))
 	if n = newNewcomer(n.Dir); DriveCode(n) != right.Code {
 		t.Errorf("after a restart the code is %q; want %q", DriveCode(n), right.Code)
 	}
 	if _, joined, err := n.ByStick(t.Context(), right.Path, ""); err != nil || !joined {
 		t.Fatalf("joined: %v, %v", joined, err)
 	}
-	if device := readSelf(n.Dir).Claims.Device.String(); device != admitted.Device || device != v.Invited().Device {
+	if device := testkit.SelfIn(n.Dir).Claims.Device.String(); device != admitted.Device || device != v.Invited().Device {
 		t.Errorf("the inviter has admitted %s, and the machine is %s", admitted.Device, device)
 	}
 }
@@ -328,7 +318,7 @@ func (f readerFunc) Read(b []byte) (int, error) { return f(b) }
 func TestMachineJoinsThoughItsAnswerCantBeRemovedFromTheDrive(t *testing.T) {
 	v, _ := newInviter(t)
 	n, request := requestOnDrive(t)
-	must(v.InviteByStick(t.Context(), officer, request))
+	testkit.Must(v.InviteByStick(t.Context(), officer, request))
 	// Permissions don't stop root. So a full directory takes the answer's place while the machine makes its store's key.
 	file := filepath.Join(request.Path, answerFile(n.sent.File))
 	n.cfg.Rand = readerFunc(func(b []byte) (int, error) {
@@ -340,7 +330,7 @@ func TestMachineJoinsThoughItsAnswerCantBeRemovedFromTheDrive(t *testing.T) {
 	if _, joined, err := n.ByStick(t.Context(), request.Path, ""); err != nil || !joined || !home.IsNode(n.Dir) {
 		t.Errorf("joined: %v, %v", joined, err)
 	}
-	must(os.Stat(file))
+	testkit.Must(os.Stat(file))
 }
 
 func TestDriveGetsNoAnswerWithoutTheRecords(t *testing.T) {
@@ -361,13 +351,11 @@ func TestDriveGetsNoAnswerWithoutTheRecords(t *testing.T) {
 func TestDamagedAnswerOnADriveIsRefused(t *testing.T) {
 	v, _ := newInviter(t)
 	n, request := requestOnDrive(t)
-	must(v.InviteByStick(t.Context(), officer, request))
+	testkit.Must(v.InviteByStick(t.Context(), officer, request))
 	file := filepath.Join(request.Path, answerFile(n.sent.File))
-	answer := must(os.ReadFile(file))
+	answer := testkit.Must(os.ReadFile(file))
 	answer[len(answer)/2] ^= 1
-	if err := os.WriteFile(file, answer, 0o600); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, os.WriteFile(file, answer, 0o600))
 	if _, _, err := n.ByStick(t.Context(), request.Path, ""); node.CodeOf(err) != node.Damaged || home.IsNode(n.Dir) {
 		t.Errorf("got %v", err)
 	}
@@ -381,9 +369,7 @@ func TestFirstSyncImportsTheDriveOnceAndEndsWhenAllHasArrived(t *testing.T) {
 		return payload.StickSwapped{}, nil
 	}
 	err := errors.Join(writeExpected(s.Dir, 7), s.readExpected(), s.pass(t.Context()), s.pass(t.Context()))
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	if progress := s.Progress(); progress == nil || *progress != (payload.Arriving{Have: 4, Of: 7}) {
 		t.Errorf("the progress is %+v; want 4 of 7", progress)
 	}
@@ -410,25 +396,25 @@ func TestInvitationWaitsWhileTheNewcomerPrintsItsSheet(t *testing.T) {
 	if problem, _ := state.Problem.Get(); node.Text(problem) != node.Reason(errMayReturn) {
 		t.Errorf("the inviter says %+v", problem)
 	}
-	n.UseSheet(must(keyring.SheetSecret(must(keyring.NewSheet(rand.Reader)))))
-	must(n.Join(t.Context(), request, verdicts(t, v, true, true)))
+	n.UseSheet(testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader)))))
+	testkit.Must(n.Join(t.Context(), request, verdicts(t, v, true, true)))
 }
 
 func TestMachineJoinsAProtectedOfficeByDriveOnlyWithASheet(t *testing.T) {
 	v, _ := newInviter(t)
 	v.cfg.Self.Config.Protected = true
 	n, request := requestOnDrive(t)
-	must(v.InviteByStick(t.Context(), officer, request))
+	testkit.Must(v.InviteByStick(t.Context(), officer, request))
 	if _, _, err := n.ByStick(t.Context(), request.Path, ""); !errors.Is(err, ErrNeedsSheet) || home.IsNode(n.Dir) {
 		t.Fatalf("without a sheet: %v", err)
 	}
-	sheet := must(keyring.SheetSecret(must(keyring.NewSheet(rand.Reader))))
+	sheet := testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))
 	n.UseSheet(sheet)
 	if _, joined, err := n.ByStick(t.Context(), request.Path, ""); err != nil || !joined {
 		t.Fatalf("joined: %v, %v", joined, err)
 	}
-	ring := must(keyring.Open(n.Dir, rand.Reader, sheet))
-	if self := must(home.ReadSelf(n.Dir, ring.Keys())); !self.Config.Protected || ring.Protection().Has(keyring.Beside) {
+	ring := testkit.Must(keyring.Open(n.Dir, rand.Reader, sheet))
+	if self := testkit.Must(home.ReadSelf(n.Dir, ring.Keys())); !self.Config.Protected || ring.Protection().Has(keyring.Beside) {
 		t.Errorf("it isn't protected: %+v", ring.Protection())
 	}
 }

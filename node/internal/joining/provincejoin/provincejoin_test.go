@@ -14,13 +14,12 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
-	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -30,13 +29,6 @@ const (
 	baoLam  = "01290" // a commune of Cao Bằng
 	caoBang = "Tỉnh Cao Bằng"
 )
-
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
 
 // memoryItems keeps the items of an office or a province.
 type memoryItems map[string][]byte
@@ -61,7 +53,7 @@ type testProvince struct {
 }
 
 func newProvince(name string) testProvince {
-	key, keys := must(identity.NewKey(rand.Reader)), must(identity.NewKeys(rand.Reader))
+	key, keys := testkit.Must(identity.NewKey(rand.Reader)), testkit.Must(identity.NewKeys(rand.Reader))
 	p, communes, _ := places.FindProvince("04")
 	p.Name = name
 	claims := identity.Claims{
@@ -70,18 +62,18 @@ func newProvince(name string) testProvince {
 	}
 	keys.Certify(&claims)
 	return testProvince{key: key, Desk: &province.Desk{
-		Province: p, Communes: communes, Root: identity.Public(key), Hub: [][]byte{must(identity.Issue(key, claims))},
+		Province: p, Communes: communes, Root: identity.Public(key), Hub: [][]byte{testkit.Must(identity.Issue(key, claims))},
 		Peers: func() []province.Peer {
 			return []province.Peer{{Device: keys.Device().String(), Address: "127.0.0.1:8740"}}
 		},
-		Items: memoryItems{}, Believe: must(identity.New(identity.Public(key))).Learn, Now: time.Now, Rand: rand.Reader,
+		Items: memoryItems{}, Believe: testkit.Must(identity.New(identity.Public(key))).Learn, Now: time.Now, Rand: rand.Reader,
 	}}
 }
 
-func (p testProvince) unsealed() testProvince { must(p.Open(p.key)); return p }
+func (p testProvince) unsealed() testProvince { testkit.Must(p.Open(p.key)); return p }
 
 func (p testProvince) letter() string {
-	return must(p.Invite("Lò Thị Mẫu", []string{baoLam}, 30))[0].Typed("127.0.0.1")
+	return testkit.Must(p.Invite("Lò Thị Mẫu", []string{baoLam}, 30))[0].Typed("127.0.0.1")
 }
 
 // testOffice is a founded office whose requests go straight to a testProvince.
@@ -95,9 +87,9 @@ type testOffice struct {
 
 func newOffice(t *testing.T, p testProvince) *testOffice {
 	dir := filepath.Join(t.TempDir(), "office")
-	must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
+	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
 		founding.OfficeRequest{Commune: baoLam, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
-	self := readSelf(dir)
+	self := testkit.SelfIn(dir)
 	o := &testOffice{province: p}
 	o.start(Config{
 		Dir: dir, Self: self, Items: memoryItems{}, Trust: self.Directory.Learn,
@@ -105,10 +97,6 @@ func newOffice(t *testing.T, p testProvince) *testOffice {
 		Zone:    time.UTC, Now: time.Now, Rand: rand.Reader,
 	})
 	return o
-}
-
-func readSelf(dir string) *home.Self {
-	return must(home.ReadSelf(dir, must(keyring.Open(dir, rand.Reader)).Keys()))
 }
 
 func (o *testOffice) start(cfg Config) {
@@ -130,13 +118,11 @@ func (o *testOffice) runLoopFor(t *testing.T, d time.Duration) {
 	ctx, stop := context.WithTimeout(t.Context(), d)
 	defer stop()
 	runner := loop.Runner{Log: slog.New(slog.DiscardHandler), Now: time.Now}
-	if err := runner.Run(ctx, o.Loop()); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, runner.Run(ctx, o.Loop()))
 }
 
 func TestParseLetter(t *testing.T) {
-	code := must(join.NewCode(rand.Reader, join.Long, func([4]byte) bool { return false }))
+	code := testkit.Must(join.NewCode(rand.Reader, join.Long, func([4]byte) bool { return false }))
 	for typed, want := range map[string]string{
 		"tinh.example/" + code:                     "tinh.example:8741",
 		" https://tinh.example:9000/" + code + " ": "tinh.example:9000",
@@ -154,18 +140,18 @@ func TestParseLetter(t *testing.T) {
 
 func TestOfficeTrustsNothingUntilAPersonConfirmsTheName(t *testing.T) {
 	o := newOffice(t, newProvince(caoBang).unsealed())
-	state := must(o.Join(t.Context(), o.province.letter()))
+	state := testkit.Must(o.Join(t.Context(), o.province.letter()))
 	if state.Offer != caoBang || state.Province != "" || o.connected != nil {
 		t.Fatalf("before the confirmation: %+v, connected to %v", state, o.connected)
 	}
 	if _, err := o.EnterProvince("Tỉnh Lào Cai"); node.CodeOf(err) != node.Conflict {
 		t.Errorf("confirming another name: %v", err)
 	}
-	state = must(o.EnterProvince(caoBang))
+	state = testkit.Must(o.EnterProvince(caoBang))
 	if state.Province != caoBang || state.SinceMS != nil || len(o.connected) != 1 {
 		t.Errorf("after the confirmation: %+v, connected to %v", state, o.connected)
 	}
-	if self := readSelf(o.cfg.Dir); ProvinceName(self) != caoBang || len(self.Config.Peers) != 1 {
+	if self := testkit.SelfIn(o.cfg.Dir); ProvinceName(self) != caoBang || len(self.Config.Peers) != 1 {
 		t.Errorf("the directory knows the province %q and the peers %v", ProvinceName(self), self.Config.Peers)
 	}
 }
@@ -173,14 +159,14 @@ func TestOfficeTrustsNothingUntilAPersonConfirmsTheName(t *testing.T) {
 func TestOfficeRefusesAProvinceThatIsNotItsOwn(t *testing.T) {
 	o := newOffice(t, newProvince("Tỉnh Lào Cai").unsealed())
 	_, err := o.Do(t.Context(), Request{Code: o.province.letter(), Yes: true})
-	if state := must(o.Joining()); node.CodeOf(err) != node.Forbidden || state.Province != "" || state.SinceMS != nil {
+	if state := testkit.Must(o.Joining()); node.CodeOf(err) != node.Forbidden || state.Province != "" || state.SinceMS != nil {
 		t.Errorf("got %v, and then %+v", err, state)
 	}
 }
 
 func TestOfficeRefusesASecondKeyWithItsProvincesName(t *testing.T) {
 	o := newOffice(t, newProvince(caoBang).unsealed())
-	must(o.Do(t.Context(), Request{Code: o.province.letter(), Yes: true}))
+	testkit.Must(o.Do(t.Context(), Request{Code: o.province.letter(), Yes: true}))
 	o.province = newProvince(caoBang).unsealed()
 	_, err := o.Do(t.Context(), Request{Code: o.province.letter(), Yes: true})
 	if node.CodeOf(err) != node.Conflict || len(o.connected) != 1 {
@@ -200,7 +186,7 @@ func TestWaitingRequestIsRetriedWithBackoffAndSurvivesARestart(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newOffice(t, newProvince(caoBang))
 		o.failure = join.ErrUnreachable
-		must(o.Do(t.Context(), Request{Code: o.province.letter(), Yes: true}))
+		testkit.Must(o.Do(t.Context(), Request{Code: o.province.letter(), Yes: true}))
 		o.start(o.cfg)
 		o.runLoopFor(t, 16*time.Minute)
 		var waits []int
@@ -214,7 +200,7 @@ func TestWaitingRequestIsRetriedWithBackoffAndSurvivesARestart(t *testing.T) {
 		o.failure, o.requests = nil, nil
 		o.province.unsealed()
 		o.runLoopFor(t, time.Hour)
-		if state := must(o.Joining()); state.Province != caoBang || len(o.requests) != 1 {
+		if state := testkit.Must(o.Joining()); state.Province != caoBang || len(o.requests) != 1 {
 			t.Errorf("%+v after %d more requests; want to have joined after one", state, len(o.requests))
 		}
 	})
@@ -223,7 +209,7 @@ func TestWaitingRequestIsRetriedWithBackoffAndSurvivesARestart(t *testing.T) {
 func TestNewCodeWakesAnIdleLoop(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		o := newOffice(t, newProvince(caoBang))
-		time.AfterFunc(time.Hour, func() { must(o.Join(t.Context(), o.province.letter())) })
+		time.AfterFunc(time.Hour, func() { testkit.Must(o.Join(t.Context(), o.province.letter())) })
 		o.runLoopFor(t, time.Hour+retryMin+time.Second)
 		if len(o.requests) != 2 || o.requests[1].Sub(o.requests[0]) != retryMin {
 			t.Errorf("requests at %v; want the person's and one retry", o.requests)
@@ -234,10 +220,10 @@ func TestNewCodeWakesAnIdleLoop(t *testing.T) {
 func TestLateRefusalIsKeptAndEndsTheRetriesUnlessItMayBeAWiFiPortal(t *testing.T) {
 	for failure, wantRequests := range map[error]int{join.ErrUnknown: 2, join.ErrNotJoined: 3} {
 		o := newOffice(t, newProvince(caoBang))
-		must(o.Join(t.Context(), o.province.letter())) // It waits for the province's key.
+		testkit.Must(o.Join(t.Context(), o.province.letter())) // It waits for the province's key.
 		o.failure = failure
 		refusal := o.Retry(t.Context())
-		why, _ := must(o.Joining()).Why.Get()
+		why, _ := testkit.Must(o.Joining()).Why.Get()
 		if refusal == nil || why.EN != node.Reason(refusal).EN {
 			t.Errorf("%v: got %v, and the page says %q", failure, refusal, why.EN)
 		}
@@ -252,7 +238,7 @@ func TestOfficeJoinsByDriveWithoutTheNetwork(t *testing.T) {
 	if _, err := o.JoinByStick(t.Context(), drive); node.CodeOf(err) != node.Conflict {
 		t.Errorf("without a code: %v", err)
 	}
-	must(o.Do(t.Context(), Request{Code: o.province.letter(), Stick: drive}))
+	testkit.Must(o.Do(t.Context(), Request{Code: o.province.letter(), Stick: drive}))
 	if communes := CommunesOn(drive, o.province.Desk); !slices.Equal(communes, []string{"Xã Bảo Lâm"}) {
 		t.Errorf("the drive has requests of %v", communes)
 	}
@@ -264,7 +250,7 @@ func TestOfficeJoinsByDriveWithoutTheNetwork(t *testing.T) {
 		}
 		o.province.unsealed()
 	}
-	state := must(o.Do(t.Context(), Request{Stick: drive, Yes: true}))
+	state := testkit.Must(o.Do(t.Context(), Request{Stick: drive, Yes: true}))
 	if state.Province != caoBang || o.requests != nil {
 		t.Errorf("%+v after %d requests over the network", state, len(o.requests))
 	}
@@ -281,10 +267,8 @@ func TestClockWarningAllowsForADrivesJourney(t *testing.T) {
 		{-48 * time.Hour, true, true},
 		{time.Hour, false, false},
 	} {
-		if err := o.compareClocks(time.Now().Add(-c.ahead), c.onDrive); err != nil {
-			t.Fatal(err)
-		}
-		if _, warned := must(o.Joining()).Clock.Get(); warned != c.warn {
+		testkit.Check(t, o.compareClocks(time.Now().Add(-c.ahead), c.onDrive))
+		if _, warned := testkit.Must(o.Joining()).Clock.Get(); warned != c.warn {
 			t.Errorf("%+v: warned is %v", c, warned)
 		}
 	}

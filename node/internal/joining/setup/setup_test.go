@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -27,9 +28,7 @@ func newWizard(t *testing.T, dir string) *Wizard {
 	newcomer, err := officejoin.NewNewcomer(officejoin.NewcomerConfig{
 		Dir: dir, HTTP: page, Network: "127.0.0.1", Now: time.Now, Rand: rand.Reader, Log: log,
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, err)
 	w := New(Config{Page: page, Founding: founding.Config{Dir: dir, Rand: rand.Reader}, Newcomer: newcomer, Log: log})
 	t.Cleanup(w.Close)
 	return w
@@ -53,9 +52,7 @@ func TestWizardMakesOneNodeAfterAnyNumberOfFailures(t *testing.T) {
 	if _, err := w.FoundProvince(t.Context(), payload.ProvinceFounding{Province: "xx"}); node.CodeOf(err) != node.Invalid {
 		t.Errorf("an unknown province: %v", err)
 	}
-	if err := w.Enter(payload.EnterOrder{Code: "too short"}); err != nil {
-		t.Fatal(err)
-	}
+	testkit.Check(t, w.Enter(payload.EnterOrder{Code: "too short"}))
 	w.joining.Wait()
 	if _, explained := w.Entering().Problem.Get(); w.Entering().State != "failed" || !explained || isDone(w) {
 		t.Errorf("after a malformed code: %+v", w.Entering())

@@ -32,8 +32,6 @@ const day = 24 * time.Hour
 
 var check, equal = testkit.Check, testkit.Equal
 
-func must[T any](v T, err error) T { return testkit.Must(v, err) }
-
 // pc is a real data directory. Its clock and its list of drives belong to the test.
 type pc struct {
 	*Scheduler
@@ -46,18 +44,18 @@ type pc struct {
 
 func newPC(t *testing.T) *pc {
 	p, dir := &pc{t: t, now: testkit.Start}, filepath.Join(t.TempDir(), "node")
-	must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
+	testkit.Must(founding.Office(t.Context(), founding.Config{Dir: dir, Rand: rand.Reader},
 		founding.OfficeRequest{Commune: testkit.Commune, Officer: "Nông Thị Hoa", HTTP: "127.0.0.1:0"}))
-	ring := must(keyring.Open(dir, rand.Reader))
-	kept := must(store.Open(filepath.Join(dir, home.DirStore), store.Options{
+	ring := testkit.Ring(dir)
+	kept := testkit.Must(store.Open(filepath.Join(dir, home.DirStore), store.Options{
 		Keys: ring.Keys(), Log: testkit.Log, Ballast: -1,
 	}))
 	t.Cleanup(func() { check(t, kept.Close()) })
 	p.Scheduler = NewScheduler(SchedulerConfig{
 		Service: Service{Drives: func() []payload.StickPlace { return p.drives }, Node: &care.Node{
 			Options: care.Options{Now: func() time.Time { return p.now }, Rand: rand.Reader, Log: testkit.Log},
-			Dir:     dir, Ring: ring, Self: must(home.ReadSelf(dir, ring.Keys())), Store: kept,
-			Attached: must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})),
+			Dir:     dir, Ring: ring, Self: testkit.Must(home.ReadSelf(dir, ring.Keys())), Store: kept,
+			Attached: testkit.Must(attach.OpenStore(filepath.Join(dir, "attachments"), attach.Options{Keys: ring.Keys()})),
 		}},
 		Zone: due.Vietnam, Colleagues: func() time.Time { return p.others },
 		SameDisk: func(_, path string) bool { return strings.HasSuffix(path, "same-disk") },
@@ -83,20 +81,20 @@ func (p *pc) folder(drive string) string { return p.cfg.FolderOn(filepath.Join(d
 
 func (p *pc) wantBackups(drive, numbers string) {
 	p.t.Helper()
-	set := must(backup.Open(p.folder(drive), backup.Own(p.cfg.Node.Ring.Keys())))
+	set := testkit.Must(backup.Open(p.folder(drive), backup.Own(p.cfg.Node.Ring.Keys())))
 	defer func() { check(p.t, set.Close()) }()
-	equal(p.t, "the backups", must(set.Manifests()), numbers)
+	equal(p.t, "the backups", testkit.Must(set.Manifests()), numbers)
 }
 
 func (p *pc) destination() BackupDestination {
-	return must(p.status(p.t.Context(), route.Caller{}, nil)).Destinations[0]
+	return testkit.Must(p.status(p.t.Context(), route.Caller{}, nil)).Destinations[0]
 }
 
-func (p *pc) warning() string { return must(p.age(p.t.Context(), route.Caller{}, nil)).Warning }
+func (p *pc) warning() string { return testkit.Must(p.age(p.t.Context(), route.Caller{}, nil)).Warning }
 
 func TestOneBackupADayWhichTheRecoveryKeyRestores(t *testing.T) {
 	p, drive := newPC(t), t.TempDir()
-	key := must(age.ParseX25519Identity(must(p.choose(drive)).RecoveryKey))
+	key := testkit.Must(age.ParseX25519Identity(testkit.Must(p.choose(drive)).RecoveryKey))
 	p.after(0)
 	p.after(16 * time.Hour) // 01:30
 	p.wantBackups(drive, "[1]")
@@ -112,7 +110,7 @@ func TestOneBackupADayWhichTheRecoveryKeyRestores(t *testing.T) {
 	p.after(-400 * day) // Its clock has lost its battery.
 	p.wantBackups(drive, "[1 2 3 4]")
 
-	restored := must(care.Restore(t.Context(), filepath.Join(t.TempDir(), "new"), care.RestoreOrder{
+	restored := testkit.Must(care.Restore(t.Context(), filepath.Join(t.TempDir(), "new"), care.RestoreOrder{
 		From: p.folder(drive), Who: []age.Identity{key}, Secret: keyring.BesideSecret(),
 	}, p.cfg.Node.Options))
 	equal(t, "the restored machine", restored.Device, p.cfg.Node.Self.Claims.Device)
@@ -123,21 +121,21 @@ func TestAKnownDriveIsFoundUnderAnotherNameAndAStrangerIsLeftAlone(t *testing.T)
 	p, media := newPC(t), t.TempDir()
 	first, later := filepath.Join(media, "E"), filepath.Join(media, "F")
 	check(t, os.Mkdir(first, 0o700))
-	must(p.choose(first))
+	testkit.Must(p.choose(first))
 	p.after(0)
 
 	check(t, os.Rename(first, later))
 	check(t, os.Mkdir(first, 0o700)) // Another drive, or the empty mount point.
 	p.drives = []payload.StickPlace{{Path: first}}
 	p.after(2 * day)
-	if len(must(os.ReadDir(first))) > 0 || p.destination().Connected {
+	if len(testkit.Must(os.ReadDir(first))) > 0 || p.destination().Connected {
 		t.Fatal("an unknown drive was taken for the known one")
 	}
 	p.drives = append(p.drives, payload.StickPlace{Path: later})
 	p.after(time.Minute)
 	p.wantBackups(later, "[1 2]")
-	equal(t, "a second drive's key", must(p.choose(first)).RecoveryKey, "")
-	must(p.removePlace(t.Context(), route.Caller{}, &removeRequest{p.destination().ID}))
+	equal(t, "a second drive's key", testkit.Must(p.choose(first)).RecoveryKey, "")
+	testkit.Must(p.removePlace(t.Context(), route.Caller{}, &removeRequest{p.destination().ID}))
 	p.after(day)
 	p.wantBackups(first, "[1]")
 	p.wantBackups(later, "[1 2]")
@@ -155,12 +153,12 @@ func TestPlacesThatWouldBeLostWithTheDataAreRefused(t *testing.T) {
 	}
 	_, err := p.Configure(t.Context(), DailyRequest{To: t.TempDir()})
 	testkit.Refused(t, "no recovery key", err, node.Invalid)
-	equal(t, "the destinations", must(p.load()).Destinations, "[]")
+	equal(t, "the destinations", testkit.Must(p.load()).Destinations, "[]")
 }
 
 func (p *pc) configure(drive string, keep int) {
-	recipient := must(age.GenerateX25519Identity()).Recipient().String()
-	must(p.Configure(p.t.Context(), DailyRequest{To: drive, Keep: keep, Recipients: []string{recipient}}))
+	recipient := testkit.Must(age.GenerateX25519Identity()).Recipient().String()
+	testkit.Must(p.Configure(p.t.Context(), DailyRequest{To: drive, Keep: keep, Recipients: []string{recipient}}))
 }
 
 func TestRotationWaitsForAGoodBackup(t *testing.T) {
@@ -215,7 +213,7 @@ type rotting struct {
 
 func (r rotting) Err() error {
 	if _, err := os.Stat(filepath.Join(r.folder, fmt.Sprintf("%06d.backup", r.number))); err == nil {
-		for _, part := range must(filepath.Glob(filepath.Join(r.folder, "parts", "*", "*"))) {
+		for _, part := range testkit.Must(filepath.Glob(filepath.Join(r.folder, "parts", "*", "*"))) {
 			if err := os.WriteFile(part, []byte("rot"), 0o600); err != nil {
 				return err
 			}
@@ -239,8 +237,8 @@ func TestABackupThatCannotBeReadBackDoesNotCount(t *testing.T) {
 func TestTheWarningCountsEveryMachineOfTheOffice(t *testing.T) {
 	p := newPC(t)
 	equal(t, "at first", p.warning(), "none")
-	made := must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
-	if made.RecoveryKey == "" || must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: made.To})).RecoveryKey != "" {
+	made := testkit.Must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: filepath.Join(t.TempDir(), "by-hand")}))
+	if made.RecoveryKey == "" || testkit.Must(p.cfg.BackUp(t.Context(), payload.BackupOrder{To: made.To})).RecoveryKey != "" {
 		t.Error("a recovery key should come with the first backup by hand, and only with that")
 	}
 	p.now = p.now.Add(3 * day)
@@ -255,13 +253,13 @@ func TestTheChecklistIsDoneOnlyWhileBackupsAreRecent(t *testing.T) {
 	p := newPC(t)
 	want := func(done bool, title string) {
 		t.Helper()
-		item := must(p.Checklist(t.Context()))[0]
+		item := testkit.Must(p.Checklist(t.Context()))[0]
 		equal(t, "the item", []any{item.Done, item.Title.EN}, []any{done, title})
 	}
 	want(false, "Set up daily backups")
 	p.others = p.now
 	want(true, "Another machine is backed up")
-	must(p.choose(t.TempDir()))
+	testkit.Must(p.choose(t.TempDir()))
 	want(false, "Check the drive for backups")
 	p.after(0)
 	want(true, "Backups are made daily")
@@ -272,7 +270,7 @@ func TestTheChecklistIsDoneOnlyWhileBackupsAreRecent(t *testing.T) {
 func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
 	p, keyDrive, other := newPC(t), t.TempDir(), t.TempDir()
 	box := boxkey.Box{Dir: p.cfg.Node.Dir, Drives: func() []string { return []string{keyDrive} }, Rand: rand.Reader}
-	check(t, must(box.WriteToDrive(keyDrive)).AddTo(p.cfg.Node.Ring))
+	check(t, testkit.Must(box.WriteToDrive(keyDrive)).AddTo(p.cfg.Node.Ring))
 
 	_, daily := p.choose(keyDrive)
 	_, once := p.cfg.BackUp(t.Context(), payload.BackupOrder{To: p.cfg.FolderOn(keyDrive)})
@@ -281,9 +279,9 @@ func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
 			t.Errorf("a backup to the key's drive answered %v", err)
 		}
 	}
-	equal(t, "the files on the key's drive", len(must(os.ReadDir(keyDrive))), "1")
+	equal(t, "the files on the key's drive", len(testkit.Must(os.ReadDir(keyDrive))), "1")
 
-	must(p.choose(other))
+	testkit.Must(p.choose(other))
 	p.after(0)
 	p.wantBackups(other, "[1]")
 }

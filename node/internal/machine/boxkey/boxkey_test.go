@@ -12,25 +12,19 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
 
 // newBox returns a box that only its recovery sheet opens, and that has neither a TPM nor a drive.
 func newBox(t *testing.T) (b Box, sheet keyring.Secret) {
 	b = Box{Dir: t.TempDir(), TPM: filepath.Join(t.TempDir(), "none"), Drives: drives(), Rand: rand.Reader}
 	code, err := keyring.NewSheet(rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	sheet, err = keyring.SheetSecret(code)
-	must(t, err)
+	testkit.Check(t, err)
 	_, err = keyring.Create(b.Dir, sheet, "2026-12-26", rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	return b, sheet
 }
 
@@ -40,10 +34,10 @@ func drives(paths ...string) func() []string { return func() []string { return p
 func give(t *testing.T, b Box, sheet keyring.Secret, store func() (Key, error)) {
 	t.Helper()
 	key, err := store()
-	must(t, err)
+	testkit.Check(t, err)
 	ring, err := keyring.Open(b.Dir, rand.Reader, sheet)
-	must(t, err)
-	must(t, key.AddTo(ring))
+	testkit.Check(t, err)
+	testkit.Check(t, key.AddTo(ring))
 }
 
 func startsAlone(b Box) bool {
@@ -92,7 +86,7 @@ func TestKeyGoesOnlyWhereTheBoxCanFindIt(t *testing.T) {
 	if _, err := b.SealToTPM(); node.CodeOf(err) != node.Unavailable {
 		t.Errorf("without a TPM: %v", err)
 	}
-	must(t, os.WriteFile(b.TPM, []byte("a file"), 0o600))
+	testkit.Check(t, os.WriteFile(b.TPM, []byte("a file"), 0o600))
 	if _, err := b.SealToTPM(); node.CodeOf(err) != node.Unavailable {
 		t.Errorf("with a file in place of the TPM: %v", err)
 	}

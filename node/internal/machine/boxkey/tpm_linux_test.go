@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -20,20 +21,20 @@ func startTPM(t *testing.T, memory string) (socket string, cutPower func()) {
 		t.Skip("NO TPM WAS TESTED: install swtpm (apt install swtpm)")
 	}
 	dir, err := os.MkdirTemp("", "tpm") // A socket's path has to be short.
-	must(t, err)
+	testkit.Check(t, err)
 	socket = filepath.Join(dir, "socket")
 	tpm := exec.Command("swtpm", "socket", "--tpm2", "--tpmstate", "dir="+memory,
 		"--server", "type=unixio,path="+socket, "--flags", "not-need-init,startup-clear")
-	must(t, tpm.Start())
+	testkit.Check(t, tpm.Start())
 	cutPower = sync.OnceFunc(func() {
-		must(t, tpm.Process.Kill())
+		testkit.Check(t, tpm.Process.Kill())
 		_ = tpm.Wait() // It reports the kill.
-		must(t, os.RemoveAll(dir))
+		testkit.Check(t, os.RemoveAll(dir))
 	})
 	t.Cleanup(cutPower)
 	for late := time.After(time.Minute); ; {
 		if conn, err := net.Dial("unix", socket); err == nil {
-			must(t, conn.Close())
+			testkit.Check(t, conn.Close())
 			return socket, cutPower
 		}
 		select {
@@ -81,7 +82,7 @@ func TestRemovedDiskStaysLockedUntilTheSheetGivesItANewKey(t *testing.T) {
 		t.Errorf("in its new machine, the box has the slots %+v, %v", slots.Slots, err)
 	}
 
-	must(t, os.WriteFile(filepath.Join(b.Dir, sealedFile), []byte{0, 9, 1}, 0o600))
+	testkit.Check(t, os.WriteFile(filepath.Join(b.Dir, sealedFile), []byte{0, 9, 1}, 0o600))
 	if _, err := b.Secrets(); err == nil {
 		t.Error("a damaged sealed key is no error")
 	}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 // disk holds one item, and refuses writes while it is full.
@@ -41,9 +42,7 @@ func TestPendingListDoesNotOverwriteANewerOne(t *testing.T) {
 	d := &disk{full: true}
 	s := &storage{engine: d, starting: true}
 	for _, list := range []string{"older", "newer"} {
-		if err := s.StoreOfficers([]byte(list)); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, s.StoreOfficers([]byte(list)))
 		d.full = false
 	}
 	if err := s.finishStart(); err != nil || string(d.item) != "newer" {

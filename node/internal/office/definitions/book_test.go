@@ -26,7 +26,7 @@ func house(owner string, people int64, moved bool) map[string]any {
 
 func TestTheRecordsAgreeWithThePack(t *testing.T) {
 	pack := testkit.Pack(t)
-	must(t, errors.Join(versionRecords.Check(pack), copyRecords.Check(pack), reportRecords.Check(pack)))
+	testkit.Check(t, errors.Join(versionRecords.Check(pack), copyRecords.Check(pack), reportRecords.Check(pack)))
 }
 
 func TestADraftIsSavedWithMistakesButNotSent(t *testing.T) {
@@ -45,7 +45,7 @@ func TestADraftIsSavedWithMistakesButNotSent(t *testing.T) {
 	testkit.Refused(t, "a stale send", p.Send(t.Context(), "hoa", houses, Sending{}), node.Conflict)
 	testkit.Refused(t, "another province's commune", p.trySend(d, "99999"), node.Invalid)
 
-	must(t, p.DiscardDraft(t.Context(), "long", houses))
+	testkit.Check(t, p.DiscardDraft(t.Context(), "long", houses))
 	_, err = p.Detail(houses)
 	testkit.Refused(t, "after discarding", err, node.NotFound)
 }
@@ -68,7 +68,7 @@ func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
 	equal(t, "nothing new reopens the node", b.adopt(), false)
 
 	id := a.Create(houses, house("Giàng A Mẫu", 5, false))
-	must(t, p.Retire(t.Context(), "long", houses, true))
+	testkit.Check(t, p.Retire(t.Context(), "long", houses, true))
 	p.contact(a)
 	equal(t, "retired", p.standing(houses), [][2]any{{Using, 2}, {Waiting, 1}, {"", 0}})
 	equal(t, "versions in the audit log", len(p.All(acts.Collection)), 2)
@@ -119,7 +119,7 @@ func TestAnUnusableVersionLeavesTheLastGoodOne(t *testing.T) {
 		{`{`, `[`, Failed, "read version"},
 	} {
 		content := value(compress(bytes.Replace(good, []byte(bad.old), []byte(bad.replacement), 1)))
-		must(t, p.post(t.Context(), "long", version{Register: houses, Number: 2 + i, Content: content}, codes[:1]))
+		testkit.Check(t, p.post(t.Context(), "long", version{Register: houses, Number: 2 + i, Content: content}, codes[:1]))
 		p.contact(box)
 		row := value(value(p.survey()).deliveries(houses))[0]
 		equal(t, bad.replacement, []any{row.State, row.Using}, []any{bad.state, 1})
@@ -137,7 +137,7 @@ func TestAVersionThatAnOfficeSignedIsIgnored(t *testing.T) {
 	p := newProvince(t)
 	box, impostor := p.box(codes[0]), &machine{Node: p.world.Impostor(codes[0])}
 	forged := value(encode(completed(landslides()), 1))
-	must(t, p.bookOf(impostor).post(t.Context(), "long", forged, codes[:1]))
+	testkit.Check(t, p.bookOf(impostor).post(t.Context(), "long", forged, codes[:1]))
 	p.world.Push(impostor.Node, box.Node)
 	p.world.Push(box.Node, p.Node)
 	equal(t, "it has arrived", len(p.All(Copies)), 1)
@@ -201,9 +201,9 @@ func TestADraftOrAFileDoesNotTakeOverTheNumberOfAFieldThatWasSent(t *testing.T) 
 	other := grown(p.draft(houses), "Bò")
 	other.Counts[1].Field, other.Counts[1].Where = 8, []Condition{{5, IsOneOf, []int{3}}}
 	other = completed(other)
-	must(t, p.trySend(grown(p.draft(houses), "Trâu"), codes[0]))
+	testkit.Check(t, p.trySend(grown(p.draft(houses), "Trâu"), codes[0]))
 
-	must(t, p.store(t.Context(), "long", value(encode(other, draftNumber)))) // as a backup has it
+	testkit.Check(t, p.store(t.Context(), "long", value(encode(other, draftNumber)))) // as a backup has it
 	file := &struct{ Body File }{File{YAML: string(Overlay(other))}}
 	for _, d := range []Definition{p.draft(houses), value(p.readYAML(t.Context(), route.Caller{}, file)).Definition} {
 		field, choice, count := d.Fields[7], d.Fields[4].Choices[2], d.Counts[1]

@@ -118,7 +118,7 @@ func TestAnOverlayReadsBackAsItsDefinition(t *testing.T) {
 		equal(t, "problems", check(d, Definition{}, value(smallPacks())), []Problem{})
 		value(smallPacks(Files(string(Overlay(d)))))
 		read, leftOut, err := ReadOverlay(Overlay(d), value(smallPacks()))
-		must(t, err)
+		testkit.Check(t, err)
 		equal(t, "left out", leftOut, []node.Text{})
 		equal(t, "the definition", string(canonical(read.numberedLike(d).complete(d))), string(canonical(d)))
 	}
@@ -136,7 +136,7 @@ func FuzzALabelStaysText(f *testing.F) {
 			return
 		}
 		pack, err := smallPacks(Files(string(Overlay(d))))
-		must(t, err)
+		testkit.Check(t, err)
 		c, _ := pack.Collection(houses)
 		field := c.Fields[0]
 		for _, got := range []node.Text{c.Label, field.Label, field.Hint, pack.CodeLists[field.List].Items[0].Label} {
@@ -158,7 +158,7 @@ figures:
   - {id: paid, of: [hall_bookings], label: {vi: Đã trả, en: Paid}, where: DaTra}
   - {id: late, of: [hall_bookings], label: {vi: Muộn, en: Late}, where: Luc > due}
 `), value(smallPacks()))
-	must(t, err)
+	testkit.Check(t, err)
 	equal(t, "types", []Type{d.Fields[0].Type, d.Fields[1].Type}, []Type{Text, Bool})
 	equal(t, "the count's condition", d.Counts[0].Where, []Condition{{Field: 2, Is: IsYes}})
 	equal(t, "problems", check(completed(d), Definition{}, value(smallPacks())), []Problem{})
@@ -189,7 +189,7 @@ func TestEveryBuiltInRegisterTakesFieldsAndChoices(t *testing.T) {
 		d = completed(d)
 		equal(t, base.ID, check(d, Definition{}, builtIn), []Problem{})
 		read, _, err := ReadOverlay(Overlay(d), builtIn)
-		must(t, err)
+		testkit.Check(t, err)
 		equal(t, "the fields read back", read.complete(Definition{}).Fields, d.Fields)
 		overlays = append(overlays, string(Overlay(d)))
 	}

@@ -18,7 +18,6 @@ import (
 )
 
 var (
-	must  = testkit.Check
 	equal = testkit.Equal
 	quiet = slog.New(slog.DiscardHandler)
 )
@@ -92,7 +91,7 @@ type machine struct {
 // open does what a node's start does.
 func (m *machine) open() {
 	pack, selection, err := Load(m.Store, smallPacks, quiet)
-	must(m.t, err)
+	testkit.Check(m.t, err)
 	if pack == nil {
 		pack = value(smallPacks())
 	} else {
@@ -179,7 +178,7 @@ func (p *province) trySend(d Definition, to ...string) error {
 // publishTo sends a definition, and brings it into use at the province.
 func (p *province) publishTo(d Definition, to ...string) {
 	p.t.Helper()
-	must(p.t, p.trySend(d, to...))
+	testkit.Check(p.t, p.trySend(d, to...))
 	p.adopt()
 	p.Book = p.bookOf(p.machine)
 }

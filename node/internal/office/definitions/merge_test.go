@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -61,7 +62,7 @@ func (h *history) step() {
 		for range 3 {
 			d = h.evolve(d)
 		}
-		must(h.t, h.trySend(d, codes[0]))
+		testkit.Check(h.t, h.trySend(d, codes[0]))
 	case n < 6:
 		h.contact(m)
 	case n < 10: // Records and versions arrive, but the machine doesn't reopen yet.

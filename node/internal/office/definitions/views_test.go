@@ -7,13 +7,14 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 func (m *machine) indexGeneration() (number uint32) {
-	must(m.t, m.Store.View(func(tx *store.Tx) error {
+	testkit.Check(m.t, m.Store.View(func(tx *store.Tx) error {
 		g, err := tx.Generations()
 		number = g.Last
 		return err
@@ -24,8 +25,8 @@ func (m *machine) indexGeneration() (number uint32) {
 // verify compares the index with the records, once it is complete.
 func (m *machine) verify() {
 	m.t.Helper()
-	must(m.t, m.AwaitIndex(m.t.Context()))
-	must(m.t, m.Verify(m.t.Context(), func(f engine.Finding) { m.t.Errorf("verify: %+v", f) }))
+	testkit.Check(m.t, m.AwaitIndex(m.t.Context()))
+	testkit.Check(m.t, m.Verify(m.t.Context(), func(f engine.Finding) { m.t.Errorf("verify: %+v", f) }))
 }
 
 // figure returns this month's value of the figure that has a label in a register.
@@ -69,7 +70,7 @@ func changeOneRegister(t *testing.T, n int) {
 
 	cattle := Definition{Label: "Trâu bò", Fields: []Field{{ID: 1, Label: "Hộ", Type: Text}}}
 	cattle.Counts = []Count{{ID: 1, Label: "Số hộ", Kind: CountRecords}}
-	must(t, p.trySend(cattle))
+	testkit.Check(t, p.trySend(cattle))
 	p.contact(box)
 	equal(t, "records counted for a new register", value(box.Figures().State(nil)).Done, 0)
 	equal(t, "the other register's sum", box.figure(houses, "Người chưa di dời"), 2*n)
@@ -79,7 +80,7 @@ func changeOneRegister(t *testing.T, n int) {
 	d := p.draft(houses)
 	d.Fields = append(d.Fields, Field{ID: 8, Label: "Nơi đến", Type: Text})
 	d.Counts[1].Where = nil
-	must(t, p.trySend(d))
+	testkit.Check(t, p.trySend(d))
 	p.contact(box)
 	for _, id := range ids[:20] { // These saves overtake the work in the background.
 		box.Edit(houses, id, map[string]any{"tinh_chu_ho": "Lý A Mẫu", "tinh_noi_den": "Khuổi Mẫu"})

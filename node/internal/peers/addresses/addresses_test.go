@@ -16,8 +16,6 @@ import (
 
 var check, equal = testkit.Check, testkit.Equal
 
-func must[T any](v T, err error) T { return testkit.Must(v, err) }
-
 const baoLam, lyBon = "01290", "01294"
 
 type fixture struct {
@@ -61,7 +59,7 @@ func (f *fixture) confirm() {
 }
 
 func (f *fixture) states() (states []string) {
-	for _, commune := range must(f.Status()).Communes {
+	for _, commune := range testkit.Must(f.Status()).Communes {
 		states = append(states, commune.State)
 	}
 	return states
@@ -71,10 +69,10 @@ func TestDeclarationMatchesThePack(t *testing.T) { check(t, announcements.Check(
 
 func TestProvinceSeesAnAnnouncementArriveAndBeUsed(t *testing.T) {
 	f := newFixture(t)
-	equal(t, "before any announcement", must(f.Status()), ServerAddresses{Addresses: []string{"192.0.2.1:8740"}})
+	equal(t, "before any announcement", testkit.Must(f.Status()), ServerAddresses{Addresses: []string{"192.0.2.1:8740"}})
 	f.announce("HTTPS://New.Example:443/", "new.example")
 	equal(t, "audit log", f.audited, []string{"https://new.example, new.example:8740"})
-	equal(t, "has a name", must(f.Status()).Named, true)
+	equal(t, "has a name", testkit.Must(f.Status()).Named, true)
 	equal(t, "at first", f.states(), []string{Queued})
 	f.Sync(f.hub, f.box)
 	equal(t, "at an older program", f.states(), []string{Arrived})
@@ -85,9 +83,9 @@ func TestProvinceSeesAnAnnouncementArriveAndBeUsed(t *testing.T) {
 	f.confirm()
 	equal(t, "connected at the new address", f.states(), []string{Reached})
 
-	before := must(f.box.Heads("c/" + baoLam))
+	before := testkit.Must(f.box.Heads("c/" + baoLam))
 	f.confirm()
-	equal(t, "the logs after confirming again", must(f.box.Heads("c/"+baoLam)), before)
+	equal(t, "the logs after confirming again", testkit.Must(f.box.Heads("c/"+baoLam)), before)
 	f.announce("other.example")
 	equal(t, "after the next move", f.states(), []string{Queued})
 	f.Sync(f.hub, f.box)
@@ -125,8 +123,8 @@ func TestOfficeKeepsTheLatestAnnouncementsEvenIfTheClockGoesBack(t *testing.T) {
 		f.Advance(-time.Hour)
 	}
 	f.Push(f.hub, f.box) // One way is enough, as with a USB drive.
-	equal(t, "addresses", must(Announced(f.box, f.hub.ID)), "[[d:8740] [c:8740] [b:8740]]")
-	equal(t, "addresses of another server", must(Announced(f.box, f.box.ID)), "[]")
+	equal(t, "addresses", testkit.Must(Announced(f.box, f.hub.ID)), "[[d:8740] [c:8740] [b:8740]]")
+	equal(t, "addresses of another server", testkit.Must(Announced(f.box, f.box.ID)), "[]")
 }
 
 func TestPublishFinishesAnInterruptedAnnouncementAndReachesNewCommunes(t *testing.T) {
@@ -145,10 +143,10 @@ func TestPublishFinishesAnInterruptedAnnouncementAndReachesNewCommunes(t *testin
 func TestRestoredServerTakesItsAnnouncementFromTheRecords(t *testing.T) {
 	f := newFixture(t)
 	f.announce("old.example")
-	backup := must(f.hub.Local(itemKind, itemName))
+	backup := testkit.Must(f.hub.Local(itemKind, itemName))
 	f.announce("new.example")
 	check(t, f.hub.StoreLocal(itemKind, itemName, backup))
-	equal(t, "addresses", must(f.List()), []string{"new.example:8740"})
+	equal(t, "addresses", testkit.Must(f.List()), []string{"new.example:8740"})
 }
 
 func TestOfficeCannotAnnounceAddresses(t *testing.T) {
@@ -162,7 +160,7 @@ func TestOfficeCannotAnnounceAddresses(t *testing.T) {
 func TestAnnouncementThatAnOfficeHasSignedIsIgnored(t *testing.T) {
 	f := newFixture(t)
 	f.announce("true.example")
-	impostor, server, atMS := f.Impostor(baoLam), f.hub.ID.String(), must(f.Status()).AnnouncedMS
+	impostor, server, atMS := f.Impostor(baoLam), f.hub.ID.String(), testkit.Must(f.Status()).AnnouncedMS
 	f.Push(f.hub, impostor)
 	out := announcements.Outbox("")
 	for key, at := range map[string]int64{fmt.Sprint(server, "/", atMS): atMS, "newer": atMS + 1000} {
@@ -171,10 +169,10 @@ func TestAnnouncementThatAnOfficeHasSignedIsIgnored(t *testing.T) {
 	}
 	check(t, out.Send(t.Context(), impostor.SaveIn))
 	f.Push(impostor, f.hub)
-	equal(t, "the server's addresses", must(f.List()), []string{"true.example:8740"})
+	equal(t, "the server's addresses", testkit.Must(f.List()), []string{"true.example:8740"})
 	check(t, f.Publish(t.Context())) // It writes the overwritten copy again.
 	f.Push(f.hub, f.box)
-	equal(t, "at the office", must(Announced(f.box, f.hub.ID)), "[[true.example:8740]]")
+	equal(t, "at the office", testkit.Must(Announced(f.box, f.hub.ID)), "[[true.example:8740]]")
 }
 
 func TestMalformedAddressesChangeNothing(t *testing.T) {
@@ -186,5 +184,5 @@ func TestMalformedAddressesChangeNothing(t *testing.T) {
 		_, err := f.Announce(t.Context(), "admin", typed)
 		testkit.Refused(t, "announcing "+summary(typed), err, node.Invalid)
 	}
-	equal(t, "addresses and audit events", append(must(f.List()), f.audited...), "[]")
+	equal(t, "addresses and audit events", append(testkit.Must(f.List()), f.audited...), "[]")
 }

@@ -17,7 +17,6 @@ import (
 )
 
 var (
-	must  = testkit.Check
 	admin = auth.Officer{ID: "lan", Name: "Lò Thị Mẫu"}
 )
 
@@ -36,7 +35,7 @@ func newMachine(t *testing.T, self *home.Self) *machine {
 		Self: self, Engine: e, Audit: (&acts.Log{Engine: e}).Note, Province: func() string { return "" },
 		Disconnect: func(c identity.Claims) { m.disconnected = append(m.disconnected, c.Device) }, Now: testkit.Now,
 	})
-	must(t, err)
+	testkit.Check(t, err)
 	return m
 }
 
@@ -55,13 +54,13 @@ func newOffice(t *testing.T) (key *testkit.Authority, main, other, lost *machine
 func (m *machine) pull(from *machine) {
 	m.t.Helper()
 	heads, err := from.cfg.Engine.Heads(testkit.CommuneScope)
-	must(m.t, err)
+	testkit.Check(m.t, err)
 	for log, head := range heads {
 		segment, err := from.cfg.Engine.Segment(log, 0, head.Seq)
-		must(m.t, err)
-		must(m.t, m.cfg.Engine.Ingest(m.t.Context(), []*wire.Segment{segment}))
+		testkit.Check(m.t, err)
+		testkit.Check(m.t, m.cfg.Engine.Ingest(m.t.Context(), []*wire.Segment{segment}))
 	}
-	must(m.t, m.Follow(m.t.Context()))
+	testkit.Check(m.t, m.Follow(m.t.Context()))
 }
 
 func (m *machine) block(other *machine) error {
@@ -71,11 +70,11 @@ func (m *machine) block(other *machine) error {
 
 func TestBlockReachesTheOtherMachinesAndSurvivesARestart(t *testing.T) {
 	_, main, other, lost := newOffice(t)
-	must(t, main.block(lost))
+	testkit.Check(t, main.block(lost))
 	other.pull(main)
 	for _, m := range []*machine{main, other} {
 		restarted, err := Open(m.cfg)
-		must(t, err)
+		testkit.Check(t, err)
 		if !restarted.IsBlocked(lost.id) || restarted.IsBlocked(other.id) || len(m.disconnected) != 1 {
 			t.Errorf("%s blocks %v, and has disconnected %v", m.cfg.Self.Claims.Name, *m.blocks.Load(), m.disconnected)
 		}
@@ -88,15 +87,15 @@ func TestBlockReachesTheOtherMachinesAndSurvivesARestart(t *testing.T) {
 
 func TestDeletingTheRecordLiftsNoBlock(t *testing.T) {
 	key, main, _, lost := newOffice(t)
-	must(t, main.block(lost))
+	testkit.Check(t, main.block(lost))
 	lost.pull(main) // as if a machine with an older program had passed the record on
 	var record crdt.RecordID
-	must(t, lost.cfg.Engine.EachPlaced(Collection, func(p engine.Placed) error { record = p.ID; return nil }))
+	testkit.Check(t, lost.cfg.Engine.EachPlaced(Collection, func(p engine.Placed) error { record = p.ID; return nil }))
 	_, err := lost.cfg.Engine.Save(t.Context(), engine.Save{
 		Officer: "x", Class: crdt.ClassRecords, Keeper: Collection,
 		Changes: []engine.Change{{Collection: Collection, Record: &record, Delete: true}},
 	})
-	must(t, err)
+	testkit.Check(t, err)
 	main.pull(lost)
 	newcomer := newMachine(t, key.Certify("New", identity.RoleLaptop, testkit.CommuneScope))
 	newcomer.pull(main)
@@ -113,8 +112,8 @@ func TestLostLaptopCannotBlockTheOthers(t *testing.T) {
 	}
 	for _, key := range []ed25519.PrivateKey{lost.cfg.Self.Keys.Seal, testkit.NewAuthority(t).Key} {
 		signed, err := identity.IssueBlock(key, identity.Block{Scope: testkit.CommuneScope, Device: main.id, AtMS: 1})
-		must(t, err)
-		must(t, lost.save(t.Context(), "x", signed))
+		testkit.Check(t, err)
+		testkit.Check(t, lost.save(t.Context(), "x", signed))
 	}
 	if other.pull(lost); other.IsBlocked(main.id) {
 		t.Error("a block that the office's key didn't sign is obeyed")
@@ -123,7 +122,7 @@ func TestLostLaptopCannotBlockTheOthers(t *testing.T) {
 
 func TestBlockRefusesWhatCannotBeBlocked(t *testing.T) {
 	key, main, other, lost := newOffice(t)
-	must(t, main.block(lost))
+	testkit.Check(t, main.block(lost))
 	server := key.Certify("Server", identity.RoleHub, testkit.CommuneScope).Claims.Device
 	neighbour := key.Certify("Neighbour", identity.RoleBox, "c/99999").Claims.Device
 	for device, want := range map[string]node.Code{
@@ -147,7 +146,7 @@ func TestBlockRefusesWhatCannotBeBlocked(t *testing.T) {
 func TestAuditEventHasTheDeviceInItsUsualSpelling(t *testing.T) {
 	_, main, _, lost := newOffice(t)
 	_, err := main.Block(t.Context(), admin, strings.ToUpper(lost.id.String()), "mất")
-	must(t, err)
+	testkit.Check(t, err)
 	events, err := (&acts.Log{Engine: main.cfg.Engine}).List()
 	if err != nil || len(events) != 1 || events[0].Device != lost.id.String() {
 		t.Errorf("got %+v, %v", events, err)

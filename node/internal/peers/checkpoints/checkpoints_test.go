@@ -15,8 +15,6 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-var must = testkit.Check
-
 // office is a box that follows the checkpoints of a server, and knows a laptop.
 type office struct {
 	*checkpoints.Follower
@@ -31,7 +29,7 @@ func newOffice(t *testing.T) office {
 		server:   a.Certify("Server", identity.RoleHub, testkit.CommuneScope),
 		laptop:   a.Certify("Laptop", identity.RoleLaptop, testkit.CommuneScope),
 	}
-	must(t, box.Directory.Learn(a.Group(1, o.server)))
+	testkit.Check(t, box.Directory.Learn(a.Group(1, o.server)))
 	return o
 }
 
@@ -42,9 +40,9 @@ func (o office) revocation(t *testing.T, after crdt.Hash) reconcile.Believe {
 		Cuts: []crdt.Cut{{Subject: crdt.Subject{Kind: crdt.SubjectDevice, Device: o.laptop.Claims.Device}, Epoch: 1}},
 	}
 	body, err := wire.EncodeCheckpoint(checkpoint)
-	must(t, err)
+	testkit.Check(t, err)
 	chain := &identity.Chain{Epoch: 1, Checkpoints: [][]byte{body}}
-	must(t, chain.Sign(o.server.Claims.Device, o.server.Sign))
+	testkit.Check(t, chain.Sign(o.server.Claims.Device, o.server.Sign))
 	return reconcile.Believe{
 		Chain: chain, Checkpoints: []*crdt.Checkpoint{checkpoint}, Hashes: []crdt.Hash{wire.CheckpointHash(body)},
 	}
@@ -56,7 +54,7 @@ func TestRevocationAppliesToItsDeviceOnlyAndIsPassedOn(t *testing.T) {
 	if o.IsRevoked(o.laptop.Claims.Device) || o.RevokedAtMS(o.laptop.Claims) != 0 {
 		t.Fatal("the laptop is revoked before any checkpoint")
 	}
-	must(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
+	testkit.Check(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
 	if at := o.RevokedAtMS(o.laptop.Claims); !o.IsRevoked(o.laptop.Claims.Device) || at != 1234 {
 		t.Errorf("the laptop is revoked at %d, want 1234", at)
 	}
@@ -83,7 +81,7 @@ func TestRevokedDeviceIsDisconnectedAfterASecondUnlessTheNodeCloses(t *testing.T
 			o := newOffice(t)
 			closing, disconnected := make(chan struct{}), make(chan crdt.Device, 1)
 			o.Closing, o.Disconnect = closing, func(c identity.Claims) { disconnected <- c.Device }
-			must(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
+			testkit.Check(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
 			began := time.Now()
 			if closes {
 				close(closing)

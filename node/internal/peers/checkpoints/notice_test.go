@@ -18,13 +18,13 @@ func alone(t *testing.T, machine *home.Self) *checkpoints.Follower {
 	self := *machine
 	var err error
 	self.Directory, err = identity.New(self.Authority)
-	must(t, err)
+	testkit.Check(t, err)
 	return &checkpoints.Follower{Self: &self, Engine: testkit.EngineOf(t, &self).Engine}
 }
 
 func notices(t *testing.T, f *checkpoints.Follower) *checkpoints.Notices {
 	n, err := checkpoints.NewNotices(f)
-	must(t, err)
+	testkit.Check(t, err)
 	return n
 }
 
@@ -36,12 +36,12 @@ func (o office) laptopsNotice(t *testing.T) []byte {
 	if box.Has(o.laptop.Claims.PeerKey) {
 		t.Fatal("there is a notice before the revocation")
 	}
-	must(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
+	testkit.Check(t, o.Believe(t.Context(), o.revocation(t, crdt.Hash{})))
 	if !box.Has(o.laptop.Claims.PeerKey) || box.Has(o.server.Claims.PeerKey) {
 		t.Fatal("the notice is not for the laptop alone")
 	}
 	notice, err := box.For(o.laptop.Claims.PeerKey)
-	must(t, err)
+	testkit.Check(t, err)
 	return notice
 }
 
@@ -49,7 +49,7 @@ func TestNoticeRevokesItsMachineAlsoAfterARestart(t *testing.T) {
 	o := newOffice(t)
 	laptop := alone(t, o.laptop)
 	n := notices(t, laptop)
-	must(t, n.Accept(o.laptopsNotice(t)))
+	testkit.Check(t, n.Accept(o.laptopsNotice(t)))
 	for _, n := range []*checkpoints.Notices{n, notices(t, laptop)} {
 		if !errors.Is(context.Cause(n.Revoked()), checkpoints.ErrRevoked) || n.RevokedAtMS() != 1234 {
 			t.Errorf("revoked at %d: %v", n.RevokedAtMS(), context.Cause(n.Revoked()))
@@ -87,8 +87,8 @@ func TestNoticeThatProvesNothingRevokesNothing(t *testing.T) {
 
 func noticeOf(t *testing.T, o office, chain *identity.Chain) []byte {
 	encoded, err := chain.Encode()
-	must(t, err)
+	testkit.Check(t, err)
 	notice, err := wire.Marshal([]any{[][]byte{o.Self.Directory.GroupCertificate(testkit.CommuneScope)}, encoded})
-	must(t, err)
+	testkit.Check(t, err)
 	return notice
 }

@@ -27,8 +27,6 @@ import (
 
 var check, equal = testkit.Check, testkit.Equal
 
-func must[T any](v T, err error) T { return testkit.Must(v, err) }
-
 type memoryItems map[string][]byte
 
 func (m memoryItems) Local(kind, name string) ([]byte, error) { return m[kind+name], nil }
@@ -110,15 +108,15 @@ func (o *office) call(t *testing.T, answers map[string]error) []string {
 func TestWaysAreTriedInTurnAndTheOneThatWorkedComesFirstAfterARestart(t *testing.T) {
 	o := newOffice(t)
 	o.announced = [][]string{{"https://new", "new:8740"}, {"older:8740", "old:8740"}}
-	must(o.Do(t.Context(), ConnectionChange{Address: new("typed"), Proxy: new("proxy:3128")}))
+	testkit.Must(o.Do(t.Context(), ConnectionChange{Address: new("typed"), Proxy: new("proxy:3128")}))
 	equal(t, "with no connection", o.call(t, nil),
 		"[typed:8740 proxy+https://new https://new new:8740 old:8740 older:8740]")
 	direct := map[string]error{"https://new": nil}
 	equal(t, "outside the office", o.call(t, direct), "[typed:8740 proxy+https://new https://new]")
-	equal(t, "in use", must(o.router.InUse())[o.server.Claims.Device.String()], "https://new")
+	equal(t, "in use", testkit.Must(o.router.InUse())[o.server.Claims.Device.String()], "https://new")
 	o.restart()
 	equal(t, "after a restart", o.call(t, direct), "[https://new]")
-	equal(t, "marked", must(o.router.List())[0].Worked, true)
+	equal(t, "marked", testkit.Must(o.router.List())[0].Worked, true)
 }
 
 func TestNewAddressIsTriedOnceWhileTheOldStillAnswers(t *testing.T) {
@@ -139,7 +137,7 @@ func TestSlowConnectionStillGetsThroughWhenThereAreSeveralWays(t *testing.T) {
 		if _, err := slow.Dial(t.Context(), "old:8740", o.server.Claims.PeerKey); err == nil {
 			t.Error("the first call has waited long for one way")
 		}
-		must(slow.Dial(t.Context(), "old:8740", o.server.Claims.PeerKey))
+		testkit.Must(slow.Dial(t.Context(), "old:8740", o.server.Claims.PeerKey))
 	})
 }
 
@@ -156,7 +154,7 @@ func TestOfficeOnTheThinLinkWaitsForAllFastWaysOnlyOnce(t *testing.T) {
 			<-time.After(time.Hour) // The fast ways go first again.
 			tcp.dialled = nil
 			began := time.Now()
-			must(both.Dial(t.Context(), "old:8740", key))
+			testkit.Must(both.Dial(t.Context(), "old:8740", key))
 			return fmt.Sprint(time.Since(began), tcp.dialled)
 		}
 		equal(t, "the first call", call(), "1m0s [https://new new:8740 old:8740]")
@@ -182,7 +180,7 @@ func TestThinLinkMovesOnAfterSilence(t *testing.T) {
 	o.announced = [][]string{{"https://new", "new:8740"}}
 	n := &network{answers: map[string]error{"new:8740": nil, "old:8740": nil}}
 	for range 3 {
-		_, _ = must(o.router.Thin(n).Dial(t.Context(), "old:8740", o.server.Claims.PeerKey)).ReadFrame()
+		_, _ = testkit.Must(o.router.Thin(n).Dial(t.Context(), "old:8740", o.server.Claims.PeerKey)).ReadFrame()
 	}
 	equal(t, "dialled", n.dialled, "[new:8740 old:8740 new:8740]")
 }
@@ -191,7 +189,7 @@ func TestEnteredProxyGoesBeforeTheEnvironment(t *testing.T) {
 	o := newOffice(t)
 	o.Settings.Environment = http.ProxyURL(&url.URL{Scheme: "http", Host: "environment:8080"})
 	equal(t, "with no setting", o.Settings.ProxyFor("https://new").Host, "environment:8080")
-	must(o.Do(t.Context(), ConnectionChange{Proxy: new("entered:3128")}))
+	testkit.Must(o.Do(t.Context(), ConnectionChange{Proxy: new("entered:3128")}))
 	equal(t, "with a setting", o.Settings.ProxyFor("https://new").Host, "entered:3128")
 }
 
@@ -199,7 +197,7 @@ func TestProxyPasswordIsNeverShownAndStaysWithItsProxy(t *testing.T) {
 	o := newOffice(t)
 	o.announced = [][]string{{"https://new"}}
 	change := func(proxy, password string) string {
-		status := must(o.Do(t.Context(), ConnectionChange{Proxy: &proxy, ProxyUser: "xa", ProxyPassword: password}))
+		status := testkit.Must(o.Do(t.Context(), ConnectionChange{Proxy: &proxy, ProxyUser: "xa", ProxyPassword: password}))
 		if shown := fmt.Sprint(status, o.audited); strings.Contains(shown, "s3c") {
 			t.Errorf("the password is in %s", shown)
 		}
@@ -209,7 +207,7 @@ func TestProxyPasswordIsNeverShownAndStaysWithItsProxy(t *testing.T) {
 	equal(t, "entered", change("a:3128", "s3c:r@t/ #"), "s3c:r@t/ #")
 	equal(t, "left empty", change("a:3128", ""), "s3c:r@t/ #")
 	equal(t, "with another proxy", change("b:3128", ""), "")
-	equal(t, "removed", must(o.Do(t.Context(), ConnectionChange{Proxy: new("")})).Proxy, "")
+	equal(t, "removed", testkit.Must(o.Do(t.Context(), ConnectionChange{Proxy: new("")})).Proxy, "")
 }
 
 func TestMalformedChangeStoresNothing(t *testing.T) {
@@ -237,16 +235,16 @@ func TestProbeTellsTheServerFromOthersAndNoticesARefusal(t *testing.T) {
 		{o.server.Keys.Peer, false, link.ErrRefused},
 		{ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize)), true, link.ErrWrongPeer},
 	} {
-		host := must(link.New(link.Config{
+		host := testkit.Must(link.New(link.Config{
 			Key: c.key, Listen: "127.0.0.1:0", Allow: func(ed25519.PublicKey) bool { return c.allows },
 			Log: testkit.Log,
 		}))
-		way := must(o.Do(t.Context(), ConnectionChange{Address: new(host.Addr())})).Ways[0]
+		way := testkit.Must(o.Do(t.Context(), ConnectionChange{Address: new(host.Addr())})).Ways[0]
 		if _, err := o.router.Probe(t.Context(), way); !errors.Is(err, c.want) {
 			t.Errorf("got %v, want %v", err, c.want)
 		}
 		check(t, host.Close())
-		if result := must(o.probe(t.Context(), way)); result.Works || result.VI == "" {
+		if result := testkit.Must(o.probe(t.Context(), way)); result.Works || result.VI == "" {
 			t.Errorf("after the server has stopped: %+v", result)
 		}
 		way.Address = "127.0.0.1:0"

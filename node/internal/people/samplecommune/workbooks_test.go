@@ -20,9 +20,7 @@ func TestOfficeFilesOfASampleCommuneHaveRows(t *testing.T) {
 		"payments":         c.WritePayments,
 	} {
 		var file bytes.Buffer
-		if err := write(&file); err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, write(&file))
 		testbook.Keep(t, "sample-"+name, file.Bytes())
 		book := testkit.Must(sheet.Open(sheet.Bytes(file.Bytes()), sheet.Hint{}))
 		if rows := testkit.Must(book.Sheets[0].Head()); len(rows) < 20 {

@@ -146,9 +146,9 @@ func TestARequestEndsWhenItsHouseholdIsErased(t *testing.T) {
 	household, resident, _, _ := o.head(number)
 	check(t, o.PassOn(t.Context(), admin, resident, []string{resident, household}, seesAll))
 	check(t, o.erase("theo đơn", resident))
-	equal(t, "the requests before that", len(enginetest.Must(o.Requests())), 1)
+	equal(t, "the requests before that", len(testkit.Must(o.Requests())), 1)
 	check(t, o.erase("theo đơn", household))
-	equal(t, "the requests", len(enginetest.Must(o.Requests())), 0)
+	equal(t, "the requests", len(testkit.Must(o.Requests())), 0)
 }
 
 func TestANoticeCutsItsListBetweenRecords(t *testing.T) {

@@ -1,6 +1,10 @@
 package authority
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
 
 func TestLettersAndAnswersFollowThePublicAddresses(t *testing.T) {
 	s := newServer(t)
@@ -14,14 +18,14 @@ func TestLettersAndAnswersFollowThePublicAddresses(t *testing.T) {
 		{[]string{"https://a.example"}, "https://a.example", "a.example:8740", ""},
 		{[]string{"https://a:8443", "b.example:9000"}, "https://a:8443", "b.example:9000", "b.example:9000"},
 	} {
-		must(t, s.Desk.own().Set(c.public))
-		must(t, s.Desk.SetHost(s.Desk.host())) // The page sends back what it has shown.
+		testkit.Check(t, s.Desk.own().Set(c.public))
+		testkit.Check(t, s.Desk.SetHost(s.Desk.host())) // The page sends back what it has shown.
 		letter, peer := s.Desk.JoinAddress(), s.Desk.peers()[0]
 		if letter != c.letter || peer.Address != c.sync || peer.Thin != c.thin {
 			t.Errorf("%v: the letter names %s, and the answer %+v", c.public, letter, peer)
 		}
 	}
-	must(t, s.Desk.SetHost("b.example:9000"))
+	testkit.Check(t, s.Desk.SetHost("b.example:9000"))
 	if all := s.Desk.publicAddresses(); len(all) != 2 || all[0] != "b.example:9000" {
 		t.Errorf("after choosing the second address for letters: %v", all)
 	}
@@ -33,8 +37,8 @@ func TestBareNameKeepsTheReverseProxy(t *testing.T) {
 	for typed, want := range map[string]string{
 		"A.example": "https://a.example", "a.example:8740": "a.example", "b.example": "b.example",
 	} {
-		must(t, s.Desk.own().Set([]string{"https://a.example"}))
-		must(t, s.Desk.SetHost(typed))
+		testkit.Check(t, s.Desk.own().Set([]string{"https://a.example"}))
+		testkit.Check(t, s.Desk.SetHost(typed))
 		if got := s.Desk.JoinAddress(); got != want {
 			t.Errorf("after %s, letters name %s; want %s", typed, got, want)
 		}

@@ -16,30 +16,30 @@ func TestBlockedMachineIsRevokedOnlyAfterItsEarlierWorkHasArrived(t *testing.T) 
 	s := newServer(t)
 	laptop, work := s.laptop.Claims.Device, testkit.Petition(t, s.laptop)
 	box := testkit.EngineOf(t, s.box).Engine
-	must(t, box.Ingest(t.Context(), work))
+	testkit.Check(t, box.Ingest(t.Context(), work))
 	s.box.Keys.Office = s.root.Key
 	list, err := blocklist.Open(blocklist.Config{
 		Self: s.box, Engine: box, Audit: (&acts.Log{Engine: box}).Note, Province: func() string { return "" },
 		Disconnect: func(identity.Claims) {}, Now: testkit.Now,
 	})
-	must(t, err)
+	testkit.Check(t, err)
 	_, err = list.Block(t.Context(), auth.Officer{ID: "lan", Name: "Lò Thị Mẫu"}, laptop.String(), "mất ở bến xe")
-	must(t, err)
+	testkit.Check(t, err)
 
 	heads, err := box.Heads(commune)
-	must(t, err)
+	testkit.Check(t, err)
 	for log, head := range heads {
 		if log.Device != laptop {
 			segment, err := box.Segment(log, 0, head.Seq)
-			must(t, err)
-			must(t, s.Cluster.Commit(t.Context(), []*wire.Segment{segment}))
+			testkit.Check(t, err)
+			testkit.Check(t, s.Cluster.Commit(t.Context(), []*wire.Segment{segment}))
 		}
 	}
 	if waiting, err := s.revokeBlocked(t.Context()); !waiting || err != nil || s.Checkpoints.IsRevoked(laptop) {
 		t.Fatalf("before its work has arrived: waiting %v, %v", waiting, err)
 	}
 
-	must(t, s.Cluster.Commit(t.Context(), work))
+	testkit.Check(t, s.Cluster.Commit(t.Context(), work))
 	for range 2 {
 		if waiting, err := s.revokeBlocked(t.Context()); waiting || err != nil {
 			t.Fatalf("afterwards: waiting %v, %v", waiting, err)

@@ -25,8 +25,8 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	if _, err := s.Desk.Code(testkit.Commune); node.CodeOf(err) != node.NotFound {
 		t.Errorf("a code without an invitation: %v", err)
 	}
-	must(t, invite("tinh.example"))
-	must(t, invite(""))
+	testkit.Check(t, invite("tinh.example"))
+	testkit.Check(t, invite(""))
 	if code, err := s.Desk.Code(testkit.Commune); err != nil || !strings.HasPrefix(code, "tinh.example/") {
 		t.Errorf("with the usual port: %q, %v", code, err)
 	}
@@ -36,7 +36,7 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	}
 	for by, named := range map[string]bool{"Trần Văn Thử": true, "console:root": false} {
 		_, err := s.Desk.Invite(by, payload.InviteOrder{Communes: []string{testkit.Commune}, Days: province.DaysDefault})
-		must(t, err)
+		testkit.Check(t, err)
 		if letter, err := s.Desk.Letters(nil); err != nil || strings.Contains(letter, by) != named {
 			t.Errorf("the letter names %s: want %v (%v)", by, named, err)
 		}

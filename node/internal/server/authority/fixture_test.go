@@ -19,8 +19,6 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-var must = testkit.Check
-
 const commune = testkit.CommuneScope
 
 // server is a province's only server, with a real engine and Raft. It knows an office's box and laptop.
@@ -36,7 +34,7 @@ func newServer(t *testing.T) *server {
 	root := testkit.NewAuthority(t)
 	self := root.Certify("Server", identity.RoleHub, testkit.ProvinceScope, commune)
 	self.Config.Province, self.Config.Join = &home.Commune{Code: testkit.ProvinceCode}, "127.0.0.1:8741"
-	must(t, self.Directory.Learn(root.Group(1, self)))
+	testkit.Check(t, self.Directory.Learn(root.Group(1, self)))
 	s := &server{
 		t: t, root: root, now: testkit.Now(),
 		box:    root.Certify("Máy một cửa", identity.RoleBox, commune),
@@ -56,12 +54,12 @@ func newServer(t *testing.T) *server {
 		Writer: &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
 		Drives: func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
 	})
-	must(t, err)
+	testkit.Check(t, err)
 	keeper, err := health.Open(health.Config{
 		Own: self.Claims.Device, Store: bare.Store, Sign: self.Sign, Claims: self.Directory.ByDevice,
 		Now: now, Log: testkit.Log,
 	})
-	must(t, err)
+	testkit.Check(t, err)
 	sync := testkit.Replica(t, self, bare.Engine)
 	s.Revoker = &Revoker{
 		Self: self, Engine: bare.Engine, Cluster: c, Checkpoints: follower, Desk: desk,
@@ -74,9 +72,9 @@ func newServer(t *testing.T) *server {
 	}
 
 	raft, err = c.OpenRaft(nil, s.Signer.Part().Items)
-	must(t, err)
-	t.Cleanup(func() { must(t, raft.Close()) })
-	must(t, c.AwaitReady(t.Context()))
+	testkit.Check(t, err)
+	t.Cleanup(func() { testkit.Check(t, raft.Close()) })
+	testkit.Check(t, c.AwaitReady(t.Context()))
 	return s
 }
 
@@ -84,6 +82,6 @@ func newServer(t *testing.T) *server {
 func (s *server) signs(name string) bool {
 	before := s.Engine.Authority(commune).Hash()
 	loops := s.Signer.Part().Loops
-	must(s.t, loops[slices.IndexFunc(loops, func(l loop.Loop) bool { return l.Name == name })].Run(s.t.Context()))
+	testkit.Check(s.t, loops[slices.IndexFunc(loops, func(l loop.Loop) bool { return l.Name == name })].Run(s.t.Context()))
 	return s.Engine.Authority(commune).Hash() != before
 }

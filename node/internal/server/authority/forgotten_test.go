@@ -18,21 +18,21 @@ func TestRevocationWithoutProofIsOnlyListedAndOnlyOnce(t *testing.T) {
 			Collection: checkpoints.Collection, Values: map[string]any{"May": laptop.String(), "LenhCat": "bịa"},
 		}},
 	})
-	must(t, err)
+	testkit.Check(t, err)
 	heads, err := box.Heads(commune)
-	must(t, err)
+	testkit.Check(t, err)
 	for log, head := range heads {
 		segment, err := box.Segment(log, 0, head.Seq)
-		must(t, err)
-		must(t, s.Cluster.Commit(t.Context(), []*wire.Segment{segment}))
+		testkit.Check(t, err)
+		testkit.Check(t, s.Cluster.Commit(t.Context(), []*wire.Segment{segment}))
 	}
 	var reported []string
 	s.ReportLost = func(device string) error {
 		reported = append(reported, device)
 		return nil
 	}
-	must(t, s.repeatForgotten(t.Context()))
-	must(t, s.repeatForgotten(t.Context()))
+	testkit.Check(t, s.repeatForgotten(t.Context()))
+	testkit.Check(t, s.repeatForgotten(t.Context()))
 	if s.Checkpoints.IsRevoked(laptop) || len(reported) != 1 || reported[0] != laptop.String() {
 		t.Errorf("revoked: %v; reported: %q", s.Checkpoints.IsRevoked(laptop), reported)
 	}

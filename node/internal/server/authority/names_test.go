@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -30,7 +31,7 @@ func TestRenamedCommuneIsShownAndFoundByItsNewName(t *testing.T) {
 		t.Errorf("the codes: %v, %v", codes, err)
 	}
 	_, err = s.Desk.Invite("admin", payload.InviteOrder{Communes: []string{code}})
-	must(t, err)
+	testkit.Check(t, err)
 	if letter, err := s.Desk.Letters(nil); err != nil || !strings.Contains(letter, "Xã Núi Mới") {
 		t.Errorf("the letter of invitation lacks the new name (%v)", err)
 	}

@@ -15,10 +15,10 @@ import (
 func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T) {
 	s := newServer(t)
 	segments := testkit.Petition(t, s.laptop)
-	must(t, s.Cluster.Commit(t.Context(), segments))
+	testkit.Check(t, s.Cluster.Commit(t.Context(), segments))
 	request := payload.RevokeOrder{Machine: "may xach tay", Reason: " mất ở bến xe "}
 	_, err := s.Revoke(t.Context(), "admin", request)
-	must(t, err)
+	testkit.Check(t, err)
 	if seq, revoked := s.Engine.Authority(commune).Cut(segments[0].Log); !revoked || seq != segments[0].Last() {
 		t.Errorf("the log ends at %d (%v), want %d", seq, revoked, segments[0].Last())
 	}
@@ -26,7 +26,7 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 		t.Error("the office's box is revoked too")
 	}
 	events, err := s.Audit.List()
-	must(t, err)
+	testkit.Check(t, err)
 	if event := checkpoints.RevocationEvent(events, s.laptop.Claims.Device); event.Why != "mất ở bến xe" {
 		t.Errorf("the audit log has %+v", event)
 	}
@@ -34,7 +34,7 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 	if err != nil || heard != nil || !slices.Equal(waiting, []string{s.box.Claims.Name}) {
 		t.Errorf("heard %q, waiting %q, %v", heard, waiting, err)
 	}
-	must(t, s.Health().NoteCheckpoint(s.box.Claims.Device, commune, s.Engine.Authority(commune).Newest))
+	testkit.Check(t, s.Health().NoteCheckpoint(s.box.Claims.Device, commune, s.Engine.Authority(commune).Newest))
 	if heard, _, err := s.whoHasHeard(s.laptop.Claims); err != nil || len(heard) != 1 {
 		t.Errorf("the box has heard it from another member, but got %q, %v", heard, err)
 	}

@@ -27,14 +27,14 @@ func TestFirstCheckpointIsSignedAtOnceAndProgressOncePerInterval(t *testing.T) {
 	if s.signs(periodic) {
 		t.Error("a checkpoint was signed with nothing to say")
 	}
-	must(t, s.Cluster.Commit(t.Context(), testkit.Petition(t, s.box)))
+	testkit.Check(t, s.Cluster.Commit(t.Context(), testkit.Petition(t, s.box)))
 	if s.signs(due) {
 		t.Error("progress was signed before the interval ended")
 	}
 	if !s.signs(periodic) || !s.Checkpoints.IsNamed(s.box.Claims.Device) {
 		t.Error("progress wasn't signed at the interval")
 	}
-	must(t, s.Cluster.Commit(t.Context(), testkit.Petition(t, s.laptop)))
+	testkit.Check(t, s.Cluster.Commit(t.Context(), testkit.Petition(t, s.laptop)))
 	if s.now = s.now.Add(time.Hour); !s.signs(due) {
 		t.Error("a server that starts after more than an interval waits for another")
 	}
@@ -43,7 +43,7 @@ func TestFirstCheckpointIsSignedAtOnceAndProgressOncePerInterval(t *testing.T) {
 func TestNewGroupSignsAtOnceEvenWithNothingToSay(t *testing.T) {
 	s := newServer(t)
 	s.signs(due)
-	must(t, s.Self.Directory.Learn(s.root.Group(2, s.Self)))
+	testkit.Check(t, s.Self.Directory.Learn(s.root.Group(2, s.Self)))
 	if !s.Signer.SignedByFormerGroup(commune) || !s.signs(due) || s.Signer.SignedByFormerGroup(commune) {
 		t.Error("the new group hasn't replaced the former group's checkpoint")
 	}
@@ -52,11 +52,11 @@ func TestNewGroupSignsAtOnceEvenWithNothingToSay(t *testing.T) {
 func TestServerSignsAloneOnlyIfItIsTheWholeGroup(t *testing.T) {
 	s := newServer(t)
 	other := s.root.Certify("Other", identity.RoleHub, testkit.ProvinceScope, commune)
-	must(t, s.Self.Directory.Learn(s.root.Group(2, s.Self, other)))
+	testkit.Check(t, s.Self.Directory.Learn(s.root.Group(2, s.Self, other)))
 	if err := s.Signer.Sign(t.Context(), commune); !errors.Is(err, cluster.ErrOutdated) {
 		t.Errorf("as one of two: %v", err)
 	}
-	must(t, s.Self.Directory.Learn(s.root.Group(3, other)))
+	testkit.Check(t, s.Self.Directory.Learn(s.root.Group(3, other)))
 	if err := s.Signer.Sign(t.Context(), commune); node.CodeOf(err) != node.Unavailable {
 		t.Errorf("outside the group: %v", err)
 	}
@@ -76,20 +76,20 @@ func TestNextCheckpointAdvancesEvenIfRaftAndTheClockDoNot(t *testing.T) {
 // proposal returns a signed checkpoint as another member would send it.
 func (s *server) proposal(groupEpoch uint64, checkpoint *crdt.Checkpoint) []byte {
 	body, err := wire.EncodeCheckpoint(checkpoint)
-	must(s.t, err)
+	testkit.Check(s.t, err)
 	chain := &identity.Chain{Epoch: groupEpoch, Checkpoints: [][]byte{body}}
-	must(s.t, chain.Sign(s.Self.Claims.Device, s.Self.Sign))
+	testkit.Check(s.t, chain.Sign(s.Self.Claims.Device, s.Self.Sign))
 	encoded, err := chain.Encode()
-	must(s.t, err)
+	testkit.Check(s.t, err)
 	return encoded
 }
 
 func TestMemberCountersignsOnlyWhatItHoldsInItsOwnEpochs(t *testing.T) {
 	s := newServer(t)
 	segments := testkit.Petition(t, s.box)
-	must(t, s.Cluster.Commit(t.Context(), segments))
+	testkit.Check(t, s.Cluster.Commit(t.Context(), segments))
 	heads, err := s.Engine.Heads(commune)
-	must(t, err)
+	testkit.Check(t, err)
 	hubEpoch := s.Signer.cfg.Raft().Epoch()
 	expired, cancel := context.WithCancel(t.Context()) // so that a refusal doesn't wait for entries
 	cancel()
@@ -120,9 +120,9 @@ func TestCommittedCheckpointIsObeyedOnlyAfterItsPredecessorButAlwaysStored(t *te
 	for _, previous := range []crdt.Hash{{1}, {}} {
 		chain := s.proposal(1, &crdt.Checkpoint{Scope: commune, At: crdt.Cite{Epoch: 1, Index: 1}, Prev: previous})
 		value, err := json.Marshal(newestCheckpoint{Chain: chain})
-		must(t, err)
+		testkit.Check(t, err)
 		stored := false
-		must(t, s.Signer.applyNewest(hub.Item{Value: value}, func() error { stored = true; return nil }))
+		testkit.Check(t, s.Signer.applyNewest(hub.Item{Value: value}, func() error { stored = true; return nil }))
 		if obeyed := s.Engine.Authority(commune) != nil; !stored || obeyed != (previous == crdt.Hash{}) {
 			t.Errorf("after %x: stored %v, obeyed %v", previous[:1], stored, obeyed)
 		}
@@ -132,10 +132,10 @@ func TestCommittedCheckpointIsObeyedOnlyAfterItsPredecessorButAlwaysStored(t *te
 func TestNewMemberSignsNothingUntilItHoldsTheNewestCheckpoint(t *testing.T) {
 	first, second := newServer(t), newServer(t)
 	first.signs(due)
-	must(t, first.Signer.SeedItems())
+	testkit.Check(t, first.Signer.SeedItems())
 	item, err := first.Engine.Local(kindNewest, string(commune))
-	must(t, err)
-	must(t, second.Engine.StoreLocal(kindNewest, string(commune), item))
+	testkit.Check(t, err)
+	testkit.Check(t, second.Engine.StoreLocal(kindNewest, string(commune), item))
 	first.Self.Config.Group, second.Self.Config.Group = &home.Group{}, &home.Group{}
 
 	if got, err := first.Signer.newestItem(commune); err != nil || got == nil {

@@ -39,9 +39,9 @@ func newAdmin(t *testing.T) *Admin {
 // invite returns the ID of a new invitation.
 func invite(t *testing.T, a *Admin) [4]byte {
 	invited, err := a.Invite(t.Context(), ChangeRequest{})
-	must(t, err)
+	testkit.Check(t, err)
 	_, code, err := provincejoin.ParseLetter(invited.Code)
-	must(t, err)
+	testkit.Check(t, err)
 	return code.ID
 }
 
@@ -61,15 +61,15 @@ func TestInvitationSurvivesRefusalsAndAdmitsOneServer(t *testing.T) {
 	a := newAdmin(t)
 	id := invite(t, a)
 	keys, err := identity.NewKeys(rand.Reader)
-	must(t, err)
+	testkit.Check(t, err)
 	ask := func(name, address string) (answer joinAnswer) {
 		machine, err := join.NewMachineRequest(keys, name)
-		must(t, err)
+		testkit.Check(t, err)
 		message, err := json.Marshal(joinRequest{Machine: machine, Address: address})
-		must(t, err)
+		testkit.Check(t, err)
 		message, err = a.Invitation(id).Answer(t.Context(), message)
-		must(t, err)
-		must(t, json.Unmarshal(message, &answer))
+		testkit.Check(t, err)
+		testkit.Check(t, json.Unmarshal(message, &answer))
 		return answer
 	}
 	for _, bad := range [][2]string{{"Máy mới", "127.0.0.1"}, {"Máy mới", "a/b:3"}, {"Máy một", "127.0.0.1:3"}} {
@@ -82,7 +82,7 @@ func TestInvitationSurvivesRefusalsAndAdmitsOneServer(t *testing.T) {
 		t.Fatalf("refused: %+v; want an admission that uses the invitation up", answer.Refused)
 	}
 	roster, _, err := a.cluster.storedRoster()
-	must(t, err)
+	testkit.Check(t, err)
 	if m, _ := roster.Changing(); m.Name != "Máy mới" || m.Change != members.Joins {
 		t.Errorf("the committed roster is changing %+v", m)
 	}
@@ -117,11 +117,11 @@ func TestRecoveryIsRefusedOnAMemberThatHoldsLessOrNothing(t *testing.T) {
 	if check(0, 0) == nil {
 		t.Error("a member without a roster may recover")
 	}
-	must(t, a.cluster.items().PutItem(rosterItem(t, p.roster(1, p.one, p.two))))
+	testkit.Check(t, a.cluster.items().PutItem(rosterItem(t, p.roster(1, p.one, p.two))))
 	if check(7, 8) == nil {
 		t.Error("a member may recover although another holds more")
 	}
-	must(t, check(8, 8))
+	testkit.Check(t, check(8, 8))
 }
 
 func TestClusterStateFollowsFromTheMembers(t *testing.T) {

@@ -16,8 +16,6 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-var must = testkit.Check
-
 // testProvince has three certified servers and an office's box. No group certificate is known at first.
 type testProvince struct {
 	*testkit.Authority
@@ -38,7 +36,7 @@ func newProvince(t *testing.T) *testProvince {
 
 // certify makes a group of servers the current one.
 func (p *testProvince) certify(epoch uint64, servers ...*home.Self) {
-	must(p.t, p.one.Directory.Learn(p.Group(epoch, servers...)))
+	testkit.Check(p.t, p.one.Directory.Learn(p.Group(epoch, servers...)))
 }
 
 // open returns a machine's Cluster as it is before Raft and syncing are opened.
@@ -46,7 +44,7 @@ func (p *testProvince) open(self *home.Self) *Cluster {
 	bare, dir := testkit.EngineOf(p.t, self), p.t.TempDir()
 	self.Config.Authority = hex.EncodeToString(self.Authority)
 	self.Config.HTTP, self.Config.Sync = "127.0.0.1:0", "127.0.0.1:0"
-	must(p.t, self.Config.Write(dir))
+	testkit.Check(p.t, self.Config.Write(dir))
 	return New(Config{
 		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Sealer: testkit.Sealer,
 		Now: testkit.Now, Log: testkit.Log, AddToReport: func(*members.Report) {},
@@ -58,7 +56,7 @@ func (p *testProvince) open(self *home.Self) *Cluster {
 func (p *testProvince) openClustered(others ...home.Peer) *Cluster {
 	p.one.Config.Group = &home.Group{HubEpoch: 1, Members: others}
 	c := p.open(p.one)
-	must(p.t, c.loadRoster())
+	testkit.Check(p.t, c.loadRoster())
 	return c
 }
 
@@ -67,11 +65,11 @@ func (p *testProvince) openAlone() *Cluster {
 	p.certify(1, p.one)
 	c := p.open(p.one)
 	raft, err := c.OpenRaft(nil, c.MemberPart().Items)
-	must(p.t, err)
-	p.t.Cleanup(func() { must(p.t, raft.Close()) })
+	testkit.Check(p.t, err)
+	p.t.Cleanup(func() { testkit.Check(p.t, raft.Close()) })
 	sync := testkit.Replica(p.t, p.one, c.cfg.Engine)
 	c.cfg.Raft, c.cfg.Replica = func() *hub.Hub { return raft }, func() *replica.Replica { return sync }
-	must(p.t, c.AwaitReady(p.t.Context()))
+	testkit.Check(p.t, c.AwaitReady(p.t.Context()))
 	return c
 }
 
@@ -91,7 +89,7 @@ func deviceID(self *home.Self) string { return self.Claims.Device.String() }
 
 func rosterItem(t *testing.T, roster members.Roster) hub.Item {
 	value, err := json.Marshal(roster)
-	must(t, err)
+	testkit.Check(t, err)
 	return hub.Item{Kind: kindMembers, Name: nameRoster, Value: value}
 }
 
@@ -102,6 +100,6 @@ func (c *Cluster) items(more ...part.Item) itemStore {
 
 func (c *Cluster) holds(t *testing.T, kind, name string) bool {
 	value, err := c.cfg.Engine.Local(kind, name)
-	must(t, err)
+	testkit.Check(t, err)
 	return value != nil
 }

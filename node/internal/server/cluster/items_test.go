@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
@@ -29,19 +30,19 @@ func TestSnapshotKeepsTheReleasedOrderOfKindsWhateverThePartsAre(t *testing.T) {
 	}
 	items := c.items(part.Item{Kind: "later"}, part.Item{Kind: "token"})
 	for _, kind := range want {
-		must(t, c.cfg.Engine.StoreLocal(kind, "name", []byte("value")))
+		testkit.Check(t, c.cfg.Engine.StoreLocal(kind, "name", []byte("value")))
 		if !items.Knows(kind) {
 			t.Errorf("the kind %q is unknown", kind)
 		}
 	}
-	must(t, c.cfg.Engine.StoreLocal("officers", "all", []byte("passwords aren't shared")))
+	testkit.Check(t, c.cfg.Engine.StoreLocal("officers", "all", []byte("passwords aren't shared")))
 	if items.Knows("officers") {
 		t.Error("a kind that no part declares is known")
 	}
 	if got, err := snapshotKinds(items); err != nil || got != nil {
 		t.Errorf("a server that never had a roster has %q in its snapshot, %v", got, err)
 	}
-	must(t, items.PutItem(rosterItem(t, p.roster(1, p.one, p.two))))
+	testkit.Check(t, items.PutItem(rosterItem(t, p.roster(1, p.one, p.two))))
 	if got, err := snapshotKinds(items); err != nil || !slices.Equal(got, want) {
 		t.Errorf("got %q, %v; want %q", got, err, want)
 	}
@@ -50,9 +51,9 @@ func TestSnapshotKeepsTheReleasedOrderOfKindsWhateverThePartsAre(t *testing.T) {
 func TestSnapshotHasTheCertificatesOfFormerMembers(t *testing.T) {
 	p := newProvince(t)
 	items := p.open(p.one).items()
-	must(t, items.PutItem(rosterItem(t, p.roster(1, p.one, p.two))))
+	testkit.Check(t, items.PutItem(rosterItem(t, p.roster(1, p.one, p.two))))
 	found := false
-	must(t, items.Items(func(item hub.Item) error {
+	testkit.Check(t, items.Items(func(item hub.Item) error {
 		found = found || bytes.Equal(item.Value, p.three.Certificate)
 		return nil
 	}))
@@ -64,8 +65,8 @@ func TestSnapshotHasTheCertificatesOfFormerMembers(t *testing.T) {
 func TestOversizedItemPreventsASnapshot(t *testing.T) {
 	p := newProvince(t)
 	c := p.open(p.one)
-	must(t, c.items().PutItem(rosterItem(t, p.roster(1, p.one))))
-	must(t, c.cfg.Engine.StoreLocal("watch", "large", make([]byte, hub.MaxItem+1)))
+	testkit.Check(t, c.items().PutItem(rosterItem(t, p.roster(1, p.one))))
+	testkit.Check(t, c.cfg.Engine.StoreLocal("watch", "large", make([]byte, hub.MaxItem+1)))
 	if _, err := snapshotKinds(c.items()); !errors.Is(err, hub.ErrHole) {
 		t.Errorf("got %v, want a hole", err)
 	}
@@ -86,7 +87,7 @@ func TestOwnerOfAKindDecidesWhetherAnItemIsStored(t *testing.T) {
 	put := func(kind, name string) error {
 		return items.PutItem(hub.Item{Kind: kind, Name: name, Value: []byte{1}})
 	}
-	must(t, errors.Join(put("token", "kept"), put("token", "skipped"), put("submit", "unowned")))
+	testkit.Check(t, errors.Join(put("token", "kept"), put("token", "skipped"), put("submit", "unowned")))
 	if !c.holds(t, "token", "kept") || c.holds(t, "token", "skipped") || !c.holds(t, "submit", "unowned") {
 		t.Error("want the kept and the unowned item stored, and the skipped one not")
 	}
@@ -99,11 +100,11 @@ func TestUnreadableCertificateIsSkippedAndAGroupWakesTheSigner(t *testing.T) {
 	p := newProvince(t)
 	c := p.open(p.one)
 	junk, group := []byte("no certificate"), p.Group(2, p.one, p.two)
-	must(t, c.items().PutItem(hub.Item{Kind: kindCertificate, Name: certificateName(junk), Value: junk}))
+	testkit.Check(t, c.items().PutItem(hub.Item{Kind: kindCertificate, Name: certificateName(junk), Value: junk}))
 	if c.holds(t, kindCertificate, certificateName(junk)) || len(c.GroupChanged()) != 0 {
 		t.Error("an unreadable certificate had an effect")
 	}
-	must(t, c.items().PutItem(hub.Item{Kind: engine.KindGroup, Name: certificateName(group), Value: group}))
+	testkit.Check(t, c.items().PutItem(hub.Item{Kind: engine.KindGroup, Name: certificateName(group), Value: group}))
 	if !c.holds(t, engine.KindGroup, certificateName(group)) || !c.InGroup(p.two.Claims.Device) {
 		t.Error("the group isn't stored and in force")
 	}

@@ -24,7 +24,7 @@ func TestOfficeIsSentEachRosterInThreeSessions(t *testing.T) {
 			session := &sessionAsides{Talk: silence{}, cluster: c, peer: to.Claims.Device}
 			for range 2 {
 				message, err := session.Next(false)
-				must(t, err)
+				testkit.Check(t, err)
 				if members.Places(message) != nil {
 					n++
 				}
@@ -51,9 +51,9 @@ func TestOfficeDialsCertifiedMembersAndDropsFormerOnes(t *testing.T) {
 	follow := c.OfficePart(func(p home.Peer) string { return p.Address }).Loops[0]
 	wantPeers := func(when string, want ...string) {
 		t.Helper()
-		must(t, follow.Run(t.Context()))
+		testkit.Check(t, follow.Run(t.Context()))
 		config, err := home.ReadConfig(c.cfg.Dir)
-		must(t, err)
+		testkit.Check(t, err)
 		var got []string
 		for _, peer := range config.Peers {
 			got = append(got, peer.Address)
@@ -63,14 +63,14 @@ func TestOfficeDialsCertifiedMembersAndDropsFormerOnes(t *testing.T) {
 		}
 	}
 	addresses, err := p.roster(1, p.one, p.two, p.three).Word()
-	must(t, err)
+	testkit.Check(t, err)
 
 	laptop := p.Certify("Laptop", identity.RoleLaptop, testkit.CommuneScope)
-	must(t, c.receiveAside(laptop.Claims.Device, addresses))
+	testkit.Check(t, c.receiveAside(laptop.Claims.Device, addresses))
 	if c.holds(t, kindMembers, nameAddresses) || follow.Changed[0]() != nil {
 		t.Error("addresses from a laptop are taken")
 	}
-	must(t, c.receiveAside(p.one.Claims.Device, addresses))
+	testkit.Check(t, c.receiveAside(p.one.Claims.Device, addresses))
 	wantPeers("before the group is certified", "127.0.0.1:1")
 	p.certify(2, p.one, p.two)
 	wantPeers("with a second member", "127.0.0.1:1", "127.0.0.1:2")

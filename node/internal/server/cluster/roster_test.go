@@ -18,7 +18,7 @@ import (
 func TestNewRosterKeepsTheAddressesInNodeJSONAndAnOlderOneIsIgnored(t *testing.T) {
 	p := newProvince(t)
 	c := p.openClustered(home.Peer{Device: deviceID(p.two), Address: "127.0.0.2:9"})
-	must(t, c.items().PutItem(rosterItem(t, p.roster(5, p.one, p.two, p.three))))
+	testkit.Check(t, c.items().PutItem(rosterItem(t, p.roster(5, p.one, p.two, p.three))))
 	c.adoptRoster(p.roster(4, p.one))
 	others := c.Others()
 	if len(others) != 2 || others[0].address != "127.0.0.2:9" || others[1].address != "127.0.0.1:3" {
@@ -72,14 +72,14 @@ func TestServerIsReopenedWhenItBecomesOneOfSeveral(t *testing.T) {
 	}
 	follow := c.followRosterLoop()
 	c.adoptRoster(p.roster(1, p.one))
-	must(t, follow.Run(t.Context()))
+	testkit.Check(t, follow.Run(t.Context()))
 	if steps != nil {
 		t.Fatalf("a roster of one caused %q", steps)
 	}
 	c.adoptRoster(p.roster(2, p.one, p.two))
-	must(t, follow.Run(t.Context()))
+	testkit.Check(t, follow.Run(t.Context()))
 	config, err := home.ReadConfig(c.cfg.Dir)
-	must(t, err)
+	testkit.Check(t, err)
 	if !slices.Equal(steps, []string{"prepare", "reopen"}) || config.Group == nil ||
 		config.Group.Serial != 2 || config.Group.Members[0].Device != deviceID(p.two) {
 		t.Errorf("after %q, node.json has the group %+v", steps, config.Group)
@@ -156,6 +156,6 @@ func TestServerFromAnOldBackupCommitsNothing(t *testing.T) {
 		t.Errorf("got %v, want a refusal and nothing stored", err)
 	}
 	p.certify(3, p.one) // as a recovery does
-	must(t, c.Commit(t.Context(), segments))
-	must(t, c.CheckApplied(segments))
+	testkit.Check(t, c.Commit(t.Context(), segments))
+	testkit.Check(t, c.CheckApplied(segments))
 }

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestParseForgivesHowACodeIsTyped(t *testing.T) {
@@ -33,9 +35,7 @@ func TestEveryWrongCharacterAndEverySwapIsNoticed(t *testing.T) {
 	random := rand.NewChaCha8([32]byte{1})
 	for range 50 {
 		code, err := New(random)
-		if err != nil {
-			t.Fatal(err)
-		}
+		testkit.Check(t, err)
 		check := func(typed []byte) {
 			if _, err := Parse(string(typed)); (err == nil) != (Code(typed) == code) {
 				t.Fatalf("%s, typed as %s: %v", code, typed, err)
