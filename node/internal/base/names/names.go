@@ -1,7 +1,8 @@
 // Package names compares people's names, for search, reception, lists, duplicates and benefits.
 //
 // The names of the highlands have no fixed spelling. One person is written Cơlâu, Cơ Lâu and Cơ-lâu, and another H'Bia,
-// H’ Bia and Hbia. So only a name's letters count, and not its accents, its signs or where its words end.
+// H’ Bia and Hbia. So only a name's letters count, and not its accents, its signs or where its words end. The
+// exception is an end that divides what would be one syllable: Thu An is not Thuận.
 //
 // Nothing here changes a stored name. Many people share a name, so each feature asks for further evidence before it
 // takes two records for one person.
@@ -17,13 +18,32 @@ import (
 )
 
 // Key returns the form in which names are compared. It is empty for a text without letters and digits.
-func Key(name string) string { return strings.Join(schema.Words(name), "") }
+func Key(name string) string {
+	var key strings.Builder
+	words := schema.Words(name)
+	for i, word := range words {
+		if i > 0 && dividesSyllable(words[i-1], word) {
+			key.WriteByte(' ')
+		}
+		key.WriteString(word)
+	}
+	return key.String()
+}
+
+// dividesSyllable is like isOneWord, but looks only at the two vowels that meet. So its answer doesn't depend on how
+// the rest is divided, and Thị A Đhir has the key of Thị Ađhir.
+func dividesSyllable(first, second string) bool {
+	const vowels = "aeiouy"
+	last, next := first[len(first)-1:], second[:1]
+	return first != "y" && strings.Contains(vowels, last) && strings.Contains(vowels, next) &&
+		syllable.MatchString(last+next)
+}
 
 // Same reports whether two texts are one name.
 func Same(a, b string) bool { return Key(a) == Key(b) }
 
 // SameWithAccents is like [Same], but the accents have to agree too.
-func SameWithAccents(a, b string) bool { return accentedLetters(a) == accentedLetters(b) }
+func SameWithAccents(a, b string) bool { return Same(a, b) && accentedLetters(a) == accentedLetters(b) }
 
 func accentedLetters(name string) string {
 	return strings.Map(func(r rune) rune {
@@ -56,11 +76,15 @@ func Match(text, typed []string) bool {
 // maxJoined is how many typed words may be one word of a name, as in Cha Ma Lé A.
 const maxJoined = 4
 
-// hasRun reports whether some consecutive words spell the letters. Unless whole is set, the last word may go on.
+// hasRun reports whether some consecutive words spell the letters. If whole is set, those are a [Key]. Otherwise the
+// last word may go on.
 func hasRun(words []string, letters string, whole bool) bool {
 	for first := range words {
 		rest := letters
-		for _, word := range words[first:] {
+		for i, word := range words[first:] {
+			if whole && i > 0 && dividesSyllable(words[first+i-1], word) {
+				word = " " + word
+			}
 			if word == rest || !whole && strings.HasPrefix(word, rest) {
 				return true
 			}

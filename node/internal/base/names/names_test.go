@@ -74,3 +74,19 @@ func TestPiecesLeaveOrdinarySyllablesAndNumbersAlone(t *testing.T) {
 		}
 	}
 }
+
+func TestTwoSyllablesAreNotTheOneThatTheirLettersSpell(t *testing.T) {
+	for a, b := range map[string]string{"Lê Thuận": "Lê Thu An", "Hoan": "Ho An", "Lò Thuyên": "Lò Thùy Ên"} {
+		if Same(a, b) || SameWithAccents(a, b) || Mentions("Đơn của "+a, b) || Mentions("Đơn của "+b, a) {
+			t.Errorf("%q is taken for %q", a, b)
+		}
+	}
+	if Mentions("Đã hoàn thành", "Hồ An") || !Mentions("Đơn của Hồ An", "Hồ An") {
+		t.Error("Hồ An isn't told from hoàn")
+	}
+	for a, b := range map[string]string{"Cơ Tu An": "Cơtu An", "Y Ên": "Yên", "K'Hoa": "Khoa"} {
+		if !Same(a, b) || !Mentions(a, b) || !Mentions(b, a) {
+			t.Errorf("%q isn't taken for %q", a, b)
+		}
+	}
+}
