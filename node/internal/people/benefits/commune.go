@@ -61,6 +61,15 @@ type person struct {
 
 func (p *person) isGone() bool { return p.Status != households.Present }
 
+// isSaidDead reports whether a list has noted her death, and no officer has confirmed it.
+func (p *person) isSaidDead() bool {
+	if p.Status != households.Unlisted {
+		return false
+	}
+	died, _ := households.DeathIn(p.Note)
+	return died
+}
+
 // add takes in one of the person's records.
 func (p *person) add(r households.Resident, d decision, kept bool) {
 	first := len(p.records) == 0

@@ -71,6 +71,15 @@ func TestHighlandListsProposeTheSevenWhoAreOwedAPension(t *testing.T) {
 	testkit.Equal(t, "the first month without her payment", dead.StopFrom, "2026-11")
 }
 
+func TestAnUnconfirmedDeathLeavesHerPensionInSightWithAWarning(t *testing.T) {
+	m := highlandOffice(t)
+	m.importList([]byte("Họ và tên;Năm sinh;Quan hệ;Thôn;Ghi chú\nAlăng Thị Bhơi;1940;Chủ hộ;Ahu;Ông đã mất\n" +
+		"Alăng Tin;1980;Con;Ahu;\n"))
+	f := m.named("Alăng Thị Bhơi")
+	enginetest.Equal(t, "the finding", f.Kind, Due)
+	enginetest.Equal(t, "it warns", strings.Contains(f.Reason.VI, "chưa ai xác nhận"), true)
+}
+
 func TestPovertyRowIsGivenToAHouseholdAndTakenBack(t *testing.T) {
 	m := highlandOffice(t)
 	nam := m.named("Cơlâu Nâm").Resident

@@ -34,7 +34,7 @@ func (c *commune) entitled() (all []entitled) {
 		review := c.reviews[p.Household]
 		e := entitled{person: p, today: c.summary.Today, class: review.Class, round: review.Year}
 		var ok bool
-		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() {
+		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() && !p.isSaidDead() {
 			continue
 		}
 		var excluding []households.Payment
@@ -86,6 +86,9 @@ func (e entitled) findings(requests []request, summary *Findings) (all []Finding
 	f := Finding{
 		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
 		Head: e.head, Note: e.Note, Reason: e.ageReason(),
+	}
+	if e.isSaidDead() { // The note may have been misread, so she stays in sight.
+		f.Reason = f.Reason.and(saidDeadReason)
 	}
 	hers := requestsOf(e.person, requests)
 	switch decided := Kind(e.decision.kind); {

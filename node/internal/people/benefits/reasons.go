@@ -175,7 +175,7 @@ func departure(p *person) Reason {
 	case households.Left:
 		r = Reason{"Chuyển đi", "Left"}
 	default:
-		if died, _ := households.DeathIn(p.Note); died {
+		if p.isSaidDead() {
 			return Reason{"Danh sách hộ ghi là đã mất", "Has died, by the list of households"}
 		}
 		return Reason{"Không còn trong danh sách hộ", "No longer on the list of households"}
@@ -184,6 +184,11 @@ func departure(p *person) Reason {
 		return say("%s, chưa rõ ngày", "%s on an unknown day", r)
 	}
 	return say("%s ngày %s", "%s on %s", r, showDay(p.Since))
+}
+
+var saidDeadReason = Reason{
+	"danh sách hộ ghi là đã mất nhưng chưa ai xác nhận: hãy hỏi trưởng thôn, rồi sửa tình trạng của người này",
+	"the list of households notes a death that nobody has confirmed: ask the hamlet's head, and correct the status",
 }
 
 func goneReason(p *person, month string) Reason {

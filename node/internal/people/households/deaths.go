@@ -13,52 +13,91 @@ import (
 
 // These match folded words.
 const (
-	relatives = `chong|vo|con|cha|bo|me|ong|ba|anh|chi|em|chau|chu ho`
-	leadIn    = `(?:(?:ban than|doi tuong|nguoi nay|hien nay|hien|nay|` +
-		`bao|giam|cat|xoa|dung|ly do|do|vi|bi|da|moi|vua) )*`
-	// Mất also means "lost", so it counts only alone, or with a time or a cause.
-	lostLife = `mat(?:$| (?:ngay|thang|nam|nam ngoai|roi|do|vi|tu|vao|hoi|luc)\b| t?\d\d? \d+ \d| (?:t?\d\d? )?\d{4}\b)`
+	relatives = `chong|vo|con|cha|bo|me|ong|ba|cu|anh|chi|em|chau|chu ho`
+	herself   = `ban than|doi tuong|nguoi nay`
+	honorific = `(?:cu (?:ong |cu )?|ong )?`
+	leadIn    = `(?:(?:` + herself + `|hien nay|hien|nay|bao|giam|cat|xoa|dung|ngung|thoi|huong|tro cap|khau|ten|` +
+		`ly do|do|vi|bi|da|moi|vua|ngay|thang|nam|t?\d+) )*`
+	dies = `chet|qua doi|tu tran|tu vong`
+	// Mất also means "lost", so it counts only alone, or with a time, a place or a cause.
+	lostLife = `mat(?:$| (?:ngay|thang|nam|roi|do|vi|tu|vao|hoi|luc|o|tai (?:benh vien|bv|nha))\b|` +
+		` t?\d\d? \d+(?: \d|$)| t\d\d?$| (?:t?\d\d? )?(?:19|20)\d\d\b)`
 )
 
 var (
-	ownDeath = regexp.MustCompile(
-		`^` + leadIn + `(?:(?:chet|qua doi|tu tran|tu vong|da khai tu)\b|` + lostLife + `)`)
-	bereaved      = regexp.MustCompile(`\bchet (?:` + relatives + `)\b`)
-	aboutRelative = regexp.MustCompile(`(?:^|\b(?:cua|co|la|voi) )(?:` + relatives + `)\b`)
+	ownDeath = regexp.MustCompile(`^` + honorific + leadIn + `(?:(?:` + dies + `|da khai tu)\b|` + lostLife + `)`)
+	bereaved = regexp.MustCompile(
+		`\bchet (?:(?:\d{1,3}|mot|hai|het) )?(?:` + relatives + `|trau|lon|heo|ga|vit|cay|lua|ha|sao)\b`)
+	aboutHerself  = regexp.MustCompile(`^(?:` + herself + `)\b`)
+	aboutRelative = regexp.MustCompile(`(?:^|\b(?:cua|co|la|voi|nuoi) )(?:` + relatives + `)\b`)
+	// ownTitle names a relative, but says who she is herself.
+	ownTitle   = regexp.MustCompile(`^(?:la )?(?:(?:vo|con|me) liet s[iy]|(?:cu )?me (?:vnah|viet nam)|chu ho$)`)
+	aboutPaper = regexp.MustCompile(`\b(?:the|giay|cccd|cmnd|can cuoc|bhyt|ho so|ho khau)\b`)
+	saysDies   = regexp.MustCompile(`\b(?:` + dies + `|khai tu|bao tu)\b`)
+	saysLost   = regexp.MustCompile(`\bmat\b`)
+	otherLoss  = regexp.MustCompile(`\bmat (?:\d+ )?(?:suc|nang luc|kha nang)\b`)
 )
 
 var (
-	// notLost replaces the words that are "mất" without their accents.
-	notLost    = strings.NewReplacer("mắt", "x", "mặt", "x", "mật", "x", "mát", "x")
+	// unambiguous replaces the words that would be taken for others without their accents.
+	unambiguous = strings.NewReplacer("mắt", "x", "mặt", "x", "mật", "x", "mát", "x", "mạt", "x", "chét", "x",
+		"còn", "x", "chỉ", "x", "bỏ", "x", "bộ", "x", "vô", "x", "thể", "x", "tài", "x",
+		"chi trả", "huong", "sổ", "giay", "mất tại", "mat o", "bà ", "cu ")
 	clauseEnd  = regexp.MustCompile(`[,;\n]|\.\s| [-–] `)
 	dateInNote = regexp.MustCompile(`(?:(?:(\d\d?)(?:[/.-]| tháng ))?(\d\d?)(?:[/.-]| năm ))?((?:19|20)\d\d)\b`)
 )
 
+// MentionsDeath reports whether a text has a word that may tell of a death, whoever's it is.
+func MentionsDeath(text string) bool {
+	folded := schema.Fold(text)
+	has := func(stem string) bool { return strings.Contains(folded, stem) }
+	if !slices.ContainsFunc([]string{"chet", "mat", "qua doi", "tu"}, has) {
+		return false
+	}
+	words := spaced(simplified(text))
+	return saysDies.MatchString(words) || saysLost.MatchString(otherLoss.ReplaceAllString(words, ""))
+}
+
 // DeathIn reports whether a note says that its own person has died. "Chồng đã chết" and "mất sức" don't. when is as
 // much of the date as the note gives: "2026-10-05", "2026-10", "2026" or nothing.
 func DeathIn(note string) (died bool, when string) {
-	folded := schema.Fold(note)
-	has := func(stem string) bool { return strings.Contains(folded, stem) }
-	if !slices.ContainsFunc([]string{"chet", "mat", "qua doi", "tu"}, has) {
+	if !MentionsDeath(note) {
 		return false, ""
 	}
-	for _, clause := range clauseEnd.Split(notLost.Replace(strings.ToLower(norm.NFC.String(note))), -1) {
+	var s subject
+	for _, clause := range clauseEnd.Split(simplified(note), -1) {
 		before, remark, _ := strings.Cut(clause, "(")
-		if saysOwnDeath(before) {
+		if s.read(before) {
 			return true, dateIn(clause)
 		}
-		if saysOwnDeath(remark) && !aboutRelative.MatchString(spaced(before)) {
+		if s.read(remark) {
 			return true, dateIn(remark)
 		}
 	}
 	return false, ""
 }
 
+func simplified(text string) string {
+	return unambiguous.Replace(strings.ToLower(norm.NFC.String(text)))
+}
+
 func spaced(text string) string { return strings.Join(schema.Words(text), " ") }
 
-func saysOwnDeath(clause string) bool {
+// subject is what a note has spoken of so far. A clause such as "đã mất" goes on about that.
+type subject struct{ relative, paper bool }
+
+// read takes in the next clause, and reports whether it tells of the person's own death.
+func (s *subject) read(clause string) (died bool) {
 	words := spaced(clause)
-	return ownDeath.MatchString(words) && !bereaved.MatchString(words)
+	if aboutHerself.MatchString(words) {
+		*s = subject{}
+	}
+	if ownDeath.MatchString(words) && !bereaved.MatchString(words) {
+		return !s.relative && (!s.paper || saysDies.MatchString(words)) // A paper is lost, and doesn't die.
+	}
+	s.relative = s.relative || aboutRelative.MatchString(words) && !ownTitle.MatchString(words)
+	s.paper = s.paper || aboutPaper.MatchString(words)
+	return false
 }
 
 // dateIn returns the first day, month or year in a text, or "".

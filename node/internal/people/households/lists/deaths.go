@@ -15,6 +15,11 @@ func (r *row) deathReason() *node.Text {
 	return new(say("Danh sách ghi “%s”.", "The list notes “%s”.", short(r.death)))
 }
 
+func (r *row) mentionReason() *node.Text {
+	return new(say("Danh sách ghi “%s”. Máy coi người này còn sống; hãy xem lại.",
+		"The list notes “%s”. This person is taken to be alive; please check.", short(r.mention)))
+}
+
 // proposeDeath reports a row's death, and records it in a resident if the officer confirms it.
 func (p *planner) proposeDeath(r *row, resident *households.Resident) (confirmed bool) {
 	line := p.lineOf(r)
@@ -29,8 +34,9 @@ func (p *planner) proposeDeath(r *row, resident *households.Resident) (confirmed
 	return true
 }
 
-// planDeath plans a row of a list of residents. Until her death is confirmed she counts as no longer listed, so she
-// isn't offered a pension, and her payment is looked at. An officer's own word on her status goes before that.
+// planDeath plans a row of a list of residents. Until her death is confirmed she counts as no longer listed, so her
+// payment is looked at, and a pension that she is owed is shown with a warning. An officer's own word on her status
+// goes before that.
 func (p *planner) planDeath(r *row, home households.ID) {
 	s := r.match
 	if s == nil {

@@ -50,12 +50,14 @@ func TestDeathIsReadFromEveryColumnThatCanHoldOne(t *testing.T) {
 	for _, c := range [][2]string{
 		{"Trạng thái", "Đã mất"}, {"Ngày chết", "5/10/2026"}, {"Năm mất", "2025"}, {"Đã chết", "x"},
 		{"Ghi chú khác", "Hộ nghèo, đã chết"}, {"Nghề nghiệp", "Đã chết"}, {"Ý kiến của thôn", "từ trần 10/2026"},
+		{"Ghi chú của thôn", "Đã mất"}, {"Ghi chú/Lý do", "Đã mất"}, {"Nhận xét", "Đã mất"}, {"Còn sống", "Không"},
+		{"Ngày báo tử", "5/10/2026"},
 	} {
 		o.expect(o.look(couple("2026-12-01", c[0], c[1])), "new Lò Văn Inh", "died Vi Thị Lả")
 	}
 	for _, c := range [][2]string{
-		{"Trạng thái", "Còn sống"}, {"Ngày chết", "không"}, {"Đã chết", "0"}, {"Ghi chú khác", "Chồng đã chết"},
-		{"Tình trạng của mẹ", "Đã chết"}, {"Tình trạng hôn nhân", "Chết"}, {"Thẻ BHYT", "Đã mất"},
+		{"Trạng thái", "Còn sống"}, {"Ngày chết", "không"}, {"Đã chết", "0"}, {"Còn sống", "Có"},
+		{"Trạng thái", "Không"}, {"Ghi chú khác", "Mất sức"},
 	} {
 		o.expect(o.look(couple("2026-12-01", c[0], c[1])), "new Lò Văn Inh", "new Vi Thị Lả")
 	}
@@ -66,11 +68,37 @@ Vi Thị Lả (đã chết)|1952|Vợ|Đông
 Lò Văn Pánh - đã mất|1975|Con|Đông
 Lò Văn Xôm|1977|Con (chết 2020)|Đông
 Lò Thị Ón|1978|Con dâu (chồng đã chết)|Đông`)),
-		"new Lò Văn Mất", "died Vi Thị Lả", "died Lò Văn Pánh", "died Lò Văn Xôm", "new Lò Thị Ón")
+		"new Lò Văn Mất", "died Vi Thị Lả", "died Lò Văn Pánh", "died Lò Văn Xôm", "new Lò Thị Ón",
+		"noted Lò Thị Ón")
 
 	ignored := couple("2026-12-01", "Nghề nghiệp", "Đã chết")
 	ignored.Choices.Columns = map[string]Role{"Nghề nghiệp": ""}
 	o.expect(o.look(ignored), "new Lò Văn Inh", "new Vi Thị Lả")
+}
+
+func TestAWordForDeathThatIsNotHersIsPointedOutAndLeavesHerPresent(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	for _, c := range [][2]string{
+		{"Ghi chú khác", "Chồng đã chết"}, {"Tình trạng của mẹ", "Đã chết"}, {"Tình trạng hôn nhân", "Chết"},
+		{"Thẻ BHYT", "Đã mất"}, {"Ý kiến của thôn", "Đã mất"}, {"Ghi chú về chồng", "Đã mất"},
+	} {
+		o.expect(o.look(couple("2026-12-01", c[0], c[1])), "new Lò Văn Inh", "new Vi Thị Lả", "noted Vi Thị Lả")
+	}
+	const note = "Chồng là thương binh, đã mất năm 2020"
+	o.take(couple("2026-12-01", "Ghi chú khác", note))
+	o.expectStatus("Vi Thị Lả", households.Present, "", "Hưu trí; "+note)
+}
+
+func TestANamesakeByLettersAloneDoesNotOverwriteAResident(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	const family = "Họ và tên|Năm sinh|Quan hệ|Thôn\nLê Văn Inh|1960|Chủ hộ|Đông\n"
+	o.take(list("2026-09-01", family+"Lê Thuận|1990|Con|Đông"))
+	o.take(list("2026-12-01", family+"Lê Thu An|1990|Con dâu|Đông"))
+	if o.resident("Lê Thuận").ID == o.resident("Lê Thu An").ID {
+		t.Error("they share a record")
+	}
 }
 
 func TestKnownResidentsDeathGetsTheListsDate(t *testing.T) {

@@ -34,6 +34,8 @@ type table struct {
 	rows  []rawRow
 
 	watched []int // the positions of the columns that are searched for a death, whatever their role
+	others  []int // of those in which a word for death is only pointed out
+	alive   []int // of those that ask whether she is alive
 }
 
 // rawRow has the cells of the columns that have a role.
@@ -44,7 +46,7 @@ type rawRow struct {
 	cells    []sheet.Cell
 	label    []string // all its texts, if it has so few that it may be a heading
 
-	strayDeath string
+	strayDeath, mention string
 }
 
 const (
@@ -107,6 +109,12 @@ func (f *file) addTable(list *imports.SheetList, choices ListChoices) (t *table,
 		} else if mayTellOfDeath(list.Columns[i], role) {
 			t.watched = append(t.watched, i)
 		}
+		if (!isChosen || role != "") && !slices.Contains(rolesWithoutMentions, role) {
+			t.others = append(t.others, i)
+		}
+		if role == roleStatus && asksIfAlive(list.Columns[i]) {
+			t.alive = append(t.alive, i)
+		}
 		shown = append(shown, f.column(heading, role))
 		if role != "" && len(used) < maxUsedColumns {
 			used, t.roles = append(used, i), append(t.roles, role)
@@ -139,6 +147,9 @@ func addSamples(columns []*ListFileColumn, row sheet.Row) {
 	}
 }
 
+// rolesWithoutMentions hold names, in which Mất is no remark, or repeat the head's status in each member's row.
+var rolesWithoutMentions = []Role{roleName, roleGivenName, roleHead, roleHeadStatus}
+
 var birthRoles = []Role{roleBorn, roleMale, roleFemale, roleHeadBorn}
 
 func (f *file) keep(t *table, row sheet.Row, kind imports.RowKind, used []int) rawRow {
@@ -146,11 +157,14 @@ func (f *file) keep(t *table, row sheet.Row, kind imports.RowKind, used []int) r
 	for i, column := range used {
 		c := row.At(column)
 		raw.cells[i] = sheet.Cell{Text: tidy(c.Text), Kind: c.Kind, Repeated: c.Repeated}
+		if slices.Contains(t.alive, column) && answerNo.MatchString(folded(c.Text)) {
+			raw.cells[i].Text = "Đã chết"
+		}
 		if kind == imports.DataRow && slices.Contains(birthRoles, t.roles[i]) {
 			f.days.Observe(raw.cells[i])
 		}
 	}
-	raw.strayDeath = strayDeath(row, t.watched)
+	raw.strayDeath, raw.mention = strayDeath(row, t.watched), mentionOfDeath(row, t.others)
 	if texts := row.Filled(); len(texts) <= maxLabelCells {
 		raw.label = texts
 	}

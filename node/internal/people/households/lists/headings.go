@@ -77,13 +77,14 @@ func (h headingRule) matches(heading string) bool {
 
 const (
 	serialWords = `^(stt|tt|so tt|(so )?thu tu)`
-	deathWords  = `chet|qua doi|tu tran|tu vong|khai tu`
+	deathWords  = `chet|qua doi|tu tran|tu vong|khai tu|bao tu`
 	placeWords  = "thon xom ban ap buon to pho khu xa phuong tinh so nha noi o cu tru thuong dang ky chi tiet the moi"
 	payWords    = "tro cap chi tra luong huu xa hoi bao btxh bhxh dang hang thang nam moi chinh sach"
 )
 
 // headingRules are tried in their order.
 var headingRules = []headingRule{
+	rule(roleNote, `^(ghi chu|chu thich|nhan xet)\b.*`, ""),
 	rule(roleRelation, `^(moi )?(quan he|qh)( voi| vs)? (chu ho|ch)\b.*|^(moi )?(quan he|qh)\b`, "voi"),
 	rule(roleHouseholdSerial, serialWords+` (ho|chu ho)\b|^ho so$|^ho$`, "ngheo can"),
 	rule(roleSerial, serialWords+`\b`, "chung danh sach"),
@@ -112,9 +113,8 @@ var headingRules = []headingRule{
 	rule(roleFrom, `\b(huong tu|tu thang|tu ngay|bat dau|(thang|ngay|thoi diem) huong)\b`,
 		"ngay thoi gian diem tu "+payWords),
 	rule(roleUntil, `\b(huong den|den thang|den ngay)\b`, "ngay thoi gian het "+payWords),
-	rule(roleNote, `^(ghi chu|chu thich)\b`, "khac them"),
-	rule(roleStatus, `^(tinh trang|trang thai|hien trang|bien dong|ly do|con song)\b`,
-		"cu tru song con da mat chet tang giam cat dung xoa bien dong "+payWords),
+	rule(roleStatus, `^(tinh trang|trang thai|hien trang|bien dong|ly do|(hien )?con song)\b`,
+		"hay khong cu tru song con da mat chet tang giam cat dung xoa bien dong "+payWords),
 }
 
 var (
@@ -126,7 +126,14 @@ var (
 	aboutRelatives = regexp.MustCompile(`\b(cha|bo|me|vo|chong|cua con|hon nhan|than nhan|nguoi than|liet s[iy])\b`)
 	aboutHead      = regexp.MustCompile(`\bchu ho\b`)
 	aboutMembers   = regexp.MustCompile(`\b(thanh vien|nhan khau)\b`)
-	brackets       = regexp.MustCompile(`\(.*?\)`)
+	aliveHeading   = regexp.MustCompile(`\bcon song( (hay )?khong)?$`)
+	namePrefix     = regexp.MustCompile(`^ho (va )?ten\b`)
+	// othersName finds the names of officers, and of the relatives that aboutRelatives can't tell from other words.
+	othersName = regexp.MustCompile(`\bten (cua )?(con|chau|ong|ba|anh|chi|em)\b|\b(can bo|cb|cong chuc|nhan vien|` +
+		`dieu tra|dtv|ra soat vien|cong tac vien|ctv|truong (thon|ban|xom|ap|buon)|(to|thon|xom) truong|` +
+		`chu tich|bi thu|phu trach|dai dien|nuoi duong|` +
+		`nguoi (lap|khai|ke khai|ky|bao|chi|phat|nhap|xac nhan|kiem tra|ra soat|lien he))\b`)
+	brackets = regexp.MustCompile(`\(.*?\)`)
 )
 
 // folded returns a text's words without accents, case and signs.
@@ -210,6 +217,7 @@ func proposeRoles(columns []imports.ListColumn) []Role {
 			roles[month] = ""
 		}
 	}
+	proposeNameByPrefix(columns, roles)
 	hasHamlet, hasMembers := false, slices.Contains(roles, roleName)
 	for i, role := range roles {
 		if ofHead, isPersonal := headRoles[role]; isPersonal && hasMembers && isAboutHead(columns[i].Headings) {
@@ -227,6 +235,29 @@ func proposeRoles(columns []imports.ListColumn) []Role {
 		roles[given] = roleName
 	}
 	return roles
+}
+
+// proposeNameByPrefix finds the names under a heading such as "Họ và tên NCT", unless another column has them.
+func proposeNameByPrefix(columns []imports.ListColumn, roles []Role) {
+	for i, c := range columns {
+		begins := func(heading string) bool { return namePrefix.MatchString(bareHeading(heading)) }
+		if roles[i] != "" || c.Joined || slices.Contains(roles, roleName) || !slices.ContainsFunc(c.Headings, begins) ||
+			isAboutOthers(c.Headings) || othersName.MatchString(folded(strings.Join(c.Headings, " "))) {
+			continue
+		}
+		if roles[i] = roleName; isAboutHead(c.Headings) {
+			roles[i] = roleHead
+		}
+		if i+1 < len(columns) && columns[i+1].Joined {
+			roles[i+1] = roleGivenName
+		}
+	}
+}
+
+func asksIfAlive(c imports.ListColumn) bool {
+	return slices.ContainsFunc(c.Headings, func(heading string) bool {
+		return aliveHeading.MatchString(bareHeading(heading))
+	})
 }
 
 // mayTellOfDeath reports whether a column may say that a row's own person has died, although it isn't meant for that.

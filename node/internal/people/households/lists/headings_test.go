@@ -49,3 +49,20 @@ func TestColumnsUnderTheHeadsGroupAreAboutTheHead(t *testing.T) {
 		[]Role{roleHead, roleHeadBorn, roleHeadSex, roleHeadNumber, roleName, roleBorn, roleSex, roleNumber})
 	testkit.Equal(t, "heads alone", proposeRoles(columns[:4]), []Role{roleHead, roleBorn, roleSex, roleNumber})
 }
+
+func TestAnUnknownHeadingThatBeginsLikeANameServesIfNoOtherDoes(t *testing.T) {
+	for headings, want := range map[string][]Role{
+		"Họ và tên đối tượng trợ giúp xã hội": {roleName},
+		"Họ và tên hộ nghèo":                  {roleName},
+		"Họ tên chủ hộ vay vốn":               {roleHead},
+		"Chủ hộ|Họ và tên NCT":                {roleHead, roleName},
+		"Họ và tên NCT|Họ và tên":             {"", roleName},
+		"Họ tên vợ|Họ tên con|Họ và tên cán bộ điều tra|Họ tên trưởng thôn|Họ tên người khai thay": {"", "", "", "", ""},
+	} {
+		var columns []imports.ListColumn
+		for heading := range strings.SplitSeq(headings, "|") {
+			columns = append(columns, imports.ListColumn{Headings: []string{heading}})
+		}
+		enginetest.Equal(t, headings, proposeRoles(columns), want)
+	}
+}

@@ -20,6 +20,7 @@ var (
 	// moved matches a note about the person herself, and not "vợ đã chuyển đi".
 	moved         = regexp.MustCompile(`(?i)^(?:đã )?(?:chuyển đi|cắt khẩu)`)
 	trailingDeath = regexp.MustCompile(`(?i)(?:\s*[,–-]\s*(?:đã )?|\sđã )(?:chết|mất|qua đời|từ trần)(?:\s.*)?$`)
+	answerNo      = regexp.MustCompile(`^(?:khong|ko|k|0|false)(?: con(?: song)?)?$`)
 	lostWord      = regexp.MustCompile(`\bmat\b`)
 )
 
@@ -35,6 +36,16 @@ func strayDeath(row sheet.Row, columns []int) string {
 	for _, i := range columns {
 		text := row.At(i).Text
 		if died, _ := households.DeathIn(text); died && !lostWord.MatchString(folded(text)) {
+			return tidy(text)
+		}
+	}
+	return ""
+}
+
+// mentionOfDeath returns the first of some cells that has a word for death, or "".
+func mentionOfDeath(row sheet.Row, columns []int) string {
+	for _, i := range columns {
+		if text := row.At(i).Text; households.MentionsDeath(text) {
 			return tidy(text)
 		}
 	}
@@ -70,6 +81,7 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 		}
 	}
 	said := slices.Concat(notes, deaths, t.texts(raw, roleStatus), remarks, []string{raw.strayDeath})
+	r.mention = raw.mention
 	for _, text := range said {
 		r.noteDeath(text)
 	}
@@ -87,13 +99,17 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 func namesTheHead(note string) bool { return folded(note) == "chu ho" }
 
 // noteDeath takes a text as the row's death if it tells of one, and more exactly than any before. The row's note then
-// has it too.
+// has it too, and not behind words about somebody else.
 func (r *row) noteDeath(text string) {
 	died, when := households.DeathIn(text)
+	if !died && r.mention == "" && households.MentionsDeath(text) {
+		r.mention = text
+	}
 	if !died || r.death != "" && len(when) <= len(r.diedOn) {
 		return
 	}
-	if r.death, r.diedOn = cut(text, maxNote), when; !strings.Contains(r.note, r.death) {
+	r.death, r.diedOn = cut(text, maxNote), when
+	if told, _ := households.DeathIn(r.note); !told || !strings.Contains(r.note, r.death) {
 		r.note = cut(strings.TrimSuffix(text+"; "+r.note, "; "), maxNote)
 	}
 }

@@ -312,6 +312,9 @@ func (p *planner) reportRows() {
 			if p.speaksFor(r) {
 				counts.People++
 			}
+			if r.death == "" && r.mention != "" {
+				p.report(outcomeNoted, p.lineOf(r), r.mentionReason())
+			}
 			for _, remark := range r.remarks {
 				p.report(outcomeNoted, p.lineOf(r), &remark)
 			}

@@ -28,6 +28,7 @@ type row struct {
 	groupWord        string
 	note             string
 	death, diedOn    string // the list's words for her death, and as much of its date as they give
+	mention          string // a cell that has a word for death, whoever's it is
 	isNotedAsHead    bool
 	marks            marks
 	ofHead           headCells
