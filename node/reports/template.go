@@ -27,7 +27,7 @@ func (d *Desk) form(ctx context.Context, r *report) (*form.Form, error) {
 		if err != nil {
 			return nil, err
 		}
-		return form.Read(content, marks)
+		return form.ReadStored(content, marks)
 	})
 }
 

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/xml"
+	"io"
 	"path"
 	"slices"
 	"strings"
@@ -20,6 +21,8 @@ var elementQuotas = map[string]*quota{
 
 // census counts what the parts of a workbook hold, and notes what the library doesn't tell about them.
 type census struct {
+	limits  limits
+	used    int // cells of the sheets that are done, in the areas with content
 	counts  map[*quota]int
 	area    int         // cells of the sheets that are done, up to the farthest of each
 	lengths map[int]int // of the shared texts, by their numbers
@@ -28,7 +31,7 @@ type census struct {
 
 func (c *census) add(q *quota, n int) error {
 	c.counts[q] += n
-	return q.check(c.counts[q])
+	return c.limits.check(q, c.counts[q])
 }
 
 // checkTexts comes last, because the cells and their shared texts are in different parts.
@@ -52,24 +55,33 @@ type partReader struct {
 	text       []byte   // of the open value
 	texts      int      // shared ones so far
 	merges     []area
+	filled     area      // from A1 to the last row and the last column with content
+	cell       emptyCell // the open one, as long as it is empty
+	empty      []emptyCell
+	from, to   int             // the bytes of the present token
+	recoded    bool            // it isn't UTF-8, so those aren't the part's own bytes
 	fills      map[string]bool // by a shared formula's number: whether a cell states the formula
 }
 
 // count reads any part as the library would read XML. Where that fails, so does the library, or else it is a picture.
 func (c *census) count(p *part) error {
 	for tag := range bytes.SplitSeq(p.content, []byte("<")) {
-		if err := attributeQuota.check(bytes.Count(tag, []byte("="))); err != nil {
+		if err := c.limits.check(attributeQuota, bytes.Count(tag, []byte("="))); err != nil {
 			return err
 		}
 	}
 	r := &partReader{census: c, part: p, fills: map[string]bool{}}
 	d := xml.NewDecoder(bytes.NewReader(p.content))
-	d.CharsetReader = charset.NewReaderLabel
+	d.CharsetReader = func(label string, input io.Reader) (io.Reader, error) {
+		r.recoded = true
+		return charset.NewReaderLabel(label, input)
+	}
 	for {
 		token, end := d.RawToken()
 		if end != nil {
 			return r.finish()
 		}
+		r.from, r.to = r.to, int(d.InputOffset())
 		if err := r.take(token); err != nil {
 			return err
 		}
@@ -80,13 +92,20 @@ func (r *partReader) take(token xml.Token) error {
 	switch t := token.(type) {
 	case xml.StartElement:
 		r.open = append(r.open, t.Name.Local)
-		return cmp.Or(depthQuota.check(len(r.open)), r.countElement(t.Name.Local), r.start(t))
+		return cmp.Or(r.limits.check(depthQuota, len(r.open)), r.countElement(t.Name.Local), r.start(t))
 	case xml.EndElement:
 		if t.Name.Local == "v" && r.shared {
 			r.uses[atoi(strings.TrimSpace(string(r.text)))]++
 		}
+		if t.Name.Local == "c" && r.cell.row > 0 {
+			r.cell.to = int32(r.to)
+			r.empty, r.cell = append(r.empty, r.cell), emptyCell{}
+		}
 		r.open, r.text = r.open[:max(0, len(r.open)-1)], r.text[:0]
 	case xml.CharData:
+		if r.cell.row > 0 && (r.within("v") || r.within("is")) {
+			r.noteContent()
+		}
 		return r.countText(t)
 	}
 	return nil
@@ -126,15 +145,18 @@ func (r *partReader) start(e xml.StartElement) error {
 		return r.reach(cmp.Or(atoi(attribute(e, "r")), r.row+1), 0)
 	case name == "c":
 		r.shared = attribute(e, "t") == "s"
-		if at := attribute(e, "r"); at != "" {
-			return r.reach(cornersOf(at).top, cornersOf(at).left)
+		at := area{top: r.row, left: r.col + 1}
+		if ref := attribute(e, "r"); ref != "" {
+			at = cornersOf(ref)
 		}
-		return r.reach(r.row, r.col+1)
+		r.cell = emptyCell{row: int32(at.top), col: int32(at.left), from: int32(r.from)}
+		return r.reach(at.top, at.left)
 	case name == "mergeCell":
 		a := cornersOf(attribute(e, "ref"))
 		r.merges = append(r.merges, a)
 		return r.reach(a.bottom, a.right)
 	case name == "f":
+		r.noteContent()
 		return r.noteFormula(e)
 	case name == "sheet":
 		r.sheets = append(r.sheets, sheetLink{attribute(e, "name"), attribute(e, "id")})
@@ -144,10 +166,16 @@ func (r *partReader) start(e xml.StartElement) error {
 	return nil
 }
 
+// noteContent notes that the open cell, if any, isn't empty.
+func (r *partReader) noteContent() {
+	r.filled.bottom, r.filled.right = max(r.filled.bottom, int(r.cell.row)), max(r.filled.right, int(r.cell.col))
+	r.cell = emptyCell{}
+}
+
 // reach notes a place, because the library makes room for every cell up to the farthest.
 func (r *partReader) reach(row, col int) error {
 	r.row, r.col, r.rows, r.cols = row, col, max(r.rows, row), max(r.cols, col)
-	return cmp.Or(rowQuota.check(r.rows), formattedQuota.check(r.area+r.rows*max(1, r.cols)))
+	return cmp.Or(r.limits.check(rowQuota, r.rows), r.limits.check(formattedQuota, r.area+r.rows*max(1, r.cols)))
 }
 
 func (r *partReader) noteFormula(e xml.StartElement) error {
@@ -155,6 +183,9 @@ func (r *partReader) noteFormula(e xml.StartElement) error {
 	case excelize.STCellFormulaTypeArray:
 		a := cornersOf(cmp.Or(ref, address(r.row, r.col)))
 		r.arrays = append(r.arrays, a)
+		if r.limits == forStored {
+			return nil
+		}
 		rows, cols := min(a.bottom-a.top+1, MaxRows), a.right-a.left+1
 		return r.add(valueQuota, rows*cols-1)
 	case excelize.STCellFormulaTypeShared:
@@ -167,9 +198,28 @@ func (r *partReader) noteFormula(e xml.StartElement) error {
 	return nil
 }
 
-// finish refuses merged cells that overlap. Excel takes them for damage, and the library would be slow to join them.
+// finish notes what lies outside a sheet's form. For an upload, it refuses a form that is too large.
 func (r *partReader) finish() error {
+	rows, cols := r.filled.bottom, max(r.filled.right, 2)
+	for _, a := range r.merges {
+		rows, cols = max(rows, a.bottom), max(cols, a.right)
+	}
+	r.size = max(r.rows*max(1, r.cols), len(r.empty))
+	r.surplus = slices.DeleteFunc(r.empty, func(c emptyCell) bool {
+		return r.recoded || int(c.row) <= rows+blankRows && int(c.col) <= cols
+	})
+	if r.limits == forStored {
+		return nil
+	}
 	r.area += r.rows * max(1, r.cols)
+	if r.used += r.filled.bottom * cols; r.filled.bottom == 0 {
+		cols = 0 // A sheet without content isn't read.
+	}
+	return cmp.Or(r.checkMerges(), r.limits.check(widthQuota, cols), r.limits.check(cellQuota, r.used))
+}
+
+// checkMerges refuses merged cells that overlap. Excel takes them for damage, and the library is slow to join them.
+func (r *partReader) checkMerges() error {
 	for i, a := range r.merges {
 		if slices.ContainsFunc(r.merges[:i], func(b area) bool { return a != b && a.overlaps(b) }) {
 			return invalid("Các ô gộp ở %s chồng lên nhau. Hãy bỏ gộp rồi gộp lại.",

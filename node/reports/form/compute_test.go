@@ -26,7 +26,9 @@ func computed(rows [][3]any) (content []byte, results []any) {
 		check(x.SetCellFormula("Sheet1", address(i+1, 3), strings.ReplaceAll(row[2].(string), "#", strconv.Itoa(i+1))))
 	}
 	content = must(x.WriteToBuffer()).Bytes()
-	f := &Form{content: content, sheets: must(readSheets(content))}
+	sheets, _, err := forUpload.readSheets(content)
+	check(err)
+	f := &Form{content: content, sheets: sheets}
 	c := newCalculator(must(f.newBook(nil)))
 	for i := range rows {
 		results = append(results, c.valueAt(Ref{Row: i + 1, Col: 3}))
@@ -195,7 +197,8 @@ func TestATemplateWithMegabytesOfFormulasIsRefused(t *testing.T) {
 	shared := excelize.FormulaOpts{Type: new(excelize.STCellFormulaTypeShared), Ref: new("A1:A600")}
 	check(x.SetCellFormula("Sheet1", "A1", `"`+strings.Repeat("a", 8000)+`"`, shared))
 	check(x.SetCellValue("Sheet1", "B600", "end"))
-	if _, err := readSheets(must(x.WriteToBuffer()).Bytes()); err == nil || err.Error() != formulaQuota.check(maxFormulaBytes+1).Error() {
+	_, err := Read(must(x.WriteToBuffer()).Bytes(), nil)
+	if err == nil || err.Error() != forUpload.check(formulaQuota, maxFormulaBytes+1).Error() {
 		t.Errorf("got %v", err)
 	}
 }

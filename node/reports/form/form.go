@@ -114,6 +114,7 @@ type Form struct {
 	// those that use its result, are left to the spreadsheet.
 	Computable bool
 
+	limits  limits
 	content []byte
 	sheets  []*sheet
 	inputs  []*Input
@@ -128,18 +129,23 @@ type Form struct {
 }
 
 // Read parses a template and applies the clerk's corrections.
-func Read(content []byte, marks Values) (*Form, error) {
-	sheets, err := readSheets(content)
+func Read(content []byte, marks Values) (*Form, error) { return forUpload.read(content, marks) }
+
+// ReadStored is like [Read], for a template that has been accepted before. It has only the limits of earlier releases.
+func ReadStored(content []byte, marks Values) (*Form, error) { return forStored.read(content, marks) }
+
+func (l limits) read(content []byte, marks Values) (*Form, error) {
+	sheets, content, err := l.readSheets(content)
 	if err != nil {
 		return nil, err
 	}
-	f := understand(sheets, false)
+	f := understand(sheets, l, false)
 	if !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.Kind == Number && f.cell(in.Ref).text == "" }) {
-		if emptied := understand(sheets, true); emptied.numbers() > 2*f.numbers() {
+		if emptied := understand(sheets, l, true); emptied.numbers() > 2*f.numbers() {
 			f = emptied // last period's report serves as the template
 		}
 	}
-	if err := nameQuota.check(f.nameBytes); err != nil {
+	if err := l.check(nameQuota, f.nameBytes); err != nil {
 		return nil, err
 	}
 	f.content, f.Computable = content, computable(sheets)
@@ -151,15 +157,15 @@ func (f *Form) numbers() int {
 	return len(slices.DeleteFunc(slices.Clone(f.inputs), func(in *Input) bool { return in.Kind != Number }))
 }
 
-func understand(sheets []*sheet, overwrite bool) *Form {
-	f := &Form{sheets: sheets}
+func understand(sheets []*sheet, l limits, overwrite bool) *Form {
+	f := &Form{sheets: sheets, limits: l}
 	for _, s := range sheets {
 		if s.hidden {
 			continue
 		}
 		blocks := s.blocks()
 		for _, b := range blocks {
-			b.nameBytes = &f.nameBytes
+			b.limits, b.nameBytes = l, &f.nameBytes
 			f.addTable(b, overwrite)
 		}
 		f.addSurroundings(s, blocks)

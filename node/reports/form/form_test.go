@@ -191,7 +191,7 @@ func TestCellsThatStateNoPlaceAreCounted(t *testing.T) {
 		z := zip.NewWriter(&content)
 		must(fmt.Fprint(must(z.Create("sheet.xml")), "<sheetData>", strings.Repeat(row, 90_000), "</sheetData>"))
 		check(z.Close())
-		if _, err := readParts(content.Bytes()); node.CodeOf(err) != node.TooLarge {
+		if _, err := forUpload.readParts(content.Bytes()); node.CodeOf(err) != node.TooLarge {
 			t.Errorf("90,000 times %s: %v", row, err)
 		}
 	}

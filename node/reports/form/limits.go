@@ -1,6 +1,11 @@
 package form
 
-import "github.com/vungxa/vungxa/node"
+import (
+	"cmp"
+	"math"
+
+	"github.com/vungxa/vungxa/node"
+)
 
 // The workbook library keeps all that it parses in memory, and searches its lists once for each cell. So a workbook is
 // counted before the library sees it. The manual lists the limits in docs/office.md.
@@ -33,12 +38,34 @@ var (
 	attributeQuota = &quota{10_000, "thuộc tính trong một thẻ XML", "attributes in an XML tag"}
 )
 
-func (q *quota) check(n int) error {
-	if n <= q.most {
+// limits says which limits hold for a workbook.
+type limits int
+
+const (
+	forUpload limits = iota
+	forStored        // those under which an earlier release may have accepted it
+)
+
+// storedLimits are all that earlier releases had.
+var storedLimits = map[*quota]int{
+	byteQuota: byteQuota.most, unzippedQuota: unzippedQuota.most, rowQuota: rowQuota.most, allRowQuota: allRowQuota.most,
+	cellQuota: cellQuota.most, formattedQuota: formattedQuota.most, valueQuota: valueQuota.most,
+	formulaQuota: 100 * maxCells,
+}
+
+func (l limits) most(q *quota) int {
+	if l == forStored {
+		return cmp.Or(storedLimits[q], math.MaxInt)
+	}
+	return q.most
+}
+
+func (l limits) check(q *quota, n int) error {
+	if n <= l.most(q) {
 		return nil
 	}
 	return node.Errorf(node.TooLarge,
 		"Biểu quá lớn (tối đa %d "+q.vi+"). Hãy xóa ảnh, các dòng và trang không dùng, hoặc chép biểu sang một tệp mới.",
 		"the form is too large (at most %d "+q.en+"); remove pictures and unused rows and sheets, or copy the form into "+
-			"a new file", q.most)
+			"a new file", l.most(q))
 }

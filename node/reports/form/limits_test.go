@@ -70,6 +70,49 @@ func TestALongLabelCountsForEveryInputOfItsRow(t *testing.T) {
 	}
 }
 
+func TestAStoredTemplateOpensUnderTheLimitsThatAcceptedIt(t *testing.T) {
+	formula := "<c><f>" + strings.Repeat("1+", 95) + "1</f></c>"
+	for name, file := range map[string]testbook.Parts{
+		"formulas":           {Sheet: rowsOf(formula+oneNumber, 3200)},
+		"columns":            {Sheet: rowsOf(strings.Repeat(oneNumber, 1001), 1)},
+		"overlapping merges": {Sheet: rowsOf(oneNumber, 2) + `<mergeCell ref="A1:B1"/><mergeCell ref="B1:B2"/>`},
+	} {
+		if _, err := Read(file.Bytes(), nil); err == nil {
+			t.Errorf("%s: it is accepted as an upload", name)
+		}
+		must(must(must(ReadStored(file.Bytes(), nil)).Fill("Xã Thử", day, nil)).Bytes())
+	}
+	far := testbook.Parts{Sheet: `<sheetData><row r="9999"/></sheetData>`}
+	if _, err := ReadStored(far.Bytes(), nil); node.CodeOf(err) != node.TooLarge {
+		t.Errorf("beyond the earlier limits: got %v", err)
+	}
+}
+
+func TestEmptyCellsFarOutsideAFormAreKeptFromTheLibrary(t *testing.T) {
+	row := "<row>" + strings.Repeat(`<c s="0"/>`, 79) + "</row>"
+	heading := "<sheetData><row>" + strings.Repeat(oneNumber, 3) + "</row>"
+	for rows, want := range map[int]int{4900: 3 * (1 + blankRows), 100: 3 + 100*79} {
+		f := must(Read(testbook.Parts{Sheet: heading + strings.Repeat(row, rows) + "</sheetData>"}.Bytes(), nil))
+		sheet := string(must(forUpload.readParts(f.content))[f.sheets[0].part].content)
+		if got := strings.Count(sheet, "<c"); got != want || f.sheets[0].at(1, 3).text != "1" {
+			t.Errorf("%d rows: the library gets %d cells; want %d", rows, got, want)
+		}
+		must(must(f.Fill("Xã Thử", day, nil)).Bytes())
+	}
+}
+
+func TestTooLargeAnAreaIsRefusedBeforeTheLibraryOpensIt(t *testing.T) {
+	for says, sheet := range map[string]string{
+		"40000 cells":  rowsOf(strings.Repeat("<c/>", 19)+oneNumber, 2001),
+		"1000 columns": rowsOf(oneNumber, 1) + `<mergeCell ref="A1:AZZ1"/>`,
+	} {
+		_, err := forUpload.readParts(testbook.Parts{Sheet: sheet}.Bytes())
+		if !strings.Contains(fmt.Sprint(err), says) {
+			t.Errorf("got %v, want %q", err, says)
+		}
+	}
+}
+
 // repeated makes up to a megabyte of a piece, which a fuzzer wouldn't arrive at by itself.
 func repeated(piece string, times uint16) string {
 	return strings.Repeat(piece, min(int(times), 1<<20/max(1, len(piece))))

@@ -15,6 +15,8 @@ type part struct {
 	links   []link      // if it lists another part's relationships
 	sheets  []sheetLink // if it is the main part
 	arrays  []area      // if it is a sheet: the cells of its array formulas
+	size    int         // if it is a sheet: for how many cells the library would make room
+	surplus []emptyCell // and those that lie outside the form
 }
 
 type link struct{ id, kind, target string }
@@ -29,8 +31,8 @@ func partKey(name string) string {
 }
 
 // readParts unpacks a workbook, and refuses one that is beyond a limit.
-func readParts(content []byte) (parts, error) {
-	if err := byteQuota.check((len(content) + 1<<10 - 1) >> 10); err != nil {
+func (l limits) readParts(content []byte) (parts, error) {
+	if err := l.check(byteQuota, (len(content)+1<<10-1)>>10); err != nil {
 		return nil, err
 	}
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
@@ -38,10 +40,10 @@ func readParts(content []byte) (parts, error) {
 		return nil, unreadable()
 	}
 	all, unzipped := parts{}, 0
-	c := &census{counts: map[*quota]int{}, lengths: map[int]int{}, uses: map[int]int{}}
+	c := &census{limits: l, counts: map[*quota]int{}, lengths: map[int]int{}, uses: map[int]int{}}
 	for _, file := range z.File {
 		unzipped += int(min(file.UncompressedSize64, maxUnzipped+1))
-		if err := unzippedQuota.check((unzipped + 1<<20 - 1) >> 20); err != nil {
+		if err := l.check(unzippedQuota, (unzipped+1<<20-1)>>20); err != nil {
 			return nil, err
 		}
 		p := &part{name: file.Name}
@@ -87,7 +89,7 @@ func (all parts) related(name, kind string) map[string]*part {
 
 // sheets returns the parts of the sheets by their names in lower case. No two may share a part or a name, because the
 // library would read it again for each.
-func (all parts) sheets() (map[string]*part, error) {
+func (all parts) sheets(l limits) (map[string]*part, error) {
 	byName, taken := map[string]*part{}, map[*part]bool{}
 	for _, main := range all {
 		if main.sheets == nil {
@@ -96,7 +98,7 @@ func (all parts) sheets() (map[string]*part, error) {
 		related := all.related(main.name, "")
 		for _, s := range main.sheets {
 			name, p := strings.ToLower(s.name), related[s.id]
-			if _, twice := byName[name]; twice || p != nil && taken[p] {
+			if _, twice := byName[name]; l == forUpload && (twice || p != nil && taken[p]) {
 				return nil, invalid("Nhiều trang dùng chung một tên hoặc một nội dung. Hãy chép biểu sang một tệp mới.",
 					"several sheets share the same name or content; copy the form into a new file")
 			}

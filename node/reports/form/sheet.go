@@ -99,12 +99,21 @@ func open(content []byte) (*excelize.File, error) {
 	return file, nil
 }
 
-func readSheets(content []byte) (sheets []*sheet, err error) {
-	all, err := readParts(content)
+// readSheets also returns the workbook as the library is given it.
+func (l limits) readSheets(content []byte) (sheets []*sheet, trimmed []byte, err error) {
+	all, err := l.readParts(content)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	sheetParts, err := all.sheets()
+	if trimmed, err = all.trim(content); err != nil {
+		return nil, nil, unreadable()
+	}
+	sheets, err = l.sheetsOf(all, trimmed)
+	return sheets, trimmed, err
+}
+
+func (l limits) sheetsOf(all parts, content []byte) (sheets []*sheet, err error) {
+	sheetParts, err := all.sheets(l)
 	if err != nil {
 		return nil, err
 	}
@@ -112,10 +121,12 @@ func readSheets(content []byte) (sheets []*sheet, err error) {
 	if err != nil || len(file.GetSheetList()) == 0 {
 		return nil, unreadable()
 	}
-	r := &reader{file: file, looks: map[int]look{}}
+	r := &reader{file: file, limits: l, looks: map[int]look{}}
 	for i, name := range file.GetSheetList() {
 		s, err := r.sheet(i, name)
-		if err := cmp.Or(widthQuota.check(r.cols), cellQuota.check(r.cells), formulaQuota.check(r.formulaBytes)); err != nil {
+		if err := cmp.Or(
+			l.check(widthQuota, r.cols), l.check(cellQuota, r.cells), l.check(formulaQuota, r.formulaBytes),
+		); err != nil {
 			return nil, err
 		}
 		p := sheetParts[strings.ToLower(name)]
@@ -129,10 +140,14 @@ func readSheets(content []byte) (sheets []*sheet, err error) {
 	return sheets, r.validations(sheets)
 }
 
+// blankRows is how many empty rows of a list are read at a sheet's end.
+const blankRows = 50
+
 type reader struct {
-	file  *excelize.File
-	looks map[int]look
-	names map[[2]string]string // ranges by their scopes and their names in lower case
+	limits limits
+	file   *excelize.File
+	looks  map[int]look
+	names  map[[2]string]string // ranges by their scopes and their names in lower case
 
 	cells        int // so far
 	cols         int // of the widest sheet
@@ -158,15 +173,14 @@ func (r *reader) sheet(index int, name string) (*sheet, error) {
 	for _, m := range merged {
 		s.cols = max(s.cols, areaOf(m[0]).right)
 	}
-	if r.cols = max(r.cols, s.cols); r.cols > widthQuota.most {
-		return nil, widthQuota.check(r.cols)
+	if r.cols = max(r.cols, s.cols); r.cols > r.limits.most(widthQuota) {
+		return nil, r.limits.check(widthQuota, r.cols)
 	}
-	const blankRows = 50 // of a list at the sheet's end
 	for s.rows = len(texts); s.rows < len(texts)+blankRows && r.look(name, address(s.rows+1, 2)).boxed; {
 		s.rows++
 	}
 	if r.cells += s.rows * s.cols; r.cells > maxCells {
-		return nil, cellQuota.check(r.cells)
+		return nil, r.limits.check(cellQuota, r.cells)
 	}
 	s.each(area{1, 1, s.rows, s.cols}, func(row, col int) {
 		text := ""
@@ -201,7 +215,7 @@ func (r *reader) cell(sheet string, row, col int, text string) (c *cell, err err
 		kind, _ := r.file.GetCellType(sheet, at)
 		c.number = kind == excelize.CellTypeUnset || kind == excelize.CellTypeNumber
 	}
-	if r.formulaBytes <= maxFormulaBytes {
+	if r.formulaBytes <= r.limits.most(formulaQuota) {
 		c.formula, err = r.file.GetCellFormula(sheet, at)
 		r.formulaBytes += len(c.formula)
 	}

@@ -41,6 +41,7 @@ func (c *cell) worded() bool {
 // block is a table while it is being understood.
 type block struct {
 	*sheet
+	limits    limits
 	nameBytes *int // of the whole form, while its inputs are found
 	area
 	body    int // its first row under the headings
@@ -361,7 +362,7 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	default:
 		in.Section, in.Labels = nameRow(path)
 	}
-	if *b.nameBytes += namesLength(path, k.heads); *b.nameBytes > nameQuota.most {
+	if *b.nameBytes += namesLength(path, k.heads); *b.nameBytes > b.limits.most(nameQuota) {
 		return in // Read refuses the form
 	}
 	name := strings.Join(own.labels, " ")

@@ -8,7 +8,7 @@ import (
 // Take reads the inputs of a copy of the template that was filled in with Excel. Lists may have
 // grown; any other change of the tables is refused, since numbers would land in wrong cells.
 func (f *Form) Take(content []byte) (Values, error) {
-	sheets, err := readSheets(content)
+	sheets, _, err := f.limits.readSheets(content)
 	if err != nil {
 		return nil, err
 	}

@@ -28,17 +28,17 @@ func (r *reader) validations(all []*sheet) error {
 			r.eachUsed(rule.Sqref, s, all, func(c *cell) { c.choices, c.takes, c.limit = items, takes, allowed })
 		}
 	}
-	return ruleQuota.check(r.ruleCells)
+	return r.limits.check(ruleQuota, r.ruleCells)
 }
 
 // eachUsed calls f with the cells that a rule refers to, until the rules together have too many.
 func (r *reader) eachUsed(ranges string, own *sheet, all []*sheet, f func(*cell)) {
-	if r.ruleCells += len(ranges); r.ruleCells > ruleQuota.most { // reading them is work too
+	if r.ruleCells += len(ranges); r.ruleCells > r.limits.most(ruleQuota) { // reading them is work too
 		return
 	}
 	rewrite(ranges, func(used *span) {
 		for _, s := range all {
-			if (s.name == used.sheet || used.sheet == "" && s == own) && r.ruleCells <= ruleQuota.most {
+			if (s.name == used.sheet || used.sheet == "" && s == own) && r.ruleCells <= r.limits.most(ruleQuota) {
 				s.each(used.area, func(row, col int) {
 					r.ruleCells++
 					f(s.at(row, col))
@@ -55,7 +55,8 @@ var characterReference = regexp.MustCompile(`&#(\d+|x[[:xdigit:]]+);`)
 func (r *reader) items(source string, s *sheet, all []*sheet) (items []string) {
 	source = characterReference.ReplaceAllStringFunc(source, html.UnescapeString)
 	if strings.HasPrefix(source, `"`) {
-		if r.ruleCells += strings.Count(source, ",") + strings.Count(source, ";"); r.ruleCells > ruleQuota.most {
+		r.ruleCells += strings.Count(source, ",") + strings.Count(source, ";")
+		if r.ruleCells > r.limits.most(ruleQuota) {
 			return nil
 		}
 		for item := range strings.FieldsFuncSeq(source, func(r rune) bool { return strings.ContainsRune(`",;`, r) }) {

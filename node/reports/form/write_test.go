@@ -22,7 +22,7 @@ const (
 // edited returns a file of testdata with replacements in its parts, which are given as pairs.
 func edited(name string, pairs ...string) []byte {
 	files := map[string]string{}
-	for _, p := range must(readParts(must(os.ReadFile("testdata/" + name + ".xlsx")))) {
+	for _, p := range must(forUpload.readParts(must(os.ReadFile("testdata/" + name + ".xlsx")))) {
 		files[p.name] = strings.NewReplacer(pairs...).Replace(string(p.content))
 	}
 	return testbook.Zip(files)
@@ -33,7 +33,7 @@ func saved(t *testing.T, name string, b *Book) parts {
 	t.Helper()
 	content := must(b.Bytes())
 	testbook.Keep(t, "form-"+name, content)
-	all := must(readParts(content))
+	all := must(forUpload.readParts(content))
 	for key, p := range all {
 		owner := path.Join(path.Dir(path.Dir(key)), strings.TrimSuffix(path.Base(key), ".rels"))
 		if found := all.related(owner, ""); len(p.links) > 0 && len(found) != len(p.links) {

@@ -197,7 +197,7 @@ func TestATemplateFromLibreOfficeGivesEachCopyItsOwnPageHeaderAndNumbering(t *te
 
 func mustParse(t *testing.T, part string) *element {
 	t.Helper()
-	root, err := parse([]byte(part), new(int))
+	root, err := uploadLimits.parse([]byte(part), new(int))
 	if err != nil {
 		t.Fatal(err)
 	}

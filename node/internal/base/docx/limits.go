@@ -3,6 +3,7 @@ package docx
 import (
 	"cmp"
 	"io"
+	"math"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -16,6 +17,17 @@ const (
 	maxPlaceholders = 5000
 	maxDepth        = 120 // of elements, and with it of the recursion of everything that walks them
 	maxFieldDepth   = 20  // of fields within fields, as in Word
+)
+
+// limits are those that differ for a template that an earlier release has accepted.
+type limits struct {
+	nodes, tags, placeholders int
+	moreMemory                int // beyond maxMemory
+}
+
+var (
+	uploadLimits = limits{nodes: maxNodes, tags: math.MaxInt, placeholders: maxPlaceholders}
+	storedLimits = limits{nodes: maxUnpacked, tags: 300_000, placeholders: maxUnpacked, moreMemory: 3 * maxMemory}
 )
 
 // The limits of a filled file. Together with those above, they keep any file within 3 s of processor time and 100 MB.
@@ -73,6 +85,7 @@ func tooLong(vi, en string, limit int) error {
 type budget struct {
 	memory  int // of the present copy
 	kept    int // memory that outlasts a copy: the template, new headers and lists, and the file itself
+	spare   int // memory that it may take beyond maxMemory
 	steps   int
 	written int
 	failed  error // another reason to stop
@@ -80,7 +93,7 @@ type budget struct {
 
 func (b *budget) err() error {
 	switch {
-	case b.memory+b.kept > maxMemory:
+	case b.memory+b.kept > maxMemory+b.spare:
 		return cmp.Or(b.failed, errMemory)
 	case b.steps > maxSteps:
 		return cmp.Or(b.failed, errSteps)

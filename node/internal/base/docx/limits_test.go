@@ -159,3 +159,29 @@ func FuzzFill(f *testing.F) {
 		}
 	})
 }
+
+func TestAStoredTemplateIsFilledIfAnEarlierReleaseAcceptedIt(t *testing.T) {
+	formatted := `<w:p><w:pPr><w:jc w:val="both"/><w:spacing w:before="60" w:after="60"/></w:pPr><w:r><w:rPr><w:b/>` +
+		`<w:rFonts w:ascii="Arial" w:hAnsi="Arial"/><w:sz w:val="28"/><w:szCs w:val="28"/></w:rPr>` +
+		`<w:t>Điều</w:t></w:r></w:p>`
+	named := docxtest.Paragraph("{{Name}}")
+	for refusal, body := range map[error]string{
+		errNodes: named + strings.Repeat(formatted, 15_000), errPlaceholders: strings.Repeat(named, maxPlaceholders+1),
+	} {
+		content := docxtest.Zip(t, docxtest.Parts(body))
+		if _, err := Open(content); !errors.Is(err, refusal) {
+			t.Errorf("as an upload: got %v, want %v", err, refusal)
+		}
+		template, err := OpenStored(content)
+		if err == nil {
+			_, err = template.Fill(data{})
+		}
+		if err != nil {
+			t.Errorf("as a stored template: %v", err)
+		}
+	}
+	tooLong := docxtest.Zip(t, docxtest.Parts(strings.Repeat("<a/>", 300_001)))
+	if _, err := OpenStored(tooLong); !errors.Is(err, errNodes) {
+		t.Errorf("beyond the earlier limit: got %v", err)
+	}
+}

@@ -3,6 +3,7 @@ package docx
 import (
 	"archive/zip"
 	"bytes"
+	"errors"
 	"io"
 	"path"
 	"slices"
@@ -50,16 +51,29 @@ type Template struct {
 	numbering string              // the name of the part that defines numbered lists, if there is one
 	styles    styles
 
-	nodes, placeholders, brokenSought int // how many there have been
+	limits                                  limits
+	nodes, tags, placeholders, brokenSought int // how many there have been
 }
 
 // Open reads a template. Its errors say in a sentence what is wrong with the file.
-func Open(content []byte) (*Template, error) {
+func Open(content []byte) (*Template, error) { return uploadLimits.open(content) }
+
+// OpenStored is like [Open], but also reads a template that is as long as an earlier release has allowed.
+func OpenStored(content []byte) (*Template, error) {
+	t, err := Open(content)
+	if errors.Is(err, errNodes) || errors.Is(err, errPlaceholders) {
+		return storedLimits.open(content)
+	}
+	return t, err
+}
+
+func (l limits) open(content []byte) (*Template, error) {
 	parts, err := unpack(content)
 	if err != nil {
 		return nil, err
 	}
 	t := &Template{parts: parts, trees: map[string]*element{}, margins: map[string]string{}, varying: map[string]bool{}}
+	t.limits = l
 	for _, step := range []func() error{t.findBody, t.checkSafety, t.readStyles, t.prepareParts} {
 		if err := step(); err != nil {
 			return nil, err
@@ -170,7 +184,10 @@ func (t *Template) findBody() error {
 
 func (t *Template) tree(name string) (root *element, err error) {
 	if t.trees[name] == nil {
-		t.trees[name], err = parse(t.parts[name], &t.nodes)
+		if t.tags += bytes.Count(t.parts[name], []byte("<")); t.tags > t.limits.tags {
+			return nil, errNodes
+		}
+		t.trees[name], err = t.limits.parse(t.parts[name], &t.nodes)
 	}
 	return t.trees[name], err
 }

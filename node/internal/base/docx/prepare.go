@@ -95,9 +95,9 @@ func (t *Template) prepareParts() error {
 		}
 	}
 	switch {
-	case t.placeholders > maxPlaceholders:
+	case t.placeholders > t.limits.placeholders:
 		return errPlaceholders
-	case t.nodes > maxNodes:
+	case t.nodes > t.limits.nodes:
 		return errNodes
 	}
 	return nil
@@ -126,7 +126,7 @@ func (t *Template) prepare(name string) {
 	before := t.placeholders
 	t.trees[name].eachOwn(func(e *element) {
 		switch {
-		case t.placeholders > maxPlaceholders || t.nodes > maxNodes:
+		case t.placeholders > t.limits.placeholders || t.nodes > t.limits.nodes:
 		case e.name == "w:p":
 			t.prepareParagraph(e)
 		case e.name == "v:textpath" && len(t.findPlaceholders(e.get("string"))) > 0:
@@ -139,7 +139,7 @@ func (t *Template) prepare(name string) {
 // findPlaceholders returns where a text has placeholders, and adds them and the broken ones to the template's lists.
 func (t *Template) findPlaceholders(text string) (matches [][]int) {
 	if strings.Contains(text, "{{") {
-		matches = placeholderPattern.FindAllStringIndex(text, maxPlaceholders+1)
+		matches = placeholderPattern.FindAllStringIndex(text, t.limits.placeholders+1)
 	}
 	t.placeholders += len(matches)
 	done := 0
@@ -251,7 +251,7 @@ func (t *Template) splitRun(run *element, pieces map[*element][]*element, around
 			parts = []*element{content}
 		}
 		for _, part := range parts {
-			if t.nodes++; t.nodes > maxNodes {
+			if t.nodes++; t.nodes > t.limits.nodes {
 				return nil // Open refuses the file.
 			}
 			if part.placeholder == "" {

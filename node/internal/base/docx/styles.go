@@ -31,7 +31,7 @@ func (t *Template) readStyles() error {
 	for _, rel := range t.relationships(t.main) {
 		name := resolve(t.main, rel.get("Target"))
 		if path.Base(rel.get("Type")) == "styles" && t.parts[name] != nil {
-			root, err := parse(t.parts[name], &t.nodes) // It is never changed, so the part is copied as it is.
+			root, err := t.limits.parse(t.parts[name], &t.nodes) // It is never changed, so the part is copied as it is.
 			if err == nil {
 				t.styles = stylesOf(root)
 			}

@@ -57,7 +57,7 @@ func (t *Template) newWriter(file *bytes.Buffer) (*writer, error) {
 	for _, tree := range t.trees {
 		tree.eachOwn(w.reserve)
 	}
-	w.kept = t.nodes * elementMemory
+	w.kept, w.spare = t.nodes*elementMemory, t.limits.moreMemory
 	for _, part := range t.parts {
 		w.kept += 2 * len(part) // as bytes, and as the texts of its tree
 	}

@@ -33,13 +33,13 @@ func newElement(name string, attrs ...string) *element {
 }
 
 // parse reads a part, and returns its root. It adds the part's nodes to a count.
-func parse(content []byte, nodes *int) (*element, error) {
-	if bytes.Count(content, []byte("=")) > maxNodes { // The decoder reads all attributes of an element at once.
+func (l limits) parse(content []byte, nodes *int) (*element, error) {
+	if bytes.Count(content, []byte("=")) > l.nodes { // The decoder reads all attributes of an element at once.
 		return nil, errNodes
 	}
 	decoder := xml.NewDecoder(bytes.NewReader(content))
 	open := []*element{{}}
-	for *nodes <= maxNodes {
+	for *nodes <= l.nodes {
 		token, err := decoder.RawToken()
 		if errors.Is(err, io.EOF) && len(open) == 1 && len(open[0].children) == 1 {
 			return open[0].children[0], nil

@@ -103,7 +103,7 @@ func (s *Service) choose(j *job, t target, id string) (c chosen, err error) {
 	}
 	content, err := s.content(j.ctx, c.WordTemplate, t.drafted)
 	if err == nil {
-		c.file, err = docx.Open(content)
+		c.file, err = docx.OpenStored(content)
 	}
 	if _, isStock := stock.Find(c.Replaces); err != nil && id == "" && isStock {
 		return s.choose(j, t, c.Replaces)

@@ -65,7 +65,7 @@ func (s *Service) inspect(ctx context.Context, t WordTemplate) (*WordFindings, e
 	if err != nil {
 		return nil, err
 	}
-	file, err := docx.Open(content)
+	file, err := docx.OpenStored(content)
 	if err != nil {
 		return nil, err
 	}
@@ -122,7 +122,7 @@ func (s *Service) Download(ctx context.Context, registerID, id string) (WordFile
 	}
 	content, err := s.content(ctx, t, false)
 	if err == nil {
-		_, err = docx.Open(content) // Another machine has stored it, perhaps without any check.
+		_, err = docx.OpenStored(content) // Another machine has stored it, perhaps without any check.
 	}
 	if err != nil {
 		return WordFile{}, err
