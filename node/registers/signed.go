@@ -17,27 +17,6 @@ import (
 // ErrSigned is wrapped by the error that refuses such a change under [Office.KeepSignature].
 var ErrSigned = errors.New("the change needs a new signature")
 
-// signedFingerprint returns the fingerprint of what was signed, or "" if the stored record isn't signed. An earlier
-// release has stored none, so what it signed is taken to be the record as it stands.
-func (s *saving) signedFingerprint() string {
-	if !s.c.InSignedState(s.before) {
-		return ""
-	}
-	if stored := text(s.before, s.c.SignatureField()); stored != "" {
-		return stored
-	}
-	lastToChangeStatus := ""
-	for _, step := range steplog.Standing(s.c, s.view) {
-		if m, known := s.c.Move(step.Move); known && m.To != "" {
-			lastToChangeStatus = m.ID
-		}
-	}
-	if lastToChangeStatus != s.c.Signed.Move {
-		return ""
-	}
-	return s.c.Fingerprint(s.before)
-}
-
 // signs reports whether the save is the one that signs the record.
 func (s *saving) signs() bool {
 	if !s.c.InSignedState(s.after()) {
@@ -65,10 +44,11 @@ func (s *saving) unsigned(fingerprint string) []*schema.Field {
 	})
 }
 
-// sendBack has a record signed again if the save changes what was signed.
+// sendBack has a record signed again if the save changes what was signed. If it is too late for that, the record is
+// only flagged.
 func (s *saving) sendBack(context.Context) error {
-	fingerprint, after := s.signedFingerprint(), s.after()
-	if fingerprint == "" || !s.c.InSignedState(after) || s.c.IsFinal(after) || s.signs() {
+	fingerprint, after := s.c.SignedFingerprint(s.before), s.after()
+	if fingerprint == "" || !s.c.InSignedState(after) || s.signs() {
 		return nil
 	}
 	changed := s.unsigned(fingerprint)
@@ -77,10 +57,11 @@ func (s *saving) sendBack(context.Context) error {
 	}
 	labels := schema.Labels(changed)
 	if s.KeepSignature {
-		return &node.Error{Code: node.Invalid, Err: ErrSigned, Message: node.Text{
-			VI: "Bạn đang sửa phần đã ký duyệt: " + labels.VI + ". Lưu xong thì phải ký duyệt lại.",
-			EN: "You are changing what was signed: " + labels.EN + ". Once saved, it has to be signed again.",
-		}}
+		return changesSigned(labels, s.c.IsFinal(after))
+	}
+	if s.c.IsFinal(after) {
+		s.said[s.c.SignatureField()] = fingerprint // An earlier release has stored none.
+		return nil
 	}
 	again, byMove := s.c.Move(s.c.Signed.Again)
 	if !byMove {
@@ -98,8 +79,21 @@ func (s *saving) sendBack(context.Context) error {
 	return steplog.Append(s.c, s.view, s.said, step)
 }
 
-// keepFingerprint stores the fingerprint with a signature, and removes it when the signature ends. An officer's
-// correction of a record that is final renews it, since there is nothing left to sign.
+func changesSigned(labels node.Text, isFinal bool) error {
+	then := node.Text{VI: "Lưu xong thì phải ký duyệt lại.", EN: "Once saved, it has to be signed again."}
+	if isFinal {
+		then = node.Text{
+			VI: "Kết quả đã trả, nên hồ sơ sẽ được đánh dấu là khác với bản đã ký.",
+			EN: "The result has been handed over, so the record will be marked as differing from what was signed.",
+		}
+	}
+	return &node.Error{Code: node.Invalid, Err: ErrSigned, Message: node.Text{
+		VI: "Bạn đang sửa phần đã ký duyệt: " + labels.VI + ". " + then.VI,
+		EN: "You are changing what was signed: " + labels.EN + ". " + then.EN,
+	}}
+}
+
+// keepFingerprint stores the fingerprint with a signature, and removes it when the signature ends.
 func (s *saving) keepFingerprint(ctx context.Context) error {
 	field := s.c.SignatureField()
 	if field == "" {
@@ -107,12 +101,10 @@ func (s *saving) keepFingerprint(ctx context.Context) error {
 	}
 	stored := text(s.before, field)
 	stands := s.c.InSignedState(s.before) && s.c.InSignedState(s.after())
-	switch signs := s.signs(); {
-	case signs, stored != "" && stands && s.c.IsFinal(s.before) && len(s.unsigned(stored)) > 0:
+	switch {
+	case s.signs():
 		s.said[field] = s.c.Fingerprint(s.c.WithChange(s.before, s.said))
-		if signs {
-			return s.refuseUnseen(ctx)
-		}
+		return s.refuseUnseen(ctx)
 	case stored != "" && !stands:
 		s.said[field] = nil
 	}

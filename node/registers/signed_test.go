@@ -121,14 +121,47 @@ func TestAChangeThatArrivesBySyncIsFlaggedUntilSomebodyDecides(t *testing.T) {
 	}
 }
 
-func TestAfterTheHandOverACorrectionIsSavedAndALateArrivalIsFlagged(t *testing.T) {
+func TestAfterTheHandOverAChangeAsksFirstAndStaysFlagged(t *testing.T) {
+	for _, byEarlierRelease := range []bool{false, true} {
+		r := signedDossier(t)
+		r.take(clerk, "hand-over", nil)
+		name, change := r.view().Values["ChuHoSo"], values{"ChuHoSo": "Lò Thị Khác"}
+		if byEarlierRelease {
+			r.node.Edit(r.c.ID, r.id, values{"DaKyDuyet": nil})
+		}
+		office := r.office(clerk)
+		office.KeepSignature = true
+		_, err := office.Complete(t.Context(), r.c, engine.Change{Record: &r.id, Values: change})
+		testkit.Equal(t, "she is asked", errors.Is(err, registers.ErrSigned), true)
+
+		testkit.Check(t, r.edit(clerk, change))
+		r.has(values{"TrangThaiHoSo": "10"})
+		r.signatureFlagIs("[changed-after-hand-over ChuHoSo]")
+		testkit.Check(t, r.edit(clerk, values{"ChuHoSo": name}))
+		r.signatureFlagIs("")
+	}
+}
+
+func TestAnImportCannotChangeWhatAnEarlierReleaseSigned(t *testing.T) {
+	r, change := signedDossier(t), values{"ChuHoSo": "Lò Thị Khác"}
+	r.node.Edit(r.c.ID, r.id, values{"DaKyDuyet": nil})
+	testkit.Refused(t, "a new name", r.c.RefuseSigned(r.view().Values, change), node.Invalid)
+
+	r = signedDossier(t)
+	r.undo(chairman)
+	r.take(clerk, "finish", nil)
+	testkit.Check(t, r.c.RefuseSigned(r.view().Values, change))
+}
+
+func TestAFingerprintFromBeforeTheLastSignatureRaisesNoFlag(t *testing.T) {
 	r := signedDossier(t)
-	r.take(clerk, "hand-over", nil)
-	r.node.Edit(r.c.ID, r.id, values{"DiaChi": "Bản Khác"})
-	r.signatureFlagIs("[changed-after-hand-over DiaChi]")
-	testkit.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác", "ChuHoSo": "Lò Thị Khác"}))
-	r.has(values{"TrangThaiHoSo": "10"})
+	first := r.view().Values["DaKyDuyet"]
+	testkit.Check(t, r.edit(clerk, values{"ChuHoSo": "Lò Thị Khác"}))
+	r.take(chairman, "sign", nil)
+	r.node.Edit(r.c.ID, r.id, values{"DaKyDuyet": first}) // as an earlier release leaves it
 	r.signatureFlagIs("")
+	testkit.Check(t, r.edit(clerk, values{"DiaChi": "Bản Khác"}))
+	r.awaitsSignature(true)
 }
 
 func TestADossierThatAnEarlierReleaseSignedGoesBackToo(t *testing.T) {

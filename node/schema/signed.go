@@ -2,6 +2,7 @@ package schema
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"hash/fnv"
 	"maps"
@@ -58,6 +59,7 @@ func (c *Collection) IsFinal(values map[string]any) bool {
 
 // Fingerprint returns a short hash of each filled field that a signature covers, as "ID:HASH ID:HASH …". It is stored
 // and compared across releases, so its form must not change. It notices mistakes, and is no proof against a forger.
+// If a step has signed the record, "step:N" follows with its number.
 func (c *Collection) Fingerprint(values map[string]any) string {
 	words := []string{"1"} // the form's version, which also keeps a fingerprint from being empty
 	for _, f := range c.signedFields() {
@@ -65,7 +67,47 @@ func (c *Collection) Fingerprint(values map[string]any) string {
 			words = append(words, fmt.Sprintf("%d:%s", f.ID, hash))
 		}
 	}
+	if step, _ := c.signingStep(values); step > 0 {
+		words = append(words, fmt.Sprint(stepMark, step))
+	}
 	return strings.Join(words, " ")
+}
+
+const stepMark = "step:"
+
+// signingStep returns the number of the last step that signed a record and wasn't taken back, or 0. It also reports
+// whether that step led to the record's status, or to the one before a final status. Package steplog writes the steps.
+func (c *Collection) signingStep(values map[string]any) (number int, isLast bool) {
+	f, ok := c.Kept(KeeperSteps)
+	if !ok || c.Signed == nil {
+		return 0, false
+	}
+	type place struct {
+		n    int
+		move string
+	}
+	lines, _ := values[f.Name].([]string)
+	takenBack, isLast := map[place]bool{}, true
+	for _, line := range slices.Backward(lines) {
+		var step struct {
+			N, Of int
+			Move  string
+			Back  bool
+		}
+		if json.Unmarshal([]byte(line), &step) != nil {
+			continue
+		}
+		switch m, known := c.Move(step.Move); {
+		case step.Back:
+			takenBack[place{step.Of, step.Move}] = true
+		case !known || takenBack[place{step.N, step.Move}]:
+		case m.ID == c.Signed.Move:
+			return step.N, isLast
+		case m.To != "" && !slices.Contains(c.Signed.Final, m.To):
+			isLast = false
+		}
+	}
+	return 0, false
 }
 
 // SignatureCovers reports whether a field is among those that are signed.
@@ -126,19 +168,38 @@ func (c *Collection) WithChange(before, change map[string]any) map[string]any {
 	return after
 }
 
-// storedFingerprint returns the fingerprint of a record whose signature stands, or "".
+// storedFingerprint returns the fingerprint of a record whose signature stands, or "". An earlier release leaves the
+// old fingerprint in place when it signs again, so one from before the last signing step doesn't count.
 func (c *Collection) storedFingerprint(values map[string]any) string {
 	if !c.InSignedState(values) {
 		return ""
 	}
 	fingerprint, _ := values[c.SignatureField()].(string)
+	if _, mark, isMarked := strings.Cut(fingerprint, stepMark); isMarked {
+		last, _ := c.signingStep(values)
+		if own, err := strconv.Atoi(mark); err == nil && own < last {
+			return ""
+		}
+	}
 	return fingerprint
+}
+
+// SignedFingerprint returns the fingerprint of what was signed, or "" if the record isn't signed. An earlier release
+// has stored none, so what it signed is taken to be the record as it stands.
+func (c *Collection) SignedFingerprint(values map[string]any) string {
+	if stored := c.storedFingerprint(values); stored != "" || !c.InSignedState(values) {
+		return stored
+	}
+	if _, isLast := c.signingStep(values); !isLast && c.Signed.Move != "" {
+		return ""
+	}
+	return c.Fingerprint(values)
 }
 
 // RefuseSigned returns an error if an imported row changes what was signed. A file can't be asked whether the record
 // should go back for signature.
 func (c *Collection) RefuseSigned(stored, row map[string]any) error {
-	fingerprint := c.storedFingerprint(stored)
+	fingerprint := c.SignedFingerprint(stored)
 	if fingerprint == "" || c.IsFinal(stored) {
 		return nil
 	}

@@ -39,7 +39,7 @@ async function renameAfterSigning({ box, laptop }) {
   await page.keyboard.press('Escape')
   await question.waitFor({ state: 'detached' })
   await page.keyboard.press('Control+Enter')
-  await question.getByRole('button', { name: 'Lưu và trình ký lại' }).click()
+  await question.getByRole('button', { name: 'Vẫn lưu' }).click()
   await page.getByRole('heading', { name: 'Lò Thị Sửa Tên' }).waitFor()
   await page.locator('[data-move="sign"]').waitFor()
 

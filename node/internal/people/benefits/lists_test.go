@@ -76,8 +76,8 @@ func TestAnUnconfirmedDeathLeavesHerPensionInSightWithAWarning(t *testing.T) {
 	m.importList([]byte("Họ và tên;Năm sinh;Quan hệ;Thôn;Ghi chú\nAlăng Thị Bhơi;1940;Chủ hộ;Ahu;Ông đã mất\n" +
 		"Alăng Tin;1980;Con;Ahu;\n"))
 	f := m.named("Alăng Thị Bhơi")
-	enginetest.Equal(t, "the finding", f.Kind, Due)
-	enginetest.Equal(t, "it warns", strings.Contains(f.Reason.VI, "chưa ai xác nhận"), true)
+	testkit.Equal(t, "the finding", f.Kind, Due)
+	testkit.Equal(t, "it warns", strings.Contains(f.Reason.VI, "chưa ai xác nhận"), true)
 }
 
 func TestPovertyRowIsGivenToAHouseholdAndTakenBack(t *testing.T) {

@@ -2,12 +2,11 @@
 export const dossierVi = {
   signed: {
     question: 'Sửa nội dung đã ký duyệt?',
-    save: 'Lưu và trình ký lại',
+    save: 'Vẫn lưu',
     keep: 'Chưa lưu',
     hint: 'Xem lịch sử để biết ai đã sửa. Nếu nội dung mới là đúng thì trình ký lại; nếu không, hãy sửa về như lúc ký.',
     submit: 'Trình ký lại',
     handedOverHint: 'Kết quả đã trả cho người dân. Hãy đối chiếu với bản đã ký, và báo lãnh đạo nếu bản đó ghi sai.',
-    accept: 'Đã đối chiếu, giữ nội dung mới',
     beforeHandOver: 'Hãy mở hồ sơ và trình ký lại trước khi trả kết quả.',
   },
   takeBack: {
@@ -130,13 +129,12 @@ export const dossierVi = {
 export const dossierEn: typeof dossierVi = {
   signed: {
     question: 'Change what was signed?',
-    save: 'Save and submit again',
+    save: 'Save anyway',
     keep: "Don't save yet",
     hint: 'The history shows who changed it. If the new values are right, submit it again. Otherwise put back the signed ones.',
     submit: 'Submit again',
     handedOverHint:
       'The result has been handed over. Compare it with the signed paper, and tell a leader if that is wrong.',
-    accept: 'Compared, keep the new values',
     beforeHandOver: 'Open the dossier and submit it again before you hand it over.',
   },
   takeBack: {

@@ -16,7 +16,7 @@ export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boo
   const { t, label } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
-  // Saving the new values as they are accepts them.
+  // Saving the new values as they are sends the record back for signature.
   const keepValues = useMutation({
     mutationFn: (fields: string[]) =>
       api.change(record.collection, record.id, {
@@ -32,10 +32,10 @@ export function SignatureNote({ record, readOnly }: { record: Rec; readOnly: boo
   return (
     <Note tone="wait" title={label(flag.message)}>
       <p>{t(isFinal ? 'signed.handedOverHint' : 'signed.hint')}</p>
-      {!readOnly && (
+      {!readOnly && !isFinal && (
         <div>
           <Button variant="default" disabled={keepValues.isPending} onClick={() => keepValues.mutate(flag.fields)}>
-            {t(isFinal ? 'signed.accept' : 'signed.submit')}
+            {t('signed.submit')}
           </Button>
         </div>
       )}

@@ -36,7 +36,7 @@ async function renameSignedRecord() {
 test('a change to what was signed is saved once the officer agrees', async () => {
   const { change } = await renameSignedRecord()
   expect(change).toHaveBeenCalledTimes(1)
-  await userEvent.click(screen.getByRole('button', { name: 'Lưu và trình ký lại' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Vẫn lưu' }))
   await waitFor(() => expect(change).toHaveBeenCalledTimes(2))
   expect(change.mock.lastCall?.[2]).toEqual({ version: record.version, values: { Ten: 'Khác' }, keep_signature: false })
 })
@@ -63,4 +63,12 @@ test('a record that differs from what was signed is submitted again with its pre
   screen.getByText(message.vi)
   await userEvent.click(screen.getByRole('button', { name: 'Trình ký lại' }))
   expect(change.mock.lastCall?.[2]).toEqual({ version: record.version, values: { Ten: 'Khác' }, keep_signature: false })
+})
+
+test('after the hand-over the mark is shown and cannot be dismissed', async () => {
+  const message = { vi: 'Khác với nội dung đã ký duyệt: Tên', en: '' }
+  const flagged = { ...record, flags: [{ check: 'changed-after-hand-over', message, fields: ['Ten'] }] }
+  await draw(<SignatureNote record={flagged} readOnly={false} />, { api: fakeApi({}) })
+  screen.getByText(message.vi)
+  expect(screen.queryByRole('button')).toBeNull()
 })

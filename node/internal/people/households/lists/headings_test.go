@@ -63,6 +63,6 @@ func TestAnUnknownHeadingThatBeginsLikeANameServesIfNoOtherDoes(t *testing.T) {
 		for heading := range strings.SplitSeq(headings, "|") {
 			columns = append(columns, imports.ListColumn{Headings: []string{heading}})
 		}
-		enginetest.Equal(t, headings, proposeRoles(columns), want)
+		testkit.Equal(t, headings, proposeRoles(columns), want)
 	}
 }
