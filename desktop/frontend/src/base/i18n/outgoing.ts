@@ -219,7 +219,7 @@ export const numberingEn: typeof numberingVi = {
   takeNext: 'Take the next number',
   waits: 'Waiting for its number',
   laterYear:
-    'It is said to arrive in {{year}}, and gets its number then. If that is wrong, delete it and enter it again.',
+    'It is said to arrive in {{year}}, and is numbered in {{year}}. If that is wrong, delete it and enter it again.',
   earlierYear:
     'It arrived in {{year}}. A machine numbers a past year only if it held the series to the end of that year. ' +
     'Otherwise, press Edit and type the number from the paper register of {{year}}.',
