@@ -41,6 +41,18 @@ type Text struct {
 	EN string `json:"en" yaml:"en"`
 }
 
+// Textf formats a Text from the same arguments in both languages. An argument that is a Text gives each language its
+// own wording.
+func Textf(vi, en string, args ...any) Text {
+	inVI, inEN := slices.Clone(args), slices.Clone(args)
+	for i, arg := range args {
+		if text, ok := arg.(Text); ok {
+			inVI[i], inEN[i] = text.VI, text.EN
+		}
+	}
+	return Text{VI: fmt.Sprintf(vi, inVI...), EN: fmt.Sprintf(en, inEN...)}
+}
+
 // FieldError says what is wrong with one field of the input. Value is not set
 // where it could be personal.
 type FieldError struct {

@@ -1,7 +1,6 @@
 package auth
 
 import (
-	"fmt"
 	"maps"
 	"time"
 
@@ -114,10 +113,9 @@ type Delayed struct {
 func (d *Delayed) Error() string { return d.Unwrap().Error() }
 
 func (d *Delayed) Unwrap() error {
-	return &node.Error{Code: node.RateLimited, Message: node.Text{
-		VI: fmt.Sprintf("Đã thử sai nhiều lần. Hãy chờ %d giây rồi thử lại.", d.Seconds()),
-		EN: fmt.Sprintf("too many wrong tries; wait %d seconds and try again", d.Seconds()),
-	}}
+	return &node.Error{Code: node.RateLimited, Message: node.Textf(
+		"Đã thử sai nhiều lần. Hãy chờ %d giây rồi thử lại.", "too many wrong tries; wait %d seconds and try again",
+		d.Seconds())}
 }
 
 // Seconds returns Wait in seconds, rounded up.

@@ -100,20 +100,17 @@ func Resume(t Term, began, was, paused, came time.Time, c *Calendar) (Answer, er
 		a.term.Unit = Days
 	}
 	a.answer = Answer{}
-	a.say(paused, node.Text{
-		VI: fmt.Sprintf("%s: chờ người dân bổ sung, không tính thời gian", show(paused.In(c.Zone))),
-		EN: fmt.Sprintf("%s: waiting for the citizen, which isn't counted", show(paused.In(c.Zone))),
-	})
+	a.say(paused, node.Textf("%s: chờ người dân bổ sung, không tính thời gian",
+		"%s: waiting for the citizen, which isn't counted", show(paused.In(c.Zone))))
 	return a.run(came)
 }
 
 // unchanged returns the answer for a wait that took none of the counted days.
 func (a *account) unchanged(was, came time.Time) Answer {
 	at := show(came.In(a.calendar.Zone))
-	return Answer{At: was, Steps: []Step{{At: came, Says: node.Text{
-		VI: fmt.Sprintf("%s: đủ giấy tờ ngay trong ngày, ngày hẹn giữ nguyên", at),
-		EN: fmt.Sprintf("%s: the papers came on the same day, and the date stays", at),
-	}}}}
+	return Answer{At: was, Steps: []Step{{At: came, Says: node.Textf(
+		"%s: đủ giấy tờ ngay trong ngày, ngày hẹn giữ nguyên",
+		"%s: the papers came on the same day, and the date stays", at)}}}
 }
 
 // last returns the term's real last day, given its deadline. A term of days or months may have ended on an earlier day
@@ -193,7 +190,7 @@ func (a *account) begin(at time.Time) error {
 	spans := c.open(at)
 	if len(spans) > 0 && !late && (a.term.Unit == Hours || clockOf(at) < spans[len(spans)-1].To) {
 		a.from = at
-		a.say(at, node.Text{VI: fmt.Sprintf("Nhận lúc %s", show(at)), EN: fmt.Sprintf("Received at %s", show(at))})
+		a.say(at, node.Textf("Nhận lúc %s", "Received at %s", show(at)))
 		return nil
 	}
 	next, err := c.next(at)

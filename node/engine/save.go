@@ -268,10 +268,9 @@ func (w *writer) encode() ([]byte, error) {
 	w.entry.Key = wire.EntryKey(salt, w.entry.Seq)
 	raw, err := wire.EncodeEntry(w.entry)
 	if errors.Is(err, crdt.ErrTooLarge) {
-		return nil, &node.Error{Code: node.TooLarge, Err: err, Message: node.Text{
-			VI: fmt.Sprintf("Lần lưu này quá lớn (tối đa %d KiB). Hãy chia nhỏ ra.", crdt.MaxEntry>>10),
-			EN: fmt.Sprintf("this save is too large (at most %d KiB); divide it", crdt.MaxEntry>>10),
-		}}
+		return nil, &node.Error{Code: node.TooLarge, Err: err, Message: node.Textf(
+			"Lần lưu này quá lớn (tối đa %d KiB). Hãy chia nhỏ ra.",
+			"this save is too large (at most %d KiB); divide it", crdt.MaxEntry>>10)}
 	}
 	return raw, err
 }

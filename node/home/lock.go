@@ -45,5 +45,5 @@ func holder(name string) (t node.Text) {
 	if err != nil {
 		return t
 	}
-	return node.Text{VI: fmt.Sprintf(" (tiến trình %d)", pid), EN: fmt.Sprintf(" (process %d)", pid)}
+	return node.Textf(" (tiến trình %d)", " (process %d)", pid)
 }

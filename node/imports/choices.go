@@ -163,22 +163,22 @@ func (v *converter) takesAnyWord(f *schema.Field) bool {
 // notes are what a person should know about the file as a whole.
 func (v *converter) notes() (notes []node.Text) {
 	if t := v.table; len(t.others) > 0 {
-		notes = append(notes, sentence("chỉ đọc trang tính %q; các trang %s cũng có danh sách và cần nhập riêng",
+		notes = append(notes, node.Textf("chỉ đọc trang tính %q; các trang %s cũng có danh sách và cần nhập riêng",
 			"only the sheet %q is read; %s also have lists, which need imports of their own", t.sheet.Name, quoted(t.others)))
 	}
 	if v.book.Encoding == sheet.Western {
-		notes = append(notes, sentence("tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
+		notes = append(notes, node.Textf("tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
 			"the file was saved in a Western encoding, which lacks ă, ơ, ư and many tones; compare the names with the original"))
 	}
 	if c := v.Collection; c.Clock != nil && v.Mapping == nil && v.cellOf(c.KPI.Due) == nil &&
 		v.cellOf(c.KPI.Received) != nil {
-		notes = append(notes, sentence(
+		notes = append(notes, node.Textf(
 			"tệp không có ngày hẹn trả, nên hồ sơ mới được tính hạn từ ngày tiếp nhận nếu máy biết thời hạn của "+
 				"thủ tục",
 			"the file has no due dates, so new dossiers get one from their receipt if their procedure's term is known"))
 	}
 	if v.keyColumn() == "" && v.table.marks < 0 {
-		notes = append(notes, sentence("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
+		notes = append(notes, node.Textf("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))
 	}
 	return notes

@@ -15,7 +15,7 @@ type cause struct {
 
 // found creates a finding of this kind. The caller adds its position and value.
 func (c cause) found(args ...any) *RowError {
-	return &RowError{Level: c.level, Kind: c.kind, Reason: sentence(c.vi, c.en, args...)}
+	return &RowError{Level: c.level, Kind: c.kind, Reason: node.Textf(c.vi, c.en, args...)}
 }
 
 // refusal turns a rejection by the collection or the sink into a finding.

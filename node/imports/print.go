@@ -29,11 +29,7 @@ func (english language) of(t node.Text) string {
 }
 
 func (english language) say(vi, en string, args ...any) string {
-	return english.of(sentence(vi, en, args...))
-}
-
-func sentence(vi, en string, args ...any) node.Text {
-	return node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}
+	return english.of(node.Textf(vi, en, args...))
 }
 
 // Print writes the report for a person, with the first findings of every kind. It shows

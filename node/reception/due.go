@@ -1,7 +1,6 @@
 package reception
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -45,10 +44,9 @@ func (d *Desk) Due(a Ask) (Due, error) {
 	var steps []due.Step
 	if !a.Elsewhere.IsZero() {
 		at := from.In(calendar.Zone).Format("15:04 02/01/2006")
-		steps = append(steps, due.Step{At: from, Says: node.Text{
-			VI: fmt.Sprintf("Nộp ở nơi khác lúc %s: tính từ khi đến cơ quan giải quyết", at),
-			EN: fmt.Sprintf("Handed in elsewhere at %s: counted from when it came to the competent office", at),
-		}})
+		steps = append(steps, due.Step{At: from, Says: node.Textf(
+			"Nộp ở nơi khác lúc %s: tính từ khi đến cơ quan giải quyết",
+			"Handed in elsewhere at %s: counted from when it came to the competent office", at)})
 		from = a.Elsewhere
 	}
 	answer, err := due.Compute(*term, from, calendar)

@@ -2,7 +2,6 @@ package schema
 
 import (
 	"encoding/json"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -63,7 +62,7 @@ func (f *Field) Parse(v any) (any, *node.FieldError) {
 // fault is a FieldError at f. The sentence begins in lower case: the screen and
 // the report put the field's label before it.
 func (f *Field) fault(vi, en string, args ...any) *node.FieldError {
-	return &node.FieldError{Field: f.Name, Message: node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}}
+	return &node.FieldError{Field: f.Name, Message: node.Textf(vi, en, args...)}
 }
 
 // parseText normalizes a text and checks it against the field's limit.

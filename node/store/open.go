@@ -175,10 +175,9 @@ func (s *Store) lock() error {
 
 func taken(dir string, err error) error {
 	dir = filepath.Dir(filepath.Clean(dir))
-	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Text{
-		VI: fmt.Sprintf("Một chương trình khác đang dùng thư mục %s. Hãy đóng nó trước, hoặc chọn thư mục khác.", dir),
-		EN: fmt.Sprintf("another program is using the directory %s; close it first, or choose another directory", dir),
-	}}
+	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Textf(
+		"Một chương trình khác đang dùng thư mục %s. Hãy đóng nó trước, hoặc chọn thư mục khác.",
+		"another program is using the directory %s; close it first, or choose another directory", dir)}
 }
 
 // findGeneration reads CURRENT. It rewrites a damaged one if the heads file proves the keys right. Without one, the

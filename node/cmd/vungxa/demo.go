@@ -238,9 +238,9 @@ func start(ctx context.Context, self string, args []string) (o opened, wait func
 // howEnded says how a process ended.
 func howEnded(s *os.ProcessState) node.Text {
 	if w, is := s.Sys().(syscall.WaitStatus); is && w.Signaled() {
-		return node.Text{VI: fmt.Sprintf("bị buộc dừng, tín hiệu %d", w.Signal()), EN: fmt.Sprintf("killed by signal %d", w.Signal())}
+		return node.Textf("bị buộc dừng, tín hiệu %d", "killed by signal %d", w.Signal())
 	}
-	return node.Text{VI: fmt.Sprintf("mã thoát %d", s.ExitCode()), EN: fmt.Sprintf("exit code %d", s.ExitCode())}
+	return node.Textf("mã thoát %d", "exit code %d", s.ExitCode())
 }
 
 // announce tells where the pages are, in the order in which people use them.

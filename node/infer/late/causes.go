@@ -1,7 +1,6 @@
 package late
 
 import (
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -97,7 +96,7 @@ func (m *Model) why(j job, t int, causes []weighed, raises bool) node.Text {
 	case byLately:
 		numbers[0], numbers[1] = m.past.lately(j.register, t)
 	}
-	return node.Text{VI: fmt.Sprintf(reasons[by].VI, numbers...), EN: fmt.Sprintf(reasons[by].EN, numbers...)}
+	return node.Textf(reasons[by].VI, reasons[by].EN, numbers...)
 }
 
 var reasons = [...]node.Text{

@@ -296,7 +296,7 @@ func someOf(names []string) node.Text {
 	const most = 5
 	slices.Sort(names)
 	if len(names) <= most {
-		return sentence("%s", "%s", strings.Join(names, "; "))
+		return node.Textf("%s", "%s", strings.Join(names, "; "))
 	}
-	return sentence("%s và %d máy khác", "%s and %d more", strings.Join(names[:most], "; "), len(names)-most)
+	return node.Textf("%s và %d máy khác", "%s and %d more", strings.Join(names[:most], "; "), len(names)-most)
 }

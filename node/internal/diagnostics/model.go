@@ -2,7 +2,6 @@ package diagnostics
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
@@ -72,23 +71,12 @@ type HealthCheck struct {
 	Detail  string     `json:"detail,omitempty" doc:"The underlying error, in English. Only administrators get it."`
 }
 
-// sentence formats both languages. An argument that is a node.Text gives each its own.
-func sentence(vi, en string, args ...any) node.Text {
-	viArgs, enArgs := slices.Clone(args), slices.Clone(args)
-	for i, arg := range args {
-		if both, ok := arg.(node.Text); ok {
-			viArgs[i], enArgs[i] = both.VI, both.EN
-		}
-	}
-	return node.Text{VI: fmt.Sprintf(vi, viArgs...), EN: fmt.Sprintf(en, enArgs...)}
-}
-
 func check(id, result, vi, en string, args ...any) HealthCheck {
-	return HealthCheck{ID: id, Result: result, Finding: sentence(vi, en, args...)}
+	return HealthCheck{ID: id, Result: result, Finding: node.Textf(vi, en, args...)}
 }
 
 func (c HealthCheck) advise(vi, en string, args ...any) HealthCheck {
-	c.Advice = new(sentence(vi, en, args...))
+	c.Advice = new(node.Textf(vi, en, args...))
 	return c
 }
 
@@ -112,11 +100,11 @@ func moment(t time.Time) node.Text {
 func span(d time.Duration) node.Text {
 	switch d = d.Abs().Round(time.Minute); {
 	case d >= 48*time.Hour:
-		return sentence("%d ngày", "%d days", int(d.Round(24*time.Hour).Hours()/24))
+		return node.Textf("%d ngày", "%d days", int(d.Round(24*time.Hour).Hours()/24))
 	case d >= 2*time.Hour:
-		return sentence("%d giờ", "%d hours", int(d.Round(time.Hour).Hours()))
+		return node.Textf("%d giờ", "%d hours", int(d.Round(time.Hour).Hours()))
 	}
-	return sentence("%d phút", "%d minutes", int(d.Minutes()))
+	return node.Textf("%d phút", "%d minutes", int(d.Minutes()))
 }
 
 // KindOf returns what kind of machine a certificate is for.

@@ -111,19 +111,19 @@ func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *node.Text {
 	isUpward := func(way *probe) bool { return way.Source != "" } // Only the ways to the level above have a source.
 	switch {
 	case reached:
-		return new(sentence("Máy này tới được %s bằng đường khác.", "This machine reaches %s by another way.", p.name))
+		return new(node.Textf("Máy này tới được %s bằng đường khác.", "This machine reaches %s by another way.", p.name))
 	case isUpward(p) && slices.ContainsFunc(all, func(other *probe) bool { return isUpward(other) && other.err == nil }):
-		return new(sentence("Một máy chủ khác đang trả lời thay.", "Another server answers in its place."))
+		return new(node.Textf("Một máy chủ khác đang trả lời thay.", "Another server answers in its place."))
 	case p.Proxy == "" && peerHasWay(func(other *probe) bool { return other.Proxy != "" }):
-		return new(sentence("Đường này chỉ dùng ở mạng không cần proxy.",
+		return new(node.Textf("Đường này chỉ dùng ở mạng không cần proxy.",
 			"This way is only for a network that needs no proxy."))
 	case p.Source != ways.Configured:
 		return nil
 	case peerHasWay(func(other *probe) bool { return other.Kind == ways.WebSocket }):
-		return new(sentence("Tỉnh dùng địa chỉ https:// thì không cần mở cổng này.",
+		return new(node.Textf("Tỉnh dùng địa chỉ https:// thì không cần mở cổng này.",
 			"A province with an https:// address needn't open this port."))
 	case !d.StoreRead:
-		return new(sentence(
+		return new(node.Textf(
 			"Chưa mở kho thì không đọc được địa chỉ https:// và proxy, nên có thể máy này dùng đường khác.",
 			"An https:// address and a proxy can't be read until the store is open, so this machine may use another way."))
 	}
@@ -131,10 +131,10 @@ func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *node.Text {
 }
 
 func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
-	where := sentence("%s tại %s", "%s at %s", p.name, p.Address)
+	where := node.Textf("%s tại %s", "%s at %s", p.name, p.Address)
 	id := "port"
 	if p.Proxy != "" {
-		id, where = "proxy", sentence("%s qua proxy %s", "%s through the proxy %s", where, p.Proxy)
+		id, where = "proxy", node.Textf("%s qua proxy %s", "%s through the proxy %s", where, p.Proxy)
 	}
 	isAny := func(targets ...error) bool {
 		return slices.ContainsFunc(targets, func(target error) bool { return errors.Is(p.err, target) })

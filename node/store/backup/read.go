@@ -55,10 +55,10 @@ func partError(i int, m *Manifest, err error) error {
 			"Bản sao lưu số %[3]d thiếu phần %[1]d/%[2]d. Hãy dùng một bản khác (`vungxa restore --number`), hoặc một bản chép khác của thư mục này.",
 			"part %d of %d of backup %d is missing; use another backup (`vungxa restore --number`), or another copy of this directory", i, m.Parts, m.Number)
 	}
-	return &node.Error{Code: node.Damaged, Err: err, Message: node.Text{
-		VI: fmt.Sprintf("Phần %d/%d của bản sao lưu số %d bị hỏng. Hãy dùng một bản khác (`vungxa restore --number`), hoặc một bản chép khác của thư mục này.", i, m.Parts, m.Number),
-		EN: fmt.Sprintf("part %d of %d of backup %d is damaged; use another backup (`vungxa restore --number`), or another copy of this directory", i, m.Parts, m.Number),
-	}}
+	return &node.Error{Code: node.Damaged, Err: err, Message: node.Textf(
+		"Phần %d/%d của bản sao lưu số %d bị hỏng. Hãy dùng một bản khác (`vungxa restore --number`), hoặc một bản chép khác của thư mục này.",
+		"part %d of %d of backup %d is damaged; use another backup (`vungxa restore --number`), or another copy of this directory",
+		i, m.Parts, m.Number)}
 }
 
 // Present checks that all parts of a backup exist and have the right size, without reading them. It is a quick check
@@ -146,10 +146,8 @@ func (s *Set) Check(ctx context.Context, m *Manifest, checked map[Digest]bool, f
 		}
 	}
 	if whole && r.items != m.Items {
-		found(Problem{m.Number, "", node.Text{
-			VI: fmt.Sprintf("Bản sao lưu có %d mẩu dữ liệu, phải là %d.", r.items, m.Items),
-			EN: fmt.Sprintf("the backup holds %d items and should hold %d", r.items, m.Items),
-		}})
+		found(Problem{m.Number, "", node.Textf("Bản sao lưu có %d mẩu dữ liệu, phải là %d.",
+			"the backup holds %d items and should hold %d", r.items, m.Items)})
 	}
 	return nil
 }

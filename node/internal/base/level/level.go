@@ -11,7 +11,6 @@ package level
 
 import (
 	"errors"
-	"fmt"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -58,7 +57,7 @@ func (l Level) Fill(template string) string {
 
 // Textf fills a template in each language, and formats both with the same arguments.
 func (l Level) Textf(vi, en string, args ...any) node.Text {
-	return node.Text{VI: fmt.Sprintf(l.Fill(vi), args...), EN: fmt.Sprintf(l.Fill(en), args...)}
+	return node.Textf(l.Fill(vi), l.Fill(en), args...)
 }
 
 // Errorf is like [node.Errorf], for templates. The error speaks of a province. It also carries its wording for the

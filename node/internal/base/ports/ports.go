@@ -43,11 +43,9 @@ func Taken(address, setting string, err error) error {
 	if splitErr != nil {
 		port = address
 	}
-	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Text{
-		VI: fmt.Sprintf("Cổng %s đang có chương trình khác dùng. Hãy dừng chương trình đó, hoặc chọn cổng khác (%s).",
-			port, setting),
-		EN: fmt.Sprintf("port %s is taken by another program; stop that, or choose another port (%s)", port, setting),
-	}}
+	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Textf(
+		"Cổng %s đang có chương trình khác dùng. Hãy dừng chương trình đó, hoặc chọn cổng khác (%s).",
+		"port %s is taken by another program; stop that, or choose another port (%s)", port, setting)}
 }
 
 // ListenPage listens for the page, and refuses any address but loopback. setting is as for [Taken].

@@ -1,7 +1,6 @@
 package succession
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
@@ -22,6 +21,5 @@ func (s Step) Describe() node.Text {
 	case s.Name == "":
 		vi, en = "Từ %[1]s, %[2]s sáp nhập vào %[3]s.", "From %[1]s, %[2]s merged into %[3]s."
 	}
-	words := []any{day, strings.Join(s.MergedNames, ", "), s.FormerName, s.Name}
-	return node.Text{VI: fmt.Sprintf(vi, words...), EN: fmt.Sprintf(en, words...)}
+	return node.Textf(vi, en, day, strings.Join(s.MergedNames, ", "), s.FormerName, s.Name)
 }

@@ -2,7 +2,6 @@ package provincejoin
 
 import (
 	"errors"
-	"fmt"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -110,10 +109,8 @@ func textUnreachable(l level.Level, address string, cause error) node.Text {
 }
 
 func textConfirm(province string) node.Text {
-	return node.Text{
-		VI: fmt.Sprintf("Kết nối với %s? Hồ sơ của văn phòng này sẽ được gửi tới đó.", province),
-		EN: fmt.Sprintf("Join %s? This office's records will go to it.", province),
-	}
+	return node.Textf("Kết nối với %s? Hồ sơ của văn phòng này sẽ được gửi tới đó.",
+		"Join %s? This office's records will go to it.", province)
 }
 
 func textClocksDiffer(l level.Level, ours, theirs time.Time) node.Text {

@@ -2,7 +2,6 @@ package accesslog
 
 import (
 	"context"
-	"fmt"
 	"strings"
 	"time"
 
@@ -21,7 +20,7 @@ type Result struct {
 
 func (r *Result) found(vi, en string, args ...any) {
 	if len(r.Findings) < maxFindings {
-		r.Findings = append(r.Findings, node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)})
+		r.Findings = append(r.Findings, node.Textf(vi, en, args...))
 	}
 }
 

@@ -263,10 +263,9 @@ func (g *Guard) AnnounceBackup(ctx context.Context, officer string) error {
 	if !g.guards("backup") {
 		return nil
 	}
-	return readonly.Ignore(g.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
-		VI: fmt.Sprintf("%s đã yêu cầu sao lưu tại %s. Bản sao lưu có cả hồ sơ hạn chế.", officer, g.cfg.Machine),
-		EN: fmt.Sprintf("%s asked for a backup on %s. It holds restricted records too.", officer, g.cfg.Machine),
-	}}))
+	return readonly.Ignore(g.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+		"%s đã yêu cầu sao lưu tại %s. Bản sao lưu có cả hồ sơ hạn chế.",
+		"%s asked for a backup on %s. It holds restricted records too.", officer, g.cfg.Machine)}))
 }
 
 // AnnounceToken tells the leaders of a new token that can copy restricted records.
@@ -274,12 +273,9 @@ func (g *Guard) AnnounceToken(ctx context.Context, t tokens.Token) error {
 	if !slices.ContainsFunc(t.Commands, func(command string) bool { return slices.Contains(copyingCommands, command) }) {
 		return nil
 	}
-	return g.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
-		VI: fmt.Sprintf("%s đã cấp mã truy cập “%s” tại %s. Mã này chép được cả hồ sơ hạn chế.",
-			t.By, t.Name, g.cfg.Machine),
-		EN: fmt.Sprintf("%s made the token “%s” on %s. It can copy restricted records too.",
-			t.By, t.Name, g.cfg.Machine),
-	}})
+	return g.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+		"%s đã cấp mã truy cập “%s” tại %s. Mã này chép được cả hồ sơ hạn chế.",
+		"%s made the token “%s” on %s. It can copy restricted records too.", t.By, t.Name, g.cfg.Machine)})
 }
 
 func (g *Guard) issueGrant(ctx context.Context, r Request) (Admission, error) {

@@ -2,7 +2,6 @@ package protection
 
 import (
 	"context"
-	"fmt"
 	"slices"
 	"time"
 
@@ -64,10 +63,8 @@ func lockItem(protected bool, slots keyring.Protection) ChecklistItem {
 	}
 	n := len(officerSlots(slots))
 	item.Title = node.Text{VI: "Đã khóa dữ liệu", EN: "The data are locked"}
-	item.Detail = node.Text{
-		VI: fmt.Sprintf("%d cán bộ mở được máy này bằng mật khẩu của mình", n),
-		EN: fmt.Sprintf("officers whose password unlocks this machine: %d", n),
-	}
+	item.Detail = node.Textf("%d cán bộ mở được máy này bằng mật khẩu của mình",
+		"officers whose password unlocks this machine: %d", n)
 	return item
 }
 

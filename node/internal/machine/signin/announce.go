@@ -18,10 +18,6 @@ import (
 // SourceFounding is the source of the sign-in with which the founder sets her first password. Nobody is told of it.
 const SourceFounding = "founding"
 
-func sentence(vi, en string, args ...any) node.Text {
-	return node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}
-}
-
 // IsLeader reports whether an officer gets the leaders' notices.
 func (s *Service) IsLeader(handle string) bool {
 	return slices.ContainsFunc(s.Auth.Officers(), func(o auth.Officer) bool {
@@ -39,12 +35,12 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	if err := s.checkIssuer(issuer); err != nil {
 		return err
 	}
-	text := sentence(
+	text := node.Textf(
 		"Tài khoản của %[1]s đã được mở bằng mã đăng nhập tại %[2]s. Nếu không phải %[1]s làm, hãy báo ngay.",
 		"A sign-in code opened the account of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
 		o.Name, s.cfg.Self.Claims.Name)
 	if o.PasswordSet {
-		text = sentence(
+		text = node.Textf(
 			"Mật khẩu của %[1]s tại %[2]s đã bị thay bằng mã đăng nhập. Nếu không phải %[1]s làm, hãy báo ngay.",
 			"A sign-in code replaced the password of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
 			o.Name, s.cfg.Self.Claims.Name)
@@ -74,10 +70,10 @@ func (s *Service) checkIssuer(issuer auth.Issuer) error {
 // describeIssuer returns a further sentence about where a code came from, or nothing if that isn't known.
 func (s *Service) describeIssuer(issuer auth.Issuer) node.Text {
 	if issuer.Name != "" {
-		return sentence(" Mã do %s cấp.", " The code was issued by %s.", issuer.Name)
+		return node.Textf(" Mã do %s cấp.", " The code was issued by %s.", issuer.Name)
 	}
 	if machine, known := s.cfg.Self.Directory.ByDevice(issuer.Machine); known {
-		return sentence(" Mã được cấp tại %s.", " The code was issued on %s.", machine.Name)
+		return node.Textf(" Mã được cấp tại %s.", " The code was issued on %s.", machine.Name)
 	}
 	return node.Text{}
 }
@@ -94,16 +90,16 @@ func (s *Service) announceChange(ctx context.Context, c officers.Change) error {
 			EN: fmt.Sprintf("%s has granted the role %s to their own account.", c.Before.Name, gained.EN),
 		}
 	case isOwn && c.Before.Name != c.After.Name: // Records that are assigned by name would become hers.
-		text = sentence("%s đã tự đổi tên mình thành %s.", "%s has renamed their own account to %s.",
+		text = node.Textf("%s đã tự đổi tên mình thành %s.", "%s has renamed their own account to %s.",
 			c.Before.Name, c.After.Name)
 	case isOwn && c.After.ExceedsLimitsOf(c.Before):
-		text = sentence("%s đã tự cấp thêm quyền hoặc lĩnh vực cho mình.",
+		text = node.Textf("%s đã tự cấp thêm quyền hoặc lĩnh vực cho mình.",
 			"%s has granted further rights or fields of work to their own account.", c.Before.Name)
 	case leads(c.After) && !leads(c.Before):
-		text = sentence("%s đã cho %s (%s) quyền xem như lãnh đạo.", "%s has given %s (%s) a leader's access.",
+		text = node.Textf("%s đã cho %s (%s) quyền xem như lãnh đạo.", "%s has given %s (%s) a leader's access.",
 			c.By.Name, c.After.Name, c.After.ID)
 	case leads(c.Before) && (!leads(c.After) || c.Before.Left != c.After.Left && c.After.Left != ""):
-		text = sentence("%s đã chấm dứt quyền xem như lãnh đạo của %s.", "%s has ended the leader's access of %s.",
+		text = node.Textf("%s đã chấm dứt quyền xem như lãnh đạo của %s.", "%s has ended the leader's access of %s.",
 			c.By.Name, c.Before.Name)
 	default:
 		return nil

@@ -40,7 +40,7 @@ func (s *Service) passwordsItem(state SignInState) protection.ChecklistItem {
 	default:
 		item.Done = true
 		item.Title = node.Text{VI: "Đã bắt buộc mật khẩu", EN: "Passwords are required"}
-		item.Detail = sentence("%d trên %d cán bộ đã đặt ở máy này; tự khóa sau %d phút",
+		item.Detail = node.Textf("%d trên %d cán bộ đã đặt ở máy này; tự khóa sau %d phút",
 			"%d of %d officers have one here; locks after %d minutes",
 			len(all)-len(state.WithoutPassword), len(all), state.IdleMinutes)
 	}
@@ -56,7 +56,7 @@ func secondFactorItem(state SignInState) protection.ChecklistItem {
 	case !state.Enforced:
 		item.Detail = node.Text{VI: "sau khi máy được bảo vệ", EN: "once the machine is protected"}
 	case missing > 0:
-		item.Detail = sentence("còn %d người quản trị chưa bật ở máy chủ này",
+		item.Detail = node.Textf("còn %d người quản trị chưa bật ở máy chủ này",
 			"administrators without one on this server: %d", missing)
 	default:
 		item.Done = true

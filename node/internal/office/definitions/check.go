@@ -1,7 +1,6 @@
 package definitions
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -28,7 +27,7 @@ type checker struct {
 // want notes a problem unless ok. The same arguments fill both texts.
 func (c *checker) want(ok bool, vi, en string, args ...any) {
 	if !ok {
-		c.note(node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)})
+		c.note(node.Textf(vi, en, args...))
 	}
 }
 

@@ -2,10 +2,10 @@ package benefits
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/reception"
 )
@@ -14,14 +14,13 @@ import (
 
 // say formats a sentence in both languages. An argument that is a Reason is put in in the same language.
 func say(vi, en string, args ...any) Reason {
-	inVI, inEN := make([]any, len(args)), make([]any, len(args))
+	args = slices.Clone(args)
 	for i, arg := range args {
-		inVI[i], inEN[i] = arg, arg
 		if r, ok := arg.(Reason); ok {
-			inVI[i], inEN[i] = r.VI, r.EN
+			args[i] = node.Text(r)
 		}
 	}
-	return Reason{fmt.Sprintf(vi, inVI...), fmt.Sprintf(en, inEN...)}
+	return Reason(node.Textf(vi, en, args...))
 }
 
 // and appends a further remark.

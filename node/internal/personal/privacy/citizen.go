@@ -208,10 +208,9 @@ func (s *Service) PassOn(ctx context.Context, by auth.Officer, ref string, refs 
 			return err
 		}
 	}
-	return s.cfg.Notify(ctx, notices.Notice{Officers: s.cfg.Administrators(), Text: node.Text{
-		VI: fmt.Sprintf("%s chuyển đề nghị xóa dữ liệu của một người dân. Hãy mở Cài đặt, Xóa dữ liệu cá nhân.", by.Name),
-		EN: fmt.Sprintf("%s passed on a citizen's request to erase. Open Settings, Erase personal data.", by.Name),
-	}})
+	return s.cfg.Notify(ctx, notices.Notice{Officers: s.cfg.Administrators(), Text: node.Textf(
+		"%s chuyển đề nghị xóa dữ liệu của một người dân. Hãy mở Cài đặt, Xóa dữ liệu cá nhân.",
+		"%s passed on a citizen's request to erase. Open Settings, Erase personal data.", by.Name)})
 }
 
 // Dismiss removes a request from the administrator's list.

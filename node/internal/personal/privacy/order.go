@@ -239,12 +239,10 @@ func (s *Service) announce(ctx context.Context, by auth.Officer, reason string, 
 	if err := s.cfg.Audit(ctx, acts.Act{Kind: acts.Erase, By: by.Name, About: about, Why: reason}); err != nil {
 		return err
 	}
-	return s.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
-		VI: fmt.Sprintf("%.100s đã ra lệnh xóa vĩnh viễn dữ liệu cá nhân của %d hồ sơ (%s). Lý do: %s",
-			by.Name, len(numbers), joinWithin(numbers, 120), reason),
-		EN: fmt.Sprintf("%.100s ordered personal data erased for good. Records: %d (%s). Reason: %s",
-			by.Name, len(numbers), joinWithin(numbers, 120), reason),
-	}})
+	return s.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Textf(
+		"%.100s đã ra lệnh xóa vĩnh viễn dữ liệu cá nhân của %d hồ sơ (%s). Lý do: %s",
+		"%.100s ordered personal data erased for good. Records: %d (%s). Reason: %s",
+		by.Name, len(numbers), joinWithin(numbers, 120), reason)})
 }
 
 // joinWithin joins as many whole items as fit into some characters, and marks that others are left out.

@@ -193,7 +193,7 @@ func (v *Vault) grant(ctx context.Context, o *office, readers []identity.Claims,
 }
 
 func (v *Vault) tell(ctx context.Context, vi, en string, args ...any) error {
-	text := node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}
+	text := node.Textf(vi, en, args...)
 	return v.cfg.Notify(ctx, notices.Notice{Text: text, Leaders: true})
 }
 

@@ -3,7 +3,6 @@ package restricted
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"strings"
 
@@ -208,16 +207,11 @@ func (v *Vault) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 		item.Detail = node.Text{VI: "mọi máy từng được đánh dấu đều đã mất", EN: "all marked machines are lost"}
 	case len(marked) > 0:
 		item.Title = node.Text{VI: "Hồ sơ hạn chế được mã hóa", EN: "Restricted records are encrypted"}
-		item.Detail = node.Text{
-			VI: fmt.Sprintf("cho %d máy được đánh dấu", len(marked)),
-			EN: fmt.Sprintf("marked machines: %d", len(marked)),
-		}
+		item.Detail = node.Textf("cho %d máy được đánh dấu", "marked machines: %d", len(marked))
 	}
 	if len(marked) == 1 && !office.Province {
-		item.Detail = node.Text{
-			VI: fmt.Sprintf("chỉ %s giữ khóa: hãy sao lưu máy đó, hoặc đánh dấu thêm một máy", marked[0].Name),
-			EN: fmt.Sprintf("only %s holds the key: back it up, or mark a second machine", marked[0].Name),
-		}
+		item.Detail = node.Textf("chỉ %s giữ khóa: hãy sao lưu máy đó, hoặc đánh dấu thêm một máy",
+			"only %s holds the key: back it up, or mark a second machine", marked[0].Name)
 	}
 	return []protection.ChecklistItem{item}, nil
 }

@@ -61,7 +61,7 @@ func (p *planner) compareWithCopies() error {
 	for r := range p.accepted {
 		for _, newer := range copies {
 			if p.includes(newer.coverage, r.hamlet, r.group) {
-				older = new(say("Đã nhập danh sách mới hơn, ngày %s. Danh sách cũ không thay được danh sách mới.",
+				older = new(node.Textf("Đã nhập danh sách mới hơn, ngày %s. Danh sách cũ không thay được danh sách mới.",
 					"A newer list was imported, of %s. An older list can't replace it.", households.ShowDay(newer.Date)))
 				r.refuse(older)
 			}
@@ -122,7 +122,7 @@ func (p *planner) absent(expected []listed) (gone []*record) {
 		return stays
 	})
 	if slices.Sort(partial); len(partial) > 0 {
-		p.preview.Notes = append(p.preview.Notes, say(
+		p.preview.Notes = append(p.preview.Notes, node.Textf(
 			"Danh sách thiếu hơn một nửa số đã có ở %s, nên coi là chưa đầy đủ: ở đó không ai bị ghi là không còn.",
 			"The list lacks more than half of those recorded in %s. It counts as partial, so nobody there is gone.",
 			strings.Join(partial, ", ")))

@@ -12,7 +12,7 @@ import (
 // confirm each one.
 
 func (r *row) deathReason() *node.Text {
-	return new(say("Danh sách ghi “%s”.", "The list notes “%s”.", short(r.death)))
+	return new(node.Textf("Danh sách ghi “%s”.", "The list notes “%s”.", short(r.death)))
 }
 
 func (r *row) mentionReason() *node.Text {

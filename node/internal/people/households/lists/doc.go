@@ -23,19 +23,8 @@
 //     how the engine tells their values from hers.
 package lists
 
-import (
-	"fmt"
-
-	"github.com/vungxa/vungxa/node"
-)
-
 // The limits of one file. A larger commune imports a few hamlets at a time.
 const (
 	MaxBytes = 8 << 20
 	MaxRows  = 30_000
 )
-
-// say returns a sentence in both languages.
-func say(vi, en string, args ...any) node.Text {
-	return node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}
-}

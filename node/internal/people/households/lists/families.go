@@ -127,7 +127,7 @@ func (f *family) chooseHead() {
 	}
 }
 
-var errNoHouseholds = say(
+var errNoHouseholds = node.Textf(
 	"Không rõ ai thuộc hộ nào. Hãy chọn cột mã hộ, số thứ tự hộ, chủ hộ hoặc quan hệ với chủ hộ.",
 	"Nothing shows who belongs to which household. Choose the column with the household's code or serial, its head, "+
 		"or the relation to the head.")
@@ -182,7 +182,7 @@ func (rd *reader) place(families []*family) {
 		last, hamletWord = hamletWord, cmp.Or(hamletWord, f.head.hamletAbove)
 		for _, r := range f.rows {
 			if r.born == "" && r.number == "" && rd.kind == households.ResidentList {
-				r.refuse(new(say("Không có năm sinh hay số định danh.",
+				r.refuse(new(node.Textf("Không có năm sinh hay số định danh.",
 					"There is neither a birth nor an identity number.")))
 			}
 			if r.refusal == nil {
@@ -201,11 +201,11 @@ func (rd *reader) placeRow(r *row, hamletWord, groupWord string) {
 		r.hamlet = ""
 	}
 	if r.hamletToday = rd.successor(r.hamlet); r.hamlet == "" && needsHamlet {
-		r.refuse(new(say("Chưa rõ thuộc thôn nào.", "The hamlet isn't known.")))
+		r.refuse(new(node.Textf("Chưa rõ thuộc thôn nào.", "The hamlet isn't known.")))
 	}
 	if topic := rd.topic(); topic != "" {
 		if r.group = rd.meaning(topic, groupWord); r.group == "" || r.group == answerNone {
-			r.refuse(new(say("Chưa rõ thuộc loại nào.", "The class or the kind of payment isn't known.")))
+			r.refuse(new(node.Textf("Chưa rõ thuộc loại nào.", "The class or the kind of payment isn't known.")))
 		}
 	}
 }
@@ -223,11 +223,11 @@ func refuseRepeats(families []*family) {
 			if other := first[says]; other != nil && (other.family == f || other.sheet != r.sheet) {
 				other.noteDeath(r.death)
 				r.crossedOut = true
-				r.refuse(new(say("Lặp lại dòng %s.", "It repeats row %s.", other.place(r))))
+				r.refuse(new(node.Textf("Lặp lại dòng %s.", "It repeats row %s.", other.place(r))))
 				continue
 			}
 			if other := byNumber[r.number]; other != nil && r.number != "" && other.group == r.group {
-				r.remark(new(say("Trùng số định danh với dòng %s.",
+				r.remark(new(node.Textf("Trùng số định danh với dòng %s.",
 					"Row %s has the same identity number.", other.place(r))))
 			}
 			first[says], byNumber[r.number] = r, r

@@ -3,6 +3,7 @@ package lists
 import (
 	"cmp"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -33,7 +34,7 @@ func (rd *reader) completeHead(f *family) {
 	r, first := f.head, f.rows[0]
 	named := cmp.Or(r.marks.headKey(), first.marks.headKey())
 	if named != "" && named != r.key && rd.kind == households.ResidentList {
-		r.remark(new(say("Cột chủ hộ ghi “%s”, nhưng máy lấy người này làm chủ hộ.",
+		r.remark(new(node.Textf("Cột chủ hộ ghi “%s”, nhưng máy lấy người này làm chủ hộ.",
 			"The head's column has “%s”, but this person is taken as the head.",
 			short(cmp.Or(r.marks.headName, first.marks.headName)))))
 	}

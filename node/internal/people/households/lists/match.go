@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
 
@@ -220,7 +221,7 @@ func (p *planner) matchResidents() {
 			}
 		}
 		if r.number != "" && len(index[r.number]) > 0 && evidence(&r.person, &index[r.number][0].person) == 0 {
-			r.remark(new(say("Số định danh này đang ghi cho người khác: %s.",
+			r.remark(new(node.Textf("Số định danh này đang ghi cho người khác: %s.",
 				"This identity number is recorded for somebody else: %s.", index[r.number][0].name)))
 		}
 	}

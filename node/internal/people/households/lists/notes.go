@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -89,10 +90,10 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 	case r.death != "": // Such a row is often struck through as well.
 	case raw.kind == imports.StruckRow:
 		r.crossedOut = true
-		r.refuse(new(say("Dòng này bị gạch.", "The row is struck through.")))
+		r.refuse(new(node.Textf("Dòng này bị gạch.", "The row is struck through.")))
 	case left >= 0:
 		r.crossedOut = true
-		r.refuse(new(say("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(said[left]))))
+		r.refuse(new(node.Textf("Danh sách ghi chú “%s”.", "The list notes “%s”.", short(said[left]))))
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -34,7 +35,7 @@ func newOffice(t *testing.T, hamlets ...string) *office {
 func officeOn(t *testing.T, n *testkit.Node, hamlets ...string) *office {
 	var items []schema.ListItem
 	for _, name := range append([]string{"Thôn Đông", "Thôn Nà Ca"}, hamlets...) {
-		item := schema.Item{Code: name, Label: say("%s", "%s", name)}
+		item := schema.Item{Code: name, Label: node.Textf("%s", "%s", name)}
 		items = append(items, schema.ListItem{List: schema.HamletList, Item: item})
 	}
 	withHamlets := testkit.Pack(t).WithItems(items)

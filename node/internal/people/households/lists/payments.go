@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -65,7 +66,7 @@ func (p *planner) matchPayments(payments *register) {
 	index := indexOf(payments.live)
 	for r := range p.accepted {
 		if r.born == "" && r.number == "" && r.payeeNumber == "" {
-			r.refuse(new(say("Chỉ có họ tên. Cần thêm năm sinh, số định danh hoặc mã số chi trả.",
+			r.refuse(new(node.Textf("Chỉ có họ tên. Cần thêm năm sinh, số định danh hoặc mã số chi trả.",
 				"There is only a name. It takes a birth, an identity number or a payee's number too.")))
 		}
 	}
@@ -128,10 +129,10 @@ func (p *planner) planEndedPayments(payments *register) {
 			return paymentOf(other).Kind == after.Kind && !differ(paymentOf(other).PayeeNumber, after.PayeeNumber)
 		})
 		switch {
-		case twin && !p.hold(s.id.String(), line, say(
+		case twin && !p.hold(s.id.String(), line, node.Textf(
 			"Có hai người hưởng giống nhau mà danh sách chỉ còn một. Chưa rõ ai thôi hưởng.",
 			"Two payees are alike, and the list has only one. It isn't clear whose payment has ended.")):
-		case !twin && (s.isByHand("Loai") || s.isByHand("DenNgay")) && !p.hold(s.id.String(), line, say(
+		case !twin && (s.isByHand("Loai") || s.isByHand("DenNgay")) && !p.hold(s.id.String(), line, node.Textf(
 			"Danh sách không có người này, nhưng cán bộ đã ghi là đang hưởng.",
 			"The list lacks this person, but an officer has recorded that she is paid.")):
 		default:

@@ -120,7 +120,7 @@ func (p *planner) hold(id string, line ComparedLine, why node.Text) bool {
 	return p.taken[id]
 }
 
-var writtenByOfficer = say("Cán bộ đã ghi khác với danh sách.", "An officer has recorded something else.")
+var writtenByOfficer = node.Textf("Cán bộ đã ghi khác với danh sách.", "An officer has recorded something else.")
 
 // update plans the change of a record, and returns the differences that it applies. It holds back the fields that an
 // officer wrote, and never writes one that was erased.
@@ -197,9 +197,9 @@ func (p *planner) show(f *schema.Field, value any) node.Text {
 		}
 	case f.Name == households.FieldHousehold && text != "":
 		if id, err := crdt.ParseRecordID(text); err == nil && p.households.byID[id] != nil {
-			return say("hộ %s", "that of %s", p.households.byID[id].name)
+			return node.Textf("hộ %s", "that of %s", p.households.byID[id].name)
 		}
-		return say("hộ mới", "a new one")
+		return node.Textf("hộ mới", "a new one")
 	}
 	return node.Text{VI: text, EN: text}
 }
@@ -233,11 +233,11 @@ func (p *planner) admits(in *register, r *row) bool {
 		p.refuseErased(r)
 		return false
 	} else if own != nil || len(in.deleted.like(&r.person)) > 0 {
-		return p.hold(id, line, say("Người này đã bị xóa khỏi sổ.", "This person was deleted from the register."))
+		return p.hold(id, line, node.Textf("Người này đã bị xóa khỏi sổ.", "This person was deleted from the register."))
 	}
 	for _, s := range in.erased {
 		if !s.matched && !differ(r.hamletToday, s.hamletToday) && string(r.born) <= p.dayOf(s.madeMS) {
-			return p.hold(id, line, say(
+			return p.hold(id, line, node.Textf(
 				"Thôn này có người đã được xóa dữ liệu vĩnh viễn. Chỉ nhập nếu đây là người khác.",
 				"The data of somebody in this hamlet were erased for good. Take this row only if it is somebody else."))
 		}
@@ -247,7 +247,7 @@ func (p *planner) admits(in *register, r *row) bool {
 
 func (p *planner) refuseErased(r *row) {
 	p.report(outcomeRefused, ComparedLine{Sheet: r.sheet, Row: r.line},
-		new(say("Dữ liệu của người này đã được xóa vĩnh viễn.", "This person's data were erased for good.")))
+		new(node.Textf("Dữ liệu của người này đã được xóa vĩnh viễn.", "This person's data were erased for good.")))
 }
 
 // plan fills in the preview and the saves.
@@ -278,13 +278,13 @@ func (p *planner) plan() (err error) {
 // checkWords shows the list's words, and plans the hamlets that the officer adds.
 func (p *planner) checkWords() (problem *node.Text) {
 	if len(p.words) > maxWords {
-		return new(say("Cột thôn hoặc cột phân loại có quá nhiều giá trị khác nhau. Hãy xem lại ý nghĩa các cột.",
+		return new(node.Textf("Cột thôn hoặc cột phân loại có quá nhiều giá trị khác nhau. Hãy xem lại ý nghĩa các cột.",
 			"The column of hamlets or of kinds has too many different values. Check what the columns mean."))
 	}
 	for _, w := range p.words {
 		p.preview.Words = append(p.preview.Words, *w)
 		if w.Answer == "" {
-			problem = new(say("Hãy cho biết các từ dưới đây nghĩa là gì.", "Say what the words below mean."))
+			problem = new(node.Textf("Hãy cho biết các từ dưới đây nghĩa là gì.", "Say what the words below mean."))
 		}
 		if w.Answer == answerAdd && p.firstSpelling(w.Word) == w.Word && p.knownHamlet(w.Word) == "" {
 			p.saves = append(p.saves, func() engine.Change {
@@ -324,6 +324,6 @@ func (p *planner) reportRows() {
 		}
 	}
 	if counts.People == 0 && p.preview.Problem == nil {
-		p.preview.Problem = new(say("Không có dòng nào nhập được.", "No row can be imported."))
+		p.preview.Problem = new(node.Textf("Không có dòng nào nhập được.", "No row can be imported."))
 	}
 }

@@ -14,7 +14,7 @@ func (p *planner) planPoverty() error {
 		return err
 	}
 	if len(p.households.live) == 0 {
-		p.preview.Problem = new(say("Hãy nhập danh sách hộ và nhân khẩu trước.",
+		p.preview.Problem = new(node.Textf("Hãy nhập danh sách hộ và nhân khẩu trước.",
 			"Import the list of households first."))
 		return nil
 	}
@@ -39,7 +39,7 @@ func (p *planner) planPoverty() error {
 		}
 		switch other := listedAt[home]; {
 		case other != nil:
-			f.refuse(new(say("Hộ này đã có ở dòng %s.", "This household is in row %s already.", other.place(first))))
+			f.refuse(new(node.Textf("Hộ này đã có ở dòng %s.", "This household is in row %s already.", other.place(first))))
 		case home != nil:
 			listedAt[home] = first
 			p.planReview(home, latest[home.id], households.Class(first.group), p.lineOf(first))
@@ -118,10 +118,10 @@ func (p *planner) findHousehold(f *family, index candidates) (*record, *node.Tex
 	}
 	switch strongestFirst(claims); {
 	case len(claims) == 0:
-		return nil, new(say("Không tìm thấy hộ này. Ngoài họ tên, cần khớp năm sinh, số định danh hoặc mã hộ.",
+		return nil, new(node.Textf("Không tìm thấy hộ này. Ngoài họ tên, cần khớp năm sinh, số định danh hoặc mã hộ.",
 			"This household wasn't found. Beside the name, the birth, the identity number or its code has to agree."))
 	case len(claims) > 1 && claims[0].score == claims[1].score:
-		return nil, new(say("Có nhiều hộ khớp với dòng này.", "Several households fit this row."))
+		return nil, new(node.Textf("Có nhiều hộ khớp với dòng này.", "Several households fit this row."))
 	}
 	return claims[0].record, nil
 }

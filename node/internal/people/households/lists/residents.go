@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -50,12 +51,12 @@ func (p *planner) isTaken(r *row) bool {
 			p.preview.Counts.Unchanged++
 			return false
 		}
-		p.report(outcomeHeld, p.lineOf(r), new(say("Xã đã ghi người này là đã mất. Danh sách không thay đổi điều đó.",
+		p.report(outcomeHeld, p.lineOf(r), new(node.Textf("Xã đã ghi người này là đã mất. Danh sách không thay đổi điều đó.",
 			"The office has recorded this person's death. A list doesn't change that.")))
 		return false
 	case households.Left:
 		return r.death != "" || p.hold("back/"+r.match.id.String(), p.lineOf(r),
-			say("Xã đã ghi người này là đã chuyển đi.", "The office has recorded that this person has left."))
+			node.Textf("Xã đã ghi người này là đã chuyển đi.", "The office has recorded that this person has left."))
 	}
 	return true
 }
@@ -142,7 +143,7 @@ func (p *planner) planUnlisted() {
 	for _, s := range p.absent(expected) {
 		line := p.lineOfRecord(s)
 		if (s.isByHand(households.FieldStatus) || s.isByHand(households.FieldHamlet)) &&
-			!p.hold(s.id.String(), line, say("Danh sách không có người này, nhưng cán bộ đã ghi là đang ở thôn.",
+			!p.hold(s.id.String(), line, node.Textf("Danh sách không có người này, nhưng cán bộ đã ghi là đang ở thôn.",
 				"The list lacks this person, but an officer has recorded that she lives in the hamlet.")) {
 			continue
 		}

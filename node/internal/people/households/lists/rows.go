@@ -187,7 +187,7 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	name, remark := splitRemark(name + " " + t.text(raw, roleGivenName))
 	relation, relationRemark := splitRemark(t.text(raw, roleRelation))
 	if raw.kind == imports.ShiftedRow {
-		r.refuse(new(say("Dòng này thừa hoặc thiếu ô, nên các giá trị bị lệch cột.",
+		r.refuse(new(node.Textf("Dòng này thừa hoặc thiếu ô, nên các giá trị bị lệch cột.",
 			"The row has too many or too few values, so they aren't under their headings.")))
 	}
 	rd.readNotes(t, raw, r, remark, relationRemark)

@@ -172,19 +172,19 @@ func (p *planner) describe(yearOfDate int) {
 	p.listKey = fmt.Sprint(p.kind, "/", view.Year, "/", p.digest)
 	if seems != "" && seems != p.kind {
 		item, _ := p.pack.CodeLists["LoaiDanhSach"].Item(string(seems))
-		view.Notes = append(view.Notes, say("Tệp này có vẻ thuộc loại “%[1]s”. Hãy xem lại loại danh sách.",
+		view.Notes = append(view.Notes, node.Textf("Tệp này có vẻ thuộc loại “%[1]s”. Hãy xem lại loại danh sách.",
 			"This file seems to be of the kind “%[2]s”. Check the kind of list.", item.Label.VI, item.Label.EN))
 	}
 	if p.days.MaybeSwapped() {
-		view.Notes = append(view.Notes, say("Có thể Excel đã đảo ngày và tháng ở một số ô. Hãy xem lại vài ngày sinh.",
+		view.Notes = append(view.Notes, node.Textf("Có thể Excel đã đảo ngày và tháng ở một số ô. Hãy xem lại vài ngày sinh.",
 			"Excel may have swapped day and month in some cells. Check a few dates of birth."))
 	}
 	switch {
 	case len(p.tables) == 0:
-		view.Problem = new(say("Không thấy cột họ và tên. Hãy xem có đúng tệp không, hoặc chọn ý nghĩa các cột.",
+		view.Problem = new(node.Textf("Không thấy cột họ và tên. Hãy xem có đúng tệp không, hoặc chọn ý nghĩa các cột.",
 			"No column of names was found. Check that this is the right file, or say what its columns mean."))
 	case p.kind == households.PovertyList && (view.Year < 2000 || view.Year > p.today.Year()):
-		view.Problem = new(say("Năm rà soát phải từ 2000 đến năm nay.",
+		view.Problem = new(node.Textf("Năm rà soát phải từ 2000 đến năm nay.",
 			"The review's year has to lie between 2000 and now."))
 	}
 }

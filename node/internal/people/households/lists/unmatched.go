@@ -53,7 +53,7 @@ func (p *planner) keepUnmatched(reviews *register, r *row, earlier *record, why 
 		p.refuseErased(r)
 		return
 	case own != nil:
-		r.refuse(new(say("Không tìm thấy hộ này, và dòng này đã bị xóa sau lần nhập trước.",
+		r.refuse(new(node.Textf("Không tìm thấy hộ này, và dòng này đã bị xóa sau lần nhập trước.",
 			"This household wasn't found, and the row was deleted after the earlier import.")))
 		return
 	case p.admits(p.residents, r):

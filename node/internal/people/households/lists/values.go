@@ -59,12 +59,12 @@ func readName(text string) (name string, fault *node.Text) {
 	name = capitalised(strings.Trim(tidy(brackets.ReplaceAllString(text, " ")), "-–+*.' "))
 	switch {
 	case name == "":
-		return "", new(say("Không có họ tên.", "There is no name."))
+		return "", new(node.Textf("Không có họ tên.", "There is no name."))
 	case strings.Contains(name, "?") || imports.HasLostLetters(name):
-		return short(name), new(say("Họ tên bị mất chữ có dấu. Hãy lưu tệp gốc ở dạng .xlsx rồi chọn lại.",
+		return short(name), new(node.Textf("Họ tên bị mất chữ có dấu. Hãy lưu tệp gốc ở dạng .xlsx rồi chọn lại.",
 			"The name has lost letters. Save the original as .xlsx, and choose that."))
 	case !nameLetters.MatchString(name) || utf8.RuneCountInString(name) > maxText:
-		return short(name), new(say("Ô họ tên không giống một họ tên.", "This doesn't look like a name."))
+		return short(name), new(node.Textf("Ô họ tên không giống một họ tên.", "This doesn't look like a name."))
 	}
 	return name, nil
 }
@@ -97,10 +97,10 @@ func readBorn(c sheet.Cell, days *imports.Days, today time.Time) (households.Bor
 		day, ok, eitherWay := days.Read(c, today.Year())
 		switch {
 		case eitherWay:
-			return "", new(say("Không rõ “%s” viết ngày trước hay tháng trước. Hãy chọn thứ tự ngày tháng.",
+			return "", new(node.Textf("Không rõ “%s” viết ngày trước hay tháng trước. Hãy chọn thứ tự ngày tháng.",
 				"“%s” may have the day or the month first. Choose the order of dates.", short(c.Text)))
 		case !ok:
-			return "", new(say("Không đọc được ngày sinh “%s”.", "The birth “%s” can't be read.", short(c.Text)))
+			return "", new(node.Textf("Không đọc được ngày sinh “%s”.", "The birth “%s” can't be read.", short(c.Text)))
 		case day.Year() == 1905: // Excel shows a year that is typed into a column of dates as a day of 1905.
 			born = strconv.Itoa(int(day.Sub(sheet.FromSerial(1900)).Hours()/24) + 1900)
 		default:
@@ -108,7 +108,7 @@ func readBorn(c sheet.Cell, days *imports.Days, today time.Time) (households.Bor
 		}
 	}
 	if born < "1900" || born > today.Format(time.DateOnly) {
-		return "", new(say("Ngày sinh “%s” không thể đúng.", "The birth “%s” can't be right.", short(c.Text)))
+		return "", new(node.Textf("Ngày sinh “%s” không thể đúng.", "The birth “%s” can't be right.", short(c.Text)))
 	}
 	return households.Born(born), nil
 }
@@ -132,7 +132,7 @@ func readNumber(text string, born households.Born) (string, *node.Text) {
 			}
 		}
 	}
-	return "", new(say("“%s” không phải số định danh đầy đủ, nên không được nhập.",
+	return "", new(node.Textf("“%s” không phải số định danh đầy đủ, nên không được nhập.",
 		"“%s” is no complete identity number, and is left out.", short(text)))
 }
 
@@ -179,7 +179,7 @@ func readMonth(c sheet.Cell, days *imports.Days, today time.Time) (string, *node
 	if day, ok, _ := days.Read(c, today.Year()+10); ok && day.Year() > 1944 && day.Year() < 2100 {
 		return day.Format(time.DateOnly), nil
 	}
-	return "", new(say("Không đọc được tháng “%s”, nên ô này không được nhập.",
+	return "", new(node.Textf("Không đọc được tháng “%s”, nên ô này không được nhập.",
 		"The month “%s” can't be read, and is left out.", short(c.Text)))
 }
 
@@ -195,6 +195,6 @@ func readAmount(text string) (int64, *node.Text) {
 			return amount, nil
 		}
 	}
-	return 0, new(say("“%s” không phải số tiền tính bằng đồng, nên không được nhập.",
+	return 0, new(node.Textf("“%s” không phải số tiền tính bằng đồng, nên không được nhập.",
 		"“%s” is no amount in đồng, and is left out.", short(text)))
 }
