@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -51,8 +52,8 @@ type Post struct {
 	// Erase, unless nil, has the text of withdrawn copies erased from the centre's history.
 	Erase func(ctx context.Context, copies []crdt.RecordID) error
 
-	mu      sync.Mutex // held while the uplink's records are compared and saved
-	checked *uint64    // the revision at which nothing was left to withdraw
+	mu      sync.Mutex        // held while the uplink's records are compared and saved
+	checked memo.Mark[uint64] // the revision at which nothing was left to withdraw
 }
 
 // statement is what a province says about its sums.

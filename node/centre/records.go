@@ -199,9 +199,10 @@ func (p *Post) Withdraw(ctx context.Context) error {
 	for _, c := range marked(pack) {
 		revision += p.From.Revision(c.ID)
 	}
-	if p.checked != nil && *p.checked == revision {
-		return nil
-	}
+	return p.checked.Do(revision, func() error { return p.withdraw(ctx, pack) })
+}
+
+func (p *Post) withdraw(ctx context.Context, pack *schema.Pack) error {
 	var emptied, deleted []engine.Change
 	var withdrawn []crdt.RecordID
 	seen := map[string]bool{} // an uplink that replaces a lost one may have sent a record again
@@ -226,9 +227,6 @@ func (p *Post) Withdraw(ctx context.Context) error {
 	}
 	if err == nil {
 		err = p.save(ctx, deleted)
-	}
-	if err == nil {
-		p.checked = &revision
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/registers"
@@ -48,9 +49,7 @@ func provincePack(overlays []fs.FS) (*schema.Pack, error) {
 // packCache holds the pack with the code items that the province and the office have added.
 type packCache struct {
 	sync.Mutex
-	pack     *schema.Pack
-	revision uint64 // the sum of the revisions of the collections with those items
-	day      string // the province's items are valid for a range of days
+	memo.Cache[memo.Daily, *schema.Pack] // The province's items are valid for a range of days.
 }
 
 // Pack returns the pack, with the province's and the office's own items in its open code lists, and with the
@@ -58,31 +57,28 @@ type packCache struct {
 func (d *Daemon) Pack() *schema.Pack {
 	d.packCache.Lock()
 	defer d.packCache.Unlock()
-	revision := d.engine.Revision(packs.CodeItems) + d.engine.Revision(rules.Collection)
-	revision += mergers.Revision(d.engine.Revision)
+	revision := memo.Revision(d.engine, packs.CodeItems, rules.Collection) + mergers.Revision(d.engine.Revision)
 	ownUnits := d.self.Claims.Role != identity.RoleHub // A province holds the units of all its communes.
 	if ownUnits {
 		revision += registers.ItemsRevision(d.engine.Revision, d.pack)
 	}
 	day := d.opts.Now().In(d.pack.Zone()).Format(time.DateOnly)
-	if d.packCache.pack != nil && d.packCache.revision == revision && d.packCache.day == day {
-		return d.packCache.pack
-	}
-	items, err := rules.Items(d.engine, d.pack, day)
-	if err == nil && ownUnits {
-		var units []schema.ListItem
-		units, err = registers.Items(d.engine, d.pack, day)
-		items = append(items, units...)
-	}
-	var pack *schema.Pack
-	if err == nil {
-		pack, err = mergers.AddTo(d.pack.WithItems(items), d.engine, day, !ownUnits)
-	}
+	pack, err := d.packCache.Get(memo.Daily{Revision: revision, Day: day}, func() (*schema.Pack, error) {
+		items, err := rules.Items(d.engine, d.pack, day)
+		if err == nil && ownUnits {
+			var units []schema.ListItem
+			units, err = registers.Items(d.engine, d.pack, day)
+			items = append(items, units...)
+		}
+		if err != nil {
+			return nil, err
+		}
+		return mergers.AddTo(d.pack.WithItems(items), d.engine, day, !ownUnits)
+	})
 	if err != nil {
 		// The lists without the office's items still take its codes.
 		d.opts.Log.Error("code items can't be read", "error", err)
 		return d.pack
 	}
-	d.packCache.pack, d.packCache.revision, d.packCache.day = pack, revision, day
-	return d.packCache.pack
+	return pack
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -66,24 +67,17 @@ func (f Officer) ExceedsLimitsOf(before Officer) bool {
 
 // officerCache holds the officers as of one revision of their records.
 type officerCache struct {
-	mu       sync.Mutex
-	revision uint64
-	all      []Officer
+	sync.Mutex
+	memo.Cache[uint64, []Officer]
 }
 
 // Find returns the officer with a handle, or the zero Officer. It is cheap enough for every request.
 func (o *Office) Find(id string) (Officer, error) {
-	o.cache.mu.Lock()
-	defer o.cache.mu.Unlock()
-	if revision := o.Engine.Revision(Collection); o.cache.all == nil || revision != o.cache.revision {
-		all, err := o.List()
-		if err != nil {
-			return Officer{}, err
-		}
-		o.cache.revision, o.cache.all = revision, all
+	o.cache.Lock()
+	defer o.cache.Unlock()
+	all, err := o.cache.Get(o.Engine.Revision(Collection), o.List)
+	if i := find(all, id); err == nil && i >= 0 {
+		return all[i], nil
 	}
-	if i := find(o.cache.all, id); i >= 0 {
-		return o.cache.all[i], nil
-	}
-	return Officer{}, nil
+	return Officer{}, err
 }

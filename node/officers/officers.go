@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -81,16 +82,9 @@ type Office struct {
 	// BeforeChange is called before an officer is added or changed, and refuses that with an error. It may be nil.
 	BeforeChange func(context.Context, Change) error
 
-	mu       sync.Mutex // held while officers change; guards the fields below
-	followed state
+	mu       sync.Mutex            // held while officers change; guards the fields below
+	followed memo.Mark[memo.Daily] // what the sign-in list was built from
 	cache    officerCache
-}
-
-// state identifies the data from which the sign-in list was built.
-type state struct {
-	revision uint64
-	day      string
-	made     bool
 }
 
 // List returns all officers, including those who have left, the oldest record first.
@@ -180,25 +174,20 @@ func (o *Office) Follow() error {
 }
 
 func (o *Office) follow() error {
-	now := state{o.Engine.Revision(Collection), o.today(), true}
-	if now == o.followed {
-		return nil
-	}
-	all, err := o.List()
-	if err != nil {
-		return err
-	}
-	var in []auth.Officer
-	for _, f := range all {
-		if f.works(now.day) && auth.CheckOfficer(f.ID, f.Name) == nil {
-			in = append(in, auth.Officer{ID: f.ID, Name: f.Name, Roles: f.Roles})
+	today := o.today()
+	return o.followed.Do(memo.Daily{Revision: o.Engine.Revision(Collection), Day: today}, func() error {
+		all, err := o.List()
+		if err != nil {
+			return err
 		}
-	}
-	if err := o.Auth.Follow(in); err != nil {
-		return err
-	}
-	o.followed = now
-	return nil
+		var in []auth.Officer
+		for _, f := range all {
+			if f.works(today) && auth.CheckOfficer(f.ID, f.Name) == nil {
+				in = append(in, auth.Officer{ID: f.ID, Name: f.Name, Roles: f.Roles})
+			}
+		}
+		return o.Auth.Follow(in)
+	})
 }
 
 // Take creates records for the officers that only node.json names. Two machines that name the same handle create the

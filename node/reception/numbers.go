@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -33,9 +34,8 @@ type Numbers struct {
 	Commune string // its name, whose initials start a number unless the office sets letters
 	Founder bool   // the office was founded at this machine: it has the digit 1
 
-	mu     sync.Mutex // guards what follows
-	read   [2]uint64  // the revisions that were read
-	known  bool
+	mu     sync.Mutex        // guards what follows
+	read   memo.Mark[uint64] // the revision that was read
 	desks  map[string]desk
 	letter string
 }
@@ -47,10 +47,10 @@ type desk struct {
 
 // refresh reads what the office has set, if that has changed. The caller holds mu.
 func (n *Numbers) refresh() error {
-	now := [2]uint64{n.Engine.Revision(desksCollection), n.Engine.Revision(officeCollection)}
-	if n.known && now == n.read {
-		return nil
-	}
+	return n.read.Do(memo.Revision(n.Engine, desksCollection, officeCollection), n.readDesks)
+}
+
+func (n *Numbers) readDesks() error {
 	desks, letters := map[string]desk{}, ""
 	err := n.Engine.EachRecord(desksCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 		digit, _ := values["So"].(int64)
@@ -69,8 +69,7 @@ func (n *Numbers) refresh() error {
 	if err != nil {
 		return err
 	}
-	letters = cmp.Or(letters, initials(n.Commune), "X")
-	n.read, n.known, n.desks, n.letter = now, true, desks, letters
+	n.desks, n.letter = desks, cmp.Or(letters, initials(n.Commune), "X")
 	return nil
 }
 

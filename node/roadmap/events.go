@@ -25,13 +25,11 @@ type rollout struct {
 
 // rollouts returns copies of all rollouts, the newest first. The caller holds p.busy.
 func (p *Province) rollouts() (list []*rollout, err error) {
-	if revision := p.Engine.Revision(eventsCollection); p.read == nil || revision != p.revision {
-		if p.read, err = p.readRollouts(); err != nil {
-			return nil, err
-		}
-		p.revision = revision
+	all, err := p.read.Get(p.Engine.Revision(eventsCollection), p.readRollouts)
+	if err != nil {
+		return nil, err
 	}
-	for _, r := range p.read {
+	for _, r := range all {
 		list = append(list, &rollout{r.Clone(), r.letter})
 	}
 	return list, nil

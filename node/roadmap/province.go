@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -42,9 +43,8 @@ type Province struct {
 
 	Registers Registers // nil: no register goes out in waves
 
-	busy     sync.Mutex // held from reading the rollouts until what follows is written
-	read     []*rollout // cached rollouts
-	revision uint64     // the revision of the events in read
+	busy sync.Mutex // held from reading the rollouts until what follows is written
+	read memo.Cache[uint64, []*rollout]
 }
 
 // send commits an outbox. Most rounds have nothing to write, and then it doesn't wait for the cluster.

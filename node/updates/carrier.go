@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
@@ -21,8 +22,8 @@ type Carrier struct {
 	Metered bool   // but no whole file, unless the province's offer is urgent
 	Arrived func() // called when a part is complete
 
-	mu       sync.Mutex // guards what follows
-	revision [2]uint64  // of the records from which they were read
+	mu       sync.Mutex        // guards what follows
+	revision memo.Mark[uint64] // of the records from which they were read
 	offered  map[update.Hash]offeredPart
 	needed   []update.Part
 }
@@ -36,13 +37,14 @@ type offeredPart struct {
 // read brings offered and needed up to date. The caller holds mu. A province needs nothing, so
 // the reports of a thousand machines don't make it read again.
 func (c *Carrier) read() error {
-	revision := [2]uint64{c.Records.Revision(Offers)}
+	revision := c.Records.Revision(Offers)
 	if c.Device != "" {
-		revision[1] = c.Records.Revision(Reports)
+		revision += c.Records.Revision(Reports)
 	}
-	if c.offered != nil && c.revision == revision {
-		return nil
-	}
+	return c.revision.Do(revision, c.readParts)
+}
+
+func (c *Carrier) readParts() error {
 	offers, err := readOffers(c.Records)
 	if err != nil {
 		return err
@@ -58,7 +60,7 @@ func (c *Carrier) read() error {
 	}
 	needed, err := c.needs(offers, offered)
 	if err == nil {
-		c.revision, c.offered, c.needed = revision, offered, needed
+		c.offered, c.needed = offered, needed
 	}
 	return err
 }

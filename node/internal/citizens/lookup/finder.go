@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
@@ -32,11 +33,10 @@ type Finder struct {
 	Machines func() ([]overview.Machine, error)
 	Now      func() time.Time
 
-	mu        sync.Mutex // guards the caches below
-	offices   map[crdt.Scope]Office
-	officesOf settingsVersion
-	news      map[crdt.Scope]time.Time
-	newsAt    time.Time
+	mu      sync.Mutex // guards the caches below
+	offices memo.Cache[memo.Daily, map[crdt.Scope]Office]
+	news    map[crdt.Scope]time.Time
+	newsAt  time.Time
 }
 
 // states translates the national list of statuses. Any other status is [InProgress].

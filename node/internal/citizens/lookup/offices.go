@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/overview"
@@ -17,26 +18,16 @@ import (
 // settingsCollections are those from which an [Office] follows.
 var settingsCollections = []string{"office", "office_hours", "office_days", rules.Collection, "commune_successors"}
 
-// settingsVersion changes whenever an [Office] may have changed.
-type settingsVersion struct {
-	day      string
-	revision uint64
-}
-
 // office returns a commune's office. It reads the settings only after they have changed. The caller holds f.mu.
 func (f *Finder) office(pack *schema.Pack, scope crdt.Scope, now time.Time) (Office, error) {
-	version := settingsVersion{day: now.Format(time.DateOnly)}
-	for _, collection := range settingsCollections {
-		version.revision += f.Records.Revision(collection)
+	key := memo.Daily{Revision: memo.Revision(f.Records, settingsCollections...), Day: now.Format(time.DateOnly)}
+	offices, err := f.offices.Get(key, func() (map[crdt.Scope]Office, error) {
+		return readOffices(f.Records, pack, f.Scopes, now)
+	})
+	if err != nil {
+		return Office{}, err
 	}
-	if version != f.officesOf {
-		offices, err := readOffices(f.Records, pack, f.Scopes, now)
-		if err != nil {
-			return Office{}, err
-		}
-		f.offices, f.officesOf = offices, version
-	}
-	return f.offices[scope], nil
+	return offices[scope], nil
 }
 
 func readOffices(

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -47,8 +48,7 @@ type Book struct {
 
 	cache struct {
 		sync.Mutex
-		versions []version
-		revision uint64
+		memo.Cache[uint64, []version]
 	}
 }
 
@@ -78,16 +78,10 @@ var (
 )
 
 // versions is [allVersions], read again only after a change, because there is a copy for every commune.
-func (b *Book) versions() (all []version, err error) {
+func (b *Book) versions() ([]version, error) {
 	b.cache.Lock()
 	defer b.cache.Unlock()
-	if revision := revisionOf(b.Engine); b.cache.versions == nil || b.cache.revision != revision {
-		if all, err = allVersions(b.Engine); err != nil {
-			return nil, err
-		}
-		b.cache.versions, b.cache.revision = all, revision
-	}
-	return b.cache.versions, nil
+	return b.cache.Get(revisionOf(b.Engine), func() ([]version, error) { return allVersions(b.Engine) })
 }
 
 // registers returns all registers by their IDs.

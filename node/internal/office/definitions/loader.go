@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -42,8 +43,7 @@ type Loader struct {
 	mu       sync.Mutex // held while versions are adopted; guards the fields below
 	stored   Selection  // nil until it differs from Loaded
 	refusals map[string]refused
-	revision uint64 // of the records that were adopted last
-	settled  bool   // whether that succeeded
+	adopted  memo.Mark[uint64] // the revision of the records that were adopted last
 }
 
 // Part returns what the province's registers add to every node.
@@ -75,10 +75,7 @@ func (l *Loader) AdoptNow(ctx context.Context) {
 func (l *Loader) Adopt(ctx context.Context) (reopen bool, err error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	if revision := revisionOf(l.Engine); !l.settled || revision != l.revision {
-		err = l.adopt(ctx)
-		l.revision, l.settled = revision, err == nil
-	}
+	err = l.adopted.Do(revisionOf(l.Engine), func() error { return l.adopt(ctx) })
 	return l.stored != nil, err
 }
 

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/places"
@@ -71,9 +72,8 @@ type Office struct {
 	cfg     Config
 	machine Machine
 
-	mu       sync.Mutex // held while errands run; guards the next two fields
-	settled  bool       // whether the last run left nothing to do
-	revision uint64     // of the records that the last run saw
+	mu      sync.Mutex        // held while errands run; guards the next field
+	settled memo.Mark[uint64] // the revision at which nothing was left to do
 }
 
 // NewOffice returns an office's side.
@@ -121,16 +121,15 @@ func (o *Office) RunNow(ctx context.Context) {
 func (o *Office) run(ctx context.Context) error {
 	o.mu.Lock()
 	defer o.mu.Unlock()
-	var revision uint64
-	for _, collection := range []string{asks.Collection, rules.Collection, roadmap.Phases, roadmap.News} {
-		revision += o.cfg.Engine.Revision(collection)
+	waitsForPerson := false
+	revision := memo.Revision(o.cfg.Engine, asks.Collection, rules.Collection, roadmap.Phases, roadmap.News)
+	err := o.settled.Do(revision, func() (err error) {
+		errConfirm := errors.Join(o.cfg.Rules().Confirm(ctx), o.Roadmap.Confirm(ctx))
+		waitsForPerson, err = o.Asks.Work(ctx)
+		return errors.Join(errConfirm, err)
+	})
+	if waitsForPerson {
+		o.settled.Reset()
 	}
-	if o.settled && o.revision == revision {
-		return nil
-	}
-	errConfirm := errors.Join(o.cfg.Rules().Confirm(ctx), o.Roadmap.Confirm(ctx))
-	waitsForPerson, err := o.Asks.Work(ctx)
-	err = errors.Join(errConfirm, err)
-	o.settled, o.revision = err == nil && !waitsForPerson, revision
 	return err
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/journal"
@@ -88,8 +89,8 @@ func TestRequestedBackupIsMadeOnce(t *testing.T) {
 	for range 3 {
 		testkit.Check(t, f.office.run(t.Context()))
 	}
-	if f.backups != 1 || !f.office.settled {
-		t.Errorf("%d backups were made, and settled is %v", f.backups, f.office.settled)
+	if settled := f.office.settled != (memo.Mark[uint64]{}); f.backups != 1 || !settled {
+		t.Errorf("%d backups were made, and settled is %v", f.backups, settled)
 	}
 }
 

@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
@@ -56,7 +57,7 @@ type Service struct {
 	// mu guards the fields below. It is also held from checking a decision until it is saved, so that a second click
 	// sees what the first one did.
 	mu       sync.Mutex
-	survey   *survey // nil until it is first needed
+	survey   memo.Cache[version, *survey]
 	requests requestCache
 }
 
@@ -217,23 +218,19 @@ func (s *Service) currentSurvey() (*survey, error) {
 	if err != nil {
 		return nil, err
 	}
-	current := version{day: now.Format(time.DateOnly), merges: merges, pack: pack}
-	for _, collection := range surveyed {
-		current.revisions += s.cfg.Engine.Revision(collection)
-	}
-	if s.survey != nil && s.survey.version == current {
-		return s.survey, nil
-	}
-	c, err := readCommune(s.cfg.Engine, pack, merges, now)
-	if err != nil {
-		return nil, err
-	}
-	s.survey = &survey{version: current, summary: c.summary, entitled: c.entitled(), unmatched: c.unmatched()}
-	s.survey.rows = append(c.rowFindings(), c.givenReviews()...)
-	for _, rows := range [][]rowFinding{s.survey.rows, s.survey.unmatched} {
-		order.Stable(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
-	}
-	return s.survey, nil
+	current := version{now.Format(time.DateOnly), memo.Revision(s.cfg.Engine, surveyed...), merges, pack}
+	return s.survey.Get(current, func() (*survey, error) {
+		c, err := readCommune(s.cfg.Engine, pack, merges, now)
+		if err != nil {
+			return nil, err
+		}
+		found := &survey{version: current, summary: c.summary, entitled: c.entitled(), unmatched: c.unmatched()}
+		found.rows = append(c.rowFindings(), c.givenReviews()...)
+		for _, rows := range [][]rowFinding{found.rows, found.unmatched} {
+			order.Stable(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
+		}
+		return found, nil
+	})
 }
 
 func compareNames(a, b string) int {

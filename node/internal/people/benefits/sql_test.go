@@ -114,7 +114,7 @@ func measure(m *machine) Findings {
 	_, first := timed()
 	all, again := timed()
 	with := heap()
-	m.survey = nil
+	m.survey.Reset()
 	m.t.Logf("after a change: %v; unchanged: %v; kept in memory: %d KB", first, again, (with-heap())/1024)
 	return all
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -17,8 +18,7 @@ import (
 // holderCache saves reading the whole audit log for each question.
 type holderCache struct {
 	sync.Mutex
-	device   string
-	revision *uint64 // of the audit log when device was read; nil before that
+	memo.Cache[uint64, string]
 }
 
 // recordHolder makes this server the holder, once for each code that the centre has accepted.
@@ -45,27 +45,28 @@ func (u *Uplink) Holder() (device string, err error) {
 	if u == nil {
 		return "", nil
 	}
-	cache := &u.holder
-	cache.Lock()
-	defer cache.Unlock()
-	revision := u.cfg.Engine.Revision(acts.Collection)
-	if cache.revision != nil && *cache.revision == revision {
-		return cache.device, nil
+	u.holder.Lock()
+	defer u.holder.Unlock()
+	device, err = u.holder.Get(u.cfg.Engine.Revision(acts.Collection), u.readHolder)
+	if err != nil {
+		return "", err
 	}
+	return device, nil
+}
+
+func (u *Uplink) readHolder() (device string, err error) {
 	newestFirst, err := u.cfg.Audit.List()
 	if err != nil {
 		return "", err
 	}
-	cache.device, cache.revision = "", &revision
 	for _, e := range newestFirst {
 		// An office's machine can write any event, but only in its own scope.
 		byProvince := e.Scope == u.cfg.Self.Config.Scopes[0]
 		if byProvince && e.Kind == acts.Join && e.About == places.Country.Name && e.Device != "" {
-			cache.device = e.Device
-			break
+			return e.Device, nil
 		}
 	}
-	return cache.device, nil
+	return "", nil
 }
 
 // absence explains why this server doesn't send, although the province has joined the centre.
