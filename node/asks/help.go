@@ -78,7 +78,7 @@ func (p *Province) Answer(ctx context.Context, by, id, words string) error {
 	if err != nil {
 		return err
 	}
-	return helpRequests.Amend(ctx, p.SaveIn, by, []engine.Placed{found[0].record}, values...)
+	return downlink.Amend(ctx, helpRequests, p.SaveIn, by, []engine.Placed{found[0].record}, values...)
 }
 
 // AskHelp sends an officer's request for help to the province, together with this machine's state.

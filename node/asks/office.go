@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // Machine is the actions that a province may request of a machine. No data from a request is passed to it.
@@ -33,7 +33,7 @@ type Office struct {
 }
 
 // create checks values by the pack, and saves them as a new record.
-func (o *Office) create(ctx context.Context, c downlink.Collection, by string, values ...downlink.Value) error {
+func (o *Office) create(ctx context.Context, c fields.Collection, by string, values ...fields.Value) error {
 	values, err := c.Parse(o.Pack, values...)
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (o *Office) backUp(ctx context.Context, a *Ask, failures []AskReply) error 
 }
 
 // report saves this machine's reply to a request.
-func (o *Office) report(ctx context.Context, a *Ask, values ...downlink.Value) error {
+func (o *Office) report(ctx context.Context, a *Ask, values ...fields.Value) error {
 	values = append(values, replies.Batch.Set(a.ID), replies.Device.Set(o.Device), replies.By.Set(o.Name))
 	return o.create(ctx, replies.Collection, keeper, values...)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -42,12 +43,12 @@ func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id str
 	}
 	message := downlink.Broadcast{
 		Collection: requests.Collection, IDField: requests.Batch, Officer: a.By,
-		Content: []string{a.Kind, requests.Text.Get(downlink.Values(values...)), a.Due},
+		Content: []string{a.Kind, requests.Text.Get(fields.Values(values...)), a.Due},
 		Closed: func(copies []engine.Placed, complete bool) bool {
 			return downlink.WithdrawalBegun(copies, requests.Withdrawn) ||
 				complete && worthRepeating(askOf(copies, replied, p.today()))
 		},
-		Copy: func(_ crdt.Scope, earlier map[string]any) ([]downlink.Value, error) {
+		Copy: func(_ crdt.Scope, earlier map[string]any) ([]fields.Value, error) {
 			return append(slices.Clip(values), requests.By.Set(cmp.Or(requests.By.Get(earlier), a.By))), nil
 		},
 	}
@@ -68,5 +69,5 @@ func (p *Province) Withdraw(ctx context.Context, by, id string) error {
 	if err != nil || len(copies) == 0 {
 		return cmp.Or(err, errNotFound)
 	}
-	return requests.Withdraw(ctx, p.SaveIn, by, copies, requests.Withdrawn.Set(true))
+	return downlink.Withdraw(ctx, requests, p.SaveIn, by, copies, requests.Withdrawn.Set(true))
 }

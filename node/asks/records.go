@@ -1,6 +1,6 @@
 package asks
 
-import "github.com/vungxa/vungxa/node/internal/feature/downlink"
+import "github.com/vungxa/vungxa/node/internal/base/fields"
 
 // Collection is the ID of the collection that holds the province's requests.
 const Collection = "province_asks"
@@ -11,38 +11,38 @@ const (
 )
 
 // requests has one record for each office that was asked. They share their Batch.
-var requests = downlink.Declare[struct {
-	downlink.Collection
-	Batch     downlink.Text `field:"Dot"`
-	Kind      downlink.Text `field:"Loai"`
-	Text      downlink.Text `field:"NoiDung"`
-	Due       downlink.Text `field:"Han"`
-	By        downlink.Text `field:"NguoiHoi"`
-	Withdrawn downlink.Flag `field:"DaRut"`
+var requests = fields.Declare[struct {
+	fields.Collection
+	Batch     fields.Text `field:"Dot"`
+	Kind      fields.Text `field:"Loai"`
+	Text      fields.Text `field:"NoiDung"`
+	Due       fields.Text `field:"Han"`
+	By        fields.Text `field:"NguoiHoi"`
+	Withdrawn fields.Flag `field:"DaRut"`
 }](Collection, keeper)
 
 // replies has one record for each reply, so two officers or machines never conflict.
-var replies = downlink.Declare[struct {
-	downlink.Collection
-	Batch        downlink.Text `field:"Dot"`
-	Outcome      downlink.Text `field:"KetQua"`
-	Text         downlink.Text `field:"NoiDung"`
-	By           downlink.Text `field:"NguoiTraLoi"`
-	Device       downlink.Text `field:"May"`
-	Machine      downlink.Text `field:"TinhTrang"`   // a MachineState as JSON
-	BackupBefore downlink.Text `field:"SaoLuuTruoc"` // when the newest backup was made, before this attempt
+var replies = fields.Declare[struct {
+	fields.Collection
+	Batch        fields.Text `field:"Dot"`
+	Outcome      fields.Text `field:"KetQua"`
+	Text         fields.Text `field:"NoiDung"`
+	By           fields.Text `field:"NguoiTraLoi"`
+	Device       fields.Text `field:"May"`
+	Machine      fields.Text `field:"TinhTrang"`   // a MachineState as JSON
+	BackupBefore fields.Text `field:"SaoLuuTruoc"` // when the newest backup was made, before this attempt
 }]("ask_replies", keeper)
 
 // helpRequests has one record for each request for help. The province answers in the same record.
-var helpRequests = downlink.Declare[struct {
-	downlink.Collection
-	Text       downlink.Text   `field:"NoiDung"`
-	By         downlink.Text   `field:"NguoiHoi"`
-	Login      downlink.Text   `field:"TenDangNhap"`
-	Page       downlink.Text   `field:"Trang"`
-	Machine    downlink.Text   `field:"TinhTrang"` // a MachineState as JSON
-	Answer     downlink.Text   `field:"TraLoi"`
-	AnsweredBy downlink.Text   `field:"NguoiTraLoi"`
-	AnsweredMS downlink.Number `field:"TraLoiLuc"`
-	ReadMS     downlink.Number `field:"DaDoc"` // the AnsweredMS of the answer that the officer has read
+var helpRequests = fields.Declare[struct {
+	fields.Collection
+	Text       fields.Text   `field:"NoiDung"`
+	By         fields.Text   `field:"NguoiHoi"`
+	Login      fields.Text   `field:"TenDangNhap"`
+	Page       fields.Text   `field:"Trang"`
+	Machine    fields.Text   `field:"TinhTrang"` // a MachineState as JSON
+	Answer     fields.Text   `field:"TraLoi"`
+	AnsweredBy fields.Text   `field:"NguoiTraLoi"`
+	AnsweredMS fields.Number `field:"TraLoiLuc"`
+	ReadMS     fields.Number `field:"DaDoc"` // the AnsweredMS of the answer that the officer has read
 }](helpCollection, keeper)

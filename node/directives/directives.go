@@ -103,16 +103,16 @@ func decode[T any](encoded string) (v T) {
 func (b *Book) read(collection string, records []engine.Placed) *Directive {
 	v := records[0].Values
 	d := &Directive{
-		ID: records[0].ID.String(), Collection: collection, Text: fields.Text.Get(v), Owner: fields.Owner.Get(v),
-		IssuedBy: fields.IssuedBy.Get(v), Issued: fields.Issued.Get(v), By: ofCommune.Dimension.Get(v),
+		ID: records[0].ID.String(), Collection: collection, Text: common.Text.Get(v), Owner: common.Owner.Get(v),
+		IssuedBy: common.IssuedBy.Get(v), Issued: common.Issued.Get(v), By: ofCommune.Dimension.Get(v),
 		Units: []overview.Unit{}, Effects: []Effect{}, records: records, keys: ofCommune.Units.Get(v),
-		aims:   decode[[]keptAim](fields.Aims.Get(v)),
+		aims:   decode[[]keptAim](common.Aims.Get(v)),
 		shared: decode[map[string]Comparison](ofProvince.Comparisons.Get(v)),
 	}
-	if downlink.Withdrawn(records, fields.WithdrawnOn) {
-		d.Withdrawn = fields.WithdrawnOn.Get(v)
+	if downlink.Withdrawn(records, common.WithdrawnOn) {
+		d.Withdrawn = common.WithdrawnOn.Get(v)
 	}
-	d.issued, d.deadline = dayOf(d.Issued), tally.DayOf(time.UnixMilli(fields.DeadlineMS.Get(v)).In(b.Pack.Zone()))
+	d.issued, d.deadline = dayOf(d.Issued), tally.DayOf(time.UnixMilli(common.DeadlineMS.Get(v)).In(b.Pack.Zone()))
 	d.Deadline = d.deadline.String()
 	for _, p := range records {
 		d.Copies = append(d.Copies, b.copyOf(p))
@@ -130,14 +130,14 @@ func dayOf(date string) tally.Day {
 }
 
 func (b *Book) copyOf(p engine.Placed) Copy {
-	code, acknowledged := downlink.CommuneOf(p.Scope), fields.AcknowledgedMS.Has(p.Values)
+	code, acknowledged := downlink.CommuneOf(p.Scope), common.AcknowledgedMS.Has(p.Values)
 	c := Copy{
 		Record: p.ID.String(), Commune: code, Name: overview.OfficeName(b.Pack, code), scope: p.Scope,
 		Arrived:        downlink.StatusOf(p, acknowledged) != downlink.Queued,
-		AcknowledgedBy: fields.AcknowledgedBy.Get(p.Values),
+		AcknowledgedBy: common.AcknowledgedBy.Get(p.Values),
 	}
 	if acknowledged {
-		c.AcknowledgedMS = new(fields.AcknowledgedMS.Get(p.Values))
+		c.AcknowledgedMS = new(common.AcknowledgedMS.Get(p.Values))
 	}
 	return c
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -104,8 +105,8 @@ func (b *Book) check(d Draft) error {
 }
 
 // values returns the fields of a draft's record, except for the aims.
-func (b *Book) values(d Draft) ([]downlink.Value, error) {
-	typed := []downlink.Value{fields.Text.Set(d.Text), fields.Owner.Set(d.Owner)}
+func (b *Book) values(d Draft) ([]fields.Value, error) {
+	typed := []fields.Value{common.Text.Set(d.Text), common.Owner.Set(d.Owner)}
 	if d.By != "" {
 		typed = append(typed, ofCommune.Dimension.Set(d.By), ofCommune.Units.Set(d.Units))
 	}
@@ -114,7 +115,7 @@ func (b *Book) values(d Draft) ([]downlink.Value, error) {
 		return nil, err
 	}
 	c, _ := b.Pack.Collection(OfCommune)
-	parsed := downlink.Values(values...)
+	parsed := fields.Values(values...)
 	for _, f := range c.Fields {
 		if v, given := parsed[f.Name]; given && v == nil {
 			return nil, refuse("Hãy điền “"+f.Label.VI+"”.", "fill in “"+f.Label.EN+"”")
@@ -122,7 +123,7 @@ func (b *Book) values(d Draft) ([]downlink.Value, error) {
 	}
 	lastMinute := (dayOf(d.Deadline) + 1).Start(b.Pack.Zone()).Add(-time.Minute)
 	return append(values,
-		fields.Issued.Set(d.Issued), fields.IssuedBy.Set(b.Officer), fields.DeadlineMS.Set(lastMinute.UnixMilli())), nil
+		common.Issued.Set(d.Issued), common.IssuedBy.Set(b.Officer), common.DeadlineMS.Set(lastMinute.UnixMilli())), nil
 }
 
 // Issue saves a directive with its baselines and returns its ID. At a province, Units must name the communes, and
@@ -148,7 +149,7 @@ func (b *Book) Issue(ctx context.Context, d Draft) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	record := ofCommune.Create(append(values, fields.Aims.Set(aims))...)
+	record := ofCommune.Create(append(values, common.Aims.Set(aims))...)
 	ids, err := b.Records.Save(ctx, ofCommune.NewSave(b.Officer, record))
 	if err != nil {
 		return "", err
@@ -158,30 +159,30 @@ func (b *Book) Issue(ctx context.Context, d Draft) (string, error) {
 
 // broadcast gives each commune of a baseline's query its copy of a province's directive, with its own baselines.
 func (b *Book) broadcast(
-	ctx context.Context, d Draft, baseline figures.Query, values []downlink.Value, together []overview.Amount,
+	ctx context.Context, d Draft, baseline figures.Query, values []fields.Value, together []overview.Amount,
 ) (string, error) {
-	parsed := downlink.Values(values...)
+	parsed := fields.Values(values...)
 	message := downlink.Broadcast{
 		Collection: ofProvince.Collection, IDField: ofProvince.Batch, Officer: b.Officer,
 		// The day of issue is left out, because a retry may come on the next day.
-		Content: []any{fields.Text.Get(parsed), fields.Owner.Get(parsed), d.Deadline, d.Aims},
+		Content: []any{common.Text.Get(parsed), common.Owner.Get(parsed), d.Deadline, d.Aims},
 		Closed: func(copies []engine.Placed, complete bool) bool {
-			return downlink.WithdrawalBegun(copies, fields.WithdrawnOn) ||
-				complete && fields.Issued.Get(copies[0].Values) != d.Issued
+			return downlink.WithdrawalBegun(copies, common.WithdrawnOn) ||
+				complete && common.Issued.Get(copies[0].Values) != d.Issued
 		},
-		Copy: func(to crdt.Scope, earlier map[string]any) ([]downlink.Value, error) {
+		Copy: func(to crdt.Scope, earlier map[string]any) ([]fields.Value, error) {
 			q, own, overall := baseline, slices.Clone(values), slices.Clone(together)
 			q.Scopes = []string{string(to)}
 			if earlier != nil { // The missing copies say what the others do.
 				first := b.read(OfProvince, []engine.Placed{{Values: earlier}})
 				q.Range = first.before()
-				own = append(own, fields.Issued.Set(first.Issued), fields.IssuedBy.Set(first.IssuedBy))
+				own = append(own, common.Issued.Set(first.Issued), common.IssuedBy.Set(first.IssuedBy))
 				for i := range min(len(overall), len(first.aims)) {
 					overall[i].Value = first.aims[i].Together
 				}
 			}
 			aims, err := b.keptAims(ctx, q, d.Aims, overall)
-			return append(own, fields.Aims.Set(aims)), err
+			return append(own, common.Aims.Set(aims)), err
 		},
 	}
 	for _, scope := range baseline.Scopes {
@@ -208,7 +209,7 @@ func (b *Book) keptAims(ctx context.Context, q figures.Query, aims []Aim, togeth
 }
 
 // collection returns the collection that a directive is in.
-func (d Directive) collection() downlink.Collection {
+func (d Directive) collection() fields.Collection {
 	if d.Collection == OfProvince {
 		return ofProvince.Collection
 	}
@@ -216,12 +217,12 @@ func (d Directive) collection() downlink.Collection {
 }
 
 // write changes every record of a directive; an office has only one. The pack refuses the other side's fields.
-func (b *Book) write(ctx context.Context, d Directive, values ...downlink.Value) error {
+func (b *Book) write(ctx context.Context, d Directive, values ...fields.Value) error {
 	c := d.collection()
 	if b.SaveIn == nil {
 		return c.Save(ctx, b.Records, b.Officer, c.Update(d.records[0].ID, values...))
 	}
-	return c.Amend(ctx, b.SaveIn, b.Officer, d.records, values...)
+	return downlink.Amend(ctx, c, b.SaveIn, b.Officer, d.records, values...)
 }
 
 // Acknowledge records which officer received a directive at the office, unless one already has.
@@ -229,19 +230,19 @@ func (b *Book) Acknowledge(ctx context.Context, d Directive) error {
 	if d.Copies[0].AcknowledgedMS != nil {
 		return nil
 	}
-	return b.write(ctx, d, fields.AcknowledgedMS.Set(b.Clock.NowMS), fields.AcknowledgedBy.Set(b.Officer))
+	return b.write(ctx, d, common.AcknowledgedMS.Set(b.Clock.NowMS), common.AcknowledgedBy.Set(b.Officer))
 }
 
 // Withdraw ends a directive. It stays in the list, and its tasks stay as they are.
 func (b *Book) Withdraw(ctx context.Context, d Directive) error {
 	day := b.Clock.Today().String()
 	for _, p := range d.records { // An interrupted withdrawal keeps its day.
-		day = cmp.Or(fields.WithdrawnOn.Get(p.Values), day)
+		day = cmp.Or(common.WithdrawnOn.Get(p.Values), day)
 	}
 	if b.SaveIn == nil {
-		return b.write(ctx, d, fields.WithdrawnOn.Set(day))
+		return b.write(ctx, d, common.WithdrawnOn.Set(day))
 	}
-	return d.collection().Withdraw(ctx, b.SaveIn, b.Officer, d.records, fields.WithdrawnOn.Set(day))
+	return downlink.Withdraw(ctx, d.collection(), b.SaveIn, b.Officer, d.records, common.WithdrawnOn.Set(day))
 }
 
 // Share sends the directed communes the figures of the others, which they can't work out.

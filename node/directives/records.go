@@ -1,6 +1,6 @@
 package directives
 
-import "github.com/vungxa/vungxa/node/internal/feature/downlink"
+import "github.com/vungxa/vungxa/node/internal/base/fields"
 
 // The collections of directives.
 const (
@@ -12,41 +12,41 @@ const keeper = "directives"
 
 // commonFields are the fields that both collections have.
 type commonFields struct {
-	Text           downlink.Text   `field:"NoiDung"`
-	Owner          downlink.Text   `field:"ChuTri"`
-	Issued         downlink.Text   `field:"NgayGiao"`
-	DeadlineMS     downlink.Number `field:"Han"`
-	IssuedBy       downlink.Text   `field:"NguoiGiao"`
-	Aims           downlink.Text   `field:"MucTieu"` // []keptAim as JSON
-	AcknowledgedMS downlink.Number `field:"NgayNhan"`
-	AcknowledgedBy downlink.Text   `field:"NguoiNhan"`
-	WithdrawnOn    downlink.Text   `field:"NgayRut"`
+	Text           fields.Text   `field:"NoiDung"`
+	Owner          fields.Text   `field:"ChuTri"`
+	Issued         fields.Text   `field:"NgayGiao"`
+	DeadlineMS     fields.Number `field:"Han"`
+	IssuedBy       fields.Text   `field:"NguoiGiao"`
+	Aims           fields.Text   `field:"MucTieu"` // []keptAim as JSON
+	AcknowledgedMS fields.Number `field:"NgayNhan"`
+	AcknowledgedBy fields.Text   `field:"NguoiNhan"`
+	WithdrawnOn    fields.Text   `field:"NgayRut"`
 }
 
 // ofCommune has one record for each directive of a commune's own leaders.
-var ofCommune = downlink.Declare[struct {
-	downlink.Collection
+var ofCommune = fields.Declare[struct {
+	fields.Collection
 	commonFields
-	Dimension downlink.Text `field:"Theo"`
-	Units     downlink.List `field:"DonVi"`
+	Dimension fields.Text `field:"Theo"`
+	Units     fields.List `field:"DonVi"`
 }](OfCommune, keeper)
 
 // ofProvince has one record for each commune that a province's directive went to. They share their Batch.
-var ofProvince = downlink.Declare[struct {
-	downlink.Collection
+var ofProvince = fields.Declare[struct {
+	fields.Collection
 	commonFields
-	Batch       downlink.Text `field:"Ma"`
-	Comparisons downlink.Text `field:"SoSanh"` // a Comparison for each figure, as JSON
+	Batch       fields.Text `field:"Ma"`
+	Comparisons fields.Text `field:"SoSanh"` // a Comparison for each figure, as JSON
 }](OfProvince, keeper)
 
-// fields reads and writes the common fields in either collection.
-var fields = ofCommune.commonFields
+// common reads and writes the common fields in either collection.
+var common = ofCommune.commonFields
 
 const tasksCollection = "tasks"
 
 // tasks are an office's ordinary records. These fields give a directive to its owner.
-var tasks = downlink.Declare[struct {
-	downlink.Collection
-	Directive downlink.Text `field:"TuChiDao"`
-	Assignee  downlink.Text `field:"NguoiLam"`
+var tasks = fields.Declare[struct {
+	fields.Collection
+	Directive fields.Text `field:"TuChiDao"`
+	Assignee  fields.Text `field:"NguoiLam"`
 }](tasksCollection, "")

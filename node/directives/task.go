@@ -3,7 +3,7 @@ package directives
 import (
 	"slices"
 
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -15,5 +15,5 @@ func (b *Book) OwnerTask(id, owner string, officers []string) (collection string
 	if b.SaveIn != nil || !slices.ContainsFunc(officers, isOwner) {
 		return "", nil, false
 	}
-	return tasksCollection, downlink.Values(tasks.Directive.Set(id), tasks.Assignee.Set(owner)), true
+	return tasksCollection, fields.Values(tasks.Directive.Set(id), tasks.Assignee.Set(owner)), true
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -175,8 +175,8 @@ func Answer(id string, n int64, v form.Values) engine.Change {
 	return answers.Create(answerValues(id, n, v)...)
 }
 
-func answerValues(id string, n int64, v form.Values) []downlink.Value {
-	return []downlink.Value{answers.Report.Set(id), answers.Number.Set(n), answers.Cells.Set(chunks(v.Encode()))}
+func answerValues(id string, n int64, v form.Values) []fields.Value {
+	return []fields.Value{answers.Report.Set(id), answers.Number.Set(n), answers.Cells.Set(chunks(v.Encode()))}
 }
 
 // asOf recognises "Số liệu tính đến:", which is the moment of sending unless it is typed.
@@ -184,7 +184,7 @@ func asOf(in *form.Input) bool {
 	return in.Kind == form.Moment && in.Table == nil && strings.Contains(form.Plain(in.Name()), "tinh den")
 }
 
-func (d *Desk) answer(ctx context.Context, officer string, r *report, values ...downlink.Value) error {
+func (d *Desk) answer(ctx context.Context, officer string, r *report, values ...fields.Value) error {
 	save := answers.NewSave(officer, answers.Create(values...))
 	save.Class = r.class()
 	_, err := d.Engine.Save(ctx, save)

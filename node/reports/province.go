@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -113,13 +114,13 @@ func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time
 }
 
 func (r *report) outbox(officer string) *downlink.Outbox {
-	out := requests.Outbox(officer)
+	out := downlink.NewOutbox(requests, officer)
 	out.Class = r.class()
 	return out
 }
 
 // request is a commune's request with one more field. Only what differs from the stored one is written.
-func (r *report) request(dueMS int64, more downlink.Value) engine.Change {
+func (r *report) request(dueMS int64, more fields.Value) engine.Change {
 	return requests.Put(r.id,
 		requests.Report.Set(r.id), requests.Title.Set(r.title), requests.Template.Set(r.template),
 		requests.Marks.Set(chunks(r.marks)), requests.Ties.Set(chunks(r.ties)),
@@ -138,7 +139,7 @@ func (d *Desk) Close(ctx context.Context, officer, id string, closed bool) error
 }
 
 // tell writes a value in the requests of some communes. A commune that began a disaster report unasked gets a request.
-func (d *Desk) tell(ctx context.Context, officer, id string, v downlink.Value, whom func(*report, *part) bool) error {
+func (d *Desk) tell(ctx context.Context, officer, id string, v fields.Value, whom func(*report, *part) bool) error {
 	if d.SaveIn == nil {
 		return errOnlyProvince
 	}

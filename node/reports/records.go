@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -20,29 +21,29 @@ const (
 var forms = downlink.DeclareFiles(formsCollection, Keeper)
 
 // requests has one record for each report and commune.
-var requests = downlink.Declare[struct {
-	downlink.Collection
-	Report     downlink.Text   `field:"Ma"`
-	Title      downlink.Text   `field:"Ten"`
-	Template   downlink.Text   `field:"Mau"`      // its digest, or the name of a built-in one
-	Marks      downlink.List   `field:"Sua"`      // encoded form.Values, in chunks
-	Ties       downlink.List   `field:"CachDien"` // JSON, in chunks; missing in older requests
-	Series     downlink.Text   `field:"Loai"`
-	From       downlink.Text   `field:"Tu"`
-	To         downlink.Text   `field:"Den"`
-	DueMS      downlink.Number `field:"Han"`
-	Disaster   downlink.Flag   `field:"ThienTai"`
-	RemindedMS downlink.Number `field:"Nhac"`
-	Closed     downlink.Flag   `field:"Dong"`
+var requests = fields.Declare[struct {
+	fields.Collection
+	Report     fields.Text   `field:"Ma"`
+	Title      fields.Text   `field:"Ten"`
+	Template   fields.Text   `field:"Mau"`      // its digest, or the name of a built-in one
+	Marks      fields.List   `field:"Sua"`      // encoded form.Values, in chunks
+	Ties       fields.List   `field:"CachDien"` // JSON, in chunks; missing in older requests
+	Series     fields.Text   `field:"Loai"`
+	From       fields.Text   `field:"Tu"`
+	To         fields.Text   `field:"Den"`
+	DueMS      fields.Number `field:"Han"`
+	Disaster   fields.Flag   `field:"ThienTai"`
+	RemindedMS fields.Number `field:"Nhac"`
+	Closed     fields.Flag   `field:"Dong"`
 }]("report_requests", Keeper)
 
 // answers has one record for each time that a commune has sent a report.
-var answers = downlink.Declare[struct {
-	downlink.Collection
-	Report downlink.Text   `field:"Ma"`
-	Number downlink.Number `field:"Lan"` // counted from 1; a record without one only announces a disaster
-	Cells  downlink.List   `field:"So"`  // encoded form.Values, in chunks
-	Final  downlink.Flag   `field:"Cuoi"`
+var answers = fields.Declare[struct {
+	fields.Collection
+	Report fields.Text   `field:"Ma"`
+	Number fields.Number `field:"Lan"` // counted from 1; a record without one only announces a disaster
+	Cells  fields.List   `field:"So"`  // encoded form.Values, in chunks
+	Final  fields.Flag   `field:"Cuoi"`
 }](answersCollection, Keeper)
 
 // chunks cuts a long text into the items of a list field.

@@ -38,7 +38,7 @@ func (p *Province) cargo(kind string) cargo {
 type news struct{ *Province }
 
 func (n news) announce(ctx context.Context, by string, r *rollout, communes []string, withdrawn bool) error {
-	f, out := newsRecords, newsRecords.Outbox(by)
+	f, out := newsRecords, downlink.NewOutbox(newsRecords, by)
 	for _, code := range communes {
 		out.Add(downlink.ScopeOf(code),
 			f.Put(r.ID, f.Rollout.Set(r.ID), f.Kind.Set(r.Kind), f.Title.Set(r.Title), f.Withdrawn.Set(withdrawn)))

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/waves"
@@ -84,7 +85,7 @@ func (p *Province) note(ctx context.Context, r *rollout, events ...waves.Rollout
 		if err != nil {
 			return err
 		}
-		out := eventRecords.Outbox(cmp.Or(some[0].By, keeper))
+		out := downlink.NewOutbox(eventRecords, cmp.Or(some[0].By, keeper))
 		// The class gives these a log of their own. The server's other saves in its scope aren't composed for Raft,
 		// and would take the same place.
 		out.Class = crdt.ClassBulk
@@ -113,7 +114,7 @@ func (r *rollout) records(events []waves.RolloutEvent) (changes []engine.Change,
 			return nil, err
 		}
 		if lines := f.Events.Get(last); last != nil && len(lines)+len(line) < recordBytes {
-			maps.Copy(last, downlink.Values(f.Events.Set(lines+"\n"+string(line))))
+			maps.Copy(last, fields.Values(f.Events.Set(lines+"\n"+string(line))))
 		} else {
 			record := f.Create(f.Rollout.Set(r.ID), f.First.Set(int64(r.Events+i)), f.Events.Set(string(line)))
 			changes, last = append(changes, record), record.Values
@@ -123,7 +124,7 @@ func (r *rollout) records(events []waves.RolloutEvent) (changes []engine.Change,
 			if err != nil {
 				return nil, err
 			}
-			maps.Copy(last, downlink.Values(f.Letter.Set(string(letter)), f.Content.Set(r.letter.Content)))
+			maps.Copy(last, fields.Values(f.Letter.Set(string(letter)), f.Content.Set(r.letter.Content)))
 		}
 	}
 	return changes, nil

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
@@ -93,7 +94,7 @@ func (c *CommunePhase) judge(m *Map, values map[string]float64) {
 
 // changed returns the fields in which a commune's record is out of date. One that had joined before
 // it got a record keeps all its pages.
-func (c *CommunePhase) changed(m *Map) ([]downlink.Value, error) {
+func (c *CommunePhase) changed(m *Map) ([]fields.Value, error) {
 	days := map[string]string{}
 	for _, lack := range c.Lacks {
 		days[lack.Check] = lack.Since
@@ -103,7 +104,7 @@ func (c *CommunePhase) changed(m *Map) ([]downlink.Value, error) {
 	}
 	lacks, err := json.Marshal(days)
 	f, stored := phaseRecords, c.observed.record.Values
-	values := []downlink.Value{
+	values := []fields.Value{
 		f.Phase.Set(int64(c.Phase)), f.Since.Set(c.Since), f.Trained.Set(int64(c.Trained)), f.Lacks.Set(string(lacks)),
 	}
 	if stored == nil && c.observed.Joined {
@@ -111,7 +112,7 @@ func (c *CommunePhase) changed(m *Map) ([]downlink.Value, error) {
 	} else if !f.KeepsPages.Get(stored) {
 		values = append(values, f.LaterPages.Set(m.pagesAfter(c.Phase)))
 	}
-	return slices.DeleteFunc(values, func(v downlink.Value) bool { return v.In(stored) }), err
+	return slices.DeleteFunc(values, func(v fields.Value) bool { return v.In(stored) }), err
 }
 
 // keepPhases measures all communes, and writes what has changed. Those that haven't joined get a
@@ -121,7 +122,7 @@ func (p *Province) keepPhases(ctx context.Context, m *Map, by string, change fun
 	if err != nil {
 		return nil, err
 	}
-	out := phaseRecords.Outbox(by)
+	out := downlink.NewOutbox(phaseRecords, by)
 	for _, c := range list {
 		values, err := c.changed(m)
 		if err != nil {

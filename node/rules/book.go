@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -126,7 +127,7 @@ func (b *Book) kind(collection string) (Kind, *schema.Collection, bool) {
 func (k Kind) subject(scope crdt.Scope, values map[string]any) string {
 	parts := []string{string(scope), k.Collection}
 	for _, name := range k.Same {
-		parts = append(parts, downlink.Text(name).Get(values))
+		parts = append(parts, fields.Text(name).Get(values))
 	}
 	return strings.Join(parts, "\n")
 }

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // edition returns a rule's version stamp, which changes whenever the province sends it again or ends it.
@@ -13,7 +13,7 @@ func edition(p engine.Placed) string {
 	return strconv.FormatInt(p.MadeMS, 36) + stored.Until.Get(p.Values)
 }
 
-func marked(p engine.Placed, field downlink.Text) bool { return field.Get(p.Values) == edition(p) }
+func marked(p engine.Placed, field fields.Text) bool { return field.Get(p.Values) == edition(p) }
 
 // Confirm tells the province which rules this office follows.
 func (b *Book) Confirm(ctx context.Context) error { return b.mark(ctx, Keeper, stored.Applied) }
@@ -28,7 +28,7 @@ func (b *Book) Unseen() (int, error) {
 }
 
 // unmarked returns the changes that would mark every rule of a known kind as it now stands.
-func (b *Book) unmarked(field downlink.Text) (changes []engine.Change, err error) {
+func (b *Book) unmarked(field fields.Text) (changes []engine.Change, err error) {
 	records, err := stored.List(b.Engine)
 	for _, p := range records {
 		if _, _, known := b.kind(stored.Kind.Get(p.Values)); known && !marked(p, field) {
@@ -38,7 +38,7 @@ func (b *Book) unmarked(field downlink.Text) (changes []engine.Change, err error
 	return changes, err
 }
 
-func (b *Book) mark(ctx context.Context, by string, field downlink.Text) error {
+func (b *Book) mark(ctx context.Context, by string, field fields.Text) error {
 	changes, err := b.unmarked(field)
 	if err != nil {
 		return err

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
@@ -23,7 +24,7 @@ func (b *Book) Letter(by string, d Draft) (Letter, error) {
 			"a change to a rule goes to all communes at once; to send it in waves, add a new rule")
 	}
 	values, err := b.record(d)
-	v := downlink.Values(values...)
+	v := fields.Values(values...)
 	return Letter{
 		ID: listedID(v), Kind: d.Kind, From: stored.From.Get(v), Until: stored.Until.Get(v), Basis: stored.Basis.Get(v),
 		By: by, Content: stored.Content.Get(v), Everyone: len(d.Communes) == 0,
@@ -37,7 +38,7 @@ func (b *Book) Post(ctx context.Context, l Letter, communes []string) error {
 	if err != nil {
 		return err
 	}
-	out := stored.Outbox(l.By)
+	out := downlink.NewOutbox(stored, l.By)
 	for _, c := range b.Communes {
 		if slices.Contains(communes, c.Code) {
 			out.Add(downlink.ScopeOf(c.Code), newEdition(values))

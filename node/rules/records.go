@@ -1,6 +1,6 @@
 package rules
 
-import "github.com/vungxa/vungxa/node/internal/feature/downlink"
+import "github.com/vungxa/vungxa/node/internal/base/fields"
 
 // Collection has the province's rules at an office, and Keeper alone writes it.
 const (
@@ -9,17 +9,17 @@ const (
 )
 
 // stored has one record for each rule and commune.
-var stored = downlink.Declare[struct {
-	downlink.Collection
-	Kind    downlink.Text `field:"Loai"` // the collection of the settings that the rule speaks for
-	From    downlink.Text `field:"TuNgay"`
-	Until   downlink.Text `field:"DenNgay"` // a day before From means that the rule was withdrawn
-	Basis   downlink.Text `field:"CanCu"`
-	Content downlink.Text `field:"NoiDung"` // values of that collection's fields, as JSON
-	By      downlink.Text `field:"NguoiGui"`
+var stored = fields.Declare[struct {
+	fields.Collection
+	Kind    fields.Text `field:"Loai"` // the collection of the settings that the rule speaks for
+	From    fields.Text `field:"TuNgay"`
+	Until   fields.Text `field:"DenNgay"` // a day before From means that the rule was withdrawn
+	Basis   fields.Text `field:"CanCu"`
+	Content fields.Text `field:"NoiDung"` // values of that collection's fields, as JSON
+	By      fields.Text `field:"NguoiGui"`
 
 	// An office notes which edition of a rule its program follows, and which one an officer has seen. A receipt
 	// wouldn't do, because a program also signs for what it can't read.
-	Applied downlink.Text `field:"DaApDung"`
-	Seen    downlink.Text `field:"DaXem"`
+	Applied fields.Text `field:"DaApDung"`
+	Seen    fields.Text `field:"DaXem"`
 }](Collection, Keeper)

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
@@ -26,7 +27,7 @@ type Draft struct {
 }
 
 // record checks a draft as an office's own setting is checked, and returns the values of its record.
-func (b *Book) record(d Draft) ([]downlink.Value, error) {
+func (b *Book) record(d Draft) ([]fields.Value, error) {
 	kind, c, ok := b.kind(d.Kind)
 	_, errFrom := time.Parse(time.DateOnly, d.From)
 	switch {
@@ -52,7 +53,7 @@ func (b *Book) record(d Draft) ([]downlink.Value, error) {
 	if err != nil {
 		return nil, err
 	}
-	w, _ := kind.ruled(c, downlink.Values(values...))
+	w, _ := kind.ruled(c, fields.Values(values...))
 	if faults := append(c.Validate(w.Values, true), outOfRange(content)...); len(faults) > 0 {
 		return nil, &node.Error{Code: node.Invalid, Fields: faults, Message: node.Text{VI: "Quy định có chỗ cần sửa.", EN: "some fields of the rule have to be corrected"}}
 	}
@@ -71,8 +72,8 @@ func outOfRange(values map[string]any) (faults []node.FieldError) {
 
 // newEdition returns the change that writes a rule. A commune that has the rule keeps its one record, which then
 // counts as the latest rule of its day.
-func newEdition(values []downlink.Value) engine.Change {
-	change := stored.Put(idOf(downlink.Values(values...)), values...)
+func newEdition(values []fields.Value) engine.Change {
+	change := stored.Put(idOf(fields.Values(values...)), values...)
 	change.Anew = true
 	return change
 }
@@ -93,7 +94,7 @@ func (b *Book) Send(ctx context.Context, by string, d Draft) (string, error) {
 	}
 	// Each commune gets one save, so that no office has a rule's end without its successor. Communes in which the old
 	// rule only ends come last, so that a retry always finds the old rule or the new one.
-	out := stored.Outbox(by)
+	out := downlink.NewOutbox(stored, by)
 	for _, c := range b.Communes {
 		if len(d.Communes) > 0 && !slices.Contains(d.Communes, c.Code) {
 			continue
@@ -158,8 +159,8 @@ func (b *Book) End(ctx context.Context, by, id, until string) error {
 	if err != nil || len(copies) == 0 {
 		return cmp.Or(err, errNoRule)
 	}
-	last := cmp.Or(stored.Until.Get(downlink.Values(parsed...)), dayBefore(stored.From.Get(copies[0].Values)))
-	return stored.Withdraw(ctx, b.SaveIn, by, copies, stored.Until.Set(last))
+	last := cmp.Or(stored.Until.Get(fields.Values(parsed...)), dayBefore(stored.From.Get(copies[0].Values)))
+	return downlink.Withdraw(ctx, stored, b.SaveIn, by, copies, stored.Until.Set(last))
 }
 
 func dayBefore(day string) string {
@@ -171,7 +172,7 @@ func dayBefore(day string) string {
 func (b *Book) Preview(d Draft, commune string) (before, after Records, err error) {
 	values, err := b.record(d)
 	held := map[string][]engine.Placed{}
-	return preview{b, commune, held, Draft{}, nil}, preview{b, commune, held, d, downlink.Values(values...)}, err
+	return preview{b, commune, held, Draft{}, nil}, preview{b, commune, held, d, fields.Values(values...)}, err
 }
 
 type preview struct {

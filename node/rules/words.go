@@ -9,7 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -122,8 +122,8 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 // was written.
 func (k Kind) own(values map[string]any, made string) Word {
 	w := Word{
-		Values: values, From: downlink.Text(k.From).Get(values), Until: downlink.Text(k.Until).Get(values),
-		Basis: downlink.Text(k.Basis).Get(values),
+		Values: values, From: fields.Text(k.From).Get(values), Until: fields.Text(k.Until).Get(values),
+		Basis: fields.Text(k.Basis).Get(values),
 	}
 	w.said = cmp.Or(w.From, made)
 	return w

@@ -57,7 +57,7 @@ func (b *Book) ConfirmYear(ctx context.Context, by string, year int, days []Year
 		commune, last := downlink.CommuneOf(p.Scope), dayBefore(stored.From.Get(p.Values))
 		withdrawals[commune] = append(withdrawals[commune], stored.Update(p.ID, stored.Until.Set(last)))
 	}
-	out := stored.Outbox(by)
+	out := downlink.NewOutbox(stored, by)
 	for _, commune := range b.Communes {
 		scope := downlink.ScopeOf(commune.Code)
 		out.Add(scope, changes...)

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // Adapter implements the protocol of one kind of authority that accepts dossiers. What it sends never changes under its
@@ -67,7 +67,7 @@ type Dossier struct {
 }
 
 // Text returns a field's text, or "" if it has none.
-func (d Dossier) Text(field string) string { return downlink.Text(field).Get(d.Values) }
+func (d Dossier) Text(field string) string { return fields.Text(field).Get(d.Values) }
 
 // Time returns a field's time as an officer saved it. If it is unknown, the caller must not substitute another.
 func (d Dossier) Time(field string) (at time.Time, known bool) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
@@ -188,7 +189,7 @@ func (e *errand) claim(ctx context.Context) error {
 }
 
 func (e *errand) confirm(ctx context.Context, number string) error {
-	values := []downlink.Value{dossiers.State.Set(string(Confirmed)), dossiers.Wanted.Set(0), dossiers.Reason.Set("")}
+	values := []fields.Value{dossiers.State.Set(string(Confirmed)), dossiers.Wanted.Set(0), dossiers.Reason.Set("")}
 	if e.official == "" {
 		values = append(values, dossiers.Official.Set(cmp.Or(oneLine(number, maxNumber), Code(e.v))))
 	}
@@ -196,7 +197,7 @@ func (e *errand) confirm(ctx context.Context, number string) error {
 }
 
 func (e *errand) become(ctx context.Context, state State, reason string) error {
-	values := []downlink.Value{dossiers.State.Set(string(state)), dossiers.Reason.Set(reason)}
+	values := []fields.Value{dossiers.State.Set(string(state)), dossiers.Reason.Set(reason)}
 	if !state.mayBeThere() {
 		values = append(values, dossiers.Wanted.Set(0))
 	}
@@ -204,10 +205,10 @@ func (e *errand) become(ctx context.Context, state State, reason string) error {
 }
 
 // write commits values that replace only the version that was read, and reads the dossier again.
-func (e *errand) write(ctx context.Context, values ...downlink.Value) error {
+func (e *errand) write(ctx context.Context, values ...fields.Value) error {
 	change := dossiers.Update(e.v.ID, values...)
 	change.Seen = e.v.Version
-	out := dossiers.Outbox(Program)
+	out := downlink.NewOutbox(dossiers, Program)
 	out.Add(e.v.Scope, change)
 	if err := out.Send(ctx, e.SaveIn); err != nil {
 		return err

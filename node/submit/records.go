@@ -1,6 +1,6 @@
 package submit
 
-import "github.com/vungxa/vungxa/node/internal/feature/downlink"
+import "github.com/vungxa/vungxa/node/internal/base/fields"
 
 // Names in the pack.
 const (
@@ -10,23 +10,23 @@ const (
 )
 
 // dossiers are an office's ordinary records. These fields say how far the submission of each has got.
-var dossiers = downlink.Declare[struct {
-	downlink.Collection
-	Number   downlink.Text   `field:"MaHoSo"`     // the office's own
-	Official downlink.Text   `field:"MaTrenCong"` // the authority's number
-	Wanted   downlink.Number `field:"XinGuiLan"`  // which handover is wanted; 0 if the province has nothing to do
-	Begun    downlink.Number `field:"DaGuiLan"`   // how many handovers were begun
-	State    downlink.Text   `field:"LienThong"`
-	HandedMS downlink.Number `field:"GuiLuc"`
-	Ticket   downlink.Text   `field:"VeGui"`
-	Adapter  downlink.Text   `field:"GuiBang"`
-	Reason   downlink.Text   `field:"CongTraLoi"`
+var dossiers = fields.Declare[struct {
+	fields.Collection
+	Number   fields.Text   `field:"MaHoSo"`     // the office's own
+	Official fields.Text   `field:"MaTrenCong"` // the authority's number
+	Wanted   fields.Number `field:"XinGuiLan"`  // which handover is wanted; 0 if the province has nothing to do
+	Begun    fields.Number `field:"DaGuiLan"`   // how many handovers were begun
+	State    fields.Text   `field:"LienThong"`
+	HandedMS fields.Number `field:"GuiLuc"`
+	Ticket   fields.Text   `field:"VeGui"`
+	Adapter  fields.Text   `field:"GuiBang"`
+	Reason   fields.Text   `field:"CongTraLoi"`
 }](Collection, "")
 
 // offers has one record in each commune, with the key offerKey. It names no adapter while submissions are off.
-var offers = downlink.Declare[struct {
-	downlink.Collection
-	Adapter downlink.Text `field:"BoChuyen"`
+var offers = fields.Declare[struct {
+	fields.Collection
+	Adapter fields.Text `field:"BoChuyen"`
 }](Offers, Keeper)
 
 const offerKey = "offer"

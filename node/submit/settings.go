@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // Settings configure the authority to which dossiers are submitted. None has a default. They are a local item that the
@@ -114,7 +115,7 @@ func (s *Sender) Configure(ctx context.Context, officer string, set Settings) er
 
 // tell writes the adapter to each commune that has a different one.
 func (s *Sender) tell(ctx context.Context, officer, adapter string) error {
-	out := offers.Outbox(officer)
+	out := downlink.NewOutbox(offers, officer)
 	for _, scope := range s.Scopes {
 		told, err := offerIn(ctx, s.Engine, scope)
 		if err != nil {

@@ -183,7 +183,7 @@ func (p *Province) Offer(ctx context.Context, by, version string, communes []str
 			before[o.commune()] = o
 		}
 	}
-	out := offerRecords.Outbox(by)
+	out := downlink.NewOutbox(offerRecords, by)
 	for _, code := range slices.Compact(slices.Sorted(slices.Values(communes))) {
 		o := before[code]
 		if !o.withdrawn && o.atOnce == atOnce && bytes.Equal(o.grant, grant) && bytes.Equal(o.signed, signed) {
@@ -222,7 +222,7 @@ func (p *Province) withdraw(ctx context.Context, by, version string, communes []
 		}
 	}
 	f := offerRecords
-	return f.Withdraw(ctx, p.SaveIn, by, copies, f.Withdrawn.Set(true), f.AtOnce.Set(atOnce))
+	return downlink.Withdraw(ctx, f, p.SaveIn, by, copies, f.Withdrawn.Set(true), f.AtOnce.Set(atOnce))
 }
 
 // Outcome is the state of an update to one version in one office.

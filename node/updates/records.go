@@ -1,6 +1,6 @@
 package updates
 
-import "github.com/vungxa/vungxa/node/internal/feature/downlink"
+import "github.com/vungxa/vungxa/node/internal/base/fields"
 
 // The IDs of the collections of offers and of the machines' reports.
 const (
@@ -11,30 +11,30 @@ const (
 const keeper = "updates"
 
 // offerRecords has one record for each office and version.
-var offerRecords = downlink.Declare[struct {
-	downlink.Collection
-	Version   downlink.Text   `field:"PhienBan"`
-	Manifest  downlink.Text   `field:"BanKe"`
-	Grant     downlink.Text   `field:"UyQuyen"`
-	Round     downlink.Number `field:"Luot"`
-	AtOnce    downlink.Flag   `field:"Ngay"`
-	Withdrawn downlink.Flag   `field:"DaRut"`
-	By        downlink.Text   `field:"NguoiGui"`
+var offerRecords = fields.Declare[struct {
+	fields.Collection
+	Version   fields.Text   `field:"PhienBan"`
+	Manifest  fields.Text   `field:"BanKe"`
+	Grant     fields.Text   `field:"UyQuyen"`
+	Round     fields.Number `field:"Luot"`
+	AtOnce    fields.Flag   `field:"Ngay"`
+	Withdrawn fields.Flag   `field:"DaRut"`
+	By        fields.Text   `field:"NguoiGui"`
 }](Offers, keeper)
 
 // reportRecords has one record for each machine and version, so that machines never conflict.
-var reportRecords = downlink.Declare[struct {
-	downlink.Collection
-	Version   downlink.Text   `field:"PhienBan"`
-	Device    downlink.Text   `field:"May"`
-	Name      downlink.Text   `field:"TenMay"`
-	System    downlink.Text   `field:"HeThong"`
-	MemoryMiB downlink.Number `field:"BoNho"`
-	Round     downlink.Number `field:"Luot"`
-	State     downlink.Text   `field:"TrangThai"`
-	Reason    downlink.Text   `field:"LyDo"`
-	Detail    downlink.Text   `field:"ChiTiet"`
-	AtMS      downlink.Number `field:"Luc"`
-	Part      downlink.Text   `field:"Phan"`
-	Bytes     downlink.Number `field:"SoByte"`
+var reportRecords = fields.Declare[struct {
+	fields.Collection
+	Version   fields.Text   `field:"PhienBan"`
+	Device    fields.Text   `field:"May"`
+	Name      fields.Text   `field:"TenMay"`
+	System    fields.Text   `field:"HeThong"`
+	MemoryMiB fields.Number `field:"BoNho"`
+	Round     fields.Number `field:"Luot"`
+	State     fields.Text   `field:"TrangThai"`
+	Reason    fields.Text   `field:"LyDo"`
+	Detail    fields.Text   `field:"ChiTiet"`
+	AtMS      fields.Number `field:"Luc"`
+	Part      fields.Text   `field:"Phan"`
+	Bytes     fields.Number `field:"SoByte"`
 }](Reports, keeper)

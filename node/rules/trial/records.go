@@ -1,31 +1,31 @@
 package trial
 
-import "github.com/vungxa/vungxa/node/internal/feature/downlink"
+import "github.com/vungxa/vungxa/node/internal/base/fields"
 
 // The fields of a draft that the examples depend on, by the draft's kind.
 var (
-	procedureRule = downlink.Declare[struct {
-		downlink.Collection
-		Code   downlink.Text   `field:"Ma"`
-		Amount downlink.Number `field:"ThoiHan"`
-		Unit   downlink.Text   `field:"DonVi"`
-		Cutoff downlink.Text   `field:"GioChot"`
+	procedureRule = fields.Declare[struct {
+		fields.Collection
+		Code   fields.Text   `field:"Ma"`
+		Amount fields.Number `field:"ThoiHan"`
+		Unit   fields.Text   `field:"DonVi"`
+		Cutoff fields.Text   `field:"GioChot"`
 	}]("own_procedures", "")
 
-	termsRule = downlink.Declare[struct {
-		downlink.Collection
-		Register downlink.Text `field:"So"`
-		Topic    downlink.Text `field:"LinhVuc"`
+	termsRule = fields.Declare[struct {
+		fields.Collection
+		Register fields.Text `field:"So"`
+		Topic    fields.Text `field:"LinhVuc"`
 	}]("terms", "")
 
-	slipRule = downlink.Declare[struct {
-		downlink.Collection
-		Slip downlink.Text `field:"Phieu"`
+	slipRule = fields.Declare[struct {
+		fields.Collection
+		Slip fields.Text `field:"Phieu"`
 	}]("slip_forms", "")
 
-	codeItemRule = downlink.Declare[struct {
-		downlink.Collection
-		CodeList downlink.Text `field:"DanhSach"`
-		Code     downlink.Text `field:"Ma"`
+	codeItemRule = fields.Declare[struct {
+		fields.Collection
+		CodeList fields.Text `field:"DanhSach"`
+		Code     fields.Text `field:"Ma"`
 	}]("code_items", "")
 )

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/citizens/public"
@@ -30,7 +31,7 @@ const addressKey = "address"
 
 // Province keeps the address of the public side. It is a record, so all members of a province have the same.
 type Province struct {
-	Records downlink.Records
+	Records fields.Records
 	Scope   crdt.Scope // the province's own
 	Joined  func() ([]places.Commune, error)
 	SaveIn  downlink.SaveIn
@@ -119,7 +120,7 @@ func (p *Province) Set(ctx context.Context, by, typed string) error {
 	if err := p.Audit(ctx, acts.Act{Kind: acts.Connection, By: by, About: about}); err != nil {
 		return err
 	}
-	out := addresses.Outbox(by)
+	out := downlink.NewOutbox(addresses, by)
 	out.Add(p.Scope, addresses.Put(addressKey, addresses.Address.Set(address)))
 	if err := out.Send(ctx, p.SaveIn); err != nil {
 		return err
@@ -133,7 +134,7 @@ func (p *Province) Publish(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	address, out := addresses.Address.Get(records[p.Scope].Values), addresses.Outbox("")
+	address, out := addresses.Address.Get(records[p.Scope].Values), downlink.NewOutbox(addresses, "")
 	for _, commune := range communes {
 		if scope := downlink.ScopeOf(commune.Code); addresses.Address.Get(records[scope].Values) != address {
 			out.Add(scope, addresses.Put(addressKey, addresses.Address.Set(address)))
@@ -183,8 +184,8 @@ func (p *Province) recipients() (map[crdt.Scope]engine.Placed, []places.Commune,
 
 // OfficeEngine is what an office confirms the address with.
 type OfficeEngine interface {
-	downlink.Records
-	downlink.Saver
+	fields.Records
+	fields.Saver
 }
 
 // OfficePart returns what the address adds to an office.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -21,7 +22,7 @@ const newsFor = 20 * time.Second
 // Records is the part of a province's engine that a [Finder] reads.
 type Records interface {
 	downlink.Getter
-	downlink.Records
+	fields.Records
 	Revision(collection string) uint64
 }
 

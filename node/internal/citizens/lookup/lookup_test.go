@@ -159,7 +159,7 @@ func TestTheAddressReachesTheCommuneAndSlipsFollowIt(t *testing.T) {
 
 func TestAnAddressThatAnOfficesMachineWroteIsNotPrinted(t *testing.T) {
 	s := newScene(t)
-	impostor, out := s.Impostor(commune), addresses.Outbox("")
+	impostor, out := s.Impostor(commune), downlink.NewOutbox(addresses, "")
 	out.Add("c/"+commune, addresses.Put(addressKey, addresses.Address.Set("https://false.example.org")))
 	Check(t, out.Send(t.Context(), impostor.SaveIn))
 	s.Push(impostor, s.box)

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
@@ -31,7 +32,7 @@ func (f *Finder) office(pack *schema.Pack, scope crdt.Scope, now time.Time) (Off
 }
 
 func readOffices(
-	records downlink.Records, pack *schema.Pack, scopes []crdt.Scope, now time.Time,
+	records fields.Records, pack *schema.Pack, scopes []crdt.Scope, now time.Time,
 ) (map[crdt.Scope]Office, error) {
 	all := map[crdt.Scope]officeSettings{}
 	for _, collection := range settingsCollections {

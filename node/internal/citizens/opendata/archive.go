@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
@@ -23,18 +24,18 @@ const (
 // maxZipBytes is several times what 168 communes need for the most months and figures.
 const maxZipBytes = 16 << 20
 
-var publications = downlink.Declare[struct {
-	downlink.Collection
-	Number    downlink.Number `field:"Lan"`
-	AtMS      downlink.Number `field:"Luc"`
-	By        downlink.Text   `field:"NguoiCongBo"`
-	Digest    downlink.Text   `field:"Tep"`
-	Figures   downlink.List   `field:"ChiSo"`
-	From      downlink.Text   `field:"TuThang"`
-	To        downlink.Text   `field:"DenThang"`
-	Threshold downlink.Number `field:"Nguong"`
-	Licence   downlink.Text   `field:"GiayPhep"`
-	Withdrawn downlink.Flag   `field:"DaRut"`
+var publications = fields.Declare[struct {
+	fields.Collection
+	Number    fields.Number `field:"Lan"`
+	AtMS      fields.Number `field:"Luc"`
+	By        fields.Text   `field:"NguoiCongBo"`
+	Digest    fields.Text   `field:"Tep"`
+	Figures   fields.List   `field:"ChiSo"`
+	From      fields.Text   `field:"TuThang"`
+	To        fields.Text   `field:"DenThang"`
+	Threshold fields.Number `field:"Nguong"`
+	Licence   fields.Text   `field:"GiayPhep"`
+	Withdrawn fields.Flag   `field:"DaRut"`
 }](publicationCollection, keeper)
 
 var zipFiles = downlink.DeclareFiles("publication_files", keeper)
@@ -62,7 +63,7 @@ type Publication struct {
 // Archive reads what a province has published.
 type Archive struct {
 	Records interface {
-		downlink.Records
+		fields.Records
 		downlink.Getter
 		Revision(collection string) uint64
 	}

@@ -174,7 +174,7 @@ func (p *Publisher) Publish(ctx context.Context, by string, choice PublicationCh
 	}
 	// The record comes last, so an interrupted save leaves the earlier publication in place.
 	r := publications
-	saves := r.Outbox(by)
+	saves := downlink.NewOutbox(r, by)
 	for _, piece := range zipFiles.Pieces(content) {
 		saves.Add(p.cfg.Archive.Scope, piece)
 	}
@@ -202,7 +202,7 @@ func (p *Publisher) Withdraw(ctx context.Context, by, id string) (OpenData, erro
 	if all[0].State == stateWithdrawn {
 		return p.Status()
 	}
-	saves := publications.Outbox(by)
+	saves := downlink.NewOutbox(publications, by)
 	saves.Add(p.cfg.Archive.Scope, publications.Update(all[0].record, publications.Withdrawn.Set(true)))
 	return p.save(ctx, by, "Thu hồi "+all[0].Digest, saves)
 }

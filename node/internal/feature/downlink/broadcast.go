@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // Broadcast is a new message for several communes. Each gets one copy, and all copies have the same ID.
@@ -17,8 +18,8 @@ import (
 // The ID is derived from the content and the recipients, so the records themselves say how far an earlier attempt
 // came. Sending the same message again writes only the missing copies.
 type Broadcast struct {
-	Collection Collection
-	IDField    Text // where the copies have the message's ID
+	Collection fields.Collection
+	IDField    fields.Text // where the copies have the message's ID
 	Officer    string
 	To         []crdt.Scope
 
@@ -30,12 +31,12 @@ type Broadcast struct {
 	Closed func(copies []engine.Placed, complete bool) bool
 	// Copy returns the values of one commune's copy. earlier has those of a copy that an interrupted attempt wrote for
 	// another commune, and is nil if there is none.
-	Copy func(to crdt.Scope, earlier map[string]any) ([]Value, error)
+	Copy func(to crdt.Scope, earlier map[string]any) ([]fields.Value, error)
 }
 
 // Send writes the copies that are missing, and returns the message's ID. If only some of them could be written, its
 // error says so, and tells the officer to send the message again.
-func (b Broadcast) Send(ctx context.Context, records Records, saveIn SaveIn) (id string, err error) {
+func (b Broadcast) Send(ctx context.Context, records fields.Records, saveIn SaveIn) (id string, err error) {
 	b.To = slices.Compact(slices.Sorted(slices.Values(b.To)))
 	id, copies, err := b.identify(records)
 	if err != nil {
@@ -45,7 +46,7 @@ func (b Broadcast) Send(ctx context.Context, records Records, saveIn SaveIn) (id
 	if len(copies) > 0 {
 		earlier = copies[0].Values
 	}
-	out := b.Collection.Outbox(b.Officer)
+	out := NewOutbox(b.Collection, b.Officer)
 	for _, scope := range b.missing(copies) {
 		values, err := b.Copy(scope, earlier)
 		if err != nil {
@@ -61,7 +62,7 @@ func (b Broadcast) Send(ctx context.Context, records Records, saveIn SaveIn) (id
 }
 
 // identify returns the ID of the first message with this content that isn't closed, and the copies that it has.
-func (b Broadcast) identify(records Records) (id string, copies []engine.Placed, err error) {
+func (b Broadcast) identify(records fields.Records) (id string, copies []engine.Placed, err error) {
 	content, err := json.Marshal([]any{b.Content, b.To})
 	if err != nil {
 		return "", nil, fmt.Errorf("identify a message: %w", err)
@@ -90,7 +91,7 @@ func (b Broadcast) missing(copies []engine.Placed) []crdt.Scope {
 }
 
 // explain looks at what a failed attempt has left. It returns nil if every copy was committed after all.
-func (b Broadcast) explain(records Records, id string, failure error) error {
+func (b Broadcast) explain(records fields.Records, id string, failure error) error {
 	copies, err := b.Collection.Where(records, func(record engine.Placed) bool {
 		return b.IDField.Get(record.Values) == id
 	})

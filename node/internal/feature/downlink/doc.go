@@ -3,20 +3,7 @@
 // Questions, rules, directives, report requests, the roadmap, updates and submissions all travel as ordinary records.
 // The province writes one copy in the scope of each commune, syncing carries it by whatever contact comes next, and
 // the office answers in the same record or in one of its own. This package has what those features share.
-//
-// # Typed fields
-//
-// A feature declares each of its collections once, as a struct whose tags name the pack's fields:
-//
-//	var notices = downlink.Declare[struct {
-//		downlink.Collection
-//		Batch     downlink.Text `field:"Dot"`
-//		Withdrawn downlink.Flag `field:"DaRut"`
-//	}]("province_notices", "notices")
-//
-// It then reads with notices.Batch.Get(record.Values) and writes with notices.Batch.Set(id), so the compiler catches a
-// misspelt name or a value of the wrong type. The feature's test calls [Collection.Check], which holds every declared
-// field to the pack.
+// They declare their collections with package [fields].
 //
 // # Sending
 //
@@ -24,9 +11,9 @@
 // Raft commands, and after an error any of its saves may have been committed. Every send is therefore written so that
 // repeating it finishes the job and creates nothing twice, even after a restart or on another member of the cluster:
 //
-//   - A record with a natural key, such as a release's version, is written by [Collection.Put].
+//   - A record with a natural key, such as a release's version, is written by [fields.Collection.Put].
 //   - A message without one, such as a question, is a [Broadcast], which derives its key from its content.
-//   - [Collection.Withdraw] marks every copy, and a message is [Withdrawn] only once all copies have the mark. An
+//   - [Withdraw] marks every copy, and a message is [Withdrawn] only once all copies have the mark. An
 //     interrupted withdrawal thus stays on offer.
 //
 // # Delivery status

@@ -7,19 +7,19 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
-var notices = downlink.Declare[struct {
-	downlink.Collection
-	Batch     downlink.Text   `field:"Dot"`
-	Kind      downlink.Text   `field:"Loai"`
-	Title     downlink.Text   `field:"Ten"`
-	Withdrawn downlink.Flag   `field:"DaRut"`
-	TakenMS   downlink.Number `field:"NhanLuc"`
+var notices = fields.Declare[struct {
+	fields.Collection
+	Batch     fields.Text   `field:"Dot"`
+	Kind      fields.Text   `field:"Loai"`
+	Title     fields.Text   `field:"Ten"`
+	Withdrawn fields.Flag   `field:"DaRut"`
+	TakenMS   fields.Number `field:"NhanLuc"`
 }]("rollout_news", "roadmap")
 
 var communes = []string{"00001", "00002", "00003"}
@@ -30,8 +30,8 @@ func notice(title string, to ...string) downlink.Broadcast {
 		Closed: func(copies []engine.Placed, _ bool) bool {
 			return downlink.WithdrawalBegun(copies, notices.Withdrawn)
 		},
-		Copy: func(crdt.Scope, map[string]any) ([]downlink.Value, error) {
-			return []downlink.Value{notices.Kind.Set("rule"), notices.Title.Set(title)}, nil
+		Copy: func(crdt.Scope, map[string]any) ([]fields.Value, error) {
+			return []fields.Value{notices.Kind.Set("rule"), notices.Title.Set(title)}, nil
 		},
 	}
 	for _, code := range to {
@@ -46,51 +46,6 @@ func copiesOfEach(province *testkit.Node) (counts []int) {
 		counts = append(counts, len(copies))
 	}
 	return counts
-}
-
-func TestCheckFindsEveryDisagreementWithThePack(t *testing.T) {
-	pack := testkit.Pack(t)
-	testkit.Check(t, notices.Check(pack))
-	type wrong struct {
-		downlink.Collection
-		Misspelt  downlink.Text `field:"Dott"`
-		Untagged  downlink.Text
-		WrongType downlink.Number `field:"DaRut"`
-		First     downlink.Text   `field:"Ten"`
-		Second    downlink.Text   `field:"Ten"`
-	}
-	got := fmt.Sprint(downlink.Declare[wrong]("rollout_news", "asks").Check(pack))
-	for _, want := range []string{`no field "Dott"`, `no field ""`, "DaRut has the type bool", "twice", "kept by"} {
-		if !strings.Contains(got, want) {
-			t.Errorf("%q is missing from:\n%s", want, got)
-		}
-	}
-	if downlink.Declare[wrong]("no_such", "").Check(pack) == nil {
-		t.Error("an unknown collection passed the check")
-	}
-}
-
-func TestEmptyTextsAndListsClearAFieldButZeroAndFalseAreValues(t *testing.T) {
-	list := downlink.List("items")
-	values := downlink.Values(
-		notices.Title.Set(""), list.Set([]string{}), notices.TakenMS.Set(0), notices.Withdrawn.Set(false))
-	has := []bool{notices.Title.Has(values), list.Has(values), notices.TakenMS.Has(values),
-		notices.Withdrawn.Has(values)}
-	testkit.Equal(t, "fields with a value", has, "[false false true true]")
-	testkit.Equal(t, "fields written", len(values), 4)
-}
-
-func TestParseCleansTextAndNamesABadFieldByItsLabel(t *testing.T) {
-	pack := testkit.Pack(t)
-	parsed := testkit.Must(notices.Parse(pack, notices.Title.Set(" Ho\u0300a "), notices.TakenMS.Set(5)))
-	testkit.Equal(t, "parsed", downlink.Values(parsed...), "map[NhanLuc:5 Ten:Hòa]")
-
-	_, err := notices.Parse(pack, notices.Title.Set(strings.Repeat("a", 301)))
-	testkit.Refused(t, "a long title", err, node.Invalid)
-	c, _ := pack.Collection("rollout_news")
-	if f, _ := c.Field("Ten"); !strings.HasPrefix(node.Reason(err).VI, f.Label.VI+": ") {
-		t.Errorf("the error doesn't begin with the field's label: %v", err)
-	}
 }
 
 func TestAnInterruptedBroadcastResumesAfterARestart(t *testing.T) {
@@ -126,7 +81,7 @@ func TestOverlappingBroadcastsWriteOneCopyForEachCommune(t *testing.T) {
 	province := testkit.NewWorld(t).Province(communes...)
 	slow := notice("Họp", communes...)
 	copyFor := slow.Copy
-	slow.Copy = func(to crdt.Scope, earlier map[string]any) ([]downlink.Value, error) {
+	slow.Copy = func(to crdt.Scope, earlier map[string]any) ([]fields.Value, error) {
 		testkit.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
 		return copyFor(to, earlier)
 	}
@@ -139,7 +94,7 @@ func TestOtherContentOtherRecipientsOrAWithdrawalBeginANewMessage(t *testing.T) 
 	send := func(b downlink.Broadcast) { testkit.Must(b.Send(t.Context(), province, province.SaveIn)) }
 	send(notice("Họp", "00001"))
 	sent := testkit.Must(notices.List(province))
-	testkit.Check(t, notices.Withdraw(t.Context(), province.SaveIn, "lan", sent, notices.Withdrawn.Set(true)))
+	testkit.Check(t, downlink.Withdraw(t.Context(), notices, province.SaveIn, "lan", sent, notices.Withdrawn.Set(true)))
 	send(notice("Họp", "00001"))
 	send(notice("Họp", "00002"))
 	send(notice("Nghỉ", "00001"))
@@ -151,7 +106,7 @@ func TestAnInterruptedWithdrawalCountsOnlyOnceItIsRepeated(t *testing.T) {
 	testkit.Must(notice("Họp", communes...).Send(t.Context(), province, province.SaveIn))
 	copies := func() []engine.Placed { return testkit.Must(notices.List(province)) }
 	withdraw := func() error {
-		return notices.Withdraw(t.Context(), province.SaveIn, "lan", copies(), notices.Withdrawn.Set(true))
+		return downlink.Withdraw(t.Context(), notices, province.SaveIn, "lan", copies(), notices.Withdrawn.Set(true))
 	}
 	province.FailAfter(1)
 	testkit.Equal(t, "the first attempt", withdraw(), testkit.ErrInterrupted)
@@ -173,7 +128,7 @@ func TestACopyArrivesWithItsReceiptAndIsQueuedAgainWhenAmended(t *testing.T) {
 	testkit.Equal(t, "with an answer but no receipt", downlink.StatusOf(record(), true), downlink.Answered)
 	w.Sync(province, box)
 	testkit.Equal(t, "with a receipt", downlink.StatusOf(record(), false), downlink.Arrived)
-	testkit.Check(t, notices.Amend(t.Context(), province.SaveIn, "lan", []engine.Placed{record()},
+	testkit.Check(t, downlink.Amend(t.Context(), notices, province.SaveIn, "lan", []engine.Placed{record()},
 		notices.Title.Set("B")))
 	testkit.Equal(t, "amended", downlink.StatusOf(record(), false), downlink.Queued)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -24,13 +25,13 @@ var ErrIncomplete = node.Errorf(node.Unavailable, "Biểu mẫu chưa về đủ
 // Files is a collection that holds small files, such as templates, in pieces. Unlike attachments, they travel with the
 // records, by every kind of connection. Pieces are named by their file's [Digest], so each file travels only once.
 type Files struct {
-	Collection
-	Key   Text `field:"Ma"`
-	Piece List `field:"Phan"` // base64, in chunks
+	fields.Collection
+	Key   fields.Text `field:"Ma"`
+	Piece fields.List `field:"Phan"` // base64, in chunks
 }
 
 // DeclareFiles describes a collection with the two fields of [Files].
-func DeclareFiles(name, keeper string) Files { return Declare[Files](name, keeper) }
+func DeclareFiles(name, keeper string) Files { return fields.Declare[Files](name, keeper) }
 
 // Digest returns the name of a content.
 func Digest(content []byte) string { return fmt.Sprintf("%.10x", sha256.Sum256(content)) }
@@ -58,7 +59,7 @@ type Getter interface {
 func (f Files) Read(ctx context.Context, from Getter, scope crdt.Scope, digest string, limit int) ([]byte, error) {
 	var content []byte
 	for i := 0; Digest(content) != digest; i++ {
-		v, err := from.Get(ctx, f.name, f.IDOf(scope, fmt.Sprintf("%s/%d", digest, i)))
+		v, err := from.Get(ctx, f.Name(), f.IDOf(scope, fmt.Sprintf("%s/%d", digest, i)))
 		if node.CodeOf(err) == node.NotFound || len(content) > limit {
 			return nil, ErrIncomplete
 		}
@@ -67,7 +68,7 @@ func (f Files) Read(ctx context.Context, from Getter, scope crdt.Scope, digest s
 		}
 		piece := strings.Join(f.Piece.Get(v.Values), "")
 		if content, err = base64.StdEncoding.AppendDecode(content, []byte(piece)); err != nil {
-			return nil, fmt.Errorf("read a piece of a file in %s: %w", f.name, err)
+			return nil, fmt.Errorf("read a piece of a file in %s: %w", f.Name(), err)
 		}
 	}
 	return content, nil

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 const communePrefix = "c/"
@@ -20,6 +21,12 @@ func CommuneOf(scope crdt.Scope) string { return strings.TrimPrefix(string(scope
 // SaveIn commits a province's saves, each in its own scope. After an error, any of them may have been committed.
 type SaveIn = func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 
+// Collection is what sending needs of a declared collection.
+type Collection interface {
+	NewSave(officer string, changes ...engine.Change) engine.Save
+	Update(id crdt.RecordID, values ...fields.Value) engine.Change
+}
+
 // Outbox collects what an officer of the province writes for several communes.
 type Outbox struct {
 	// Class is the priority with which the saves that are added next travel.
@@ -30,8 +37,8 @@ type Outbox struct {
 	saves      []engine.Save
 }
 
-// Outbox returns an empty outbox. It also takes changes to other collections that have the same keeper.
-func (c Collection) Outbox(officer string) *Outbox {
+// NewOutbox returns an empty outbox. It also takes changes to other collections that have the same keeper.
+func NewOutbox(c Collection, officer string) *Outbox {
 	return &Outbox{Class: crdt.ClassRecords, collection: c, officer: officer}
 }
 
@@ -52,10 +59,10 @@ func (o *Outbox) Send(ctx context.Context, saveIn SaveIn) error {
 }
 
 // Amend writes the same values in existing copies of a message.
-func (c Collection) Amend(
-	ctx context.Context, saveIn SaveIn, officer string, copies []engine.Placed, values ...Value,
+func Amend(
+	ctx context.Context, c Collection, saveIn SaveIn, officer string, copies []engine.Placed, values ...fields.Value,
 ) error {
-	out := c.Outbox(officer)
+	out := NewOutbox(c, officer)
 	for _, record := range copies {
 		out.Add(record.Scope, c.Update(record.ID, values...))
 	}
@@ -63,26 +70,26 @@ func (c Collection) Amend(
 }
 
 // Withdraw writes the marks of a withdrawal in those copies that lack one of them. The records and their answers stay.
-func (c Collection) Withdraw(
-	ctx context.Context, saveIn SaveIn, officer string, copies []engine.Placed, marks ...Value,
+func Withdraw(
+	ctx context.Context, c Collection, saveIn SaveIn, officer string, copies []engine.Placed, marks ...fields.Value,
 ) error {
 	unmarked := slices.DeleteFunc(slices.Clone(copies), func(record engine.Placed) bool {
-		return !slices.ContainsFunc(marks, func(mark Value) bool { return !mark.In(record.Values) })
+		return !slices.ContainsFunc(marks, func(mark fields.Value) bool { return !mark.In(record.Values) })
 	})
-	return c.Amend(ctx, saveIn, officer, unmarked, marks...)
+	return Amend(ctx, c, saveIn, officer, unmarked, marks...)
 }
 
 // Withdrawn reports whether all copies of a message are marked as withdrawn, by a flag that is set or by a date.
-func Withdrawn[T string | bool](copies []engine.Placed, mark Field[T]) bool {
+func Withdrawn[T string | bool](copies []engine.Placed, mark fields.Field[T]) bool {
 	return len(copies) > 0 && countMarked(copies, mark) == len(copies)
 }
 
 // WithdrawalBegun reports whether at least one copy of a message is marked as withdrawn.
-func WithdrawalBegun[T string | bool](copies []engine.Placed, mark Field[T]) bool {
+func WithdrawalBegun[T string | bool](copies []engine.Placed, mark fields.Field[T]) bool {
 	return countMarked(copies, mark) > 0
 }
 
-func countMarked[T string | bool](copies []engine.Placed, mark Field[T]) (n int) {
+func countMarked[T string | bool](copies []engine.Placed, mark fields.Field[T]) (n int) {
 	for _, record := range copies {
 		if mark.Get(record.Values) != *new(T) {
 			n++

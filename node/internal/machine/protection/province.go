@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
@@ -32,10 +33,10 @@ const (
 )
 
 // policy has one record in each commune of a province that has ever required protection.
-var policy = downlink.Declare[struct {
-	downlink.Collection
-	Required downlink.Flag `field:"BatBuoc"`
-	By       downlink.Text `field:"NguoiGui"`
+var policy = fields.Declare[struct {
+	fields.Collection
+	Required fields.Flag `field:"BatBuoc"`
+	By       fields.Text `field:"NguoiGui"`
 }](policyCollection, "protection")
 
 var errNoProvince = node.Errorf(node.NotFound, "Việc này chỉ làm được ở máy chủ tỉnh.",
@@ -72,7 +73,7 @@ func (s *Service) setPolicy(ctx context.Context, caller route.Caller, in *struct
 	if err := s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: by, About: about}); err != nil {
 		return in.Body, err
 	}
-	out := policy.Outbox(by)
+	out := downlink.NewOutbox(policy, by)
 	for _, commune := range s.cfg.Province.Communes {
 		out.Add(downlink.ScopeOf(commune.Code),
 			policy.Put(policyKey, policy.Required.Set(in.Body.Required), policy.By.Set(by)))

@@ -13,8 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -29,7 +29,7 @@ type Config struct {
 	Self    *home.Self
 	Key     keyring.Secret // opens the key file
 	Pack    *schema.Pack
-	Records downlink.Records
+	Records fields.Records
 	Changed func() <-chan struct{} // fires when records change
 	Audit   *acts.Log
 	// Auth is first called when the part is opened.

@@ -127,7 +127,7 @@ func (b *Book) store(ctx context.Context, by string, versions ...version) error 
 	for _, v := range versions {
 		changes = append(changes, versionRecords.put(v))
 	}
-	out := versionRecords.Outbox(by)
+	out := downlink.NewOutbox(versionRecords, by)
 	out.Class = crdt.ClassBulk // The server's other logs in its own scope aren't composed for Raft.
 	out.Add(b.Scope, changes...)
 	return out.Send(ctx, b.SaveIn)
@@ -328,7 +328,7 @@ func (b *Book) recipients(chosen []string) (codes []string, err error) {
 
 // post writes a version for some communes. Writing it again changes nothing.
 func (b *Book) post(ctx context.Context, by string, v version, communes []string) error {
-	out := copyRecords.Outbox(by)
+	out := downlink.NewOutbox(copyRecords, by)
 	for _, code := range communes {
 		out.Add(downlink.ScopeOf(code), copyRecords.put(v))
 	}

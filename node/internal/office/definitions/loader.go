@@ -13,10 +13,10 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -28,7 +28,7 @@ type Loader struct {
 	Store  *store.Store
 	Engine interface {
 		Records
-		downlink.Saver
+		fields.Saver
 	}
 	Packs Packs
 	// Pack and Loaded are what the node was opened with.

@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -28,25 +28,25 @@ const (
 )
 
 type versionFields struct {
-	downlink.Collection
-	Register downlink.Text   `field:"So"`
-	Number   downlink.Number `field:"Ban"`
-	Content  downlink.List   `field:"NoiDung"`
-	Label    downlink.Text   `field:"Ten"` // for a program that can't read the content
+	fields.Collection
+	Register fields.Text   `field:"So"`
+	Number   fields.Number `field:"Ban"`
+	Content  fields.List   `field:"NoiDung"`
+	Label    fields.Text   `field:"Ten"` // for a program that can't read the content
 }
 
 var (
-	versionRecords = downlink.Declare[versionFields](Versions, keeper)
-	copyRecords    = downlink.Declare[versionFields](Copies, keeper)
+	versionRecords = fields.Declare[versionFields](Versions, keeper)
+	copyRecords    = fields.Declare[versionFields](Copies, keeper)
 
-	reportRecords = downlink.Declare[struct {
-		downlink.Collection
-		Register downlink.Text   `field:"So"`
-		Device   downlink.Text   `field:"May"`
-		Using    downlink.Number `field:"Ban"`
-		Refused  downlink.Number `field:"BanLoi"`
-		Reason   downlink.Text   `field:"LyDo"`
-		TooOld   downlink.Flag   `field:"QuaCu"`
+	reportRecords = fields.Declare[struct {
+		fields.Collection
+		Register fields.Text   `field:"So"`
+		Device   fields.Text   `field:"May"`
+		Using    fields.Number `field:"Ban"`
+		Refused  fields.Number `field:"BanLoi"`
+		Reason   fields.Text   `field:"LyDo"`
+		TooOld   fields.Flag   `field:"QuaCu"`
 	}](Reports, keeper)
 )
 
@@ -72,7 +72,7 @@ func (f versionFields) put(v version) engine.Change {
 }
 
 // list returns the versions that the province has signed, by register and with the newest first.
-func (f versionFields) list(records downlink.Records) (all []version, err error) {
+func (f versionFields) list(records fields.Records) (all []version, err error) {
 	found, err := f.Where(records, func(p engine.Placed) bool { return f.Content.Has(p.Values) })
 	for _, p := range found {
 		all = append(all, version{
@@ -90,7 +90,7 @@ func newestFirst(a, b version) int {
 
 // Records is the part of the engine that reads versions.
 type Records interface {
-	downlink.Records
+	fields.Records
 	Revision(collection string) uint64
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
@@ -30,7 +31,7 @@ const maxYears = 5
 func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
 
 // check returns what a draft would do, and the values of its record.
-func (s *Service) check(st state, draft MergerDraft) (succession.Step, []downlink.Value, error) {
+func (s *Service) check(st state, draft MergerDraft) (succession.Step, []fields.Value, error) {
 	change := succession.Change{
 		From: draft.From, Merged: draft.Merged, Into: draft.Into, Name: strings.Join(strings.Fields(draft.Name), " "),
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
@@ -131,7 +132,7 @@ func (s site) count(q engine.Query) int {
 }
 
 func TestDeclarationsMatchThePack(t *testing.T) {
-	for _, declared := range []downlink.Collection{
+	for _, declared := range []fields.Collection{
 		communeChanges.Collection, hamletChanges.Collection, periods.Collection,
 	} {
 		testkit.Check(t, declared.Check(testkit.Pack(t)))
@@ -293,7 +294,7 @@ func TestMachinesAgreeAfterEachStoredHalfOfACycle(t *testing.T) {
 func TestOfficeCannotMergeCommunes(t *testing.T) {
 	w := testkit.NewWorld(t)
 	province, impostor := newProvince(t, w), w.Impostor(a.Code)
-	log, out := communeChanges, communeChanges.Outbox("")
+	log, out := communeChanges, downlink.NewOutbox(communeChanges, "")
 	out.Add(downlink.ScopeOf(a.Code), log.Create(log.From.Set(today), log.Merged.Set([]string{b.Code}),
 		log.Into.Set(c.Code)))
 	testkit.Check(t, out.Send(t.Context(), impostor.SaveIn))

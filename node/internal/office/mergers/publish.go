@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
@@ -16,8 +17,8 @@ import (
 // period is a range of days in which a commune has one successor and one name. The last one has no end.
 type period struct{ from, until, successor, name string }
 
-func (p period) values() []downlink.Value {
-	return []downlink.Value{
+func (p period) values() []fields.Value {
+	return []fields.Value{
 		periods.From.Set(p.from), periods.Until.Set(p.until),
 		periods.Successor.Set(p.successor), periods.Name.Set(p.name),
 	}
@@ -77,7 +78,7 @@ func (s *Service) Publish(ctx context.Context) error {
 		scope := downlink.ScopeOf(code)
 		for _, p := range wanted {
 			id := periods.IDOf(scope, p.from)
-			if slices.ContainsFunc(p.values(), func(v downlink.Value) bool { return !v.In(unused[id].Values) }) {
+			if slices.ContainsFunc(p.values(), func(v fields.Value) bool { return !v.In(unused[id].Values) }) {
 				writes[scope] = append(writes[scope], periods.Put(p.from, p.values()...))
 			}
 			delete(unused, id)
@@ -88,7 +89,7 @@ func (s *Service) Publish(ctx context.Context) error {
 			writes[record.Scope] = append(writes[record.Scope], periods.Update(record.ID, period{}.values()...))
 		}
 	}
-	out := periods.Outbox(keeper)
+	out := downlink.NewOutbox(periods, keeper)
 	for _, scope := range slices.Sorted(maps.Keys(writes)) {
 		out.Add(scope, writes[scope]...)
 	}

@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
@@ -32,32 +33,32 @@ const (
 
 // changeLog is a collection of decisions.
 type changeLog struct {
-	downlink.Collection
-	From      downlink.Text `field:"TuNgay"`
-	Merged    downlink.List `field:"SapNhap"`
-	Into      downlink.Text `field:"Vao"`
-	Name      downlink.Text `field:"TenMoi"`
-	Listed    downlink.Text `field:"TenCu"` // the name of Into in its list, when the change was saved
-	Basis     downlink.Text `field:"CanCu"`
-	Withdrawn downlink.Flag `field:"DaRut"`
+	fields.Collection
+	From      fields.Text `field:"TuNgay"`
+	Merged    fields.List `field:"SapNhap"`
+	Into      fields.Text `field:"Vao"`
+	Name      fields.Text `field:"TenMoi"`
+	Listed    fields.Text `field:"TenCu"` // the name of Into in its list, when the change was saved
+	Basis     fields.Text `field:"CanCu"`
+	Withdrawn fields.Flag `field:"DaRut"`
 }
 
 var (
-	communeChanges = downlink.Declare[changeLog](communeCollection, keeper)
-	hamletChanges  = downlink.Declare[changeLog](hamletCollection, keeper)
+	communeChanges = fields.Declare[changeLog](communeCollection, keeper)
+	hamletChanges  = fields.Declare[changeLog](hamletCollection, keeper)
 )
 
 // periods are what has become of one commune. A period that no longer follows from the decisions has no values.
-var periods = downlink.Declare[struct {
-	downlink.Collection
-	From      downlink.Text `field:"TuNgay"`
-	Until     downlink.Text `field:"DenNgay"`
-	Successor downlink.Text `field:"MaXa"`
-	Name      downlink.Text `field:"Ten"`
+var periods = fields.Declare[struct {
+	fields.Collection
+	From      fields.Text `field:"TuNgay"`
+	Until     fields.Text `field:"DenNgay"`
+	Successor fields.Text `field:"MaXa"`
+	Name      fields.Text `field:"Ten"`
 }](periodCollection, keeper)
 
 // read returns the log's records in the order in which they were made, which is the same on every machine.
-func (l changeLog) read(records downlink.Records) ([]engine.Placed, error) {
+func (l changeLog) read(records fields.Records) ([]engine.Placed, error) {
 	all, err := l.List(records)
 	order.Sort(all, func(a, b engine.Placed) int {
 		return cmp.Or(cmp.Compare(a.MadeMS, b.MadeMS), bytes.Compare(a.ID[:], b.ID[:]))
@@ -88,7 +89,7 @@ func Revision(revision func(collection string) uint64) uint64 {
 }
 
 // AddTo returns a pack with the successors of a day. The pack must already have the office's hamlets as items.
-func AddTo(pack *schema.Pack, records downlink.Records, day string, atProvince bool) (*schema.Pack, error) {
+func AddTo(pack *schema.Pack, records fields.Records, day string, atProvince bool) (*schema.Pack, error) {
 	if _, ok := pack.Collection(hamletCollection); !ok {
 		return pack, nil
 	}
@@ -180,7 +181,7 @@ func changedHamlets(pack *schema.Pack) (items []schema.ListItem) {
 }
 
 // officeNames returns the name that the province has given this office's commune as of a day, and its earlier names.
-func officeNames(records downlink.Records, day string) (name string, former []string, err error) {
+func officeNames(records fields.Records, day string) (name string, former []string, err error) {
 	begun, err := periods.Where(records, func(p engine.Placed) bool {
 		return periods.From.Has(p.Values) && periods.From.Get(p.Values) <= day
 	})

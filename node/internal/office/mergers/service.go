@@ -262,7 +262,7 @@ func (s *Service) save(ctx context.Context, officer string, change engine.Change
 	if s.cfg.Province == nil {
 		err = s.log.Save(ctx, s.cfg.Engine, officer, change)
 	} else {
-		out := s.log.Outbox(officer)
+		out := downlink.NewOutbox(s.log, officer)
 		out.Add(s.cfg.Province.Scope, change)
 		err = out.Send(ctx, s.cfg.Province.SaveIn)
 	}

@@ -81,7 +81,7 @@ func (s *Service) Send(ctx context.Context, caller route.Caller, id string, to [
 	}
 	// The file comes first, so that a commune never offers a template that it can't read.
 	changes := append(t.shelf.files.Pieces(content), t.change())
-	out := t.shelf.Outbox(caller.Officer.Name)
+	out := downlink.NewOutbox(t.shelf, caller.Officer.Name)
 	for _, commune := range lacking {
 		for _, change := range changes {
 			out.Add(downlink.ScopeOf(commune.Code), change)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -15,9 +16,9 @@ import (
 
 // Engine keeps the templates. Citizens' records are only ever read through a caller.
 type Engine interface {
-	downlink.Records
+	fields.Records
 	downlink.Getter
-	downlink.Saver
+	fields.Saver
 }
 
 // Service makes Word files, and keeps templates.

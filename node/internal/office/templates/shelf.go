@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
@@ -32,15 +33,15 @@ const (
 
 // records describes a collection of templates.
 type records struct {
-	downlink.Collection
-	ID       downlink.Text   `field:"Ma"`
-	Name     downlink.Text   `field:"Ten"`
-	Register downlink.Text   `field:"So"`
-	Replaces downlink.Text   `field:"ThayCho"`
-	Digest   downlink.Text   `field:"Tep"`
-	SavedBy  downlink.Text   `field:"NguoiLuu"`
-	SavedMS  downlink.Number `field:"LuuLuc"`
-	Removed  downlink.Flag   `field:"DaXoa"`
+	fields.Collection
+	ID       fields.Text   `field:"Ma"`
+	Name     fields.Text   `field:"Ten"`
+	Register fields.Text   `field:"So"`
+	Replaces fields.Text   `field:"ThayCho"`
+	Digest   fields.Text   `field:"Tep"`
+	SavedBy  fields.Text   `field:"NguoiLuu"`
+	SavedMS  fields.Number `field:"LuuLuc"`
+	Removed  fields.Flag   `field:"DaXoa"`
 }
 
 // shelf is where one owner's templates are kept. An office and a province each write their own collections.
@@ -51,7 +52,7 @@ type shelf struct {
 }
 
 func newShelf(owner, templates, files string) *shelf {
-	return &shelf{downlink.Declare[records](templates, keeper), owner, templates, downlink.DeclareFiles(files, keeper)}
+	return &shelf{fields.Declare[records](templates, keeper), owner, templates, downlink.DeclareFiles(files, keeper)}
 }
 
 var (
@@ -140,7 +141,7 @@ func (s *Service) Save(ctx context.Context, caller route.Caller, upload WordUplo
 		return t, err
 	}
 	t.SavedBy, t.SavedMS = caller.Officer.Name, s.Now().UnixMilli()
-	out := t.shelf.Outbox(t.SavedBy)
+	out := downlink.NewOutbox(t.shelf, t.SavedBy)
 	for _, change := range append(t.shelf.files.Pieces(upload.Content), t.change()) {
 		if s.Province != nil {
 			out.Add(s.Scope, change)
@@ -234,12 +235,12 @@ func (s *Service) Remove(ctx context.Context, caller route.Caller, id string) (W
 		return r.Scope != s.Scope && r.ID == t.shelf.IDOf(r.Scope, id)
 	})
 	if err == nil {
-		err = t.shelf.Withdraw(ctx, s.Province.SaveIn, officer, copies, removed)
+		err = downlink.Withdraw(ctx, t.shelf, s.Province.SaveIn, officer, copies, removed)
 	}
 	if err != nil {
 		return t, err // The province's own record is still there, so the officer can try again.
 	}
-	out := t.shelf.Outbox(officer)
+	out := downlink.NewOutbox(t.shelf, officer)
 	out.Add(s.Scope, t.shelf.Put(id, removed))
 	return t, out.Send(ctx, s.Province.SaveIn)
 }

@@ -165,7 +165,7 @@ func TestAProvincesTemplateThatIsUnsafeHereIsNamedAndGivesWayToTheStockOne(t *te
 		ID: "a", Name: node.Text{VI: "a"}, Register: "tasks", Replaces: stock.Letter, shelf: provinceShelf,
 		digest: downlink.Digest(content),
 	}
-	out := provinceShelf.Outbox("x")
+	out := downlink.NewOutbox(provinceShelf, "x")
 	out.Add("c/01279", append(provinceShelf.files.Pieces(content), unsafe.change())...)
 	testkit.Check(t, out.Send(t.Context(), province.SaveIn))
 	world.Sync(province.Node, box.Node)

@@ -21,21 +21,21 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 )
 
 // Collection is that of the announcements.
 const Collection = "server_addresses"
 
-var announcements = downlink.Declare[struct {
-	downlink.Collection
-	Server    downlink.Text   `field:"MayChu"`
-	AtMS      downlink.Number `field:"Luc"`
-	Addresses downlink.Text   `field:"DiaChi"` // separated by spaces
-	Learned   downlink.Flag   `field:"DaNhan"`
-	Reached   downlink.Flag   `field:"DaNoi"`
+var announcements = fields.Declare[struct {
+	fields.Collection
+	Server    fields.Text   `field:"MayChu"`
+	AtMS      fields.Number `field:"Luc"`
+	Addresses fields.Text   `field:"DiaChi"` // separated by spaces
+	Learned   fields.Flag   `field:"DaNhan"`
+	Reached   fields.Flag   `field:"DaNoi"`
 }](Collection, "addresses")
 
 // kept is how many of a server's announcements an office still tries. Each dead address delays a call.
@@ -43,7 +43,7 @@ const kept = 3
 
 // copiesOf returns the copies of a server's announcements, the newest first. It leaves out what an office's machine has
 // written, which the server would otherwise take for its own and send to all communes.
-func copiesOf(records downlink.Records, server string) ([]engine.Placed, error) {
+func copiesOf(records fields.Records, server string) ([]engine.Placed, error) {
 	copies, err := announcements.Where(records, func(record engine.Placed) bool {
 		return announcements.Server.Get(record.Values) == server
 	})
@@ -58,7 +58,7 @@ func addressesIn(record engine.Placed) []string {
 }
 
 // Announced returns the addresses of a server's latest announcements to this office, the newest announcement first.
-func Announced(records downlink.Records, server crdt.Device) (all [][]string, err error) {
+func Announced(records fields.Records, server crdt.Device) (all [][]string, err error) {
 	copies, err := copiesOf(records, server.String())
 	for _, record := range copies[:min(len(copies), kept)] {
 		all = append(all, addressesIn(record))
@@ -69,8 +69,8 @@ func Announced(records downlink.Records, server crdt.Device) (all [][]string, er
 // Office confirms announcements to the province.
 type Office struct {
 	Engine interface {
-		downlink.Records
-		downlink.Saver
+		fields.Records
+		fields.Saver
 	}
 	// Servers returns the servers that this machine calls itself, each with the address at which it last got through,
 	// or "". A machine that syncs only with its office has none, and confirms nothing.
@@ -110,7 +110,7 @@ func (o Office) Confirm(ctx context.Context) error {
 // confirm tries new addresses once, because a connection to the old one may last until that is given up, which would be
 // too late for the province to hear that the new ones don't work.
 func (o Office) confirm(ctx context.Context, record engine.Placed, inUse string) error {
-	set := func(flag downlink.Flag) error {
+	set := func(flag fields.Flag) error {
 		if flag.Get(record.Values) {
 			return nil
 		}

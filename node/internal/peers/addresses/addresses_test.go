@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -162,7 +163,7 @@ func TestAnnouncementThatAnOfficeHasSignedIsIgnored(t *testing.T) {
 	f.announce("true.example")
 	impostor, server, atMS := f.Impostor(baoLam), f.hub.ID.String(), testkit.Must(f.Status()).AnnouncedMS
 	f.Push(f.hub, impostor)
-	out := announcements.Outbox("")
+	out := downlink.NewOutbox(announcements, "")
 	for key, at := range map[string]int64{fmt.Sprint(server, "/", atMS): atMS, "newer": atMS + 1000} {
 		out.Add("c/"+baoLam, announcements.Put(key, announcements.Server.Set(server), announcements.AtMS.Set(at),
 			announcements.Addresses.Set("false.example:8740")))

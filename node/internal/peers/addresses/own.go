@@ -7,8 +7,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
 // The local item with the announcement that this server has made last.
@@ -22,7 +22,7 @@ const maxAddresses = 4
 
 // Engine is what a server needs of its engine.
 type Engine interface {
-	downlink.Records
+	fields.Records
 	Local(kind, name string) ([]byte, error)
 	StoreLocal(kind, name string, value []byte) error
 }

@@ -131,7 +131,7 @@ func (s *Server) Publish(ctx context.Context) error {
 		return err
 	}
 	server := s.Self.Claims.Device.String()
-	out := announcements.Outbox("")
+	out := downlink.NewOutbox(announcements, "")
 	out.Class = crdt.ClassUrgent
 	for _, commune := range communes {
 		if _, sent := copies[commune.Code]; !sent {

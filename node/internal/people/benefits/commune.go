@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -16,17 +16,17 @@ import (
 
 // decisionFields are where a record keeps what an officer has decided about it. Residents and payments both have them.
 type decisionFields struct {
-	downlink.Collection
-	Kind   downlink.Text `field:"QuyetDinh"`
-	Why    downlink.Text `field:"LyDoQuyetDinh"`
-	By     downlink.Text `field:"NguoiQuyetDinh"`
-	Day    downlink.Text `field:"NgayQuyetDinh"`
-	Ground downlink.Text `field:"CanCuQuyetDinh"`
+	fields.Collection
+	Kind   fields.Text `field:"QuyetDinh"`
+	Why    fields.Text `field:"LyDoQuyetDinh"`
+	By     fields.Text `field:"NguoiQuyetDinh"`
+	Day    fields.Text `field:"NgayQuyetDinh"`
+	Ground fields.Text `field:"CanCuQuyetDinh"`
 }
 
 var (
-	residentDecisions = downlink.Declare[decisionFields](households.Residents, "")
-	paymentDecisions  = downlink.Declare[decisionFields](households.Payments, "")
+	residentDecisions = fields.Declare[decisionFields](households.Residents, "")
+	paymentDecisions  = fields.Declare[decisionFields](households.Payments, "")
 )
 
 // decision is what an officer has decided about a resident or a row. Its zero value is none.
@@ -42,8 +42,8 @@ func (f decisionFields) read(values map[string]any) decision {
 	}
 }
 
-func (f decisionFields) values(d decision) []downlink.Value {
-	return []downlink.Value{
+func (f decisionFields) values(d decision) []fields.Value {
+	return []fields.Value{
 		f.Kind.Set(d.kind), f.Why.Set(d.why), f.By.Set(d.by), f.Day.Set(d.day), f.Ground.Set(d.ground),
 	}
 }

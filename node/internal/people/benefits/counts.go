@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -131,11 +132,11 @@ func (c CommunePensions) with(counts []HamletPensions) CommunePensions {
 }
 
 // published has each office's counts. ByHamlet has a line for each hamlet, in the form of lineFormat.
-var published = downlink.Declare[struct {
-	downlink.Collection
-	ListDate downlink.Text `field:"NgayBanSao"`
-	State    downlink.Text `field:"TinhTrang"`
-	ByHamlet downlink.Text `field:"TheoThon"`
+var published = fields.Declare[struct {
+	fields.Collection
+	ListDate fields.Text `field:"NgayBanSao"`
+	State    fields.Text `field:"TinhTrang"`
+	ByHamlet fields.Text `field:"TheoThon"`
 }]("benefit_counts", keeper)
 
 const (
@@ -187,11 +188,11 @@ func (s *Service) Publish(ctx context.Context) error {
 	if err != nil || len(records) == 0 && own.State == noList {
 		return err
 	}
-	values := []downlink.Value{
+	values := []fields.Value{
 		published.ListDate.Set(own.ListDate), published.State.Set(own.State),
 		published.ByHamlet.Set(encodeHamlets(own.Hamlets)),
 	}
-	if len(records) > 0 && !slices.ContainsFunc(values, func(v downlink.Value) bool { return !v.In(records[0].Values) }) {
+	if len(records) > 0 && !slices.ContainsFunc(values, func(v fields.Value) bool { return !v.In(records[0].Values) }) {
 		return nil
 	}
 	return published.Save(ctx, s.cfg.Engine, keeper, published.Put(publishedKey, values...))

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -167,7 +167,7 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 	}
 	change := households.Update(f.payment, after)
 	if d != f.decision {
-		maps.Copy(change.Values, downlink.Values(paymentDecisions.values(d)...))
+		maps.Copy(change.Values, fields.Values(paymentDecisions.values(d)...))
 	}
 	_, err = s.save(ctx, officer, change)
 	return err
@@ -207,7 +207,7 @@ func (f rowFinding) lastDayBefore(from, nextMonth string) (string, error) {
 
 func (s *Service) parseReason(typed string) (string, error) {
 	values, err := residentDecisions.Parse(s.cfg.Pack(), residentDecisions.Why.Set(typed))
-	why := residentDecisions.Why.Get(downlink.Values(values...))
+	why := residentDecisions.Why.Get(fields.Values(values...))
 	if err == nil && why == "" {
 		err = node.Errorf(node.Invalid, "Hãy ghi lý do.", "give a reason")
 	}

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -26,7 +26,7 @@ const day = 24 * time.Hour
 
 func TestDeclaredFieldsAreInThePackAndDecisionsAreErased(t *testing.T) {
 	pack := testkit.Pack(t)
-	for _, c := range []downlink.Collection{
+	for _, c := range []fields.Collection{
 		residentDecisions.Collection, paymentDecisions.Collection, dossiers.Collection, published.Collection,
 	} {
 		testkit.Check(t, c.Check(pack))
@@ -37,7 +37,7 @@ func TestDeclaredFieldsAreInThePackAndDecisionsAreErased(t *testing.T) {
 		for _, f := range c.PersonalFields() {
 			personal[f.Name] = true
 		}
-		for _, f := range []downlink.Text{residentDecisions.Kind, residentDecisions.Why, residentDecisions.Ground} {
+		for _, f := range []fields.Text{residentDecisions.Kind, residentDecisions.Why, residentDecisions.Ground} {
 			testkit.Equal(t, id+"."+f.Name()+" is personal", personal[f.Name()], true)
 		}
 	}

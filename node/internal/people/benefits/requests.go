@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -29,30 +29,30 @@ const (
 	graceMonths = 2
 )
 
-var dossiers = downlink.Declare[struct {
-	downlink.Collection
-	Code          downlink.Text   `field:"MaHoSo"`
-	Procedure     downlink.Text   `field:"MaTTHC"`
-	ProcedureName downlink.Text   `field:"TenTTHC"`
-	Status        downlink.Text   `field:"TrangThaiHoSo"`
-	PreparedFor   downlink.Text   `field:"SoanCho"`
-	Channel       downlink.Text   `field:"KenhThucHien"`
-	ApplicantKind downlink.Text   `field:"LoaiDoiTuong"`
-	Name          downlink.Text   `field:"ChuHoSo"`
-	Number        downlink.Text   `field:"MaDoiTuong"`
-	Born          downlink.Text   `field:"NgaySinh"`
-	Year          downlink.Number `field:"NamSinh"`
-	Phone         downlink.Text   `field:"SoDienThoai"`
-	Address       downlink.Text   `field:"DiaChi"`
-	Hamlet        downlink.Text   `field:"Thon"`
+var dossiers = fields.Declare[struct {
+	fields.Collection
+	Code          fields.Text   `field:"MaHoSo"`
+	Procedure     fields.Text   `field:"MaTTHC"`
+	ProcedureName fields.Text   `field:"TenTTHC"`
+	Status        fields.Text   `field:"TrangThaiHoSo"`
+	PreparedFor   fields.Text   `field:"SoanCho"`
+	Channel       fields.Text   `field:"KenhThucHien"`
+	ApplicantKind fields.Text   `field:"LoaiDoiTuong"`
+	Name          fields.Text   `field:"ChuHoSo"`
+	Number        fields.Text   `field:"MaDoiTuong"`
+	Born          fields.Text   `field:"NgaySinh"`
+	Year          fields.Number `field:"NamSinh"`
+	Phone         fields.Text   `field:"SoDienThoai"`
+	Address       fields.Text   `field:"DiaChi"`
+	Hamlet        fields.Text   `field:"Thon"`
 
 	// The procedure's questions. The beneficiary needn't be who hands the dossier in.
-	Beneficiary       downlink.Text   `field:"TenDuongSu"`
-	BeneficiaryNumber downlink.Text   `field:"SoDinhDanhDuongSu"`
-	BeneficiaryBorn   downlink.Text   `field:"NgaySinhDuongSu"`
-	BeneficiaryYear   downlink.Number `field:"NamSinhDuongSu"`
-	Class             downlink.Text   `field:"LoaiHo"`
-	Benefits          downlink.Text   `field:"CheDoDangHuong"`
+	Beneficiary       fields.Text   `field:"TenDuongSu"`
+	BeneficiaryNumber fields.Text   `field:"SoDinhDanhDuongSu"`
+	BeneficiaryBorn   fields.Text   `field:"NgaySinhDuongSu"`
+	BeneficiaryYear   fields.Number `field:"NamSinhDuongSu"`
+	Class             fields.Text   `field:"LoaiHo"`
+	Benefits          fields.Text   `field:"CheDoDangHuong"`
 }](dossierCollection, "")
 
 // PensionDossier names a dossier that asks for the social pension.
@@ -222,7 +222,7 @@ func (s *Service) newRequest(ctx context.Context, e entitled) (engine.Change, er
 	}
 	const inPerson, citizen = "1", "0"
 	d := dossiers
-	values := []downlink.Value{
+	values := []fields.Value{
 		d.Procedure.Set(procedureCode), d.ProcedureName.Set(procedure.Name), d.Status.Set(newlyRegistered),
 		d.PreparedFor.Set(e.ID.String()), d.Channel.Set(inPerson), d.ApplicantKind.Set(citizen),
 		d.Name.Set(e.Name), d.Number.Set(e.Number), d.Phone.Set(e.Phone), d.Address.Set(address), d.Hamlet.Set(e.Hamlet),

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -19,16 +20,16 @@ const (
 	Keeper            = "lookup"
 )
 
-var codes = downlink.Declare[struct {
-	downlink.Collection
-	Dossier downlink.Text `field:"HoSo"`
+var codes = fields.Declare[struct {
+	fields.Collection
+	Dossier fields.Text `field:"HoSo"`
 }](Collection, Keeper)
 
 // Addresses has the address of the public side: one record at the province, and a copy for each commune.
-var Addresses = downlink.Declare[struct {
-	downlink.Collection
-	Address   downlink.Text `field:"DiaChi"` // empty once the province has ended look-ups
-	Confirmed downlink.Text `field:"DaNhan"` // the address that the office now prints
+var Addresses = fields.Declare[struct {
+	fields.Collection
+	Address   fields.Text `field:"DiaChi"` // empty once the province has ended look-ups
+	Confirmed fields.Text `field:"DaNhan"` // the address that the office now prints
 }](AddressCollection, Keeper)
 
 // Register returns the change that makes a code lead to a dossier, or none if it does so already.

@@ -11,7 +11,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -20,16 +20,16 @@ import (
 // Collection is the settings collection with the rules.
 const Collection = "pension_rules"
 
-var stored = downlink.Declare[struct {
-	downlink.Collection
-	Age         downlink.Number `field:"Tuoi"`
-	LowerAge    downlink.Number `field:"TuoiHoNgheo"`
-	Classes     downlink.Text   `field:"LoaiHo"`
-	Amount      downlink.Number `field:"MucTroCap"`
-	YearOnly    downlink.Text   `field:"ChiCoNamSinh"`
-	RoundMonth  downlink.Number `field:"ThangRaSoat"`
-	MonthsAhead downlink.Number `field:"SoThangXemTruoc"`
-	ListDay     downlink.Number `field:"NgayGuiDanhSach"`
+var stored = fields.Declare[struct {
+	fields.Collection
+	Age         fields.Number `field:"Tuoi"`
+	LowerAge    fields.Number `field:"TuoiHoNgheo"`
+	Classes     fields.Text   `field:"LoaiHo"`
+	Amount      fields.Number `field:"MucTroCap"`
+	YearOnly    fields.Text   `field:"ChiCoNamSinh"`
+	RoundMonth  fields.Number `field:"ThangRaSoat"`
+	MonthsAhead fields.Number `field:"SoThangXemTruoc"`
+	ListDay     fields.Number `field:"NgayGuiDanhSach"`
 }](Collection, "")
 
 // Rule is what holds on one day.
@@ -113,7 +113,7 @@ func ruleOn(words []rules.Word, day string) (r Rule) {
 		if !w.On(day) {
 			continue
 		}
-		for field, target := range map[downlink.Number]*int{
+		for field, target := range map[fields.Number]*int{
 			stored.Age: &r.Age, stored.LowerAge: &r.LowerAge, stored.RoundMonth: &r.RoundMonth,
 			stored.MonthsAhead: &r.MonthsAhead, stored.ListDay: &r.ListDay,
 		} {

@@ -16,7 +16,7 @@ func (r *row) deathReason() *node.Text {
 }
 
 func (r *row) mentionReason() *node.Text {
-	return new(say("Danh sách ghi “%s”. Máy coi người này còn sống; hãy xem lại.",
+	return new(node.Textf("Danh sách ghi “%s”. Máy coi người này còn sống; hãy xem lại.",
 		"The list notes “%s”. This person is taken to be alive; please check.", short(r.mention)))
 }
 

@@ -1,4 +1,4 @@
-package downlink
+package fields
 
 import (
 	"context"
@@ -36,6 +36,9 @@ func Declare[T any](name, keeper string) T {
 	target.FieldByName("Collection").Set(reflect.ValueOf(c))
 	return declared
 }
+
+// Name returns the collection's ID in the pack.
+func (c Collection) Name() string { return c.name }
 
 // Check returns an error for each way in which the declaration disagrees with a pack.
 func (c Collection) Check(pack *schema.Pack) error {

@@ -1,4 +1,4 @@
-package downlink
+package fields
 
 import (
 	"slices"
@@ -24,6 +24,12 @@ func (f Field[T]) Name() string { return string(f) }
 func (f Field[T]) Get(values map[string]any) T {
 	v, _ := values[string(f)].(T)
 	return v
+}
+
+// Lookup is like Get, and also reports whether the record has a value of the field's type.
+func (f Field[T]) Lookup(values map[string]any) (T, bool) {
+	v, ok := values[string(f)].(T)
+	return v, ok
 }
 
 // Has reports whether the field has a value in a record. Unlike Get, it distinguishes 0 and false from nothing.
