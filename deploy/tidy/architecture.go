@@ -12,9 +12,9 @@ const architecturePage = "docs/architecture.md"
 // groupRow matches a row of the table of groups: its name, its purpose, and the public packages that belong to it.
 var groupRow = regexp.MustCompile("(?m)^\\| (?:`(\\w+)`|the core|the program) \\|[^|]+\\|([^|]*)\\|$")
 
-// GroupTable checks that the architecture page lists the groups in their order, and assigns each public folder of node
+// PackageTable checks that the architecture page lists the groups in their order, and assigns each public folder of node
 // to exactly one row.
-func GroupTable(t *Tree) []Finding {
+func PackageTable(t *Tree) []Finding {
 	public := map[string]int{}
 	for dir := range t.packages() {
 		if parts := strings.Split(dir, "/"); len(parts) > 1 && parts[0] == "node" && parts[1] != "internal" {

@@ -45,7 +45,7 @@ func TestANewPublicPackageIsRefused(t *testing.T) {
 	}, "node/store/fresh")
 }
 
-func TestGroupTableAssignsEachPublicPackageOnce(t *testing.T) {
+func TestPackageTableAssignsEachPublicPackageOnce(t *testing.T) {
 	table := func(core string, groups []string) map[string]string {
 		page := "| the core | Stores. | " + core + " |\n"
 		for _, group := range groups {
@@ -55,9 +55,9 @@ func TestGroupTableAssignsEachPublicPackageOnce(t *testing.T) {
 			architecturePage: page, "node/store/keyring/a.go": "package keyring", "node/engine/a.go": "package engine",
 		}
 	}
-	planted(t, GroupTable, table("`store`, `engine`", groups))
-	planted(t, GroupTable, table("`store`, `engine`", groups[1:]), architecturePage)
+	planted(t, PackageTable, table("`store`, `engine`", groups))
+	planted(t, PackageTable, table("`store`, `engine`", groups[1:]), architecturePage)
 	for _, core := range []string{"`store`", "`store`, `engine`, `gone`", strings.Repeat("`store`, ", 2) + "`engine`"} {
-		planted(t, GroupTable, table(core, groups), architecturePage)
+		planted(t, PackageTable, table(core, groups), architecturePage)
 	}
 }

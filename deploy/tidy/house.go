@@ -72,7 +72,7 @@ func Rules(std []string) []Rule {
 		{"long functions", Functions},
 		{"long files", Lengths},
 		{"links", Links},
-		{"table of groups", GroupTable},
+		{"table of groups", PackageTable},
 		{"width of prose", func(t *Tree) []Finding { return unwrappedPages.apply(ProseWidth(t)) }},
 	}
 }
