@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // Collection is the ID of the collection that holds the audit events.
@@ -110,7 +111,7 @@ func (l *Log) Note(ctx context.Context, a Act) error {
 // List returns all audit events that this machine holds, the newest first.
 func (l *Log) List() (all []Act, err error) {
 	err = l.Engine.EachPlaced(Collection, func(p engine.Placed) error {
-		text := func(name string) string { s, _ := p.Values[name].(string); return s }
+		text := func(name string) string { return fields.Text(name).Get(p.Values) }
 		all = append(all, Act{
 			Record: p.ID, Scope: p.Scope, AtMS: p.MadeMS, By: text(fieldBy), Kind: text(fieldKind), About: text(fieldAbout), Why: text(fieldWhy), Device: text(fieldDevice), Where: text(fieldWhere),
 		})

@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -72,8 +73,7 @@ func kept(c *schema.Collection, values map[string]any) (f *schema.Field, files [
 	if !ok {
 		return nil, nil
 	}
-	items, _ := values[f.Name].([]string)
-	for _, item := range items {
+	for _, item := range fields.List(f.Name).Get(values) {
 		if file, err := schema.ParseFile(item); err == nil { // else a later program wrote it
 			files = append(files, file)
 		}

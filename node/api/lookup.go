@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/slips"
 )
@@ -28,7 +29,7 @@ func (s *server) resolveCode(ctx context.Context, words string) (string, error) 
 		return words, err
 	}
 	c, _ := s.Pack().Collection(dossier.Collection)
-	if number, _ := dossier.Values[c.CodeField].(string); number != "" {
+	if number := fields.Text(c.CodeField).Get(dossier.Values); number != "" {
 		return number, nil
 	}
 	return words, nil

@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
@@ -179,7 +180,7 @@ func (s *server) calendar(_ context.Context, in *calendarInput) (*calendarOutput
 		}
 	}
 	for _, w := range words {
-		name, _ := w.Values["Ten"].(string)
+		name := fields.Text("Ten").Get(w.Values)
 		day := calendarDay{Day: w.From, Work: w.Values["LamViec"] == true, Name: label{name, name}, Basis: w.Basis, From: "province"}
 		if !w.Province {
 			day.From, day.Record = "office", w.Record.String()

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -276,8 +277,7 @@ func (s *server) about(v *engine.View) string {
 	if c.Clock != nil {
 		for _, f := range c.Fields {
 			if f.LabelOf == c.Clock.Procedure {
-				name, _ := v.Values[f.Name].(string)
-				return name
+				return fields.Text(f.Name).Get(v.Values)
 			}
 		}
 	}

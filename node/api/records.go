@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
@@ -430,11 +431,10 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 
 // titleOf returns a record's title, or its code if it has none.
 func titleOf(c *schema.Collection, values map[string]any) string {
-	if s, _ := values[c.TitleField].(string); s != "" {
+	if s := fields.Text(c.TitleField).Get(values); s != "" {
 		return s
 	}
-	s, _ := values[c.CodeField].(string)
-	return s
+	return fields.Text(c.CodeField).Get(values)
 }
 
 func (s *server) cellOf(f *schema.Field, v engine.CellView) cell {

@@ -8,6 +8,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -29,7 +30,7 @@ func (s *server) registers(ctx context.Context) *registers.Office {
 
 // nameIn returns the name of the officer or department that a field holds.
 func (s *server) nameIn(c *schema.Collection, field string, values map[string]any) string {
-	code, _ := values[field].(string)
+	code := fields.Text(field).Get(values)
 	if f, ok := c.Field(field); ok && f.List != "" {
 		item, _ := s.Pack().CodeLists[f.List].Item(code)
 		return cmp.Or(item.Label.VI, code)

@@ -10,6 +10,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -150,7 +151,7 @@ func (s *server) mayStep(ctx context.Context) bool {
 }
 
 func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
-	said := func(field string) string { text, _ := v.Values[field].(string); return text }
+	said := func(field string) string { return fields.Text(field).Get(v.Values) }
 	t := task{
 		Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: c.ShownCode(v.Values),
 		About: beginning(s.about(v)),
@@ -171,7 +172,7 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 		t.Status.Value = new(labelOf(pending[0].Label))
 	}
 	if c.Waiting(v.Values) {
-		t.Missing, _ = v.Values[c.Slips["missing"]].([]string)
+		t.Missing = fields.List(c.Slips["missing"]).Get(v.Values)
 	}
 	if m := s.desk().Mark(c, v.Values); m != nil {
 		t.Due.Value = &mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
@@ -115,9 +116,8 @@ func (p *Post) changedDays() (changes []engine.Change, err error) {
 		return nil, err
 	}
 	err = p.Envoy.Each(figures.Sums, func(values map[string]any) error {
-		day, _ := values["Ngay"].(string)
-		sent, _ := values["So"].([]string)
-		if slices.Equal(sent, days[day]) {
+		day := fields.Text("Ngay").Get(values)
+		if slices.Equal(fields.List("So").Get(values), days[day]) {
 			delete(days, day)
 		} else if days[day] == nil {
 			days[day] = nil // its records have gone, and so do its sums
@@ -156,7 +156,7 @@ func statements(in overview.Records) (map[string]statement, error) {
 	all := map[string]statement{}
 	return all, in.EachPlaced(covers, func(r engine.Placed) error {
 		var s statement
-		if text, _ := r.Values["NoiDung"].(string); json.Unmarshal([]byte(text), &s) == nil {
+		if text := fields.Text("NoiDung").Get(r.Values); json.Unmarshal([]byte(text), &s) == nil {
 			all[codeOf(r.Scope)] = s
 		}
 		return nil

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -207,8 +208,8 @@ func (p *Post) withdraw(ctx context.Context, pack *schema.Pack) error {
 	var withdrawn []crdt.RecordID
 	seen := map[string]bool{} // an uplink that replaces a lost one may have sent a record again
 	err := p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
-		origin, _ := r.Values["Goc"].(string)
-		text, _ := r.Values["NoiDung"].(string)
+		origin := fields.Text("Goc").Get(r.Values)
+		text := fields.Text("NoiDung").Get(r.Values)
 		stands, err := p.stands(ctx, pack, origin, text)
 		if err == nil && (!stands || seen[origin] || text == "") {
 			withdrawn = append(withdrawn, r.ID)

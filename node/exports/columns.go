@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -46,7 +47,7 @@ func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any
 
 // marks returns the function that makes a record's mark, given the cells of its row.
 func (l List) marks() (func(record *engine.View, cells []any) (string, error), error) {
-	fields, err := l.fields()
+	columns, err := l.fields()
 	return func(record *engine.View, cells []any) (string, error) {
 		baseline := record.Values
 		if l.Baseline != nil {
@@ -56,9 +57,9 @@ func (l List) marks() (func(record *engine.View, cells []any) (string, error), e
 			}
 		}
 		mark := rowmark.New(l.Collection, baseline)
-		for i, f := range fields {
+		for i, f := range columns {
 			label, _ := cells[i].(string)
-			if code, isText := baseline[f.Name].(string); isText && code != record.Values[f.Name] {
+			if code, isText := fields.Text(f.Name).Lookup(baseline); isText && code != record.Values[f.Name] {
 				label = code // The cell has the label of another value.
 			}
 			mark.Add(f, baseline[f.Name], label)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -21,7 +22,7 @@ func (l List) hamletToday() func(*engine.View) any {
 		return nil
 	}
 	return func(record *engine.View) any {
-		code, ok := record.Values[field].(string)
+		code, ok := fields.Text(field).Lookup(record.Values)
 		if !ok {
 			return nil
 		}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/infer/accents"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -53,7 +54,7 @@ func (v *converter) lacksAccents(p Proposal) bool {
 // identifies the same record with and without accents.
 func (v *converter) addAccents(j *judged) {
 	for _, c := range v.cells {
-		text, _ := j.Values[c.field.Name].(string)
+		text := fields.Text(c.field.Name).Get(j.Values)
 		if c.accents == nil || text == "" || j.fate != taken || accents.Strip(text) != text {
 			continue
 		}

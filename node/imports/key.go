@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -30,7 +31,7 @@ func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 		return false
 	}
 	for _, f := range v.numbers {
-		if j.Key, _ = j.Values[f.Name].(string); j.Key != "" {
+		if j.Key = fields.Text(f.Name).Get(j.Values); j.Key != "" {
 			v.addYear(f, j)
 			v.showSourceNumber(f, j)
 			return false

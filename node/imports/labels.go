@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/infer/words"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -94,7 +95,7 @@ func (v *converter) unrecognised(r Row, field string) *RowError {
 		return nil // names aren't looked up
 	}
 	for _, label := range v.Collection.Fields {
-		name, _ := r.Values[label.Name].(string)
+		name := fields.Text(label.Name).Get(r.Values)
 		if label.LabelOf == field && name != "" && r.Values[field] == nil && r.Defaults[field] == nil {
 			code, _ := v.Collection.Field(field)
 			finding := unknownName.found(code.Label.VI, code.Label.EN)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -57,7 +58,7 @@ func (m Memory) read() (words []Word, ids []crdt.RecordID, err error) {
 		return nil, nil, nil
 	}
 	err = m.Engine.EachRecord(wordsCollection, func(id crdt.RecordID, _ int64, values map[string]any) error {
-		text := func(name string) string { s, _ := values[name].(string); return s }
+		text := func(name string) string { return fields.Text(name).Get(values) }
 		words, ids = append(words, Word{text("So"), text("Truong"), text("Chu"), text("Nghia")}), append(ids, id)
 		return nil
 	})

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -129,8 +130,7 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 		}
 		values[part.field] = v
 	}
-	name, _ := values[fieldName].(string)
-	if err := auth.CheckOfficer(f.ID, name); err != nil {
+	if err := auth.CheckOfficer(f.ID, fields.Text(fieldName).Get(values)); err != nil {
 		why := node.Reason(err)
 		fault("name", why.VI, why.EN)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -25,14 +26,14 @@ type Limits struct {
 }
 
 func limitsOf(values map[string]any) (l Limits) {
-	withheld, _ := values[fieldWithheld].([]string)
+	withheld := fields.List(fieldWithheld).Get(values)
 	for _, right := range schema.SeparateRights {
 		if slices.Contains(withheld, string(right)) {
 			l.Withheld = append(l.Withheld, right)
 		}
 	}
-	l.FieldsOnly, _ = values[fieldFieldsOnly].(bool)
-	l.SeesResidents, _ = values[fieldResidents].(bool)
+	l.FieldsOnly = fields.Flag(fieldFieldsOnly).Get(values)
+	l.SeesResidents = fields.Flag(fieldResidents).Get(values)
 	return l
 }
 

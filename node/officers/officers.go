@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -126,8 +127,8 @@ func (o *Office) List() ([]Officer, error) {
 }
 
 func (o *Office) officerOf(id crdt.RecordID, values map[string]any) Officer {
-	text := func(name string) string { s, _ := values[name].(string); return s }
-	list := func(name string) []string { l, _ := values[name].([]string); return l }
+	text := func(name string) string { return fields.Text(name).Get(values) }
+	list := func(name string) []string { return fields.List(name).Get(values) }
 	return Officer{
 		ID: text(fieldID), Name: text(fieldName), Roles: list(o.rolesField()), Fields: list(fieldFields),
 		StandIn: text(fieldStandIn), Left: text(fieldLeft), Limits: limitsOf(values), record: &id,

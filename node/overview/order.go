@@ -5,6 +5,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -73,7 +74,7 @@ func (d *Desk) records(ctx context.Context, q figures.Query, id string, limit in
 		}
 		end := len(records) + limit
 		err = d.Figures.Hits(ctx, q, count.ID, func(hit figures.Hit) bool {
-			code, _ := hit.Values[hit.Collection.CodeField].(string)
+			code := fields.Text(hit.Collection.CodeField).Get(hit.Values)
 			date := "-"
 			if ms := hit.Collection.Moment(hit.In.Date.Name, hit.Values); ms != nil {
 				date = time.UnixMilli(*ms).In(d.Pack.Zone()).Format(time.DateOnly)

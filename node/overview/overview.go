@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -148,9 +149,9 @@ type target struct {
 func (d *Desk) readTargets(records Records) error {
 	err := records.EachPlaced("targets", func(p engine.Placed) error {
 		t := target{scope: string(p.Scope), madeMS: p.MadeMS}
-		t.figure, _ = p.Values["ChiSo"].(string)
-		t.from, _ = p.Values["TuNgay"].(string)
-		if n, ok := p.Values["MucTieu"].(int64); ok {
+		t.figure = fields.Text("ChiSo").Get(p.Values)
+		t.from = fields.Text("TuNgay").Get(p.Values)
+		if n, ok := fields.Number("MucTieu").Lookup(p.Values); ok {
 			t.value = new(float64(n))
 		}
 		d.targets = append(d.targets, t)

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -75,9 +76,7 @@ func statusWords(d *reception.Desk, c *schema.Collection) (map[string]string, er
 		}
 	}
 	add := func(values map[string]any) {
-		word, _ := values["Chu"].(string)
-		status, _ := values["TrangThai"].(string)
-		words[schema.Fold(word)] = status
+		words[schema.Fold(fields.Text("Chu").Get(values))] = fields.Text("TrangThai").Get(values)
 	}
 	if own, ok := d.Pack().Collection(wordsCollection); ok {
 		for _, row := range own.Defaults {

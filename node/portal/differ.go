@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -79,6 +80,6 @@ func plain(s string) string {
 // goesOn reports whether the list's status is later than ours. One that would reopen a finished dossier isn't, nor one
 // that may be older than ours.
 func (p *comparing) goesOn(ours map[string]any, status any) bool {
-	now, _ := ours[p.c.StatusField].(string)
+	now := fields.Text(p.c.StatusField).Get(ours)
 	return !p.c.Closed(ours) && (p.c.Closed(map[string]any{p.c.StatusField: status}) || now == "" || now == p.c.Starts)
 }

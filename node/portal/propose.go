@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -71,7 +72,7 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 			p.add(row, m.v, m.by, m.doubt, []Change{{p.c.OfficialField, row.Key, true}})
 		}
 		if len(matches[row.Number]) == 0 {
-			who, _ := row.Values[p.c.Person.Name].(string)
+			who := fields.Text(p.c.Person.Name).Get(row.Values)
 			p.out.Missing = append(p.out.Missing, Missing{row.Number, row.Key, who, p.asked(row.Values)})
 		}
 	}
@@ -80,7 +81,7 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 // keys returns the keys by which a person is looked up: their identity number and their name.
 func (p *comparing) keys(values map[string]any) (keys []string) {
 	for _, field := range []string{p.c.Person.Number, p.c.Person.Name} {
-		if text, _ := values[field].(string); plain(text) != "" {
+		if text := fields.Text(field).Get(values); plain(text) != "" {
 			keys = append(keys, field+" "+plain(text))
 		}
 	}
@@ -91,8 +92,8 @@ func (p *comparing) keys(values map[string]any) (keys []string) {
 // plausible time of receipt.
 func (p *comparing) mayMean(row imports.Row, v *engine.View) (match, bool) {
 	m := match{row: row, v: v, by: ByName}
-	theirs, _ := row.Values[p.c.Person.Number].(string)
-	ours, _ := v.Values[p.c.Person.Number].(string)
+	theirs := fields.Text(p.c.Person.Number).Get(row.Values)
+	ours := fields.Text(p.c.Person.Number).Get(v.Values)
 	if theirs != "" && ours != "" {
 		m.by = ByNumber
 		if plain(theirs) != plain(ours) {
@@ -128,8 +129,7 @@ const (
 func (p *comparing) asked(values map[string]any) string {
 	for _, f := range p.c.Fields {
 		if p.c.Clock != nil && f.LabelOf == p.c.Clock.Procedure {
-			text, _ := values[f.Name].(string)
-			return text
+			return fields.Text(f.Name).Get(values)
 		}
 	}
 	return ""
@@ -139,8 +139,7 @@ func (p *comparing) asked(values map[string]any) string {
 // longer.
 func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
 	code := func(values map[string]any) string {
-		text, _ := values[p.c.Clock.Procedure].(string)
-		parts := strings.SplitN(text, ".", 3)
+		parts := strings.SplitN(fields.Text(p.c.Clock.Procedure).Get(values), ".", 3)
 		return strings.Join(parts[:min(2, len(parts))], ".")
 	}
 	if a, b := code(theirs), code(ours); a != "" && a == b {

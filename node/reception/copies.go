@@ -1,6 +1,9 @@
 package reception
 
-import "github.com/vungxa/vungxa/node/rules"
+import (
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/rules"
+)
 
 const copyFeesCollection = "copy_fees"
 
@@ -21,9 +24,9 @@ func (d *Desk) CopyFee() (fee CopyFee, err error) {
 			continue
 		}
 		fee = CopyFee{Basis: w.Basis}
-		fee.First, _ = w.Values["TrangDau"].(int64)
-		fee.More, _ = w.Values["TrangSau"].(int64)
-		fee.Most, _ = w.Values["ToiDa"].(int64)
+		fee.First = fields.Number("TrangDau").Get(w.Values)
+		fee.More = fields.Number("TrangSau").Get(w.Values)
+		fee.Most = fields.Number("ToiDa").Get(w.Values)
 	}
 	return fee, err
 }

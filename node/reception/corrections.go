@@ -4,17 +4,18 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // papersCame adds to a change that every missing paper has been received.
 func papersCame(c *schema.Collection, before, change map[string]any) {
 	missingField, receivedField := c.Slips["missing"], c.Slips["papers"]
-	missing, _ := before[missingField].([]string)
+	missing := fields.List(missingField).Get(before)
 	if len(missing) == 0 || receivedField == "" {
 		return
 	}
-	received, _ := before[receivedField].([]string)
+	received := fields.List(receivedField).Get(before)
 	received = slices.Clone(received)
 	for _, paper := range missing {
 		if !slices.Contains(received, paper) && len(received) < schema.MaxItems {
@@ -32,7 +33,7 @@ func (d *Desk) Recompute(c *schema.Collection, values map[string]any) (map[strin
 	if c.Clock == nil || received == nil {
 		return nil, nil
 	}
-	ask := Ask{Procedure: text(values, c.Clock.Procedure), Received: time.UnixMilli(*received)}
+	ask := Ask{Procedure: fields.Text(c.Clock.Procedure).Get(values), Received: time.UnixMilli(*received)}
 	if arrived := c.Moment(c.Clock.Elsewhere, values); arrived != nil {
 		ask.Elsewhere = time.UnixMilli(*arrived)
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,8 +26,8 @@ func (d *Desk) DayOff(ctx context.Context, off map[string]any) (all []Redated, e
 	if err != nil {
 		return nil, err
 	}
-	day, err := time.ParseInLocation(time.DateOnly, text(off, "Ngay"), calendar.Zone)
-	if works, _ := off["LamViec"].(bool); works || err != nil {
+	day, err := time.ParseInLocation(time.DateOnly, fields.Text("Ngay").Get(off), calendar.Zone)
+	if works := fields.Flag("LamViec").Get(off); works || err != nil {
 		return nil, nil // no date moves, or the record is incomplete
 	}
 	usual := d.withoutOwnDaysOff(calendar)
@@ -72,7 +73,7 @@ func (d *Desk) withoutOwnDaysOff(c *due.Calendar) *due.Calendar {
 
 // redate returns a record's due time under a calendar with a new day off, or 0 if it is unchanged.
 func redate(c *schema.Collection, values map[string]any, off time.Time, calendar, usual *due.Calendar) (int64, error) {
-	ms, dated := values[c.KPI.Due].(int64)
+	ms, dated := fields.Number(c.KPI.Due).Lookup(values)
 	if !dated || c.Closed(values) {
 		return 0, nil
 	}
@@ -98,9 +99,9 @@ func redate(c *schema.Collection, values map[string]any, off time.Time, calendar
 // byTerm returns a record's due time by its stored term, if the day off lies within it. It returns zero if the date
 // doesn't follow from the term.
 func byTerm(c *schema.Collection, values map[string]any, off time.Time, calendar *due.Calendar) (time.Time, error) {
-	term, ok := due.ParseTerm(text(values, c.Clock.Term))
-	from, known := values[c.KPI.Received].(int64)
-	if at, elsewhere := values[c.Clock.Elsewhere].(int64); elsewhere {
+	term, ok := due.ParseTerm(fields.Text(c.Clock.Term).Get(values))
+	from, known := fields.Number(c.KPI.Received).Lookup(values)
+	if at, elsewhere := fields.Number(c.Clock.Elsewhere).Lookup(values); elsewhere {
 		from = at
 	}
 	if !ok || !known || values[c.Clock.First] != nil || values[c.KPI.Waits] != nil || !time.UnixMilli(from).Before(off) {
@@ -113,7 +114,8 @@ func byTerm(c *schema.Collection, values map[string]any, off time.Time, calendar
 func (d *Desk) redated(c *schema.Collection, before, off map[string]any, until int64) map[string]any {
 	was := *c.Moment(c.KPI.Due, before) // which DayOff has read
 	out := map[string]any{c.KPI.Due: until}
-	day, _ := time.Parse(time.DateOnly, text(off, "Ngay")) // which DayOff has read
-	d.explain(c, before, out, fmt.Sprintf("Cơ quan nghỉ %s (%s): trước %s, thay cho %s", day.Format("02/01/2006"), text(off, "Ten"), d.moment(until), d.moment(was)))
+	day, _ := time.Parse(time.DateOnly, fields.Text("Ngay").Get(off)) // which DayOff has read
+	d.explain(c, before, out, fmt.Sprintf("Cơ quan nghỉ %s (%s): trước %s, thay cho %s", day.Format("02/01/2006"),
+		fields.Text("Ten").Get(off), d.moment(until), d.moment(was)))
 	return out
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -36,19 +37,19 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 	if c.Fee == nil || c.Clock == nil {
 		return Quote{}, nil
 	}
-	if reason := text(values, c.Fee.Exemption); reason != "" {
+	if reason := fields.Text(c.Fee.Exemption).Get(values); reason != "" {
 		return Quote{new(int64), reason}, nil
 	}
 	received := d.Now().UnixMilli()
 	if at, _, _ := c.Fact(values); at != nil {
 		received = *at
 	}
-	code := text(values, c.Clock.Procedure)
+	code := fields.Text(c.Clock.Procedure).Get(values)
 	rates, err := d.rates(code, d.day(received))
 	if err != nil {
 		return Quote{}, err
 	}
-	copies, given := values[c.Fee.Copies].(int64)
+	copies, given := fields.Number(c.Fee.Copies).Lookup(values)
 	if !given {
 		copies = 1
 	}
@@ -56,8 +57,7 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 		return Quote{}, nil
 	}
 	if code == CertifiedCopies {
-		pages, _ := values[c.Fee.Pages].(int64)
-		return d.feeByPages(pages, copies)
+		return d.feeByPages(fields.Number(c.Fee.Pages).Get(values), copies)
 	}
 	for _, rate := range rates {
 		since := c.Moment(rate.Since, values)

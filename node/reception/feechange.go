@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -41,20 +42,19 @@ func (d *Desk) ChangesFee(c *schema.Collection, before, after map[string]any) (b
 	if quote.Amount == nil {
 		return before[fee.Amount] != nil, nil
 	}
-	amount, _ := after[fee.Amount].(int64)
-	return amount != *quote.Amount, nil
+	return fields.Number(fee.Amount).Get(after) != *quote.Amount, nil
 }
 
 // quote is like [Desk.Fee], and also knows the fees of the books of certification.
 func (d *Desk) quote(c *schema.Collection, values map[string]any) (Quote, error) {
 	if usual := usualAttestationFee[c.ID]; usual != "" {
-		return d.attestationFee(cmp.Or(text(values, "Loai"), usual))
+		return d.attestationFee(cmp.Or(fields.Text("Loai").Get(values), usual))
 	}
 	if c.Copies == nil {
 		return d.Fee(c, values)
 	}
-	pages, _ := values[c.Copies.Pages].(int64)
-	copies, _ := values[c.Copies.Copies].(int64)
+	pages := fields.Number(c.Copies.Pages).Get(values)
+	copies := fields.Number(c.Copies.Copies).Get(values)
 	if copies < 1 || copies > maxCopies {
 		return Quote{}, nil
 	}
@@ -69,11 +69,11 @@ func (d *Desk) attestationFee(kind string) (Quote, error) {
 	}
 	fees, since, today := c.Defaults[0], "", d.day(d.Now().UnixMilli())
 	err := d.Engine.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		if from := text(values, "TuNgay"); since <= from && from <= today {
+		if from := fields.Text("TuNgay").Get(values); since <= from && from <= today {
 			fees, since = values, from
 		}
 		return nil
 	})
-	amount, _ := fees[kind].(int64)
+	amount := fields.Number(kind).Get(fees)
 	return Quote{Amount: &amount}, err
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -47,7 +48,7 @@ func (d *Desk) AddDeadlines(collection string, rows []engine.Row) error {
 }
 
 func withDeadline(c *schema.Collection, defaults, computed map[string]any) map[string]any {
-	if steps, _ := computed[c.Clock.Steps].([]string); len(strings.Join(steps, "")) > maxImportedSteps {
+	if steps := fields.List(c.Clock.Steps).Get(computed); len(strings.Join(steps, "")) > maxImportedSteps {
 		delete(computed, c.Clock.Steps)
 	}
 	maps.Copy(computed, defaults)

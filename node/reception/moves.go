@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -48,7 +49,7 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 
 // offered reports whether a move is available in the record's status. A record without a status counts as new.
 func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]any) bool {
-	status := text(values, c.StatusField)
+	status := fields.Text(c.StatusField).Get(values)
 	if f, ok := c.Field(c.StatusField); ok && status == "" && len(d.Pack().CodeLists[f.List].Items) > 0 {
 		status = d.Pack().CodeLists[f.List].Items[0].Code
 	}
@@ -179,8 +180,8 @@ func askedFor(m *schema.Move, may []string, said map[string]any) error {
 // Follow adds to a save's values what the move to its new status would write. before is the record, or nil for a new
 // one. A new record that was received on another day is being entered from paper, so none of its dates is set to today.
 func (d *Desk) Follow(c *schema.Collection, before, said map[string]any) (map[string]any, error) {
-	to := text(said, c.StatusField)
-	if to == "" || to == text(before, c.StatusField) || before == nil && !d.today(c, said) {
+	to := fields.Text(c.StatusField).Get(said)
+	if to == "" || to == fields.Text(c.StatusField).Get(before) || before == nil && !d.today(c, said) {
 		return said, nil
 	}
 	move := &schema.Move{To: to}
@@ -195,7 +196,7 @@ func (d *Desk) Follow(c *schema.Collection, before, said map[string]any) (map[st
 	}
 	for _, m := range c.Moves { // it is reopened, so clear what closing it had set
 		for _, name := range m.Sets {
-			if _, given := out[name]; m.To == text(before, c.StatusField) && !given {
+			if _, given := out[name]; m.To == fields.Text(c.StatusField).Get(before) && !given {
 				out[name] = nil
 			}
 		}
@@ -259,7 +260,7 @@ func (d *Desk) startTerm(c *schema.Collection, before, out map[string]any) error
 			VI: "Chưa tiếp nhận được: hãy ghi ngày tiếp nhận.", EN: "not received: give the time of receipt",
 		}}
 	}
-	term, err := d.Due(Ask{Procedure: text(before, c.Clock.Procedure), Received: time.UnixMilli(*received)})
+	term, err := d.Due(Ask{Procedure: fields.Text(c.Clock.Procedure).Get(before), Received: time.UnixMilli(*received)})
 	for name, value := range term.Values(c) {
 		unlessSaid(out, name, value)
 	}
@@ -270,7 +271,7 @@ func (d *Desk) startTerm(c *schema.Collection, before, out map[string]any) error
 // unless that had already passed.
 func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 	was := c.Moment(c.KPI.Due, before)
-	came, known := out[c.KPI.Complete].(int64)
+	came, known := fields.Number(c.KPI.Complete).Lookup(out)
 	if was == nil || !known || c.Clock == nil {
 		return nil
 	}
@@ -305,11 +306,11 @@ func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came 
 	paused := before[c.KPI.Waits].(int64) // set on every waiting record
 	began := paused
 	for _, name := range []string{c.KPI.Received, c.Clock.Elsewhere, c.KPI.Complete} {
-		if at, ok := before[name].(int64); ok {
+		if at, ok := fields.Number(name).Lookup(before); ok {
 			began = at
 		}
 	}
-	term, ok := due.ParseTerm(text(before, c.Clock.Term))
+	term, ok := due.ParseTerm(fields.Text(c.Clock.Term).Get(before))
 	if !ok {
 		term = due.Term{Amount: 1, Unit: due.WorkingDays} // by which what was left is counted, however long it was
 	}
@@ -339,8 +340,7 @@ func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 
 // explain appends steps to the explanation of the due date. Of a long explanation it keeps the end.
 func (d *Desk) explain(c *schema.Collection, before, out map[string]any, steps ...string) {
-	old, _ := before[c.Clock.Steps].([]string)
-	if all := slices.Concat(old, steps); len(steps) > 0 && c.Clock.Steps != "" {
+	if all := slices.Concat(fields.List(c.Clock.Steps).Get(before), steps); len(steps) > 0 && c.Clock.Steps != "" {
 		out[c.Clock.Steps] = all[max(0, len(all)-schema.MaxItems):]
 	}
 }

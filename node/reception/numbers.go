@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -53,13 +54,13 @@ func (n *Numbers) refresh() error {
 func (n *Numbers) readDesks() error {
 	desks, letters := map[string]desk{}, ""
 	err := n.Engine.EachRecord(desksCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		digit, _ := values["So"].(int64)
-		desks[text(values, "May")] = desk{int(digit), text(values, "LanGhi")}
+		digit := fields.Number("So").Get(values)
+		desks[fields.Text("May").Get(values)] = desk{int(digit), fields.Text("LanGhi").Get(values)}
 		return nil
 	})
 	if err == nil {
 		err = n.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-			letters = lettersOf(text(values, "KyHieu"))
+			letters = lettersOf(fields.Text("KyHieu").Get(values))
 			return nil
 		})
 	}

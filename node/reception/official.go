@@ -7,13 +7,14 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Official normalizes the official portal's code in a save's values, and refuses one that is malformed or that another
 // record has. before is the stored record, or nil for a new one.
 func (d *Desk) Official(ctx context.Context, c *schema.Collection, before *engine.View, said map[string]any) error {
-	typed, given := said[c.OfficialField].(string)
+	typed, given := fields.Text(c.OfficialField).Lookup(said)
 	if c.OfficialField == "" || !given || before != nil && before.Values[c.OfficialField] == typed {
 		return nil
 	}
@@ -40,9 +41,9 @@ func (d *Desk) Official(ctx context.Context, c *schema.Collection, before *engin
 
 // named returns a record's number and its procedure.
 func (d *Desk) named(c *schema.Collection, v *engine.View) string {
-	number := text(v.Values, c.CodeField)
+	number := fields.Text(c.CodeField).Get(v.Values)
 	for _, f := range c.Fields {
-		if asked := text(v.Values, f.Name); c.Clock != nil && f.LabelOf == c.Clock.Procedure && asked != "" {
+		if asked := fields.Text(f.Name).Get(v.Values); c.Clock != nil && f.LabelOf == c.Clock.Procedure && asked != "" {
 			return number + " (" + asked + ")"
 		}
 	}
@@ -69,7 +70,7 @@ func (d *Desk) WithCode(ctx context.Context, c *schema.Collection, code string) 
 			return nil, err
 		}
 		for _, v := range page.Items {
-			has := text(v.Values, name)
+			has := fields.Text(name).Get(v.Values)
 			if !seen[v.ID] && cmp.Or(schema.TypedOfficialCode(has), has) == code {
 				seen[v.ID], found = true, append(found, v)
 			}

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -179,13 +180,13 @@ func withoutYears(words string) string {
 
 func personOf(c *schema.Collection, v *engine.View) Person {
 	p := Person{
-		Name: text(v.Values, c.Person.Name), Phone: text(v.Values, c.Person.Phone),
-		Number:  households.WithoutFiller(text(v.Values, c.Person.Number)),
-		Address: text(v.Values, c.Person.Address), Email: text(v.Values, c.Person.Email), Born: text(v.Values, c.Person.Born),
-		Times: 1, Last: v,
+		Name: fields.Text(c.Person.Name).Get(v.Values), Phone: fields.Text(c.Person.Phone).Get(v.Values),
+		Number:  households.WithoutFiller(fields.Text(c.Person.Number).Get(v.Values)),
+		Address: fields.Text(c.Person.Address).Get(v.Values), Email: fields.Text(c.Person.Email).Get(v.Values),
+		Born: fields.Text(c.Person.Born).Get(v.Values), Times: 1, Last: v,
 	}
 	if born, ok := c.Field(c.Person.Born); ok && p.Born == "" {
-		if year, known := v.Values[born.Year].(int64); known {
+		if year, known := fields.Number(born.Year).Lookup(v.Values); known {
 			p.Born = strconv.FormatInt(year, 10)
 		}
 	}

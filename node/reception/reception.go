@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -48,8 +49,6 @@ type Desk struct {
 	Merges *duplicates.Index
 }
 
-func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }
-
 // Calendar returns the office's working calendar, from the pack's, the province's and its own settings.
 func (d *Desk) Calendar() (*due.Calendar, error) {
 	p := d.Pack()
@@ -59,7 +58,7 @@ func (d *Desk) Calendar() (*due.Calendar, error) {
 		return nil, err
 	}
 	for _, w := range days {
-		c.Days[text(w.Values, "Ngay")], _ = w.Values["LamViec"].(bool)
+		c.Days[fields.Text("Ngay").Get(w.Values)] = fields.Flag("LamViec").Get(w.Values)
 		if w.WholeYear {
 			c.Years[holidays.YearOf(w.From)] = true
 		}
@@ -104,14 +103,13 @@ func weeksOf(words []rules.Word) (weeks []due.Week) {
 func setHours(week due.Week, values map[string]any) {
 	var spans []due.Span
 	for _, half := range [][2]string{{"SangTu", "SangDen"}, {"ChieuTu", "ChieuDen"}} {
-		from, errFrom := due.ParseClock(text(values, half[0]))
-		to, errTo := due.ParseClock(text(values, half[1]))
+		from, errFrom := due.ParseClock(fields.Text(half[0]).Get(values))
+		to, errTo := due.ParseClock(fields.Text(half[1]).Get(values))
 		if errFrom == nil && errTo == nil && from < to {
 			spans = append(spans, due.Span{From: from, To: to})
 		}
 	}
-	days, _ := values["Thu"].([]string)
-	for _, code := range days {
+	for _, code := range fields.List("Thu").Get(values) {
 		if n, err := strconv.Atoi(code); err == nil {
 			week.Open[time.Weekday(n%7)] = spans // 7 is Sunday
 		}
@@ -139,13 +137,12 @@ func (d *Desk) own(day string) (all []procedures.Own, err error) {
 func (d *Desk) OwnProcedures() ([]procedures.Own, error) { return d.own(d.day(d.Now().UnixMilli())) }
 
 func ownOf(w rules.Word) procedures.Own {
-	amount, _ := w.Values["ThoiHan"].(int64)
-	papers, _ := w.Values["GiayTo"].([]string)
-	ended, _ := w.Values["Ngung"].(bool)
+	text := func(name fields.Text) string { return name.Get(w.Values) }
 	return procedures.Own{
-		Code: text(w.Values, "Ma"), Name: text(w.Values, "Ten"), Field: text(w.Values, "LinhVuc"),
-		Amount: int(amount), Unit: due.Unit(text(w.Values, "DonVi")), CutOff: text(w.Values, "GioChot"),
-		Fee: text(w.Values, "Phi"), Papers: papers, Ended: ended, Basis: w.Basis, Province: w.Province,
+		Code: text("Ma"), Name: text("Ten"), Field: text("LinhVuc"), Fee: text("Phi"), CutOff: text("GioChot"),
+		Amount: int(fields.Number("ThoiHan").Get(w.Values)), Unit: due.Unit(text("DonVi")),
+		Papers: fields.List("GiayTo").Get(w.Values), Ended: fields.Flag("Ngung").Get(w.Values),
+		Basis: w.Basis, Province: w.Province,
 	}
 }
 

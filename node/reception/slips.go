@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
@@ -61,7 +62,7 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 	}
 	zone := d.Pack().Zone()
 	s := slips.Slip{
-		Form: form, Printed: d.Now().In(zone).Truncate(time.Millisecond), Code: text(values, c.CodeField),
+		Form: form, Printed: d.Now().In(zone).Truncate(time.Millisecond), Code: fields.Text(c.CodeField).Get(values),
 		Values: map[string]string{"officer": officer}, Lists: map[string][]string{},
 	}
 	s.Received = s.Printed
@@ -105,7 +106,7 @@ func (d *Desk) markProvisional(c *schema.Collection, values map[string]any, s *s
 	if s.Values["due"] == "" {
 		return nil
 	}
-	until, dated := values[c.Slips["due"]].(int64)
+	until, dated := fields.Number(c.Slips["due"]).Lookup(values)
 	calendar, err := d.Calendar()
 	if err != nil || !dated {
 		return err
@@ -151,7 +152,7 @@ func (d *Desk) Office() (map[string]string, error) {
 		for name, field := range map[string]string{
 			"name": "TenCoQuan", "above": "CoQuanCapTren", "place": "DiaDanh", "address": "DiaChi", "phone": "DienThoai", "signer": "NguoiKy", "position": "ChucVuNguoiKy",
 		} {
-			office[name] = cmp.Or(text(values, field), office[name])
+			office[name] = cmp.Or(fields.Text(field).Get(values), office[name])
 		}
 		return nil
 	})
@@ -168,8 +169,8 @@ func (d *Desk) letterhead(s *slips.Slip) (err error) {
 	s.Values["contact"] = strings.Trim(s.Values["officer"]+", "+s.Office["phone"], ", ")
 	words, err := rules.Words(d.Engine, d.Pack(), formsCollection)
 	for _, w := range words {
-		if text(w.Values, "Phieu") == s.Form && w.On(s.Received.Format(time.DateOnly)) {
-			s.Own = text(w.Values, "NoiDung")
+		if fields.Text("Phieu").Get(w.Values) == s.Form && w.On(s.Received.Format(time.DateOnly)) {
+			s.Own = fields.Text("NoiDung").Get(w.Values)
 		}
 	}
 	return err
@@ -177,7 +178,7 @@ func (d *Desk) letterhead(s *slips.Slip) (err error) {
 
 // CheckForm refuses an office's own slip template that can't be rendered, so that it doesn't fail later at the counter.
 func CheckForm(c *schema.Collection, values map[string]any) error {
-	own := text(values, "NoiDung")
+	own := fields.Text("NoiDung").Get(values)
 	if c.ID != formsCollection || own == "" {
 		return nil
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -75,7 +76,7 @@ func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 		return nil
 	case dropped:
 		return &Mark{Says: word, Done: true}
-	case resolved != nil && ready(c, text(values, c.StatusField)):
+	case resolved != nil && ready(c, fields.Text(c.StatusField).Get(values)):
 		if n := d.days(*resolved, now); n > 0 {
 			return &Mark{Says: node.Text{VI: fmt.Sprintf("Chờ trả %d ngày", n), EN: "Ready for " + days(n)}, Done: true}
 		}

@@ -3,6 +3,7 @@ package reception
 import (
 	"maps"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -16,7 +17,7 @@ func (d *Desk) Start(c *schema.Collection, said map[string]any) map[string]any {
 		said[c.Copies.At] = now
 	}
 	_, resolved, due := c.Fact(said)
-	status := text(said, c.StatusField)
+	status := fields.Text(c.StatusField).Get(said)
 	if c.Starts == "" || status != "" && status != c.Starts || resolved != nil || due != nil && *due < now {
 		return said
 	}

@@ -6,14 +6,15 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // settlePapers takes the papers that a save adds to the received ones off the list of those that are missing.
 func (s *saving) settlePapers(context.Context) error {
 	missingField, receivedField := s.c.Slips["missing"], s.c.Slips["papers"]
-	had, _ := s.before[receivedField].([]string)
-	has, _ := s.said[receivedField].([]string)
-	missing, _ := s.after()[missingField].([]string)
+	had := fields.List(receivedField).Get(s.before)
+	has := fields.List(receivedField).Get(s.said)
+	missing := fields.List(missingField).Get(s.after())
 	left := slices.DeleteFunc(slices.Clone(missing), func(paper string) bool {
 		return slices.Contains(has, paper) && !slices.Contains(had, paper)
 	})

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -140,7 +141,7 @@ func (s *saving) keepYear(context.Context) error {
 		return nil
 	}
 	for _, name := range []string{s.c.CodeField, n.Series} {
-		if match := yearAtEnd.FindStringSubmatch(text(s.before, name)); match != nil {
+		if match := yearAtEnd.FindStringSubmatch(fields.Text(name).Get(s.before)); match != nil {
 			if numbered = match[1]; numbered == strconv.Itoa(year) {
 				return nil
 			}
@@ -159,7 +160,7 @@ func (s *saving) checkTypedNumber(ctx context.Context) error {
 	if n == nil || !s.changes(n.Number) || slices.Contains(s.conflicts, n.Number) {
 		return nil
 	}
-	typed := text(s.said, n.Number)
+	typed := fields.Text(n.Number).Get(s.said)
 	switch {
 	case s.before[n.Series] != nil && s.before[n.Number] != nil:
 		return refuse(n.Number, "số đã cấp thì không sửa được; hãy để như cũ", "a given number can't be changed")

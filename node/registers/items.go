@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -22,7 +23,7 @@ func Items(records rules.Records, p *schema.Pack, day string) (all []schema.List
 		named := map[string]int{}
 		err := records.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 			if item := ItemOf(c, values); item.Code != "" {
-				ends := text(values, list.Ends)
+				ends := fields.Text(list.Ends).Get(values)
 				item.Ended = ends != "" && ends <= day
 				items = append(items, item)
 				named[item.Label.VI]++

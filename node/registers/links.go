@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -33,7 +34,7 @@ func (o *Office) origin(ctx context.Context, c *schema.Collection, values map[st
 		return Origin{}, nil
 	}
 	out := Origin{Field: c.Fields[i]}
-	id, err := crdt.ParseRecordID(text(values, out.Field.Name))
+	id, err := crdt.ParseRecordID(fields.Text(out.Field.Name).Get(values))
 	if err != nil {
 		return out, nil // it names no record
 	}
@@ -74,8 +75,7 @@ func (o *Office) Children(ctx context.Context, link schema.Backlink, of crdt.Rec
 
 // Ordinal returns a child's number among its siblings, 0 if the link counts none.
 func Ordinal(link schema.Backlink, v *engine.View) int64 {
-	n, _ := v.Values[link.Field.Link.Counts].(int64)
-	return n
+	return fields.Number(link.Field.Link.Counts).Get(v.Values)
 }
 
 // Progress counts the finished and all records that came from a record, as in "2 of 5 done".
@@ -130,7 +130,8 @@ func (o *Office) Propose(link schema.Backlink, origin *engine.View) (map[string]
 			values[here] = value
 		}
 	}
-	day, found := dateIn(text(origin.Values, link.Field.Link.DateIn), time.UnixMilli(origin.CreatedMS).In(o.Desk.Pack().Zone()))
+	day, found := dateIn(fields.Text(link.Field.Link.DateIn).Get(origin.Values),
+		time.UnixMilli(origin.CreatedMS).In(o.Desk.Pack().Zone()))
 	if found && values[c.KPI.Due] == nil {
 		calendar, err := o.Desk.Calendar()
 		if err != nil {
@@ -180,7 +181,7 @@ func (o *Office) hideBelow(ctx context.Context, c *schema.Collection, id crdt.Re
 				return nil, err
 			}
 			said, holder := maps.Clone(secret), link.Collection.AssignedField
-			if same(text(secret, link.Collection.Secret.About), text(child.Values, holder)) {
+			if same(fields.Text(link.Collection.Secret.About).Get(secret), fields.Text(holder).Get(child.Values)) {
 				said[holder] = nil // or its reminders would go to the one officer who can't see it
 			}
 			all = append(append(all, below...), engine.Change{Collection: child.Collection, Record: &child.ID, Values: said})

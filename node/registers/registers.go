@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -40,13 +41,11 @@ type Office struct {
 	History func(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
 }
 
-func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }
-
 // ItemOf turns a record into an item of the code list that its collection fills. A record
 // without a code goes by its title.
 func ItemOf(c *schema.Collection, values map[string]any) schema.Item {
-	title := text(values, c.TitleField)
-	item := schema.Item{Code: cmp.Or(text(values, c.CodeField), title)}
+	title := fields.Text(c.TitleField).Get(values)
+	item := schema.Item{Code: cmp.Or(fields.Text(c.CodeField).Get(values), title)}
 	item.Label.VI, item.Label.EN = title, title
 	return item
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -101,7 +102,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 		return nil, nil
 	}
 	received = cmp.Or(received, &v.CreatedMS) // Without a date of receipt, it has waited at least since it was entered.
-	term, status := t.of(c, v.Values, *received), text(v.Values, c.StatusField)
+	term, status := t.of(c, v.Values, *received), fields.Text(c.StatusField).Get(v.Values)
 	after := func(ms int64, hours int) int64 {
 		at, failed := t.after(ms, hours)
 		err = cmp.Or(err, failed)
@@ -140,7 +141,8 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 // with its department, or with whoever entered it if there is none that may see it.
 func (s staff) told(c *schema.Collection, r Reminder) bool {
 	values := r.View.Values
-	holder, department, by := text(values, c.AssignedField), text(values, c.Work.Department), text(values, c.Work.By)
+	holder, department := fields.Text(c.AssignedField).Get(values), fields.Text(c.Work.Department).Get(values)
+	by := fields.Text(c.Work.By).Get(values)
 	switch {
 	case r.Level >= Chairman && s.leads, r.Level >= Head && s.heads(department):
 		return true

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -48,7 +49,7 @@ func (q ApprovalQueue) Says(values map[string]any) (says []node.Text) {
 	}
 	for _, m := range q.c.Moves {
 		for _, name := range m.Asks {
-			if said := text(values, name); m.To == q.status && said != "" {
+			if said := fields.Text(name).Get(values); m.To == q.status && said != "" {
 				says = append(says, node.Text{VI: said, EN: said})
 			}
 		}
@@ -64,7 +65,7 @@ func RequestDetails(c *schema.Collection, request string, values map[string]any)
 			at := time.UnixMilli(*ms).In(c.Zone()).Format("15:04 02/01/2006")
 			at = strings.TrimPrefix(at, "23:59 ") // a deadline without an hour ends with its day
 			details = append(details, node.Text{VI: "đến " + at, EN: "until " + at})
-		} else if said := text(held, f.Name); said != "" {
+		} else if said := fields.Text(f.Name).Get(held); said != "" {
 			details = append(details, node.Text{VI: said, EN: said})
 		}
 	}

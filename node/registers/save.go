@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -97,7 +98,7 @@ func (s *saving) readNames(context.Context) error {
 		names = append(names, s.c.Secret.About)
 	}
 	for _, name := range names {
-		if typed := text(s.said, name); typed != "" {
+		if typed := fields.Text(name).Get(s.said); typed != "" {
 			s.said[name] = codeOf(s.Desk.Pack(), s.c, name, typed)
 		}
 	}
@@ -174,7 +175,7 @@ func (s *saving) move(context.Context) error {
 	if s.id == nil || !s.timed() {
 		return nil
 	}
-	was := text(s.before, s.c.StatusField)
+	was := fields.Text(s.c.StatusField).Get(s.before)
 	for _, m := range s.c.Moves {
 		if m.Triggered(s.said) && slices.Contains(m.From, was) {
 			s.said[s.c.StatusField] = m.To
@@ -209,11 +210,11 @@ func (s *saving) refuseAccused(context.Context) error {
 		return nil
 	}
 	after := s.after()
-	about := text(after, s.c.Secret.About)
+	about := fields.Text(s.c.Secret.About).Get(after)
 	if same(about, s.Me.ID) {
 		return refuse(s.c.Secret.About, "việc về chính bạn phải do người khác ghi", "a complaint about you has to be entered by somebody else")
 	}
-	if same(about, text(after, s.c.AssignedField)) {
+	if same(about, fields.Text(s.c.AssignedField).Get(after)) {
 		return refuse(s.c.AssignedField, "đây là người bị phản ánh; hãy giao cho người khác", "this is the officer complained of; give it to somebody else")
 	}
 	return nil
@@ -226,7 +227,7 @@ func (s *saving) locate(context.Context) error {
 	if !ok || s.id != nil || s.c.Clock == nil || s.c.Person == nil {
 		return nil
 	}
-	for part := range strings.SplitSeq(text(s.said, s.c.Person.Address), ",") {
+	for part := range strings.SplitSeq(fields.Text(s.c.Person.Address).Get(s.said), ",") {
 		if code := codeOf(s.Desk.Pack(), s.c, f.Name, part); s.Desk.Pack().CodeLists[f.List].Has(code) {
 			s.fill(f.Name, s.Desk.Pack().Successors.Hamlets.Successor(code))
 		}
@@ -240,7 +241,7 @@ func (s *saving) place(context.Context) error {
 		return nil
 	}
 	staff, err := s.staff()
-	s.fill(s.w.Department, staff.departmentOf(text(s.said, s.c.AssignedField)))
+	s.fill(s.w.Department, staff.departmentOf(fields.Text(s.c.AssignedField).Get(s.said)))
 	return err
 }
 

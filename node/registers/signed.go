@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -99,7 +100,7 @@ func (s *saving) keepFingerprint(ctx context.Context) error {
 	if field == "" {
 		return nil
 	}
-	stored := text(s.before, field)
+	stored := fields.Text(field).Get(s.before)
 	stands := s.c.InSignedState(s.before) && s.c.InSignedState(s.after())
 	switch {
 	case s.signs():

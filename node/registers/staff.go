@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -62,8 +63,9 @@ func (o *Office) units(collection string) (all []unit, err error) {
 		return nil, nil
 	}
 	err = o.Engine.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		members, _ := values[c.Working().With].([]string)
-		all = append(all, unit{ItemOf(c, values).Code, text(values, c.Working().Department), text(values, c.AssignedField), members})
+		members := fields.List(c.Working().With).Get(values)
+		all = append(all, unit{ItemOf(c, values).Code, fields.Text(c.Working().Department).Get(values),
+			fields.Text(c.AssignedField).Get(values), members})
 		return nil
 	})
 	return all, err
@@ -113,7 +115,7 @@ func (s staff) worksIn(code string) bool {
 // approves reports whether the officer may approve a record.
 func (s staff) approves(c *schema.Collection, values map[string]any) bool {
 	w := c.Working()
-	return s.leads || s.isMe(text(values, w.By)) || s.heads(text(values, w.Department))
+	return s.leads || s.isMe(fields.Text(w.By).Get(values)) || s.heads(fields.Text(w.Department).Get(values))
 }
 
 // concerned returns the tags of what names the officer, their departments or their hamlets.

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
@@ -71,8 +72,8 @@ type turn struct {
 
 func (o *Office) turn(c *schema.Collection, values map[string]any, steps []reception.Step) (t turn, err error) {
 	t.Office = o
-	holder, assigned := o.officer(text(values, c.AssignedField))
-	helpers, _ := values[c.Working().With].([]string)
+	holder, assigned := o.officer(fields.Text(c.AssignedField).Get(values))
+	helpers := fields.List(c.Working().With).Get(values)
 	t.assigned, t.holds = assigned, holder.ID == o.Me.ID || slices.Contains(helpers, o.Me.ID)
 	if assigned && !t.holds {
 		duties, err := o.duties()
@@ -150,8 +151,8 @@ type duty struct {
 func (o *Office) duties() (map[string]duty, error) {
 	all := map[string]duty{}
 	err := o.Engine.EachRecord("officers", func(_ crdt.RecordID, _ int64, values map[string]any) error {
-		fields, _ := values["LinhVuc"].([]string)
-		all[text(values, "TenDangNhap")] = duty{fields, text(values, "NguoiThay")}
+		work := fields.List("LinhVuc").Get(values)
+		all[fields.Text("TenDangNhap").Get(values)] = duty{work, fields.Text("NguoiThay").Get(values)}
 		return nil
 	})
 	return all, err
@@ -189,14 +190,14 @@ const fieldsOfWork = "LinhVuc"
 // fieldOfWork returns the field of work that a record names, or else that of its procedure.
 func (o *Office) fieldOfWork(c *schema.Collection, values map[string]any) (string, error) {
 	for _, f := range c.Fields {
-		if code := text(values, f.Name); f.List == fieldsOfWork && code != "" {
+		if code := fields.Text(f.Name).Get(values); f.List == fieldsOfWork && code != "" {
 			return code, nil
 		}
 	}
 	if c.Clock == nil {
 		return "", nil
 	}
-	procedure, err := o.Desk.Procedure(text(values, c.Clock.Procedure))
+	procedure, err := o.Desk.Procedure(fields.Text(c.Clock.Procedure).Get(values))
 	if procedure == nil {
 		return "", err
 	}
@@ -268,7 +269,7 @@ func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map
 		}
 		writes[c.AssignedField] = specialist.ID
 	}
-	if name := text(writes, c.AssignedField); name != "" {
+	if name := fields.Text(c.AssignedField).Get(writes); name != "" {
 		to, _ := o.officer(name)
 		return cmp.Or(to.Name, name), nil
 	}
@@ -282,7 +283,7 @@ func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map
 func noteOf(c *schema.Collection, m *schema.Move, said map[string]any) string {
 	for _, name := range m.Asks {
 		if f, _ := c.Field(name); f.List == "" && (f.Type == schema.Text || f.Type == schema.Multiline) {
-			return text(said, name)
+			return fields.Text(name).Get(said)
 		}
 	}
 	return ""

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -55,14 +56,14 @@ func (t terms) of(c *schema.Collection, values map[string]any, received int64) (
 	day := time.UnixMilli(received).In(t.calendar.Zone).Format(time.DateOnly)
 	hours := map[string]*int{"GioNhan": &out.accept, "GioXong": &out.finish, "SapDenHan": &out.soon, "BaoTruong": &out.head, "BaoChuTich": &out.chairman}
 	hours["GioKhan"] = &out.urgent
-	kind := text(values, c.Work.Kind)
+	kind := fields.Text(c.Work.Kind).Get(values)
 	for _, row := range t.rows {
-		register, only := text(row.Values, "So"), text(row.Values, "LinhVuc")
+		register, only := fields.Text("So").Get(row.Values), fields.Text("LinhVuc").Get(row.Values)
 		if !row.On(day) || register != "" && register != c.ID || only != "" && only != kind && codeOf(t.pack, c, c.Work.Kind, only) != kind {
 			continue
 		}
 		for name, into := range hours {
-			if n, ok := row.Values[name].(int64); ok {
+			if n, ok := fields.Number(name).Lookup(row.Values); ok {
 				*into = int(n)
 			}
 		}

@@ -3,6 +3,7 @@ package sample
 import (
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -37,8 +38,8 @@ func (m *maker) copies(fees map[string]any) Record {
 	at := m.hours.at(received)
 	p := papersToCopy[m.weighted(paperWeights)]
 	n := 1 + m.weighted([]float64{4, 3, 2, 1, 1})
-	first, _ := fees["TrangDau"].(int64)
-	more, _ := fees["TrangSau"].(int64)
+	first := fields.Number("TrangDau").Get(fees)
+	more := fields.Number("TrangSau").Get(fees)
 	v := map[string]any{
 		"NgayChungThuc": at.UnixMilli(), "NguoiYeuCau": m.person(), "GiayTo": p.name, "SoTrang": int64(p.pages), "SoBan": int64(n),
 		"Phi": int64(n) * (first*int64(min(p.pages, 2)) + more*int64(max(p.pages-2, 0))), "NguoiThu": onDuty(at),

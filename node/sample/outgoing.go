@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // outgoing adds a document at each stage: three that were issued, one that waits for the chairman, and a draft.
@@ -58,11 +59,10 @@ func (o *office) outgoing() {
 // numberConsecutively gives incoming and issued documents their consecutive numbers, as their series' holder would.
 func (o *office) numberConsecutively(zone *time.Location) {
 	dayOf := func(r Record) string {
-		if arrived, ok := r.Values["NgayDen"].(int64); ok {
+		if arrived, ok := fields.Number("NgayDen").Lookup(r.Values); ok {
 			return time.UnixMilli(arrived).In(zone).Format(time.DateTime)
 		}
-		issued, _ := r.Values["NgayBanHanh"].(string)
-		return issued
+		return fields.Text("NgayBanHanh").Get(r.Values)
 	}
 	numbered := slices.DeleteFunc(slices.Clone(o.records), func(r Record) bool {
 		return r.Collection != "documents" && r.Collection != "outgoing" || dayOf(r) == ""

@@ -71,6 +71,6 @@ func (d Dossier) Text(field string) string { return fields.Text(field).Get(d.Val
 
 // Time returns a field's time as an officer saved it. If it is unknown, the caller must not substitute another.
 func (d Dossier) Time(field string) (at time.Time, known bool) {
-	ms, known := d.Values[field].(int64)
+	ms, known := fields.Number(field).Lookup(d.Values)
 	return time.UnixMilli(ms), known
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/petition"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -73,13 +74,14 @@ func mentions(text, phrase string) bool {
 // caseOf reads a petition. Its hamlet may be named only in its place or its text.
 func caseOf(p *schema.Pack, c *schema.Collection, values map[string]any) petition.Case {
 	w := c.Working()
-	one := petition.Case{Text: text(values, c.TitleField), Hamlet: text(values, w.Hamlet), Topic: text(values, w.Kind), Unit: text(values, w.Department)}
-	if urgent, said := values[Urgent].(bool); said {
+	one := petition.Case{Text: fields.Text(c.TitleField).Get(values), Hamlet: fields.Text(w.Hamlet).Get(values),
+		Topic: fields.Text(w.Kind).Get(values), Unit: fields.Text(w.Department).Get(values)}
+	if urgent, said := fields.Flag(Urgent).Lookup(values); said {
 		one.Urgent = &urgent
 	}
 	one.Corrected = values[saidTopic] != nil || values[saidUnit] != nil || values[saidUrgent] != nil
 	if one.Hamlet == "" {
-		where := text(values, place) + " " + one.Text
+		where := fields.Text(place).Get(values) + " " + one.Text
 		hamlets := itemsOf(p, c, w.Hamlet)
 		if i := slices.IndexFunc(hamlets, func(item schema.Item) bool { return mentions(where, item.Label.VI) }); i >= 0 {
 			one.Hamlet = hamlets[i].Code
@@ -120,7 +122,7 @@ func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collec
 		v := views[i]
 		if received, _, _ := c.Fact(v.Values); !c.Done(v.Values) || received != nil && now.Sub(time.UnixMilli(*received)) < sameMatterFor {
 			out.Earlier = append(out.Earlier, v)
-			senders[cmp.Or(names.Key(text(v.Values, c.Person.Name)), v.ID.String())] = true
+			senders[cmp.Or(names.Key(fields.Text(c.Person.Name).Get(v.Values)), v.ID.String())] = true
 		}
 	}
 	out.People = len(senders)
@@ -158,7 +160,8 @@ func Corrections(records infer.Records, p *schema.Pack, c *schema.Collection, be
 	if on, err := infer.Petition.On(records); !on || err != nil {
 		return nil, err
 	}
-	office, s := petition.Office{Names: namesIn(p, c)}, model.Suggest(cmp.Or(text(said, c.TitleField), text(before, c.TitleField)))
+	title := fields.Text(c.TitleField)
+	office, s := petition.Office{Names: namesIn(p, c)}, model.Suggest(cmp.Or(title.Get(said), title.Get(before)))
 	noted := map[string]any{}
 	note := func(field string, answer, hers any) {
 		if answer != hers && before[field] == nil {

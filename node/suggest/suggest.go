@@ -32,5 +32,3 @@ func each(ctx context.Context, records Records, q engine.Query, most int, f func
 	}
 	return nil
 }
-
-func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -82,8 +83,8 @@ func (p *Past) job(c *schema.Collection, values map[string]any, deadline int64) 
 	if c.Clock != nil {
 		kind = c.Clock.Procedure
 	}
-	j.kind, _ = values[kind].(string)
-	j.department, _ = values[c.Working().Department].(string)
+	j.kind = fields.Text(kind).Get(values)
+	j.department = fields.Text(c.Working().Department).Get(values)
 	j.weekday = time.UnixMilli(*received).In(p.zone).Weekday()
 	return j, true
 }

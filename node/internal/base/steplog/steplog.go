@@ -17,6 +17,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -110,7 +111,7 @@ func OfSave(c *schema.Collection, save engine.Saved) (Step, bool) {
 // OfChange returns the line that [Append] has added to a change, if any.
 func OfChange(c *schema.Collection, change map[string]any) (Step, bool) {
 	if f, ok := c.Kept(schema.KeeperSteps); ok {
-		if list, _ := change[f.Name].([]string); len(list) > 0 {
+		if list := fields.List(f.Name).Get(change); len(list) > 0 {
 			return parse(list[len(list)-1])
 		}
 	}

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -151,13 +152,13 @@ func (b *Board) Unread(officer string) ([]UnreadNotice, error) {
 	}
 	unread, leads := []UnreadNotice{}, b.cfg.IsLeader(officer)
 	err = b.cfg.Engine.EachPlaced(Collection, func(p engine.Placed) error {
-		named, _ := p.Values[fieldOfficers].([]string)
+		named := fields.List(fieldOfficers).Get(p.Values)
 		isHers := slices.Contains(named, officer) || leads && p.Values[fieldLeaders] == true
 		if p.Scope == b.cfg.Scope && isHers && !slices.Contains(read, p.ID.String()) {
 			n := UnreadNotice{ID: p.ID.String()}
-			n.AtMS, _ = p.Values[fieldAt].(int64)
-			n.VI, _ = p.Values[fieldVI].(string)
-			n.EN, _ = p.Values[fieldEN].(string)
+			n.AtMS = fields.Number(fieldAt).Get(p.Values)
+			n.VI = fields.Text(fieldVI).Get(p.Values)
+			n.EN = fields.Text(fieldEN).Get(p.Values)
 			unread = append(unread, n)
 		}
 		return nil

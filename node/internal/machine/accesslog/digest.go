@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -146,9 +147,8 @@ func encodeDigest(lines []line, fromMS int64) string {
 
 // decodeDigest returns a digest's events. Another machine wrote it, so it skips whatever it can't understand.
 func decodeDigest(values map[string]any) (events []access.Event) {
-	text, _ := values[fieldEvents].(string)
-	fromMS, _ := values[fieldFrom].(int64)
-	for row := range strings.SplitSeq(text, "\n") {
+	fromMS := fields.Number(fieldFrom).Get(values)
+	for row := range strings.SplitSeq(fields.Text(fieldEvents).Get(values), "\n") {
 		var columns [6]string
 		copy(columns[:], strings.Split(row, ";"))
 		event := access.Event{
@@ -210,8 +210,7 @@ func (l *Log) quotedEnds(ctx context.Context) (map[uint64]string, error) {
 		func(digest *engine.View) bool {
 			origin := digest.Origin
 			own := origin.Device == l.cfg.Self.Claims.Device && origin.Incarnation == l.cfg.Engine.Incarnation()
-			end, _ := digest.Values[fieldEnd].(string)
-			number, hash, _ := strings.Cut(end, " ")
+			number, hash, _ := strings.Cut(fields.Text(fieldEnd).Get(digest.Values), " ")
 			if line, err := strconv.ParseUint(number, 10, 64); own && err == nil {
 				quoted[line] = hash
 			}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
@@ -131,7 +132,7 @@ func (l *Log) digestLines(ctx context.Context, f filter) (lines []AccessLine, er
 	pack := l.cfg.Pack()
 	err = l.eachDigest(ctx, scope, f.fromMS, f.toMS, func(digest *engine.View) bool {
 		// Digests come by their latest event, so one that ends before a full answer's last line adds nothing.
-		if to, _ := digest.Values[fieldTo].(int64); len(lines) > maxLines && to < lines[maxLines].AtMS {
+		if to := fields.Number(fieldTo).Get(digest.Values); len(lines) > maxLines && to < lines[maxLines].AtMS {
 			return false
 		}
 		for _, event := range decodeDigest(digest.Values) {

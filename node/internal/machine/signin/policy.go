@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -79,7 +80,7 @@ func (s *Service) followRules() error {
 func (s *Service) idleMinutes() (int, error) {
 	minutes, newestMS := int64(defaultIdleMinutes), int64(-1)
 	err := s.eachOwnRecord(rulesCollection, func(_ crdt.RecordID, madeMS int64, values map[string]any) error {
-		if set, ok := values[fieldIdleMinutes].(int64); ok && set > 0 && madeMS > newestMS {
+		if set, ok := fields.Number(fieldIdleMinutes).Lookup(values); ok && set > 0 && madeMS > newestMS {
 			minutes, newestMS = set, madeMS
 		}
 		return nil

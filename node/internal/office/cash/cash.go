@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -144,20 +145,20 @@ func (cash *Cash) read(ctx context.Context, records route.Records, c *schema.Col
 
 func paymentOf(c *schema.Collection, record *engine.View) Payment {
 	p := Payment{Collection: c.ID, ID: record.ID.String()}
-	p.Code, _ = record.Values[c.CodeField].(string)
-	p.PaidMS, _ = record.Values[c.Fee.Paid].(int64)
-	p.Officer, _ = record.Values[c.Fee.Officer].(string)
-	p.Amount, _ = record.Values[c.Fee.Amount].(int64)
-	p.Receipt, _ = record.Values[c.Fee.Receipt].(string)
+	p.Code = fields.Text(c.CodeField).Get(record.Values)
+	p.PaidMS = fields.Number(c.Fee.Paid).Get(record.Values)
+	p.Officer = fields.Text(c.Fee.Officer).Get(record.Values)
+	p.Amount = fields.Number(c.Fee.Amount).Get(record.Values)
+	p.Receipt = fields.Text(c.Fee.Receipt).Get(record.Values)
 	p.Conflict = slices.ContainsFunc(record.Conflicts, func(field string) bool {
 		return slices.Contains([]string{c.Fee.Amount, c.Fee.Paid, c.Fee.Officer}, field)
 	})
 	p.day = time.UnixMilli(p.PaidMS).In(c.Zone()).Format(time.DateOnly)
 	var payer string
 	if p.inBook = c.Copies != nil; p.inBook {
-		payer, _ = record.Values[c.Copies.Name].(string)
+		payer = fields.Text(c.Copies.Name).Get(record.Values)
 	} else if c.Person != nil {
-		payer, _ = record.Values[c.Person.Name].(string)
+		payer = fields.Text(c.Person.Name).Get(record.Values)
 	}
 	p.payer = names.Key(payer)
 	return p

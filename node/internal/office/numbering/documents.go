@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -28,8 +29,9 @@ type document struct {
 func documentOf(c *schema.Collection, held engine.Held) document {
 	n, values := c.Numbering, held.Values
 	d := document{
-		id: held.ID, version: held.Version, deleted: held.Deleted, kind: text(values, n.Kind),
-		symbol: text(values, n.Symbol), number: text(values, n.Number), run: text(values, n.Series),
+		id: held.ID, version: held.Version, deleted: held.Deleted, kind: fields.Text(n.Kind).Get(values),
+		symbol: fields.Text(n.Symbol).Get(values), number: fields.Text(n.Number).Get(values),
+		run: fields.Text(n.Series).Get(values),
 	}
 	if _, year, given := strings.Cut(d.run, "/"); given && d.number != "" {
 		d.year = year
@@ -40,7 +42,7 @@ func documentOf(c *schema.Collection, held engine.Held) document {
 	// A record with a status for waiting may have a number already, if a conflict of statuses was settled so.
 	waits := n.Waits == "" && d.number == "" || n.Waits != "" && values[c.StatusField] == n.Waits
 	if waits && !d.deleted {
-		d.askedMS, _ = values[n.Asked].(int64)
+		d.askedMS = fields.Number(n.Asked).Get(values)
 	}
 	return d
 }

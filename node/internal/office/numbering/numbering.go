@@ -102,11 +102,6 @@ func (s *Service) save(ctx context.Context, officer string, changes ...engine.Ch
 	return err
 }
 
-func text(values map[string]any, name string) string {
-	value, _ := values[name].(string)
-	return value
-}
-
 // orNil returns a text as a field's value, in which an empty text is nil.
 func orNil(value string) any {
 	if value == "" {

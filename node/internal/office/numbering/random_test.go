@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -115,7 +116,7 @@ func (h *history) confirm(m *machine) {
 func (h *history) observe() {
 	for _, m := range h.machines {
 		for _, r := range m.node.All(outgoing) {
-			number, _, _ := strings.Cut(text(r.Values, "SoDi"), "/")
+			number, _, _ := strings.Cut(fields.Text("SoDi").Get(r.Values), "/")
 			if number != "" && !slices.Contains(h.printed[number], r.ID) {
 				h.printed[number] = append(h.printed[number], r.ID)
 			}
@@ -183,7 +184,7 @@ func (h *history) mend() {
 	}
 	places := map[string]bool{}
 	for _, id := range h.documents {
-		place, _, _ := strings.Cut(text(m.view(outgoing, id).Values, "SoDi"), "/")
+		place, _, _ := strings.Cut(fields.Text("SoDi").Get(m.view(outgoing, id).Values), "/")
 		if place == "" || places[place] {
 			h.t.Errorf("after mending, the number %q is missing or repeated", place)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -74,7 +75,9 @@ func (sr series) change(values map[string]any) engine.Change {
 // allSeries returns each register's main series, followed by its others in the order of their ids.
 func (s *Service) allSeries() (all []series, err error) {
 	stored := map[string]map[string]any{}
-	err = s.eachKept(seriesCollection, func(values map[string]any) { stored[text(values, fieldID)] = values })
+	err = s.eachKept(seriesCollection, func(values map[string]any) {
+		stored[fields.Text(fieldID).Get(values)] = values
+	})
 	for _, c := range s.registers() {
 		all = append(all, seriesFrom(c, c.ID, stored[c.ID]))
 		for _, id := range slices.Sorted(maps.Keys(stored)) {
@@ -96,12 +99,11 @@ func (s *Service) eachKept(collection string, f func(values map[string]any)) err
 }
 
 func seriesFrom(c *schema.Collection, id string, values map[string]any) series {
-	kinds, _ := values[fieldKinds].([]string)
+	text := func(name fields.Text) string { return name.Get(values) }
 	return series{
-		id: id, register: c, kinds: kinds, external: values[fieldExternal] == true,
-		holder: appointment(text(values, fieldHolder)), previous: appointment(text(values, fieldPrevious)),
-		released: appointment(text(values, fieldReleased)), confirmed: text(values, fieldConfirmed),
-		day: text(values, fieldDay),
+		id: id, register: c, kinds: fields.List(fieldKinds).Get(values), external: values[fieldExternal] == true,
+		holder: appointment(text(fieldHolder)), previous: appointment(text(fieldPrevious)),
+		released: appointment(text(fieldReleased)), confirmed: text(fieldConfirmed), day: text(fieldDay),
 	}
 }
 
@@ -197,9 +199,9 @@ func (c count) last() int64 { return max(c.given, c.confirmed) }
 func (s *Service) counts() (map[string]count, error) {
 	all := map[string]count{}
 	err := s.eachKept(countsCollection, func(values map[string]any) {
-		given, _ := values[fieldGiven].(int64)
-		confirmed, _ := values[fieldConfirmed].(int64)
-		all[text(values, fieldRun)] = count{given, confirmed, text(values, fieldConfirmation)}
+		given := fields.Number(fieldGiven).Get(values)
+		confirmed := fields.Number(fieldConfirmed).Get(values)
+		all[fields.Text(fieldRun).Get(values)] = count{given, confirmed, fields.Text(fieldConfirmation).Get(values)}
 	})
 	return all, err
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -219,7 +220,7 @@ func itemsOf(records []*engine.View) []item {
 // answers returns a dossier's questions with their answers, and then the lines that answer none of them.
 func (c *catalogue) answers(p *page) (items []item) {
 	register, values := c.register, p.subject.Values
-	lines, _ := values[register.Answers.Lines].([]string)
+	lines := fields.List(register.Answers.Lines).Get(values)
 	inLines := register.ReadLines(values, lines)
 	asked := map[string]int{} // indexes in items, by the questions' labels
 	for _, q := range register.Questions(values) {

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -84,12 +85,11 @@ func (p *page) impliedFormalParts() map[string]any {
 		formal[fieldSubject] = "Tổng hợp " + inline(register.Label.VI)
 	case p.stock.ID == stock.Reply:
 		formal[fieldSubject], formal[fieldText] = "Trả lời "+inline(register.Label.VI), values["TraLoi"]
-		if sender, ok := values[register.Person.Name].(string); ok {
+		if sender, ok := fields.Text(register.Person.Name).Lookup(values); ok {
 			formal[fieldAddressees] = []string{"Ông (bà) " + sender}
 		}
 	case register.ID == "meetings" && p.stock.ID == stock.Notice:
-		title, _ := values[register.TitleField].(string)
-		formal[fieldSubject] = "Kết luận tại " + inline(title)
+		formal[fieldSubject] = "Kết luận tại " + inline(fields.Text(register.TitleField).Get(values))
 	case register.ID == "meetings":
 		formal[fieldSubject] = values[register.TitleField]
 	case register.ID == "documents":
@@ -109,13 +109,11 @@ func (p *page) Stamp() string {
 }
 
 func (p *page) formalText(field string) string {
-	value, _ := p.formal[field].(string)
-	return value
+	return fields.Text(field).Get(p.formal)
 }
 
 func (p *page) formalList(field string) []string {
-	value, _ := p.formal[field].([]string)
-	return slices.Clone(value)
+	return slices.Clone(fields.List(field).Get(p.formal))
 }
 
 // formalLabel returns the label of a code in the outgoing register, or "" if there is no such register.

@@ -11,6 +11,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -174,8 +175,7 @@ func fieldValue(pack *schema.Pack, c *schema.Collection, f *schema.Field, values
 	switch v := values[f.Name].(type) {
 	case nil:
 		if f.Type == schema.Date || f.Type == schema.Datetime {
-			year, _ := values[f.Year].(int64)
-			return noDay{strings.TrimPrefix(strconv.FormatInt(year, 10), "0")}
+			return noDay{strings.TrimPrefix(strconv.FormatInt(fields.Number(f.Year).Get(values), 10), "0")}
 		}
 	case bool:
 		return map[bool]string{true: "Có", false: "Không"}[v]

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
@@ -38,7 +39,7 @@ func (c *catalogue) figures(p *page) []item {
 		counts := map[string]int{}
 		var labels []string
 		for _, row := range p.rows {
-			code, _ := row.Values[status.Name].(string)
+			code := fields.Text(status.Name).Get(row.Values)
 			label := cmp.Or(labelOf(c.pack, status, code), "Chưa ghi trạng thái")
 			if counts[label]++; counts[label] == 1 {
 				labels = append(labels, label)

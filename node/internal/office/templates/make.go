@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/schema"
@@ -118,7 +119,7 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 		outgoing = record
 		target.origin, origin = s.originOf(j, register, record)
 		target.drafted, target.wanted = true, stockFor(outgoing, target.origin, origin)
-		target.preferred, _ = outgoing.Values[fieldTemplate].(string)
+		target.preferred = fields.Text(fieldTemplate).Get(outgoing.Values)
 	}
 	chosen, err := s.choose(j, target, o.Template)
 	if err != nil {
@@ -135,7 +136,7 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 	}
 	j.rows = []*engine.View{subject}
 	file := chosen.describe(j)
-	code, _ := record.Values[register.CodeField].(string)
+	code := fields.Text(register.CodeField).Get(record.Values)
 	page := j.newPage(subject, outgoing, signedMS)
 	file.Name, file.Records = fileName(page.Stamp(), chosen.Name.VI, code), 1
 	file.Content, err = chosen.file.Fill(page)
@@ -201,11 +202,11 @@ func (s *Service) originOf(j *job, register *schema.Collection, v *engine.View) 
 
 // stockFor returns the stock template for an outgoing document. A letter to a petition's sender is a reply.
 func stockFor(outgoing *engine.View, answered *schema.Collection, origin *engine.View) string {
-	kind, _ := outgoing.Values[fieldKind].(string)
+	kind := fields.Text(fieldKind).Get(outgoing.Values)
 	if kind = cmp.Or(kind, kindLetter); kind == kindLetter {
 		if answered != nil && fits(stock.Reply, answered) {
-			sender, _ := origin.Values[answered.Person.Name].(string)
-			addressees, _ := outgoing.Values[fieldAddressees].([]string)
+			sender := fields.Text(answered.Person.Name).Get(origin.Values)
+			addressees := fields.List(fieldAddressees).Get(outgoing.Values)
 			if sender != "" && strings.Contains(schema.Fold(strings.Join(addressees, "\n")), schema.Fold(sender)) {
 				return stock.Reply
 			}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -23,12 +24,11 @@ func (c *catalogue) addProceedings() {
 	e := c.group("", c.register.Label, nil).add("DienBien", label, func(p *page, _ item) any {
 		var recorded []string
 		for _, conclusion := range conclusions.items(p) {
-			if line, ok := conclusion.values["NoiDung"].(string); ok {
+			if line, ok := fields.Text("NoiDung").Lookup(conclusion.values); ok {
 				recorded = append(recorded, line)
 			}
 		}
-		minutes, _ := p.subject.Values["BienBan"].(string)
-		return withoutConclusions(minutes, recorded)
+		return withoutConclusions(fields.Text("BienBan").Get(p.subject.Values), recorded)
 	})
 	e.fromRecord = true
 	e.field, _ = c.register.Field("BienBan")

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/templates/stock"
 	"github.com/vungxa/vungxa/node/schema"
@@ -113,7 +114,7 @@ func (p *page) Items(placeholder string) (pages []docx.Values, isList bool) {
 
 // origin returns the record that a link points to. It is empty if there is none, or if the officer may not see it.
 func (j *job) origin(link *schema.Field, record *engine.View) *engine.View {
-	text, _ := record.Values[link.Name].(string)
+	text := fields.Text(link.Name).Get(record.Values)
 	id, err := crdt.ParseRecordID(text)
 	if err != nil {
 		return &engine.View{}

@@ -31,6 +31,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -105,7 +106,7 @@ func (l *List) BlockedAtMS(device crdt.Device) int64 { return (*l.blocks.Load())
 // a record, and the key that signed it may become known later.
 func Each(e *engine.Engine, directory *identity.Directory, f func(b identity.Block, signed []byte)) error {
 	return e.EachPlaced(Collection, func(record engine.Placed) error {
-		text, _ := record.Values[fieldSigned].(string)
+		text := fields.Text(fieldSigned).Get(record.Values)
 		signed, _ := base64.StdEncoding.DecodeString(text) // What isn't base64 doesn't verify.
 		if b, err := directory.VerifyBlock(signed); err == nil && b.Scope == record.Scope {
 			f(b, signed)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -137,7 +138,7 @@ func (f *Follower) HandedBack() (all []Forgotten, err error) {
 			}
 			return nil
 		}
-		text, _ := record.Values[fieldMachine].(string)
+		text := fields.Text(fieldMachine).Get(record.Values)
 		device, _ := crdt.ParseDevice(text) // What can't be read names no machine.
 		machine, known := f.Self.Directory.ByDevice(device)
 		if known && machine.Role != identity.RoleHub && machine.Covers(record.Scope) && !f.IsRevoked(device) {
@@ -150,7 +151,7 @@ func (f *Follower) HandedBack() (all []Forgotten, err error) {
 
 // verifyProof returns the first checkpoint in a record, or nil unless the province's current group has signed it.
 func (f *Follower) verifyProof(record engine.Placed) *crdt.Checkpoint {
-	text, _ := record.Values[fieldProof].(string)
+	text := fields.Text(fieldProof).Get(record.Values)
 	encoded, _ := base64.StdEncoding.DecodeString(text) // What isn't base64 doesn't decode as a chain.
 	chain, err := identity.DecodeChain(encoded)
 	if err != nil {

@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -114,17 +115,17 @@ func PersonIn(c *schema.Collection, id crdt.RecordID, values map[string]any) (Pe
 	if !Covers(c) || c.IsSecret(values) {
 		return Person{}, false
 	}
-	fields := c.People()[0]
-	text := func(field string) string { s, _ := values[field].(string); return s }
+	person := c.People()[0]
+	text := func(field string) string { return fields.Text(field).Get(values) }
 	p := Person{
-		Ref: Ref{c.ID, id}, Name: text(fields.Name), Number: households.WithoutFiller(text(fields.Number)),
-		Phone: text(fields.Phone), Address: text(fields.Address), Born: text(fields.Born),
+		Ref: Ref{c.ID, id}, Name: text(person.Name), Number: households.WithoutFiller(text(person.Number)),
+		Phone: text(person.Phone), Address: text(person.Address), Born: text(person.Born),
 	}
 	if p.IsResident() {
 		p.status = households.Status(cmp.Or(text(households.FieldStatus), string(households.Present)))
 	}
-	if born, ok := c.Field(fields.Born); ok && p.Born == "" {
-		if year, known := values[born.Year].(int64); known {
+	if born, ok := c.Field(person.Born); ok && p.Born == "" {
+		if year, known := fields.Number(born.Year).Lookup(values); known {
 			p.Born = strconv.FormatInt(year, 10)
 		}
 	}
@@ -213,11 +214,11 @@ func (x *Index) read() error {
 func (x *Index) standingDecisions() (all []Decision, err error) {
 	replaced := map[string]bool{}
 	err = x.engine.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		text := func(field string) string { s, _ := values[field].(string); return s }
+		text := func(field string) string { return fields.Text(field).Get(values) }
 		d := Decision{ID: id, Verdict: Verdict(text(fieldVerdict)), Officer: text(fieldOfficer), AtMS: madeMS}
 		d.Kept, _ = ParseRef(text(fieldKept)) // A malformed reference names no record, so the decision has no effect.
 		d.Other, _ = ParseRef(text(fieldOther))
-		d.replaces, _ = values[fieldReplaces].([]string)
+		d.replaces = fields.List(fieldReplaces).Get(values)
 		for _, earlier := range d.replaces {
 			replaced[earlier] = true
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
@@ -116,7 +117,7 @@ func (s *Service) Count(ctx context.Context) error {
 	}
 	var changes []engine.Change
 	err = s.cfg.Engine.EachRecord(hamlets, func(id households.ID, _ int64, values map[string]any) error {
-		code := cmp.Or(text(values, "Ma"), text(values, "Ten"))
+		code := cmp.Or(fields.Text("Ma").Get(values), fields.Text("Ten").Get(values))
 		differs := values[fieldHouseholds] != homes[code] || values[fieldPeople] != people[code]
 		if covered[successors.Successor(code)] && differs {
 			changes = append(changes, engine.Change{

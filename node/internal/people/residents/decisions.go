@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -48,13 +49,14 @@ type decisions map[households.ID]decision
 func (s *Service) decisions() (decisions, error) {
 	all := decisions{}
 	err := s.cfg.Engine.Each(decisionCollection, func(values map[string]any) error {
+		text := func(name fields.Text) string { return name.Get(values) }
 		d := decision{
-			verdict: Verdict(text(values, "QuyetDinh")), by: text(values, "CanBo"), resident: text(values, "NhanKhau"),
-			before: households.Resident{Status: households.Status(text(values, "TinhTrangCu")), Since: text(values, "TuNgayCu")},
+			verdict: Verdict(text("QuyetDinh")), by: text("CanBo"), resident: text("NhanKhau"),
+			before: households.Resident{Status: households.Status(text("TinhTrangCu")), Since: text("TuNgayCu")},
 		}
-		d.before.Dossier, _ = crdt.ParseRecordID(text(values, "HoSoCu")) // Most have none.
-		d.atMS, _ = values["Luc"].(int64)
-		dossier, err := crdt.ParseRecordID(text(values, "HoSo"))
+		d.before.Dossier, _ = crdt.ParseRecordID(text("HoSoCu")) // Most have none.
+		d.atMS = fields.Number("Luc").Get(values)
+		dossier, err := crdt.ParseRecordID(text("HoSo"))
 		if err == nil && (d.verdict == Accepted || d.verdict == Dismissed) {
 			all[dossier] = d
 		}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -143,19 +144,20 @@ func (r reader) recentDossiers(listDate string, decided decisions, now time.Time
 // eventIn returns what a dossier says. Its Kind is empty for any other procedure.
 func eventIn(dossier *engine.View) LifeEvent {
 	v := dossier.Values
-	event := LifeEvent{Dossier: dossier.ID.String(), Code: text(v, "MaHoSo"), Verdict: Open, Candidates: []ResidentCard{}}
+	event := LifeEvent{Dossier: dossier.ID.String(), Verdict: Open, Candidates: []ResidentCard{}}
+	event.Code = fields.Text("MaHoSo").Get(v)
 	var whose string // the ending of the fields' names
-	switch text(v, "MaTTHC") {
+	switch fields.Text("MaTTHC").Get(v) {
 	case birthProcedure:
 		event.Kind, whose = birth, "Tre"
 	case deathProcedure:
-		event.Kind, whose, event.Died = death, "NguoiMat", text(v, "NgayMat")
+		event.Kind, whose, event.Died = death, "NguoiMat", fields.Text("NgayMat").Get(v)
 	default:
 		return event
 	}
-	event.Name, event.Born = text(v, "Ten"+whose), text(v, "NgaySinh"+whose)
-	event.Number = schema.Number(text(v, "SoDinhDanh"+whose))
-	if year, known := v["NamSinh"+whose].(int64); known && event.Born == "" {
+	event.Name, event.Born = fields.Text("Ten"+whose).Get(v), fields.Text("NgaySinh"+whose).Get(v)
+	event.Number = schema.Number(fields.Text("SoDinhDanh" + whose).Get(v))
+	if year, known := fields.Number("NamSinh" + whose).Lookup(v); known && event.Born == "" {
 		event.Born = strconv.FormatInt(year, 10)
 	}
 	return event
@@ -163,7 +165,7 @@ func eventIn(dossier *engine.View) LifeEvent {
 
 // propose adds the candidates to an event, and reports whether the copy still lacks it.
 func (r reader) propose(event *LifeEvent, dossier *engine.View, listDate string) (proposes bool, err error) {
-	if event.Name == "" || !slices.Contains(finishedStatuses, text(dossier.Values, "TrangThaiHoSo")) {
+	if event.Name == "" || !slices.Contains(finishedStatuses, fields.Text("TrangThaiHoSo").Get(dossier.Values)) {
 		return false, nil
 	}
 	people, sure, err := r.match(event.Name, event.Number)
@@ -217,7 +219,8 @@ func (r reader) match(name, number string) (people []households.Resident, sure b
 func (r reader) parents(dossier map[string]any) (people []households.Resident, sure bool, err error) {
 	var known, possible []households.Resident
 	for _, whose := range []string{"Me", "Cha"} {
-		found, isSure, err := r.match(text(dossier, "Ten"+whose), text(dossier, "SoDinhDanh"+whose))
+		name, number := fields.Text("Ten"+whose), fields.Text("SoDinhDanh"+whose)
+		found, isSure, err := r.match(name.Get(dossier), number.Get(dossier))
 		if err != nil {
 			return nil, false, err
 		}
@@ -248,8 +251,8 @@ func child(event LifeEvent, dossier *engine.View, parent households.Resident) ho
 	}
 	return households.Resident{
 		Name: event.Name, Born: households.Born(event.Born), Number: event.Number,
-		Sex: text(dossier.Values, "GioiTinhTre"), Ethnicity: text(dossier.Values, "DanTocTre"),
+		Sex: fields.Text("GioiTinhTre").Get(dossier.Values), Ethnicity: fields.Text("DanTocTre").Get(dossier.Values),
 		Household: parent.Household, Relation: relations[parent.Relation],
-		Hamlet: cmp.Or(parent.Hamlet, text(dossier.Values, households.FieldHamlet)), Dossier: dossier.ID,
+		Hamlet: cmp.Or(parent.Hamlet, fields.Text(households.FieldHamlet).Get(dossier.Values)), Dossier: dossier.ID,
 	}
 }

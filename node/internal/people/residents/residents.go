@@ -211,8 +211,3 @@ func (r reader) where(collection, field string, id households.ID) ([]*engine.Vie
 	})
 	return page.Items, err
 }
-
-func text(values map[string]any, field string) string {
-	s, _ := values[field].(string)
-	return s
-}

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -275,7 +276,7 @@ func TestHamletsCountsFollowTheCopy(t *testing.T) {
 		check(t, o.Count(t.Context()))
 		got := values{}
 		for _, h := range o.All(hamlets) {
-			got[text(h.Values, "Ten")] = []any{h.Values[fieldHouseholds], h.Values[fieldPeople]}
+			got[fields.Text("Ten").Get(h.Values)] = []any{h.Values[fieldHouseholds], h.Values[fieldPeople]}
 		}
 		equal(t, what, got, counts)
 	}

@@ -31,6 +31,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -258,9 +259,9 @@ func Number(order crdt.RecordID) string { return strings.ToUpper(order.String()[
 func (s *Service) Orders() (orders []Order, err error) {
 	err = s.cfg.Engine.EachPlaced(Collection, func(record engine.Placed) error {
 		order := Order{ID: record.ID, Scope: record.Scope, AtMS: record.MadeMS}
-		order.By, _ = record.Values[fieldBy].(string)
-		order.Reason, _ = record.Values[fieldReason].(string)
-		items, _ := record.Values[fieldTargets].([]string)
+		order.By = fields.Text(fieldBy).Get(record.Values)
+		order.Reason = fields.Text(fieldReason).Get(record.Values)
+		items := fields.List(fieldTargets).Get(record.Values)
 		for _, item := range items {
 			if rule, err := s.decode(item); err == nil {
 				rule.Number, rule.Scope = Number(order.ID), order.Scope

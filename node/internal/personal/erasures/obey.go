@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/schema"
@@ -167,9 +168,8 @@ type receipt struct {
 func (s *Service) receipts() (map[receipt]bool, error) {
 	all := map[receipt]bool{}
 	add := func(record engine.Placed) error {
-		machine, _ := record.Values[fieldMachine].(string)
-		orders, _ := record.Values[fieldOrders].([]string)
-		for _, order := range orders {
+		machine := fields.Text(fieldMachine).Get(record.Values)
+		for _, order := range fields.List(fieldOrders).Get(record.Values) {
 			all[receipt{record.Scope, order, machine}] = true
 		}
 		return nil

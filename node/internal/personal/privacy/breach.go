@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -109,7 +110,7 @@ func (t *tally) addRegister(s *Service, c *schema.Collection, scopes []crdt.Scop
 		t.addPeople(r)
 		for _, f := range personal {
 			filled[f.Name] = filled[f.Name] || r.Values[f.Name] != nil || r.isEncrypted(f)
-			if files, _ := r.Values[f.Name].([]string); f.Type == schema.Files {
+			if files := fields.List(f.Name).Get(r.Values); f.Type == schema.Files {
 				held.Files += len(files)
 			}
 		}

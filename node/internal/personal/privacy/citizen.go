@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/reception"
@@ -262,9 +263,8 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 	all := []ErasureRequest{}
 	for _, r := range stored {
 		request := ErasureRequest{ID: r.ID.String(), AtMS: r.MadeMS}
-		request.By, _ = r.Values[fieldBy].(string)
-		refs, _ := r.Values[fieldRecords].([]string)
-		for _, ref := range refs {
+		request.By = fields.Text(fieldBy).Get(r.Values)
+		for _, ref := range fields.List(fieldRecords).Get(r.Values) {
 			// A record that hasn't arrived yet, or can't be read, is listed once it can be.
 			if held, err := s.get(ref); err == nil && !held.erased() &&
 				(!held.c.Privacy.Reusable || orderedMS[held.ID] < r.MadeMS) {

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -68,7 +69,7 @@ func (r record) mentionsOf(name string) (facts []DisclosedFact) {
 
 // lines returns the items of a list, or the lines of a text that aren't empty.
 func (r record) lines(f *schema.Field) []string {
-	if items, isList := r.Values[f.Name].([]string); isList {
+	if items, isList := fields.List(f.Name).Lookup(r.Values); isList {
 		return items
 	}
 	return strings.FieldsFunc(r.text(f.Name), func(c rune) bool { return c == '\n' })

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -196,7 +197,8 @@ func (r record) target() erasures.Target {
 	counter, counts := r.c.Kept(schema.KeeperErasures)
 	for _, f := range r.c.PersonalFields() {
 		t.Fields = append(t.Fields, f.Name)
-		if files, _ := r.Values[f.Name].([]string); f.Type == schema.Files && counts && len(files) > 0 && !r.Deleted {
+		files := fields.List(f.Name).Get(r.Values)
+		if f.Type == schema.Files && counts && len(files) > 0 && !r.Deleted {
 			t.Note = map[string]any{counter.Name: int64(len(files))}
 		}
 	}

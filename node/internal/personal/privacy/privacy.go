@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
@@ -74,8 +75,7 @@ type record struct {
 func (r record) ref() string { return r.c.ID + "/" + r.ID.String() }
 
 func (r record) text(field string) string {
-	text, _ := r.Values[field].(string)
-	return text
+	return fields.Text(field).Get(r.Values)
 }
 
 func (r record) restricted() bool { return r.c.IsSecret(r.Values) }

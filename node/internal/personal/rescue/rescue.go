@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -173,8 +174,7 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 	if err != nil {
 		return err
 	}
-	items, _ := record.Values[field.Name].([]string)
-	for i, item := range items {
+	for i, item := range fields.List(field.Name).Get(record.Values) {
 		file, err := schema.ParseFile(item)
 		if err != nil {
 			w.result.Damaged++

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
@@ -53,8 +54,7 @@ func (d *Dossiers) create(entry *crdt.Entry, values map[string]any) error {
 			entry.Ops = append(entry.Ops, record.Assign(field.ID, field.Encode(values[name]), nil))
 			continue
 		}
-		items, _ := values[name].([]string)
-		for _, item := range items {
+		for _, item := range fields.List(name).Get(values) {
 			element, err := field.EncodeElem(item)
 			if err != nil {
 				return err

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -97,7 +98,7 @@ func factsOf(c *schema.Collection, id crdt.RecordID, values map[string]any) (fac
 	f := facts{name: p.Name, number: p.Number, phone: p.Phone, address: p.Address, born: p.Born}
 	if ok && p.IsResident() {
 		f.sex = households.ResidentOf(id, values).Sex
-		f.household, _ = values[households.FieldHousehold].(string)
+		f.household = fields.Text(households.FieldHousehold).Get(values)
 	}
 	return f, ok
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/internal/people/households"
@@ -47,8 +48,7 @@ type record struct {
 }
 
 func (r *record) text(field string) string {
-	text, _ := r.view.Values[field].(string)
-	return text
+	return fields.Text(field).Get(r.view.Values)
 }
 
 // record returns nil for a record that is missing, names nobody, or is kept from the officer.
