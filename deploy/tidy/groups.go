@@ -50,8 +50,8 @@ func Groups(t *Tree) []Finding {
 	return found
 }
 
-// HTTPLayer finds features that import node/api, directly or through a public package. Tests and their kit may.
-func HTTPLayer(t *Tree) []Finding {
+// httpLayer finds features that import node/api, directly or through a public package. Tests and their kit may.
+func httpLayer(t *Tree) []Finding {
 	imports := map[string][]string{} // of the public packages
 	for f := range t.Source {
 		if _, internal := groupOf(f.Dir()); !internal {

@@ -20,7 +20,7 @@ func TestGroupsImportOnlyLowerGroups(t *testing.T) {
 
 func TestFeaturesDoNotDependOnTheHTTPLayer(t *testing.T) {
 	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
-	planted(t, HTTPLayer, map[string]string{
+	planted(t, httpLayer, map[string]string{
 		"node/api/a.go":                      uses("engine"),
 		"node/api/client/a.go":               uses("api"),
 		"node/daemon/a.go":                   uses("api"),

@@ -46,7 +46,7 @@ func Rules(std []string) []Rule {
 		{"layers", Layers},
 		{"floors of a node", Floors},
 		{"groups of a node", Groups},
-		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(HTTPLayer(t)) }},
+		{"features without HTTP", func(t *Tree) []Finding { return httpServers.apply(httpLayer(t)) }},
 		{"new public packages", PublicPackages},
 		{"purity", Purity},
 		{"package comments", PackageComments},

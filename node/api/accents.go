@@ -2,17 +2,16 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/accents"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-func (s *server) registerAccents(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/suggestions/accents", "suggest-accents", "Accents for a text that has none. Nothing is saved."), s.suggestAccents)
+func (s *server) registerAccents() {
+	s.add(route.New(route.Post("/suggestions/accents", schema.Read, "suggest-accents",
+		"Accents for a text that has none. Nothing is saved."), s.suggestAccents))
 }
 
 // sureness marks something as the machine's suggestion.
@@ -41,20 +40,18 @@ type accentsAnswer struct {
 	Suggested sureness            `json:"suggested"`
 }
 
-type accentsOutput struct{ Body accentsAnswer }
-
-func (s *server) suggestAccents(_ context.Context, in *accentsInput) (*accentsOutput, error) {
+func (s *server) suggestAccents(_ context.Context, _ route.Caller, in *accentsInput) (accentsAnswer, error) {
 	if err := infer.Accents.Require(s.Engine); err != nil {
-		return nil, err
+		return accentsAnswer{}, err
 	}
 	model, err := accents.Shipped()
 	if err != nil {
-		return nil, err
+		return accentsAnswer{}, err
 	}
 	restore := model.Restore
 	if in.Body.Name {
 		restore = model.AskName
 	}
 	got := restore(in.Body.Text)
-	return &accentsOutput{accentsAnswer{got.Value.Text, got.Value.Doubts, *surenessOf(&got)}}, nil
+	return accentsAnswer{got.Value.Text, got.Value.Doubts, *surenessOf(&got)}, nil
 }

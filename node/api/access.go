@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -209,14 +210,14 @@ func (s *server) noteSignIn(ctx context.Context, typed string, session *auth.Ses
 func (s *server) noteEndedSession(ctx context.Context, tag string) {
 	holder, known := s.holders.of(tag)
 	if known && !slices.ContainsFunc(s.Auth.Officers(), func(o auth.Officer) bool { return o.ID == holder.ID }) {
-		trailOf(ctx).admitted(holder, anyone)
+		trailOf(ctx).admitted(holder, route.Anyone)
 		trailOf(ctx).refused(access.ReasonEnded)
 	}
 }
 
 // noteRefusedToken attributes a refused request to its program, if this machine has ever had the token.
 func (s *server) noteRefusedToken(ctx context.Context, secret string, err error) {
-	trailOf(ctx).admitted(auth.Officer{ID: s.Tokens.AuthorOf(secret)}, anyone)
+	trailOf(ctx).admitted(auth.Officer{ID: s.Tokens.AuthorOf(secret)}, route.Anyone)
 	if node.CodeOf(err) == node.Unauthenticated {
 		trailOf(ctx).refused(access.ReasonEnded)
 	}

@@ -3,12 +3,10 @@ package api
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -30,22 +28,21 @@ type act struct {
 	Where string `json:"where" doc:"The machine at which it was done, and its office."`
 }
 
-type actsOutput struct{ Body actsAnswer }
-
-func (s *server) registerActs(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/acts", "acts", "What administrators have done. Nobody changes that or takes it away."), s.acts)
+func (s *server) registerActs() {
+	s.add(route.New(route.Get("/office/acts", schema.Manage, "acts",
+		"What administrators have done. Nobody changes that or takes it away."), s.acts))
 }
 
-func (s *server) acts(context.Context, *struct{}) (*actsOutput, error) {
+func (s *server) acts(context.Context, route.Caller, *struct{}) (actsAnswer, error) {
 	all, err := s.Acts.List()
-	out := &actsOutput{actsAnswer{Total: len(all)}}
+	out := actsAnswer{Total: len(all)}
 	kinds := s.Pack().CodeLists[acts.Kinds]
 	for _, a := range all[:min(len(all), maxActs)] {
 		shown := act{AtMS: a.AtMS, By: a.By, Kind: label{a.Kind, a.Kind}, About: a.About, Why: a.Why, Where: a.Where}
 		if item, known := kinds.Item(a.Kind); known {
 			shown.Kind = labelOf(item.Label)
 		}
-		out.Body.Acts = append(out.Body.Acts, shown)
+		out.Acts = append(out.Acts, shown)
 	}
 	return out, err
 }
@@ -57,31 +54,35 @@ type deed struct {
 	about func(in, out any) string
 }
 
-func deedOf[I, O any](kind string, about func(*I, *O) string) deed {
-	return deed{kind, func(in, out any) string { return about(in.(*I), out.(*O)) }}
+func deedOf[I, O any](kind string, about func(*I, O) string) deed {
+	return deed{kind, func(in, out any) string { return about(in.(*I), out.(O)) }}
 }
 
 // deeds are the audit events that no other code records, by operation ID.
 var deeds = map[string]deed{
-	"add-officer":    deedOf(acts.Officer, func(_ *addOfficerInput, out *addOfficerOutput) string { return rolesOf(&out.Body.Officer) }),
-	"change-officer": deedOf(acts.Officer, func(_ *changeOfficerInput, out *officerOutput) string { return rolesOf(&out.Body) }),
-	"officer-code": deedOf(acts.OfficerCode, func(in *codeInput, out *codeOutput) string {
-		return strings.Trim(in.ID+", "+out.Body.DeviceName, ", ")
+	"add-officer": deedOf(acts.Officer, func(_ *addOfficerInput, out addedOfficer) string {
+		return rolesOf(&out.Officer)
 	}),
-	"join-province":   deedOf(acts.Join, func(_ *joinInput, out *joiningOutput) string { return out.Body.Province }),
-	"enter-province":  deedOf(acts.Join, func(_ *enterProvinceInput, out *joiningOutput) string { return out.Body.Province }),
-	"join-by-stick":   deedOf(acts.Join, func(_ *joinStickInput, out *joiningOutput) string { return out.Body.Province }),
+	"change-officer": deedOf(acts.Officer, func(_ *changeOfficerInput, out officeOfficer) string {
+		return rolesOf(&out)
+	}),
+	"officer-code": deedOf(acts.OfficerCode, func(in *codeInput, out CodeAnswer) string {
+		return strings.Trim(in.ID+", "+out.DeviceName, ", ")
+	}),
+	"join-province":   deedOf(acts.Join, func(_ *joinInput, out JoiningState) string { return out.Province }),
+	"enter-province":  deedOf(acts.Join, func(_ *enterProvinceInput, out JoiningState) string { return out.Province }),
+	"join-by-stick":   deedOf(acts.Join, func(_ *joinStickInput, out JoiningState) string { return out.Province }),
 	"set-alarms":      deedOf(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" }),
 	"set-submissions": deedOf(acts.Export, func(in *setSubmissionsInput, _ *struct{}) string { return "liên thông: " + in.Body.Where() }),
 	"open-metrics":    deedOf(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" }),
-	"update-now":      deedOf(acts.Update, func(_ *struct{}, out *updateOutput) string { return out.Body.Offered }),
-	"back-up":         deedOf(acts.Backup, func(in *backupInput, _ *backupOutput) string { return in.Body.To }),
-	"invite":          deedOf(acts.Invite, func(_ *inviteInput, out *invitedOutput) string { return communes(out.Body.Communes) }),
-	"certify": deedOf(acts.Certify, func(_ *certifyInput, out *certifyOutput) string {
-		if out.Body.Certified == 0 {
+	"update-now":      deedOf(acts.Update, func(_ *struct{}, out officeUpdate) string { return out.Offered }),
+	"back-up":         deedOf(acts.Backup, func(in *backupInput, _ BackupMade) string { return in.Body.To }),
+	"invite":          deedOf(acts.Invite, func(_ *inviteInput, out Invited) string { return communes(out.Communes) }),
+	"certify": deedOf(acts.Certify, func(_ *certifyInput, out Certifying) string {
+		if out.Certified == 0 {
 			return ""
 		}
-		return fmt.Sprint(out.Body.Certified)
+		return fmt.Sprint(out.Certified)
 	}),
 }
 

@@ -5,9 +5,9 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 type alarmsAnswer struct {
@@ -15,8 +15,6 @@ type alarmsAnswer struct {
 	Deliveries  list[alarms.Delivery] `json:"deliveries"`
 	MetricsOpen bool                  `json:"metrics_open"`
 }
-
-type alarmsOutput struct{ Body alarmsAnswer }
 
 type alarmsInput struct{ Body alarms.Channels }
 
@@ -26,29 +24,38 @@ type metricsTokenOutput struct {
 	}
 }
 
-func (s *server) registerAlarms(api huma.API) {
-	addWatch(s, api, http.MethodGet, "/alarms", "alarms", "Where alarms go, and how the last attempts went.", s.alarmSettings)
-	addWatch(s, api, http.MethodPut, "/alarms", "set-alarms", "Set where alarms go.",
-		func(_ context.Context, in *alarmsInput) (*struct{}, error) { return nil, s.Alarms.Set(in.Body) })
-	addWatch(s, api, http.MethodPost, "/alarms/test", "test-alarms", "Send a test on each channel. The deliveries show the outcome.",
-		func(ctx context.Context, _ *struct{}) (*struct{}, error) { return nil, s.Alarms.Test(ctx) })
-	addWatch(s, api, http.MethodPost, "/metrics", "open-metrics", "Make a token for /metrics, in place of the last one.",
-		func(context.Context, *struct{}) (out *metricsTokenOutput, err error) {
+func (s *server) registerAlarms() {
+	s.add(route.New(route.Get("/province/alarms", schema.Manage, "alarms",
+		"Where alarms go, and how the last attempts went."), withWatch(s, s.alarmSettings)))
+	s.add(route.Raw(route.Put("/province/alarms", schema.Manage, "set-alarms", "Set where alarms go."),
+		withWatch(s, func(_ context.Context, _ route.Caller, in *alarmsInput) (*struct{}, error) {
+			return nil, s.Alarms.Set(in.Body)
+		})))
+	s.add(route.Raw(route.Post("/province/alarms/test", schema.Manage, "test-alarms",
+		"Send a test on each channel. The deliveries show the outcome."),
+		withWatch(s, func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
+			return nil, s.Alarms.Test(ctx)
+		})))
+	s.add(route.Raw(route.Post("/province/metrics", schema.Manage, "open-metrics",
+		"Make a token for /metrics, in place of the last one."),
+		withWatch(s, func(context.Context, route.Caller, *struct{}) (out *metricsTokenOutput, err error) {
 			out = &metricsTokenOutput{}
 			out.Body.Token, err = s.Watch.OpenMetrics()
 			return out, err
-		})
-	addWatch(s, api, http.MethodDelete, "/metrics", "close-metrics", "End the token for /metrics.",
-		func(context.Context, *struct{}) (*struct{}, error) { return nil, s.Watch.CloseMetrics() })
+		})))
+	s.add(route.Raw(route.Delete("/province/metrics", schema.Manage, "close-metrics", "End the token for /metrics."),
+		withWatch(s, func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
+			return nil, s.Watch.CloseMetrics()
+		})))
 }
 
-func (s *server) alarmSettings(context.Context, *struct{}) (*alarmsOutput, error) {
+func (s *server) alarmSettings(context.Context, route.Caller, *struct{}) (alarmsAnswer, error) {
 	channels, deliveries, err := s.Alarms.State()
 	if err != nil {
-		return nil, err
+		return alarmsAnswer{}, err
 	}
 	open, err := s.Watch.MetricsOpen()
-	return &alarmsOutput{alarmsAnswer{channels, deliveries, open}}, err
+	return alarmsAnswer{channels, deliveries, open}, err
 }
 
 func (s *server) metrics(w http.ResponseWriter, r *http.Request) {

@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -71,19 +69,19 @@ type preview struct {
 	FeeBasis string     `json:"fee_basis" doc:"The rule that gives the fee, in Vietnamese."`
 }
 
-func (s *server) registerPreview(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/collections/{c}/preview", "preview",
-		"The warnings and the fee of a record with these values. Nothing is saved."), s.preview)
+func (s *server) registerPreview() {
+	s.add(route.New(route.Post("/collections/{c}/preview", schema.Read, "preview",
+		"The warnings and the fee of a record with these values. Nothing is saved."), s.preview))
 }
 
-func (s *server) preview(_ context.Context, in *createInput) (*answered[preview], error) {
+func (s *server) preview(_ context.Context, _ route.Caller, in *createInput) (preview, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return preview{}, err
 	}
 	values, err := parseValues(c, in.Body.Values)
 	if err != nil {
-		return nil, at("values.", err)
+		return preview{}, at("values.", err)
 	}
 	fee, err := s.desk().Fee(c, values)
 	out := preview{Fee: fee.Amount, FeeBasis: fee.Basis}
@@ -92,5 +90,5 @@ func (s *server) preview(_ context.Context, in *createInput) (*answered[preview]
 			out.Warnings = append(out.Warnings, flag{f.Check, labelOf(f.Message), f.Fields})
 		}
 	}
-	return answerWith(out, err)
+	return out, err
 }

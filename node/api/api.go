@@ -19,6 +19,9 @@
 // language, Vietnamese by default. The log contains route templates and error codes, but never a path, a value or a
 // name.
 //
+// Routes are declared with package route, here as in the features. Those of this package are the ones that [New] has
+// served from a [Config] since their release; a new route belongs beside its feature.
+//
 // The OpenAPI document ([Spec]) is generated from the same registrations that serve requests, and the page's types are
 // generated from that document.
 package api
@@ -32,7 +35,6 @@ import (
 	"net"
 	"net/http"
 	"reflect"
-	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -227,6 +229,7 @@ type server struct {
 	Config
 	hosts   map[string]string // maps each allowed Host header to its page's origin
 	mux     *http.ServeMux
+	api     huma.API
 	streams streams
 	sight   guarded      // the same value as Config.Engine
 	uploads atomic.Int32 // the number of uploads in progress
@@ -295,7 +298,7 @@ func (s *server) spec(doc *huma.OpenAPI) ([]byte, error) {
 
 func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
-	api := humago.New(mux, huma.Config{
+	s.api = humago.New(mux, huma.Config{
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",
 			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: description},
@@ -313,68 +316,68 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 		Transformers:                 []huma.Transformer{tellProblem},
 	})
 	if s.Locked != nil {
-		s.registerLocked(api)
-		return api.OpenAPI()
+		s.registerLocked()
+		return s.api.OpenAPI()
 	}
-	s.registerSetup(api)
+	s.registerSetup()
 	if s.Setup != nil {
-		s.registerParts(api)
-		return api.OpenAPI()
+		s.registerParts()
+		return s.api.OpenAPI()
 	}
-	api.UseMiddleware(s.beginTrail)
-	s.registerSession(api)
-	s.registerNode(api)
-	s.registerRecords(api)
-	s.registerReception(api)
-	s.registerDayOff(api)
-	s.registerToday(api)
-	s.registerRegisters(api)
-	s.registerFind(api)
-	s.registerSearchesByBody(api)
-	s.registerPortal(api)
-	s.registerSubmissions(api)
-	s.registerSuggestions(api)
-	s.registerImportFile(api)
-	s.registerExport(api)
-	s.registerDrafts(api)
-	s.registerMoves(api)
-	s.registerSlips(api)
-	s.registerCopies(api)
-	s.registerReports(api)
-	s.registerFiles(api)
-	s.registerInbox(api)
-	s.registerKPIs(api)
-	s.registerFigures(api)
-	s.registerSticks(api)
-	s.registerOffice(api)
-	s.registerLimits(api)
-	s.registerMachines(api)
-	s.registerCare(api)
-	s.registerUpdate(api)
-	s.registerJoining(api)
-	s.registerProvince(api)
-	s.registerCommunes(api)
-	s.registerCentre(api)
-	s.registerAsks(api)
-	s.registerRules(api)
-	s.registerRoadmap(api)
-	s.registerOffices(api)
-	s.registerWatch(api)
-	s.registerAlarms(api)
-	s.registerCutting(api)
-	s.registerMembers(api)
-	s.registerActs(api)
-	s.registerTokens(api)
-	s.registerChanges(api)
-	s.registerVisits(api)
-	s.registerEvents(api)
-	s.registerControl(api)
-	s.registerParts(api)
-	s.registerSpec(api)
+	s.api.UseMiddleware(s.beginTrail)
+	s.registerSession()
+	s.registerNode()
+	s.registerRecords()
+	s.registerReception()
+	s.registerDayOff()
+	s.registerToday()
+	s.registerRegisters()
+	s.registerFind()
+	s.registerSearchesByBody()
+	s.registerPortal()
+	s.registerSubmissions()
+	s.registerSuggestions()
+	s.registerImportFile()
+	s.registerExport()
+	s.registerDrafts()
+	s.registerMoves()
+	s.registerSlips()
+	s.registerCopies()
+	s.registerReports()
+	s.registerFiles()
+	s.registerInbox()
+	s.registerKPIs()
+	s.registerFigures()
+	s.registerSticks()
+	s.registerOffice()
+	s.registerLimits()
+	s.registerMachines()
+	s.registerCare()
+	s.registerUpdate()
+	s.registerJoining()
+	s.registerProvince()
+	s.registerCommunes()
+	s.registerCentre()
+	s.registerAsks()
+	s.registerRules()
+	s.registerRoadmap()
+	s.registerOffices()
+	s.registerWatch()
+	s.registerAlarms()
+	s.registerCutting()
+	s.registerMembers()
+	s.registerActs()
+	s.registerTokens()
+	s.registerChanges()
+	s.registerVisits()
+	s.registerEvents()
+	s.registerControl()
+	s.registerParts()
+	s.registerSpec()
 	// Huma adds its own form of errors to the document; ours is Problem.
 	delete(registry.Map(), "ErrorModel")
 	delete(registry.Map(), "ErrorDetail")
-	return api.OpenAPI()
+	return s.api.OpenAPI()
 }
 
 // schemaName names a type in the OpenAPI document. It drops the suffix Answer, which avoids clashes in Go: nodeAnswer
@@ -383,81 +386,18 @@ func schemaName(t reflect.Type, hint string) string {
 	return packagePrefix(t) + strings.TrimSuffix(huma.DefaultSchemaNamer(t, hint), "Answer")
 }
 
-// add registers an operation with the default limits, and converts its errors into problem responses.
-func add[I, O any](s *server, api huma.API, op huma.Operation, f func(context.Context, *I) (*O, error)) {
-	huma.Register(api, withDefaults(api, op), func(ctx context.Context, in *I) (*O, error) {
-		return serve(ctx, s, op.OperationID, in, func(ctx context.Context) (*O, error) { return f(ctx, in) })
-	})
-}
-
-// withDefaults gives an operation the limits and the error response that all operations share.
-func withDefaults(api huma.API, op huma.Operation) huma.Operation {
-	problem := api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
-	op.Responses = map[string]*huma.Response{"default": {
-		Description: "A problem",
-		Content:     map[string]*huma.MediaType{"application/problem+json": {Schema: problem}},
-	}}
-	if op.MaxBodyBytes == 0 {
-		op.MaxBodyBytes = maxBody
-	}
-	op.BodyReadTimeout = bodyTimeout
-	acceptIdempotencyKey(&op)
-	return op
-}
-
-// serve runs a handler once for each idempotency key, records it in the audit log, and turns its error into a problem.
-func serve[O any](
-	ctx context.Context, s *server, operation string, in any, handle func(context.Context) (*O, error),
-) (*O, error) {
-	if err := bodyRead(ctx); err != nil {
-		return nil, err // the connection is gone
-	}
-	out, err := once(ctx, s, operation, in, func(ctx context.Context) (*O, error) {
-		out, err := handle(ctx)
-		if err == nil {
-			err = s.note(ctx, operation, in, out)
-		}
-		return out, err
-	})
-	if err != nil {
-		trailOf(ctx).failed(err)
-		return nil, s.refuse(operation, err)
-	}
-	return out, nil
-}
-
-// signedIn describes an operation that needs a session with the given right. The right anyone admits every signed-in
-// officer.
-func (s *server) signedIn(right schema.Right, method, path, id, summary string) huma.Operation {
-	op := open(method, path, id, summary)
-	op.Security = []map[string][]string{{"session": {}}}
-	op.Middlewares = huma.Middlewares{s.unlessRevoked, s.orToken, s.require(right)}
-	if slices.Contains(forPrograms, id) {
-		op.Security = append(op.Security, map[string][]string{"token": {}})
-	}
-	if right != anyone {
-		op.Description = "Needs the right " + string(right) + "."
-	}
-	return op
-}
-
-// open describes an operation that needs no session, only the checks in guard.go.
-func open(method, path, id, summary string) huma.Operation {
-	return huma.Operation{Method: method, Path: prefix + path, OperationID: id, Summary: summary}
-}
-
 type specOutput struct {
 	ContentType string `header:"Content-Type" hidden:"true"`
 	Body        []byte `contentType:"application/openapi+json"`
 }
 
-func (s *server) registerSpec(api huma.API) {
-	op := open(http.MethodGet, "/openapi.json", "spec", "This document.")
+func (s *server) registerSpec() {
+	op := route.Open(http.MethodGet, "/openapi.json", "spec", "This document.")
 	op.Hidden = true
-	add(s, api, op, func(context.Context, *struct{}) (*specOutput, error) {
-		b, err := s.spec(api.OpenAPI())
+	s.add(route.Raw(op, func(context.Context, route.Caller, *struct{}) (*specOutput, error) {
+		b, err := s.spec(s.api.OpenAPI())
 		return &specOutput{"application/openapi+json", b}, err
-	})
+	}))
 }
 
 func (s *server) noSuchRoute(w http.ResponseWriter, r *http.Request) {

@@ -2,43 +2,44 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-func (s *server) registerAsks(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/asks", "province-asks", "What the province has asked its offices, and their requests for help."), provinceOnly(s, s.provinceAsks))
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/asks", "ask-offices", "Queue a question, a message, or a request for a backup or a log."), provinceOnly(s, s.askOffices))
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/asks/{id}", "province-ask", "One ask, with each office's state and replies."), provinceOnly(s, s.provinceAsk))
-	add(s, api, s.signedIn(schema.Manage, http.MethodDelete, "/province/asks/{id}", "withdraw-ask", "Withdraw an ask. Its replies stay."), provinceOnly(s, s.withdrawAsk))
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/province/help/{id}", "answer-help", "Answer a request for help."), provinceOnly(s, s.answerHelp))
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/asks", "office-asks", "What the province has asked this office, and this officer's requests for help."), officeOnly(s, s.officeAsks))
-	add(s, api, s.signedIn(anyone, http.MethodPost, "/asks/{id}/replies", "reply-to-province", "Answer a question, or confirm a message."), officeOnly(s, s.replyToProvince))
-	add(s, api, s.signedIn(anyone, http.MethodPost, "/help", "ask-help", "Send the province an officer's words and this machine's state."), officeOnly(s, s.askHelp))
-	add(s, api, s.signedIn(anyone, http.MethodPost, "/help/{id}/read", "read-help", "Note that the officer has read the answer."), officeOnly(s, s.readHelp))
+func (s *server) registerAsks() {
+	s.add(route.New(route.Get("/province/asks", schema.Manage, "province-asks",
+		"What the province has asked its offices, and their requests for help."), provinceOnly(s, s.provinceAsks)))
+	s.add(route.New(route.Post("/province/asks", schema.Manage, "ask-offices",
+		"Queue a question, a message, or a request for a backup or a log."), provinceOnly(s, s.askOffices)))
+	s.add(route.New(route.Get("/province/asks/{id}", schema.Manage, "province-ask",
+		"One ask, with each office's state and replies."), provinceOnly(s, s.provinceAsk)))
+	s.add(route.Raw(route.Delete("/province/asks/{id}", schema.Manage, "withdraw-ask",
+		"Withdraw an ask. Its replies stay."), provinceOnly(s, s.withdrawAsk)))
+	s.add(route.Raw(route.Put("/province/help/{id}", schema.Manage, "answer-help",
+		"Answer a request for help."), provinceOnly(s, s.answerHelp)))
+	s.add(route.New(route.Get("/asks", route.Anyone, "office-asks",
+		"What the province has asked this office, and this officer's requests for help."), officeOnly(s, s.officeAsks)))
+	s.add(route.Raw(route.Post("/asks/{id}/replies", route.Anyone, "reply-to-province",
+		"Answer a question, or confirm a message."), officeOnly(s, s.replyToProvince)))
+	s.add(route.Raw(route.Post("/help", route.Anyone, "ask-help",
+		"Send the province an officer's words and this machine's state."), officeOnly(s, s.askHelp)))
+	s.add(route.Raw(route.Post("/help/{id}/read", route.Anyone, "read-help",
+		"Note that the officer has read the answer."), officeOnly(s, s.readHelp)))
 }
 
-func provinceOnly[I, O any](s *server, f func(context.Context, *I) (*O, error)) func(context.Context, *I) (*O, error) {
-	if s.Asking != nil {
-		return f
-	}
-	return func(context.Context, *I) (*O, error) { return nil, errNoProvince }
+func provinceOnly[I, O any](s *server, handle handler[I, O]) handler[I, O] {
+	return only(s.Asking != nil, errNoProvince, handle)
 }
 
-func officeOnly[I, O any](s *server, f func(context.Context, *I) (*O, error)) func(context.Context, *I) (*O, error) {
-	if s.Asked != nil {
-		return f
-	}
-	return func(context.Context, *I) (*O, error) {
-		return nil, node.Errorf(node.NotFound, "Việc này chỉ làm ở máy của xã.", "this is done at an office's machine")
-	}
+func officeOnly[I, O any](s *server, handle handler[I, O]) handler[I, O] {
+	return only(s.Asked != nil, errNoOffice, handle)
 }
+
+var errNoOffice = node.Errorf(node.NotFound, "Việc này chỉ làm ở máy của xã.", "this is done at an office's machine")
 
 // maxAsks is the maximum number of the province's requests, or of requests for help, in one response.
 const maxAsks = 500
@@ -50,20 +51,18 @@ type asksAnswer struct {
 	Roadmap     *roadmap.OfficePhase   `json:"roadmap,omitempty" doc:"In an office that its province has given a phase."`
 }
 
-type asksOutput struct{ Body asksAnswer }
-
-func asksOf(all []*asks.Ask, helps []asks.HelpRequest, unseen int) *asksOutput {
-	return &asksOutput{asksAnswer{Asks: all[:min(len(all), maxAsks)], Helps: helps[:min(len(helps), maxAsks)], UnseenRules: unseen}}
+func asksOf(all []*asks.Ask, helps []asks.HelpRequest, unseen int) asksAnswer {
+	return asksAnswer{Asks: all[:min(len(all), maxAsks)], Helps: helps[:min(len(helps), maxAsks)], UnseenRules: unseen}
 }
 
 type provinceAsksInput struct {
 	Commune string `query:"commune" maxLength:"8" doc:"Absent: all."`
 }
 
-func (s *server) provinceAsks(_ context.Context, in *provinceAsksInput) (*asksOutput, error) {
+func (s *server) provinceAsks(_ context.Context, _ route.Caller, in *provinceAsksInput) (asksAnswer, error) {
 	all, err := s.Asking.Asks(in.Commune)
 	if err != nil {
-		return nil, err
+		return asksAnswer{}, err
 	}
 	if in.Commune == "" {
 		for _, a := range all {
@@ -87,27 +86,24 @@ type oneAskInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
 
-type oneAskOutput struct{ Body *asks.Ask }
-
-func (s *server) askOffices(ctx context.Context, in *askOfficesInput) (*oneAskOutput, error) {
+func (s *server) askOffices(ctx context.Context, caller route.Caller, in *askOfficesInput) (*asks.Ask, error) {
 	to, err := s.chosen(in.Body.Communes)
 	if err != nil {
 		return nil, err
 	}
-	id, err := s.Asking.Send(ctx, asks.Ask{Kind: in.Body.Kind, Text: in.Body.Text, Due: in.Body.Due, By: sessionOf(ctx).Officer.Name}, to)
+	id, err := s.Asking.Send(ctx, asks.Ask{Kind: in.Body.Kind, Text: in.Body.Text, Due: in.Body.Due, By: caller.Officer.Name}, to)
 	if err != nil {
 		return nil, err
 	}
-	return s.provinceAsk(ctx, &oneAskInput{id})
+	return s.provinceAsk(ctx, caller, &oneAskInput{id})
 }
 
-func (s *server) provinceAsk(_ context.Context, in *oneAskInput) (*oneAskOutput, error) {
-	a, err := s.Asking.Ask(in.ID)
-	return &oneAskOutput{a}, err
+func (s *server) provinceAsk(_ context.Context, _ route.Caller, in *oneAskInput) (*asks.Ask, error) {
+	return s.Asking.Ask(in.ID)
 }
 
-func (s *server) withdrawAsk(ctx context.Context, in *oneAskInput) (*struct{}, error) {
-	return nil, s.Asking.Withdraw(ctx, sessionOf(ctx).Officer.Name, in.ID)
+func (s *server) withdrawAsk(ctx context.Context, caller route.Caller, in *oneAskInput) (*struct{}, error) {
+	return nil, s.Asking.Withdraw(ctx, caller.Officer.Name, in.ID)
 }
 
 type askReplyInput struct {
@@ -117,30 +113,30 @@ type askReplyInput struct {
 	}
 }
 
-func (s *server) answerHelp(ctx context.Context, in *askReplyInput) (*struct{}, error) {
-	return nil, s.Asking.Answer(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Text)
+func (s *server) answerHelp(ctx context.Context, caller route.Caller, in *askReplyInput) (*struct{}, error) {
+	return nil, s.Asking.Answer(ctx, caller.Officer.Name, in.ID, in.Body.Text)
 }
 
-func (s *server) officeAsks(ctx context.Context, _ *struct{}) (*asksOutput, error) {
+func (s *server) officeAsks(ctx context.Context, caller route.Caller, _ *struct{}) (asksAnswer, error) {
 	all, err := s.Asked.Asks("")
 	if err != nil {
-		return nil, err
+		return asksAnswer{}, err
 	}
-	helps, err := s.Asked.Helps(ctx, sessionOf(ctx).Officer.ID)
+	helps, err := s.Asked.Helps(ctx, caller.Officer.ID)
 	if err != nil {
-		return nil, err
+		return asksAnswer{}, err
 	}
 	unseen, err := s.Rules.Unseen()
 	if err != nil {
-		return nil, err
+		return asksAnswer{}, err
 	}
 	out := asksOf(all, helps, unseen)
-	out.Body.Roadmap, err = s.OnRoad.Read()
+	out.Roadmap, err = s.OnRoad.Read()
 	return out, err
 }
 
-func (s *server) replyToProvince(ctx context.Context, in *askReplyInput) (*struct{}, error) {
-	return nil, s.Asked.Reply(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Text)
+func (s *server) replyToProvince(ctx context.Context, caller route.Caller, in *askReplyInput) (*struct{}, error) {
+	return nil, s.Asked.Reply(ctx, caller.Officer.Name, in.ID, in.Body.Text)
 }
 
 type askHelpInput struct {
@@ -150,11 +146,11 @@ type askHelpInput struct {
 	}
 }
 
-func (s *server) askHelp(ctx context.Context, in *askHelpInput) (*struct{}, error) {
-	officer := sessionOf(ctx).Officer
+func (s *server) askHelp(ctx context.Context, caller route.Caller, in *askHelpInput) (*struct{}, error) {
+	officer := caller.Officer
 	return nil, s.Asked.AskHelp(ctx, officer.ID, officer.Name, in.Body.Page, in.Body.Text)
 }
 
-func (s *server) readHelp(ctx context.Context, in *oneAskInput) (*struct{}, error) {
-	return nil, s.Asked.MarkRead(ctx, sessionOf(ctx).Officer.ID, in.ID)
+func (s *server) readHelp(ctx context.Context, caller route.Caller, in *oneAskInput) (*struct{}, error) {
+	return nil, s.Asked.MarkRead(ctx, caller.Officer.ID, in.ID)
 }

@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -24,34 +22,28 @@ type keysAnswer struct {
 	Slots      list[KeySlot] `json:"slots"`
 }
 
-type keysOutput struct{ Body keysAnswer }
-
-type backupsOutput struct{ Body Backups }
-
 type backupInput struct{ Body BackupOrder }
 
-type backupOutput struct{ Body BackupMade }
-
-func (s *server) registerCare(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/keys", "office-keys", "What opens the store, and what that is worth."),
-		func(context.Context, *struct{}) (*keysOutput, error) {
+func (s *server) registerCare() {
+	s.add(route.New(route.Get("/office/keys", schema.Manage, "office-keys",
+		"What opens the store, and what that is worth."),
+		func(context.Context, route.Caller, *struct{}) (keysAnswer, error) {
 			slots, err := s.Care.KeySlots()
-			return &keysOutput{keysAnswer{protectionOf(s.Node.Info().Protection), slots}}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/backup", "backups", "When and where the node was last backed up, and where it can be."),
-		func(context.Context, *struct{}) (*backupsOutput, error) {
-			b, err := s.Care.Backups()
-			return &backupsOutput{b}, err
-		})
-	op := s.signedIn(schema.Manage, http.MethodPost, "/office/backup", "back-up", "Back the node up; it works meanwhile.")
-	op.Middlewares = append(op.Middlewares, unhurried)
-	add(s, api, op, func(ctx context.Context, in *backupInput) (*backupOutput, error) {
+			return keysAnswer{protectionOf(s.Node.Info().Protection), slots}, err
+		}))
+	s.add(route.New(route.Get("/office/backup", schema.Manage, "backups",
+		"When and where the node was last backed up, and where it can be."),
+		func(context.Context, route.Caller, *struct{}) (Backups, error) {
+			return s.Care.Backups()
+		}))
+	op := route.Post("/office/backup", schema.Manage, "back-up", "Back the node up; it works meanwhile.")
+	op.Slow = true
+	s.add(route.New(op, func(ctx context.Context, caller route.Caller, in *backupInput) (BackupMade, error) {
 		if s.BeforeBackup != nil {
-			if err := s.BeforeBackup(ctx, sessionOf(ctx).Officer.Name); err != nil {
-				return nil, err
+			if err := s.BeforeBackup(ctx, caller.Officer.Name); err != nil {
+				return BackupMade{}, err
 			}
 		}
-		made, err := s.Care.BackUp(ctx, in.Body)
-		return &backupOutput{made}, err
-	})
+		return s.Care.BackUp(ctx, in.Body)
+	}))
 }

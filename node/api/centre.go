@@ -2,11 +2,9 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -20,19 +18,21 @@ type Upwards interface {
 
 type sendUpInput struct{ Body SendOrder }
 
-func (s *server) registerCentre(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/centre", "for-centre", "What goes to the centre, and the records that wait for an administrator."),
-		func(context.Context, *struct{}) (*answered[centre.List], error) {
+func (s *server) registerCentre() {
+	s.add(route.New(route.Get("/province/centre", schema.Manage, "for-centre",
+		"What goes to the centre, and the records that wait for an administrator."),
+		func(context.Context, route.Caller, *struct{}) (centre.List, error) {
 			if s.Upwards == nil {
-				return nil, ErrNoProvince
+				return centre.List{}, ErrNoProvince
 			}
-			return answerWith(s.Upwards.ForCentre())
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/centre", "send-to-centre", "Send records of the list to the centre."),
-		func(ctx context.Context, in *sendUpInput) (*answered[SentUp], error) {
+			return s.Upwards.ForCentre()
+		}))
+	s.add(route.New(route.Post("/province/centre", schema.Manage, "send-to-centre",
+		"Send records of the list to the centre."),
+		func(ctx context.Context, caller route.Caller, in *sendUpInput) (SentUp, error) {
 			if s.Upwards == nil {
-				return nil, ErrNoProvince
+				return SentUp{}, ErrNoProvince
 			}
-			return answerWith(s.Upwards.SendToCentre(ctx, sessionOf(ctx).Officer.Name, in.Body))
-		})
+			return s.Upwards.SendToCentre(ctx, caller.Officer.Name, in.Body)
+		}))
 }

@@ -2,11 +2,9 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/node/views/changes"
@@ -33,13 +31,14 @@ type changedRecord struct {
 	Values     map[string]any `json:"values,omitempty" doc:"Every field as the record shows it now; null where it is missing or erased."`
 }
 
-func (s *server) registerChanges(api huma.API) {
-	op := s.signedIn(schema.Read, http.MethodGet, "/changes", "changes", "The records that have changed since a position, as they are now.")
-	op.Description += " It covers the token's collections, and never restricted records. A record may come more than once."
-	add(s, api, op, s.changes)
+func (s *server) registerChanges() {
+	op := route.Get("/changes", schema.Read, "changes",
+		"The records that have changed since a position, as they are now.")
+	op.Description = "It covers the token's collections, and never restricted records. A record may come more than once."
+	s.add(route.New(op, s.changes))
 }
 
-func (s *server) changes(ctx context.Context, in *changesInput) (*answered[changesAnswer], error) {
+func (s *server) changes(ctx context.Context, _ route.Caller, in *changesInput) (changesAnswer, error) {
 	q := changes.Query{Since: in.Since, Limit: in.Limit, Wait: time.Duration(in.Wait) * time.Second, Stop: s.Done}
 	for _, c := range s.Pack().Collections {
 		if tokens.Offered(c) && !beyondToken(ctx, c) {
@@ -57,7 +56,7 @@ func (s *server) changes(ctx context.Context, in *changesInput) (*answered[chang
 		}
 		out.Changes = append(out.Changes, changedOf(c))
 	}
-	return answerWith(out, err)
+	return out, err
 }
 
 func changedOf(c changes.Change) changedRecord {

@@ -2,15 +2,13 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"strings"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -25,22 +23,21 @@ type Communes interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
-type joinedOutput struct{ Body list[Commune] }
-
-func (s *server) registerCommunes(api huma.API) {
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/province/joined", "joined-communes", "The communes that the province can write to."),
-		func(context.Context, *struct{}) (*joinedOutput, error) {
+func (s *server) registerCommunes() {
+	s.add(route.New(route.Get("/province/joined", route.Anyone, "joined-communes",
+		"The communes that the province can write to."),
+		func(context.Context, route.Caller, *struct{}) (list[Commune], error) {
 			all, err := s.chosen(nil)
-			out := &joinedOutput{}
+			out := list[Commune]{}
 			for _, c := range all {
 				joined := Commune{Code: c.Code, Name: c.Name}
 				if changed := s.Pack().Successors.Communes; changed.IsMerged(c.Code) {
 					joined.Successor, joined.SuccessorName = changed.Successor(c.Code), changed.Name(c.Code, c.Name)
 				}
-				out.Body = append(out.Body, joined)
+				out = append(out, joined)
 			}
 			return out, err
-		})
+		}))
 }
 
 // communeOf returns the name of the office whose record it is. It is empty for a province's own record.

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
 )
 
@@ -62,14 +63,11 @@ type importInput struct {
 	Body       ImportBody
 }
 
-type importOutput struct{ Body ImportOutcomes }
-
-func (s *server) registerControl(api huma.API) {
-	op := open(http.MethodPost, "/import/{collection}", "import", "Import rows; for the command line only.")
+func (s *server) registerControl() {
+	op := route.Open(http.MethodPost, "/import/{collection}", "import", "Import rows; for the command line only.")
 	op.MaxBodyBytes = maxImport
-	op.Security = []map[string][]string{{"control": {}}}
-	op.Middlewares = huma.Middlewares{s.requireControl}
-	add(s, api, op, s.importRows)
+	op.Guard = route.Guard{Scheme: "control", Check: s.requireControl}
+	s.add(route.New(op, s.importRows))
 }
 
 // requireControl is a middleware that admits only the command line.
@@ -123,19 +121,19 @@ func (s *server) fromCommandLine(r *http.Request) error {
 }
 
 // importRows stores the valid rows as one bulk save. Invalid rows are reported, and don't affect the others.
-func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput, error) {
+func (s *server) importRows(ctx context.Context, _ route.Caller, in *importInput) (ImportOutcomes, error) {
 	c, err := s.collection(in.Collection)
 	if err != nil {
-		return nil, err
+		return ImportOutcomes{}, err
 	}
-	out := &importOutput{ImportOutcomes{make([]ImportOutcome, len(in.Body.Rows))}}
+	out := ImportOutcomes{make([]ImportOutcome, len(in.Body.Rows))}
 	var rows []engine.Row
 	var places []int // each row's index in the outcomes
 	for i, row := range in.Body.Rows {
 		values, err := parseValues(c, row.Values)
 		defaults, also := parseValues(c, row.Defaults)
 		if err := cmp.Or(err, also); err != nil {
-			out.Body.Outcomes[i] = ImportOutcome{Number: row.Number, Result: "refused", Refusal: reasonOf(err)}
+			out.Outcomes[i] = ImportOutcome{Number: row.Number, Result: "refused", Refusal: reasonOf(err)}
 			continue
 		}
 		rows = append(rows, engine.Row{
@@ -146,15 +144,15 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 	}
 	desk := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
 	if err := desk.AddDeadlines(c.ID, rows); err != nil {
-		return nil, err
+		return ImportOutcomes{}, err
 	}
 	importer, _ := ctx.Value(importerKey{}).(string)
 	outcomes, err := s.Engine.Upsert(ctx, importer, c.ID, rows, in.Body.DryRun)
 	if err != nil {
-		return nil, err
+		return ImportOutcomes{}, err
 	}
 	for i, o := range outcomes {
-		out.Body.Outcomes[places[i]] = outcomeOf(in.Body.Rows[places[i]].Number, o)
+		out.Outcomes[places[i]] = outcomeOf(in.Body.Rows[places[i]].Number, o)
 	}
 	return out, nil
 }

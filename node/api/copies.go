@@ -2,18 +2,19 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerCopies registers the routes that the page needs before it saves the next certified copy.
-func (s *server) registerCopies(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/next", "next", "What the next certified copies get that are saved at this machine: their number and the fee of today; who usually signs, and what the office is called on paper."), s.next)
-	add(s, api, s.signedIn(schema.Write, http.MethodPut, "/collections/{c}/next", "count-on", "Go on with the count of this year's register on paper. Numbers that are taken are passed over."), s.countOn)
+func (s *server) registerCopies() {
+	s.add(route.New(route.Get("/collections/{c}/next", schema.Read, "next",
+		"What the next certified copies get that are saved at this machine: their number and the fee of today; who usually signs, and what the office is called on paper."),
+		s.next))
+	s.add(route.New(route.Put("/collections/{c}/next", schema.Write, "count-on",
+		"Go on with the count of this year's register on paper. Numbers that are taken are passed over."), s.countOn))
 }
 
 type nextInput struct {
@@ -34,20 +35,18 @@ type nextAnswer struct {
 	Office string  `json:"office" doc:"Its name on paper."`
 }
 
-type nextOutput struct{ Body nextAnswer }
-
-func (s *server) next(_ context.Context, in *nextInput) (*nextOutput, error) {
+func (s *server) next(_ context.Context, _ route.Caller, in *nextInput) (nextAnswer, error) {
 	number, err := s.Engine.NextNumber(in.C)
 	if err != nil {
-		return nil, err
+		return nextAnswer{}, err
 	}
 	fee, err := s.desk().CopyFee()
 	if err != nil {
-		return nil, err
+		return nextAnswer{}, err
 	}
 	office, err := s.desk().Office()
 	signer := strings.Trim(office["signer"]+", "+office["position"], ", ")
-	return &nextOutput{nextAnswer{number, copyFee(fee), signer, office["name"]}}, err
+	return nextAnswer{number, copyFee(fee), signer, office["name"]}, err
 }
 
 type countOnInput struct {
@@ -57,9 +56,9 @@ type countOnInput struct {
 	}
 }
 
-func (s *server) countOn(ctx context.Context, in *countOnInput) (*nextOutput, error) {
+func (s *server) countOn(ctx context.Context, caller route.Caller, in *countOnInput) (nextAnswer, error) {
 	if err := s.Engine.CountOn(in.C, in.Body.Next); err != nil {
-		return nil, err
+		return nextAnswer{}, err
 	}
-	return s.next(ctx, &nextInput{in.C})
+	return s.next(ctx, caller, &nextInput{in.C})
 }

@@ -2,11 +2,9 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,8 +23,6 @@ type Lost struct {
 	Blocked bool   `json:"blocked,omitempty" doc:"Its office has blocked it, and no province has revoked it yet."`
 }
 
-type provinceMachinesOutput struct{ Body list[ProvinceMachine] }
-
 type revokeInput struct {
 	Body struct {
 		RevokeOrder
@@ -34,29 +30,27 @@ type revokeInput struct {
 	}
 }
 
-type revokeOutput struct{ Body Revoked }
-
-func (s *server) registerCutting(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/machines", "province-machines", "The machines of the province's offices; of those that were cut off, who has heard of it."),
-		func(context.Context, *struct{}) (*provinceMachinesOutput, error) {
+func (s *server) registerCutting() {
+	s.add(route.New(route.Get("/province/machines", schema.Manage, "province-machines",
+		"The machines of the province's offices; of those that were cut off, who has heard of it."),
+		func(context.Context, route.Caller, *struct{}) (list[ProvinceMachine], error) {
 			if s.Cutting == nil {
 				return nil, errNoProvince
 			}
-			all, err := s.Cutting.Machines()
-			return &provinceMachinesOutput{all}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/machines/revoke", "revoke-machine", "Cut a lost machine off, for good. What it writes from now on is kept apart, for a person."),
-		func(ctx context.Context, in *revokeInput) (*revokeOutput, error) {
+			return s.Cutting.Machines()
+		}))
+	s.add(route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
+		"Cut a lost machine off, for good. What it writes from now on is kept apart, for a person."),
+		func(ctx context.Context, _ route.Caller, in *revokeInput) (Revoked, error) {
 			if s.Cutting == nil {
-				return nil, errNoProvince
+				return Revoked{}, errNoProvince
 			}
 			session := sessionOf(ctx)
 			if err := s.Auth.Confirm(ctx, session, in.Body.Password); err != nil {
-				return nil, err
+				return Revoked{}, err
 			}
-			done, err := s.Cutting.Revoke(ctx, session.Officer.Name, in.Body.RevokeOrder)
-			return &revokeOutput{done}, err
-		})
+			return s.Cutting.Revoke(ctx, session.Officer.Name, in.Body.RevokeOrder)
+		}))
 }
 
 var errNoProvince = node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh. Hãy gọi cho quản trị viên của tỉnh.", "this is done at the province's server; call its administrator")

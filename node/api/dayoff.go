@@ -2,21 +2,21 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerDayOff registers the routes that list and move the due dates that a day off affects.
-func (s *server) registerDayOff(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/office/days/{id}/promised", "promised", "Open dossiers whose due date a day off of the office's own moves."), s.promised)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/office/days/{id}/promised", "redate", "Move the due dates of these dossiers, each with its reason; the answer is what is left."), s.redate)
+func (s *server) registerDayOff() {
+	s.add(route.New(route.Get("/office/days/{id}/promised", schema.Read, "promised",
+		"Open dossiers whose due date a day off of the office's own moves."), s.promised))
+	s.add(route.New(route.Post("/office/days/{id}/promised", schema.Write, "redate",
+		"Move the due dates of these dossiers, each with its reason; the answer is what is left."), s.redate))
 }
 
 type dayOffInput struct {
@@ -33,8 +33,6 @@ type promise struct {
 	WasMS      int64  `json:"was_ms" doc:"When it is promised for."`
 	DueMS      int64  `json:"due_ms" doc:"When it is due by the calendar with the day off."`
 }
-
-type promisedOutput struct{ Body list[promise] }
 
 func (s *server) dayOff(ctx context.Context, id string) ([]reception.Redated, error) {
 	record, err := recordID(id)
@@ -57,29 +55,29 @@ func (s *server) dayOff(ctx context.Context, id string) ([]reception.Redated, er
 	return s.desk().DayOff(ctx, v.Values)
 }
 
-func (s *server) promised(ctx context.Context, in *dayOffInput) (*promisedOutput, error) {
+func (s *server) promised(ctx context.Context, _ route.Caller, in *dayOffInput) (list[promise], error) {
 	all, err := s.dayOff(ctx, in.ID)
-	out := &promisedOutput{}
+	out := list[promise]{}
 	for _, r := range all {
 		c, _ := s.Pack().Collection(r.View.Collection)
 		t := s.taskWords(c, r.View)
-		out.Body = append(out.Body, promise{c.ID, t.ID, t.Who, t.Code, t.About, t.Phone, r.Was, r.Due})
+		out = append(out, promise{c.ID, t.ID, t.Who, t.Code, t.About, t.Phone, r.Was, r.Due})
 	}
 	return out, err
 }
 
-func (s *server) redate(ctx context.Context, in *dayOffInput) (*promisedOutput, error) {
+func (s *server) redate(ctx context.Context, caller route.Caller, in *dayOffInput) (list[promise], error) {
 	all, err := s.dayOff(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
 	for _, r := range all { // one by one, so a record that fails is listed again next time
-		_, err := s.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
+		_, err := s.Engine.Save(ctx, engine.Save{Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
 			{Collection: r.View.Collection, Record: &r.View.ID, Seen: r.View.Version, Values: r.Values},
 		}})
 		if err != nil {
 			return nil, err
 		}
 	}
-	return s.promised(ctx, in)
+	return s.promised(ctx, caller, in)
 }

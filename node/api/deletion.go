@@ -2,12 +2,10 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -30,8 +28,6 @@ type deletedAnswer struct {
 	Next  *string            `json:"next"`
 }
 
-type deletedOutput struct{ Body deletedAnswer }
-
 type versionInput struct {
 	C    string `path:"c" maxLength:"48"`
 	ID   string `path:"id" maxLength:"64"`
@@ -42,63 +38,66 @@ type versionBody struct {
 	Version string `json:"version" minLength:"1" doc:"Of the record that was looked at: what came since is not deleted unseen."`
 }
 
-func (s *server) registerDeletion(api huma.API) {
+func (s *server) registerDeletion() {
 	const record = "/collections/{c}/records/{id}"
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/deleted", "deleted", "A page of a collection's deleted records."), s.deleted)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, record+"/delete", "delete", "Hide a record from every list. It can be restored."), s.remove)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, record+"/restore", "restore", "Take the deletion of a record back."), s.restore)
+	s.add(route.New(route.Get("/collections/{c}/deleted", schema.Read, "deleted",
+		"A page of a collection's deleted records."), s.deleted))
+	s.add(route.New(route.Post(record+"/delete", schema.Write, "delete",
+		"Hide a record from every list. It can be restored."), s.remove))
+	s.add(route.New(route.Post(record+"/restore", schema.Write, "restore",
+		"Take the deletion of a record back."), s.restore))
 }
 
-func (s *server) deleted(ctx context.Context, in *deletedInput) (*deletedOutput, error) {
+func (s *server) deleted(ctx context.Context, _ route.Caller, in *deletedInput) (deletedAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return deletedAnswer{}, err
 	}
 	page, err := s.Engine.Deleted(ctx, c.ID, in.Cursor, in.Limit)
 	if err != nil {
-		return nil, err
+		return deletedAnswer{}, err
 	}
-	out := &deletedOutput{deletedAnswer{Total: page.Total, Next: orNull(page.Next)}}
+	out := deletedAnswer{Total: page.Total, Next: orNull(page.Next)}
 	for _, d := range page.Items {
-		out.Body.Items = append(out.Body.Items, s.deletedOf(c, &d))
+		out.Items = append(out.Items, s.deletedOf(c, &d))
 	}
 	return out, nil
 }
 
-func (s *server) remove(ctx context.Context, in *versionInput) (*recordOutput, error) {
+func (s *server) remove(ctx context.Context, _ route.Caller, in *versionInput) (recordAnswer, error) {
 	return s.exist(ctx, in, engine.Change{Delete: true})
 }
 
-func (s *server) restore(ctx context.Context, in *versionInput) (*recordOutput, error) {
+func (s *server) restore(ctx context.Context, _ route.Caller, in *versionInput) (recordAnswer, error) {
 	return s.exist(ctx, in, engine.Change{Restore: true})
 }
 
-func (s *server) exist(ctx context.Context, in *versionInput, change engine.Change) (*recordOutput, error) {
+func (s *server) exist(ctx context.Context, in *versionInput, change engine.Change) (recordAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	change.Collection, change.Record, change.Seen = c.ID, &id, in.Body.Version
 	_, err = s.Engine.Save(ctx, engine.Save{
 		Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
 	})
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	return s.read(ctx, c, id)
 }
 
-func (s *server) readDeleted(ctx context.Context, c *schema.Collection, id crdt.RecordID) (*recordOutput, error) {
+func (s *server) readDeleted(ctx context.Context, c *schema.Collection, id crdt.RecordID) (recordAnswer, error) {
 	d, err := s.Engine.DeletedRecord(ctx, c.ID, id)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
-	out := &recordOutput{s.deletedOf(c, d)}
-	out.Body.Cells = map[string]cell{}
+	out := s.deletedOf(c, d)
+	out.Cells = map[string]cell{}
 	return out, nil
 }
 

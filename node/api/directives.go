@@ -2,36 +2,40 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"slices"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-func (s *server) registerDirectives(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/directives", "directives", "The newest directives, each with its figures before and after."), withBook(s, s.listDirectives))
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/directives/{id}", "directive", "One directive."), withBook(s, getDirective))
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/directives/preview", "preview-directive", "A draft's baselines, and the units that it may go to."), withBook(s, s.previewDirective))
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/directives", "issue-directive", "Issue a directive. At a commune, only leaders may."), withBook(s, s.issueDirective))
-	add(s, api, s.signedIn(schema.Write, http.MethodPatch, "/directives/{id}", "step-directive", "Acknowledge or withdraw a directive, or send its communes the comparison with the others."), withBook(s, s.stepDirective))
+func (s *server) registerDirectives() {
+	s.add(route.New(route.Get("/directives", schema.Read, "directives",
+		"The newest directives, each with its figures before and after."), withBook(s, s.listDirectives)))
+	s.add(route.New(route.Get("/directives/{id}", schema.Read, "directive",
+		"One directive."), withBook(s, getDirective)))
+	s.add(route.New(route.Post("/directives/preview", schema.Write, "preview-directive",
+		"A draft's baselines, and the units that it may go to."), withBook(s, s.previewDirective)))
+	s.add(route.New(route.Post("/directives", schema.Write, "issue-directive",
+		"Issue a directive. At a commune, only leaders may."), withBook(s, s.issueDirective)))
+	s.add(route.New(route.Patch("/directives/{id}", schema.Write, "step-directive",
+		"Acknowledge or withdraw a directive, or send its communes the comparison with the others."),
+		withBook(s, s.stepDirective)))
 }
 
-func withBook[I, O any](s *server, do func(context.Context, *directives.Book, *I) (O, error)) func(context.Context, *I) (*answered[O], error) {
-	return func(ctx context.Context, in *I) (*answered[O], error) {
+func withBook[I, O any](s *server, do func(context.Context, *directives.Book, *I) (O, error)) handler[I, O] {
+	return func(ctx context.Context, caller route.Caller, in *I) (none O, err error) {
 		desk, err := s.overview()
 		if err != nil {
-			return nil, err
+			return none, err
 		}
-		book := &directives.Book{Desk: desk, Records: s.Engine, Officer: sessionOf(ctx).Officer.Name}
+		book := &directives.Book{Desk: desk, Records: s.Engine, Officer: caller.Officer.Name}
 		if s.Communes != nil {
 			book.SaveIn = s.Communes.SaveIn
 		}
-		return answerWith(do(ctx, book, in))
+		return do(ctx, book, in)
 	}
 }
 

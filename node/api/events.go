@@ -14,6 +14,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // Limits of event streams. eventGap is the least time between two events: an
@@ -53,11 +54,11 @@ func (t *streams) leave(s *auth.Session) {
 	}
 }
 
-func (s *server) registerEvents(api huma.API) {
-	op := s.signedIn(anyone, http.MethodGet, "/events", "events", "Says that something changed, until the session ends.")
+func (s *server) registerEvents() {
+	op := route.Get("/events", route.Anyone, "events", "Says that something changed, until the session ends.")
 	op.Description = "Server-sent events, read by fetch. `change` with {\"position\": n} when records or their ticks changed; " +
 		"`node` with {} when peers or what is unsent changed; a comment every 15 s. What changed is read again by the other operations."
-	add(s, api, op, func(ctx context.Context, _ *struct{}) (*huma.StreamResponse, error) {
+	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, _ *struct{}) (*huma.StreamResponse, error) {
 		session := sessionOf(ctx)
 		if !s.streams.enter(session) {
 			return nil, node.Errorf(node.Unavailable, "Có quá nhiều trang đang mở. Hãy đóng bớt rồi tải lại.", "too many pages are open; close some and load again")
@@ -68,9 +69,9 @@ func (s *server) registerEvents(api huma.API) {
 			st := &stream{server: s, session: session, ctx: r.Context(), w: w, control: http.NewResponseController(w)}
 			st.run()
 		}}, nil
-	})
+	}))
 	content := &huma.MediaType{Schema: &huma.Schema{Type: huma.TypeString}}
-	api.OpenAPI().Paths[prefix+"/events"].Get.Responses["200"].Content = map[string]*huma.MediaType{"text/event-stream": content}
+	s.api.OpenAPI().Paths[prefix+"/events"].Get.Responses["200"].Content = map[string]*huma.MediaType{"text/event-stream": content}
 }
 
 // stream is one reader's event stream.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -12,18 +11,20 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-func (s *server) registerExport(api huma.API) {
-	addStream[exports.Written](s, api, s.signedIn(schema.Read, http.MethodPost, "/collections/{c}/export", "export-list",
-		"All pages of a list, as the pieces of a file. It is noted in the log of administration."), s.exportList)
-	op := s.signedIn(anyone, http.MethodPost, "/export", "export-table", "A table that the page already has, as the pieces of a file. It is noted too.")
+func (s *server) registerExport() {
+	addStream[exports.Written](s, route.Raw(route.Post("/collections/{c}/export", schema.Read, "export-list",
+		"All pages of a list, as the pieces of a file. It is noted in the log of administration."), s.exportList))
+	op := route.Post("/export", route.Anyone, "export-table",
+		"A table that the page already has, as the pieces of a file. It is noted too.")
 	op.MaxBodyBytes = 2 * maxImport // 10,000 rows of work
-	addStream[exports.Written](s, api, op, s.exportTable)
+	addStream[exports.Written](s, route.Raw(op, s.exportTable))
 }
 
 type exportListInput struct {
@@ -36,7 +37,7 @@ type exportListInput struct {
 	}
 }
 
-func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.StreamResponse, error) {
+func (s *server) exportList(ctx context.Context, _ route.Caller, in *exportListInput) (*huma.StreamResponse, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
 		return nil, err
@@ -89,7 +90,7 @@ func (s *server) noteExport(ctx context.Context, what string, rows int, format s
 
 type exportTableInput struct{ Body exports.ShownTable }
 
-func (s *server) exportTable(ctx context.Context, in *exportTableInput) (*huma.StreamResponse, error) {
+func (s *server) exportTable(ctx context.Context, _ route.Caller, in *exportTableInput) (*huma.StreamResponse, error) {
 	t := in.Body
 	return s.streamed(ctx, func(_ context.Context, tell func(any) error) (any, error) {
 		file := exports.Pieces(tell)

@@ -3,36 +3,35 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"path"
 	"reflect"
 	"slices"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-func (s *server) registerFigures(api huma.API) {
-	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/overview/sets/{id}", "figure-set", "A set of figures, each with the period before, its target and its trend."), s.figureSet)
-	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/overview/communes", "figures-by-commune", "Communes side by side, each with what is missing of it."), s.figuresByCommune)
-	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/figures/{id}", "explain-figure", "A figure with its definition and parts, split by one dimension if asked."), s.explainFigure)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/figures/{id}/rows", "figure-rows", "The records behind a figure that the officer may see, the oldest first."), s.figureRows)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/overdue", "longest-overdue", "What is overdue the longest over all registers, and who holds it."), s.longestOverdue)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/urgent", "urgent",
-		"What is open and marked as urgent, the earliest due first."), s.urgent)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/approvals", "approvals", "What waits for approval, over all registers."), s.approvals)
-	s.registerDirectives(api)
+func (s *server) registerFigures() {
+	s.add(route.New(route.Get("/overview/sets/{id}", schema.Figures, "figure-set",
+		"A set of figures, each with the period before, its target and its trend."), s.figureSet))
+	s.add(route.New(route.Get("/overview/communes", schema.Figures, "figures-by-commune",
+		"Communes side by side, each with what is missing of it."), s.figuresByCommune))
+	s.add(route.New(route.Get("/figures/{id}", schema.Figures, "explain-figure",
+		"A figure with its definition and parts, split by one dimension if asked."), s.explainFigure))
+	s.add(route.New(route.Get("/figures/{id}/rows", schema.Read, "figure-rows",
+		"The records behind a figure that the officer may see, the oldest first."), s.figureRows))
+	s.add(route.New(route.Get("/overview/overdue", schema.Read, "longest-overdue",
+		"What is overdue the longest over all registers, and who holds it."), s.longestOverdue))
+	s.add(route.New(route.Get("/overview/urgent", schema.Read, "urgent",
+		"What is open and marked as urgent, the earliest due first."), s.urgent))
+	s.add(route.New(route.Get("/overview/approvals", schema.Read, "approvals",
+		"What waits for approval, over all registers."), s.approvals))
+	s.registerDirectives()
 }
-
-// answered is the output of an operation that has only a body.
-type answered[T any] struct{ Body T }
-
-func answerWith[T any](body T, err error) (*answered[T], error) { return &answered[T]{body}, err }
 
 func (s *server) overview() (desk *overview.Desk, err error) {
 	var machines []overview.Machine
@@ -82,20 +81,20 @@ type figureInput struct {
 	overview.Question
 }
 
-func (s *server) figureSet(ctx context.Context, in *figureInput) (*answered[overview.Board], error) {
+func (s *server) figureSet(ctx context.Context, _ route.Caller, in *figureInput) (overview.Board, error) {
 	desk, q, err := s.question(ctx, in.Question)
 	if err != nil {
-		return nil, err
+		return overview.Board{}, err
 	}
-	return answerWith(desk.Board(ctx, q, in.ID))
+	return desk.Board(ctx, q, in.ID)
 }
 
-func (s *server) explainFigure(ctx context.Context, in *figureInput) (*answered[overview.Explanation], error) {
+func (s *server) explainFigure(ctx context.Context, _ route.Caller, in *figureInput) (overview.Explanation, error) {
 	desk, q, err := s.question(ctx, in.Question)
 	if err != nil {
-		return nil, err
+		return overview.Explanation{}, err
 	}
-	return answerWith(desk.Explain(ctx, q, in.ID))
+	return desk.Explain(ctx, q, in.ID)
 }
 
 type byCommuneInput struct {
@@ -103,12 +102,14 @@ type byCommuneInput struct {
 	Period  string   `query:"period" maxLength:"24"`
 }
 
-func (s *server) figuresByCommune(ctx context.Context, in *byCommuneInput) (*answered[list[overview.Office]], error) {
+func (s *server) figuresByCommune(
+	ctx context.Context, _ route.Caller, in *byCommuneInput,
+) (list[overview.Office], error) {
 	desk, q, err := s.question(ctx, overview.Question{Period: in.Period})
 	if err != nil {
 		return nil, err
 	}
-	return answerWith[list[overview.Office]](desk.Offices(ctx, q.Range, in.Figures))
+	return desk.Offices(ctx, q.Range, in.Figures)
 }
 
 type figureRowsInput struct {
@@ -118,10 +119,10 @@ type figureRowsInput struct {
 	Limit int `query:"limit" minimum:"1" maximum:"5000" doc:"50 if absent."`
 }
 
-func (s *server) figureRows(ctx context.Context, in *figureRowsInput) (*answered[leaderRows], error) {
+func (s *server) figureRows(ctx context.Context, _ route.Caller, in *figureRowsInput) (leaderRows, error) {
 	desk, q, err := s.question(ctx, in.Question)
 	if err != nil {
-		return nil, err
+		return leaderRows{}, err
 	}
 	var out leaderRows
 	var hits []figures.Hit
@@ -139,17 +140,17 @@ func (s *server) figureRows(ctx context.Context, in *figureRowsInput) (*answered
 		return !out.More
 	})
 	if err != nil {
-		return nil, err
+		return leaderRows{}, err
 	}
 	for _, hit := range hits {
 		row, err := s.rowBehind(ctx, hit)
 		if err == nil {
 			out.Rows = append(out.Rows, row)
 		} else if node.CodeOf(err) != node.NotFound { // it was deleted meanwhile
-			return nil, err
+			return leaderRows{}, err
 		}
 	}
-	return answerWith(out, nil)
+	return out, nil
 }
 
 // rowBehind describes why a figure counts a record, and offers the fields in which to correct it.

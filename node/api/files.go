@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/upload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -39,21 +40,20 @@ type Files interface {
 // uploadTimeout limits the time for an upload. It allows 50 MB over a poor wireless network.
 const uploadTimeout = 15 * time.Minute
 
-func (s *server) registerFiles(api huma.API) {
-	op := s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/files", "attach", "Add a file to a record. It is seen at once, and goes to the province behind all records.")
-	op.Middlewares = append(op.Middlewares, unhurried)
-	op.DefaultStatus = http.StatusCreated
-	op.RequestBody = &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{
-		"application/octet-stream": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}},
-	}}
-	add(s, api, op, s.attach)
-	op = s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/files/{hash}", "file", "What is in a file of a record. Only pictures come as what they are, all else is there to be saved.")
-	op.Middlewares = append(op.Middlewares, unhurried)
-	add(s, api, op, s.content)
-	api.OpenAPI().Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = map[string]*huma.MediaType{
-		"application/octet-stream": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}},
-	}
-	add(s, api, s.signedIn(schema.Write, http.MethodDelete, "/collections/{c}/records/{id}/files/{hash}", "detach", "Take a file off a record. Its history still names it."), s.detach)
+func (s *server) registerFiles() {
+	op := route.Post("/collections/{c}/records/{id}/files", schema.Write, "attach",
+		"Add a file to a record. It is seen at once, and goes to the province behind all records.")
+	op.Slow = true
+	op.Status = http.StatusCreated
+	op.Upload = true
+	s.add(route.New(op, s.attach))
+	op = route.Get("/collections/{c}/records/{id}/files/{hash}", schema.Read, "file",
+		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.")
+	op.Slow = true
+	s.add(route.Raw(op, s.content))
+	s.api.OpenAPI().Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
+	s.add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
+		"Take a file off a record. Its history still names it."), s.detach))
 }
 
 // RecordFile describes a file that is attached to a record.
@@ -131,34 +131,37 @@ func (in *attachInput) Resolve(ctx huma.Context) []error {
 	return nil
 }
 
-func (s *server) attach(ctx context.Context, in *attachInput) (*recordOutput, error) {
+func (s *server) attach(ctx context.Context, _ route.Caller, in *attachInput) (recordAnswer, error) {
 	c, id, v, err := s.found(ctx, in.C, in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	f, files := kept(c, v.Values)
 	switch {
 	case f == nil:
-		return nil, node.Errorf(node.NotFound, "Loại hồ sơ này không giữ tệp.", "these records keep no files")
+		return recordAnswer{}, node.Errorf(node.NotFound, "Loại hồ sơ này không giữ tệp.",
+			"these records keep no files")
 	case in.length > attach.MaxBytes:
-		return nil, node.Errorf(node.TooLarge, "Tệp quá lớn (tối đa %d MB).", "the file is too large (at most %d MB)", attach.MaxBytes>>20)
+		return recordAnswer{}, node.Errorf(node.TooLarge, "Tệp quá lớn (tối đa %d MB).",
+			"the file is too large (at most %d MB)", attach.MaxBytes>>20)
 	case len(files) >= schema.MaxItems:
-		return nil, node.Errorf(node.TooLarge, "Hồ sơ này đã có %d tệp, không thêm được nữa.", "this record has %d files, and room for no more", len(files))
+		return recordAnswer{}, node.Errorf(node.TooLarge, "Hồ sơ này đã có %d tệp, không thêm được nữa.",
+			"this record has %d files, and room for no more", len(files))
 	}
 	if control, ok := ctx.Value(unhurriedKey{}).(*http.ResponseController); ok {
 		if err := control.SetReadDeadline(time.Now().Add(uploadTimeout)); err != nil {
-			return nil, err
+			return recordAnswer{}, err
 		}
 	}
 	file, err := s.take(ctx, in, c.IsSecret(v.Values))
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	if !slices.ContainsFunc(files, func(other schema.File) bool { return other.Hash == file.Hash }) {
 		err = s.keep(ctx, c, id, v, f, append(files, file))
 	}
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	return s.read(ctx, c, id)
 }
@@ -229,7 +232,7 @@ func which(files []schema.File, hash string) (int, error) {
 	return i, nil
 }
 
-func (s *server) content(ctx context.Context, in *fileInput) (*huma.StreamResponse, error) {
+func (s *server) content(ctx context.Context, _ route.Caller, in *fileInput) (*huma.StreamResponse, error) {
 	c, _, v, err := s.found(ctx, in.C, in.ID)
 	if err != nil {
 		return nil, err
@@ -270,20 +273,20 @@ func alone(h http.Header, name, kind string) {
 	h.Set("Content-Security-Policy", "default-src 'none'; sandbox")
 }
 
-func (s *server) detach(ctx context.Context, in *fileInput) (*recordOutput, error) {
+func (s *server) detach(ctx context.Context, _ route.Caller, in *fileInput) (recordAnswer, error) {
 	c, id, v, err := s.found(ctx, in.C, in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	f, files := kept(c, v.Values)
 	i, err := which(files, in.Hash)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	gone := files[i]
 	files = slices.DeleteFunc(files, func(other schema.File) bool { return other == gone || sameOriginal(other, gone) })
 	if err := s.keep(ctx, c, id, v, f, files); err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	return s.read(ctx, c, id)
 }

@@ -2,20 +2,20 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerFind registers the combined search for people, records and procedures, and the page about a person.
-func (s *server) registerFind(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/find", "find", "People, records and procedures by any words or digits, the likeliest group first."), s.find)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/person", "person-of", "Whom a record is about, and all that they have here."), s.personOf)
+func (s *server) registerFind() {
+	s.add(route.New(route.Get("/find", schema.Read, "find",
+		"People, records and procedures by any words or digits, the likeliest group first."), s.find))
+	s.add(route.New(route.Get("/collections/{c}/records/{id}/person", schema.Read, "person-of",
+		"Whom a record is about, and all that they have here."), s.personOf))
 }
 
 const (
@@ -46,16 +46,14 @@ type findItem struct {
 	Unsure     bool           `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
 }
 
-type findOutput struct{ Body findAnswer }
-
-func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) {
+func (s *server) find(ctx context.Context, _ route.Caller, in *wordsInput) (findAnswer, error) {
 	words, err := s.resolveCode(ctx, in.Q)
 	if err != nil {
-		return nil, err
+		return findAnswer{}, err
 	}
 	found, err := s.desk().Find(ctx, words, in.limit())
 	if err != nil {
-		return nil, err
+		return findAnswer{}, err
 	}
 	people := findGroup{Kind: groupPeople, Total: len(found.People)}
 	for _, p := range found.People {
@@ -87,7 +85,7 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 	}
 	groups = slices.DeleteFunc(groups, func(g findGroup) bool { return len(g.Items) == 0 })
 	readings, err := s.readings(ctx, in.Q)
-	return &findOutput{findAnswer{groups, readings}}, err
+	return findAnswer{groups, readings}, err
 }
 
 // replacedCode returns a note about the old code by which a procedure was found, if any.
@@ -131,32 +129,30 @@ type personOfAnswer struct {
 	Tasks   list[task] `json:"tasks" doc:"Everything that they have here, newest first."`
 }
 
-type personOfOutput struct{ Body personOfAnswer }
-
-func (s *server) personOf(ctx context.Context, in *recordInput) (*personOfOutput, error) {
+func (s *server) personOf(ctx context.Context, _ route.Caller, in *recordInput) (personOfAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return personOfAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return personOfAnswer{}, err
 	}
 	v, err := s.Engine.Get(ctx, c.ID, id)
 	if err != nil {
-		return nil, err
+		return personOfAnswer{}, err
 	}
 	p, views, err := s.desk().PersonOf(ctx, v)
 	if err != nil {
-		return nil, err
+		return personOfAnswer{}, err
 	}
 	out := personOfAnswer{Name: p.Name, Number: p.Number, Phone: p.Phone, Address: p.Address, Email: p.Email, Born: p.Born}
 	for _, v := range views {
 		t, err := s.taskOf(ctx, v)
 		if err != nil {
-			return nil, err
+			return personOfAnswer{}, err
 		}
 		out.Tasks = append(out.Tasks, t)
 	}
-	return &personOfOutput{out}, nil
+	return out, nil
 }

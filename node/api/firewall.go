@@ -2,12 +2,10 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/firewall"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -26,30 +24,28 @@ type firewallStatus struct {
 	Ports list[string] `json:"ports" doc:"Those that the office's other machines call, as tcp/8790."`
 }
 
-type firewallOutput struct{ Body firewallStatus }
-
-func (s *server) registerFirewall(api huma.API) {
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/office/firewall", "firewall",
-		"Whether Windows Firewall lets the office's other machines call this one."), s.firewall)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/firewall", "open-firewall",
-		"Have Windows ask for an administrator, and open the ports for the local subnet."), s.openFirewall)
+func (s *server) registerFirewall() {
+	s.add(route.New(route.Get("/office/firewall", route.Anyone, "firewall",
+		"Whether Windows Firewall lets the office's other machines call this one."), s.firewall))
+	s.add(route.New(route.Post("/office/firewall", schema.Manage, "open-firewall",
+		"Have Windows ask for an administrator, and open the ports for the local subnet."), s.openFirewall))
 }
 
-func (s *server) firewall(context.Context, *struct{}) (*firewallOutput, error) {
+func (s *server) firewall(context.Context, route.Caller, *struct{}) (firewallStatus, error) {
 	if s.Firewall == nil {
-		return &firewallOutput{firewallStatus{State: firewall.Clear}}, nil
+		return firewallStatus{State: firewall.Clear}, nil
 	}
-	return &firewallOutput{firewallStatus{s.Firewall.Status(), s.Firewall.Ports()}}, nil
+	return firewallStatus{s.Firewall.Status(), s.Firewall.Ports()}, nil
 }
 
-func (s *server) openFirewall(ctx context.Context, _ *struct{}) (*firewallOutput, error) {
+func (s *server) openFirewall(ctx context.Context, caller route.Caller, _ *struct{}) (firewallStatus, error) {
 	if s.Visit == nil {
-		return nil, node.Errorf(node.Conflict,
+		return firewallStatus{}, node.Errorf(node.Conflict,
 			"Windows hỏi trên màn hình của chính máy đó. Hãy đến máy đó và bấm nút này.",
 			"Windows asks on that machine's own screen; press this button there")
 	}
 	if s.Firewall != nil {
 		s.Firewall.Ask()
 	}
-	return s.firewall(ctx, nil)
+	return s.firewall(ctx, caller, nil)
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 )
@@ -66,24 +67,22 @@ type past struct {
 	AtMS       int64  `json:"at_ms"`
 }
 
-type historyOutput struct{ Body historyAnswer }
-
-func (s *server) history(ctx context.Context, in *historyInput) (*historyOutput, error) {
+func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) (historyAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return historyAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return historyAnswer{}, err
 	}
 	h, err := s.Engine.History(ctx, c.ID, id, in.Cursor, in.Limit)
 	if err != nil {
-		return nil, err
+		return historyAnswer{}, err
 	}
-	out := &historyOutput{historyAnswer{Total: h.Total, Next: orNull(h.Next), Older: h.Older, Damaged: h.Damaged}}
+	out := historyAnswer{Total: h.Total, Next: orNull(h.Next), Older: h.Older, Damaged: h.Damaged}
 	for _, v := range h.Saves {
-		out.Body.Saves = append(out.Body.Saves, s.savedOf(c, v))
+		out.Saves = append(out.Saves, s.savedOf(c, v))
 	}
 	return out, nil
 }

@@ -63,9 +63,9 @@ func requestOf(ctx context.Context, operation string, in any) (*idempotency.Requ
 
 // once runs a handler, or returns its earlier answer if the request is a repeat. Records need no cache, because
 // the engine stores their keys.
-func once[O any](
-	ctx context.Context, s *server, operation string, in any, f func(context.Context) (*O, error),
-) (*O, error) {
+func (s *server) once(
+	ctx context.Context, operation string, in any, f func(context.Context) (any, error),
+) (any, error) {
 	if operation == createRecord {
 		return f(ctx)
 	}
@@ -76,14 +76,12 @@ func once[O any](
 	if request == nil {
 		return f(ctx)
 	}
-	answer, err := s.answers.Do(ctx, *request, s.Now(), func() (any, error) {
+	return s.answers.Do(ctx, *request, s.Now(), func() (any, error) {
 		// A lost connection must not stop the work halfway, or the repeat would do the first half again.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
 		defer cancel()
 		return f(ctx)
 	})
-	out, _ := answer.(*O)
-	return out, err
 }
 
 // requestLog is the part of *engine.Engine that finds the record of an idempotency key.
@@ -95,26 +93,26 @@ type requestLog interface {
 // the refusal was: a repeat also fails the checks for duplicates, before it reaches the engine.
 func (s *server) firstRecord(
 	ctx context.Context, collection string, r engine.Request, refusal error,
-) (*recordOutput, error) {
+) (recordAnswer, error) {
 	c, known := s.Pack().Collection(collection)
 	log, ok := s.sight.Engine.(requestLog)
 	if !known || !ok {
-		return nil, refusal
+		return recordAnswer{}, refusal
 	}
 	id, same, err := log.CreatedBy(r)
 	switch {
 	case err != nil:
-		return nil, err
+		return recordAnswer{}, err
 	case id == nil:
-		return nil, refusal
+		return recordAnswer{}, refusal
 	case same:
 		return s.read(ctx, c, *id)
 	}
 	first, err := s.Engine.Get(ctx, c.ID, *id)
 	if err != nil || first.Values[c.CodeField] == nil { // it has no number that the officer may be told
-		return nil, idempotency.ErrKeyUsed
+		return recordAnswer{}, idempotency.ErrKeyUsed
 	}
-	return nil, node.Errorf(node.Conflict,
+	return recordAnswer{}, node.Errorf(node.Conflict,
 		"Mẫu này đã được lưu thành %s, với nội dung lúc đó. Hãy mở bản đó để sửa; "+
 			"nếu đây là việc khác, hãy lưu lần nữa.",
 		"this form was already saved as %s, with the content it had then; open that record to correct it, "+

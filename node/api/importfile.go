@@ -18,24 +18,25 @@ import (
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // registerImportFile registers the steps of an import. Each step uploads the file again, so the node keeps nothing
 // between them.
-func (s *server) registerImportFile(api huma.API) {
-	upload := func(path, id, summary string) huma.Operation {
-		op := s.signedIn(schema.Write, http.MethodPost, path, id, summary)
-		op.Middlewares = append(op.Middlewares, unhurried)
-		op.RequestBody = &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{
-			"application/octet-stream": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}},
-		}}
+func (s *server) registerImportFile() {
+	upload := func(path, id, summary string) route.Operation {
+		op := route.Post(path, schema.Write, id, summary)
+		op.Slow = true
+		op.Upload = true
 		return op
 	}
-	add(s, api, upload("/collections/{c}/import/look", "look-at-file", "How a workbook or CSV file would be read: its columns, and the fields proposed for them."), s.lookAtFile)
-	addStream[importReport](s, api, upload("/collections/{c}/import", "import-file",
-		"Import a file. The pieces are a workbook with every finding. Hanging up stops it; sending the file again goes on."), s.importFile)
+	s.add(route.New(upload("/collections/{c}/import/look", "look-at-file",
+		"How a workbook or CSV file would be read: its columns, and the fields proposed for them."), s.lookAtFile))
+	addStream[importReport](s, route.Raw(upload("/collections/{c}/import", "import-file",
+		"Import a file. The pieces are a workbook with every finding. Hanging up stops it; sending the file again goes on."),
+		s.importFile))
 }
 
 type uploadInput struct {
@@ -131,17 +132,15 @@ func importValueOf(text, became string) importValue {
 	return importValue{fmt.Sprintf("%.200s", text), fmt.Sprintf("%.200s", became)}
 }
 
-type importPreviewOutput struct{ Body importPreview }
-
-func (s *server) lookAtFile(ctx context.Context, in *uploadInput) (*importPreviewOutput, error) {
+func (s *server) lookAtFile(ctx context.Context, _ route.Caller, in *uploadInput) (importPreview, error) {
 	job, done, err := s.receive(ctx, in)
 	if err != nil {
-		return nil, err
+		return importPreview{}, err
 	}
 	defer done()
 	p, err := job.Look()
 	if err != nil {
-		return nil, err
+		return importPreview{}, err
 	}
 	out := importPreview{Encoding: p.Encoding, Sheets: p.Sheets, Sheet: p.Sheet, Header: p.Header, Lacking: p.Lacking, Notes: importNotes(p.Notes)}
 	for _, c := range p.Columns {
@@ -158,7 +157,7 @@ func (s *server) lookAtFile(ctx context.Context, in *uploadInput) (*importPrevie
 		}
 		out.Columns = append(out.Columns, column)
 	}
-	return &importPreviewOutput{out}, nil
+	return out, nil
 }
 
 func importNotes(notes []node.Text) (all list[label]) {
@@ -196,7 +195,7 @@ type importFinding struct {
 	Stored *string     `json:"stored,omitempty" doc:"What its record has in place of the value."`
 }
 
-func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamResponse, error) {
+func (s *server) importFile(ctx context.Context, caller route.Caller, in *uploadInput) (*huma.StreamResponse, error) {
 	job, done, err := s.receive(ctx, in)
 	if err != nil {
 		return nil, err
@@ -211,7 +210,7 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 		return fees.Check(job.Collection, stored, after)
 	}
 	sink := imports.EngineSink{
-		Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow,
+		Engine: s.Engine, Officer: caller.Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow,
 		Cautious: in.Cautious, Overwrite: in.Overwrite,
 	}
 	author, desk := s.Auth.Officer(sessionOf(ctx)).ID, s.desk()

@@ -3,14 +3,12 @@ package api
 import (
 	"context"
 	"encoding/base64"
-	"net/http"
 	"slices"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -33,8 +31,6 @@ type inboxCounts struct {
 	Conflicts int `json:"conflicts" doc:"Records in which a person has to settle a field."`
 	CountedTo int `json:"counted_to" doc:"Each kind is counted no further."`
 }
-
-type inboxCountsOutput struct{ Body inboxCounts }
 
 type inboxInput struct {
 	Kind   string `query:"kind" enum:"fork,refused,edited,late,number,conflict" doc:"Only this kind."`
@@ -69,34 +65,34 @@ type inboxItem struct {
 	Gone       bool         `json:"gone,omitempty" doc:"Of a refused one: its record isn't shown, so a new one is to be made of it."`
 }
 
-type inboxOutput struct{ Body inboxAnswer }
-
 type dismissInput struct {
 	ID string `path:"id" maxLength:"512"`
 }
 
-func (s *server) registerInbox(api huma.API) {
-	add(s, api, s.signedIn(schema.Write, http.MethodGet, "/inbox/counts", "inbox-counts", "How much waits for a person."), s.inboxCounts)
-	add(s, api, s.signedIn(schema.Write, http.MethodGet, "/inbox", "inbox", "What waits for a person, kind by kind."), s.inbox)
-	op := s.signedIn(schema.Write, http.MethodPost, "/inbox/{id}/dismiss", "dismiss", "Take a late save, or something refused, off this device's list. The save itself stays.")
-	add(s, api, op, s.dismiss)
+func (s *server) registerInbox() {
+	s.add(route.New(route.Get("/inbox/counts", schema.Write, "inbox-counts",
+		"How much waits for a person."), s.inboxCounts))
+	s.add(route.New(route.Get("/inbox", schema.Write, "inbox", "What waits for a person, kind by kind."), s.inbox))
+	op := route.Post("/inbox/{id}/dismiss", schema.Write, "dismiss",
+		"Take a late save, or something refused, off this device's list. The save itself stays.")
+	s.add(route.Raw(op, s.dismiss))
 }
 
-func (s *server) inboxCounts(ctx context.Context, _ *struct{}) (*inboxCountsOutput, error) {
+func (s *server) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (inboxCounts, error) {
 	w, err := s.Engine.Waiting(countTo)
 	if err == nil && w.Conflicts > 0 {
 		w.Conflicts, err = s.conflictsInSight(ctx, w.Conflicts)
 	}
 	if err != nil {
-		return nil, err
+		return inboxCounts{}, err
 	}
 	forks, err := s.allForks()
 	if err != nil {
-		return nil, err
+		return inboxCounts{}, err
 	}
 	stuck, _ := s.stuck()
 	refused, err := s.Engine.WaitingRefused(stuck, countTo)
-	return &inboxCountsOutput{inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}}, err
+	return inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}, err
 }
 
 // conflictsInSight takes the number of all conflicts, and leaves out those in registers that the caller can't open.
@@ -122,7 +118,7 @@ func (s *server) conflictsInSight(ctx context.Context, all int) (int, error) {
 	return count(false)
 }
 
-func (s *server) dismiss(_ context.Context, in *dismissInput) (*struct{}, error) {
+func (s *server) dismiss(_ context.Context, _ route.Caller, in *dismissInput) (*struct{}, error) {
 	if s.Node.Info().ReadOnly {
 		return nil, node.Errorf(node.ReadOnly, "Máy này chỉ xem; hãy làm việc này ở máy của xã.", "this node only shows records; do this on the commune's node")
 	}
@@ -158,26 +154,26 @@ func (s *server) sources(kind string) (all []func(context.Context, string, int) 
 	return all
 }
 
-func (s *server) inbox(ctx context.Context, in *inboxInput) (*inboxOutput, error) {
+func (s *server) inbox(ctx context.Context, _ route.Caller, in *inboxInput) (inboxAnswer, error) {
 	at, err := parsePlace(in.Cursor)
 	if err != nil {
-		return nil, err
+		return inboxAnswer{}, err
 	}
-	out := &inboxOutput{}
+	out := inboxAnswer{}
 	sources := s.sources(in.Kind)
-	for ; at.source < len(sources) && len(out.Body.Items) < in.Limit; at = (place{at.source + 1, ""}) {
-		items, next, err := sources[at.source](ctx, at.cursor, in.Limit-len(out.Body.Items))
+	for ; at.source < len(sources) && len(out.Items) < in.Limit; at = (place{at.source + 1, ""}) {
+		items, next, err := sources[at.source](ctx, at.cursor, in.Limit-len(out.Items))
 		if err != nil {
-			return nil, err
+			return inboxAnswer{}, err
 		}
-		out.Body.Items = append(out.Body.Items, s.sight.inbox(ctx, items)...)
+		out.Items = append(out.Items, s.sight.inbox(ctx, items)...)
 		if next != "" {
-			out.Body.Next = orNull(place{at.source, next}.String())
+			out.Next = orNull(place{at.source, next}.String())
 			return out, nil
 		}
 	}
 	if at.source < len(sources) {
-		out.Body.Next = orNull(at.String())
+		out.Next = orNull(at.String())
 	}
 	return out, nil
 }

@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -23,8 +21,6 @@ type Joining interface {
 	// StopJoining forgets the code.
 	StopJoining() error
 }
-
-type joiningOutput struct{ Body JoiningState }
 
 type joinInput struct {
 	Body struct {
@@ -44,33 +40,31 @@ type enterProvinceInput struct {
 	}
 }
 
-func (s *server) registerJoining(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/province", "joining", "The province that the office has joined, or how far that has come."),
-		func(context.Context, *struct{}) (*joiningOutput, error) {
-			state, err := s.Joining.Joining()
-			return &joiningOutput{state}, err
-		})
-	op := s.signedIn(schema.Manage, http.MethodPost, "/office/province", "join-province", "Join the province by the code on its letter.")
-	add(s, api, op, func(ctx context.Context, in *joinInput) (*joiningOutput, error) {
-		state, err := s.Joining.Join(ctx, in.Body.Code)
-		return &joiningOutput{state}, err
-	})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/province/stick", "join-by-stick", "Take the province's answer from a stick, or write the request on it."),
-		func(ctx context.Context, in *joinStickInput) (*joiningOutput, error) {
-			state, err := s.Joining.JoinByStick(ctx, in.Body.Path)
-			return &joiningOutput{state}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/office/province", "enter-province", "Agree to the province that has answered: the office's records go to it from then on."),
-		func(_ context.Context, in *enterProvinceInput) (*joiningOutput, error) {
-			state, err := s.Joining.EnterProvince(in.Body.Province)
-			return &joiningOutput{state}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodDelete, "/office/province", "stop-joining", "Forget the code that waits here."),
-		func(context.Context, *struct{}) (*joiningOutput, error) {
+func (s *server) registerJoining() {
+	s.add(route.New(route.Get("/office/province", schema.Manage, "joining",
+		"The province that the office has joined, or how far that has come."),
+		func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
+			return s.Joining.Joining()
+		}))
+	op := route.Post("/office/province", schema.Manage, "join-province", "Join the province by the code on its letter.")
+	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *joinInput) (JoiningState, error) {
+		return s.Joining.Join(ctx, in.Body.Code)
+	}))
+	s.add(route.New(route.Post("/office/province/stick", schema.Manage, "join-by-stick",
+		"Take the province's answer from a stick, or write the request on it."),
+		func(ctx context.Context, _ route.Caller, in *joinStickInput) (JoiningState, error) {
+			return s.Joining.JoinByStick(ctx, in.Body.Path)
+		}))
+	s.add(route.New(route.Put("/office/province", schema.Manage, "enter-province",
+		"Agree to the province that has answered: the office's records go to it from then on."),
+		func(_ context.Context, _ route.Caller, in *enterProvinceInput) (JoiningState, error) {
+			return s.Joining.EnterProvince(in.Body.Province)
+		}))
+	s.add(route.New(route.Delete("/office/province", schema.Manage, "stop-joining", "Forget the code that waits here."),
+		func(context.Context, route.Caller, *struct{}) (JoiningState, error) {
 			if err := s.Joining.StopJoining(); err != nil {
-				return nil, err
+				return JoiningState{}, err
 			}
-			state, err := s.Joining.Joining()
-			return &joiningOutput{state}, err
-		})
+			return s.Joining.Joining()
+		}))
 }

@@ -2,13 +2,11 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -62,8 +60,6 @@ type coveredDevice struct {
 	Digit         int    `json:"digit,omitempty" doc:"With which the numbers begin that it gives to dossiers; absent: its codes are temporary. Only at /office/machines."`
 }
 
-type kpisOutput struct{ Body kpisAnswer }
-
 // figureLabels name the measures of package kpi on screen. kpi.Resolved counts all that has ended, with a result or
 // without, so its label differs from that of the pack's figure resolved.
 var figureLabels = map[kpi.Measure]label{
@@ -75,27 +71,27 @@ var figureLabels = map[kpi.Measure]label{
 	kpi.Undated:  {"Thiếu ngày tiếp nhận", "Without a date of receipt"},
 }
 
-func (s *server) registerKPIs(api huma.API) {
-	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/kpis", "kpis", "The figures of a month, and what they cover."), s.kpis)
+func (s *server) registerKPIs() {
+	s.add(route.New(route.Get("/kpis", schema.Figures, "kpis", "The figures of a month, and what they cover."), s.kpis))
 }
 
-func (s *server) kpis(ctx context.Context, in *kpisInput) (*kpisOutput, error) {
+func (s *server) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (kpisAnswer, error) {
 	var month kpi.Month
 	if in.Month != "" {
 		m, err := kpi.ParseMonth(in.Month)
 		if err != nil {
-			return nil, wrong(node.FieldError{Field: "month", Message: node.Text{VI: "viết tháng theo dạng 2026-11", EN: "write the month as 2026-11"}})
+			return kpisAnswer{}, wrong(node.FieldError{Field: "month", Message: node.Text{VI: "viết tháng theo dạng 2026-11", EN: "write the month as 2026-11"}})
 		}
 		month = m
 	}
 	now, err := s.Engine.KPIs(0)
 	if err != nil {
-		return nil, err
+		return kpisAnswer{}, err
 	}
 	k := now
 	if month != 0 {
 		if k, err = s.Engine.KPIs(month); err != nil {
-			return nil, err
+			return kpisAnswer{}, err
 		}
 	}
 	out := kpisAnswer{State: "computing", Position: k.Position, Unread: k.Unread, AsOfMS: k.AsOfMS, Month: k.Month.String()}
@@ -108,14 +104,14 @@ func (s *server) kpis(ctx context.Context, in *kpisInput) (*kpisOutput, error) {
 		}
 	}
 	if out.Months, err = s.months(ctx, now.Month); err != nil {
-		return nil, err
+		return kpisAnswer{}, err
 	}
 	out.Coverage, err = s.coverage()
 	if s.seesOnlyFigures(ctx) {
 		out.Coverage.Devices = nil
 	}
 	out.Coverage.Complete = out.Coverage.Complete && k.Unread == 0
-	return &kpisOutput{out}, err
+	return out, err
 }
 
 func setOf(c *schema.Collection, f kpi.Figures) kpiSet {

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"context"
 	"maps"
-	"net/http"
 	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -172,12 +172,12 @@ type workField struct {
 	Name string `json:"name" doc:"In Vietnamese."`
 }
 
-func (s *server) registerLimits(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/fields", "work-fields",
-		"The fields of work: the items of the list LinhVuc, and the fields of all procedures."), s.workFields)
+func (s *server) registerLimits() {
+	s.add(route.New(route.Get("/office/fields", schema.Manage, "work-fields",
+		"The fields of work: the items of the list LinhVuc, and the fields of all procedures."), s.workFields))
 }
 
-func (s *server) workFields(context.Context, *struct{}) (*answered[list[workField]], error) {
+func (s *server) workFields(context.Context, route.Caller, *struct{}) (list[workField], error) {
 	byField, err := s.desk().ProceduresByField()
 	byName := map[string]workField{}
 	for _, name := range slices.Sorted(maps.Keys(byField)) {
@@ -189,7 +189,7 @@ func (s *server) workFields(context.Context, *struct{}) (*answered[list[workFiel
 	fields := order.Sorted(maps.Values(byName), func(a, b workField) int {
 		return cmp.Compare(schema.Fold(a.Name), schema.Fold(b.Name))
 	})
-	return answerWith[list[workField]](fields, err)
+	return fields, err
 }
 
 // feeGuard returns nil unless the right to change fees is withheld from the caller.

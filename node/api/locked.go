@@ -4,9 +4,8 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // Locked describes a protected node that waits for a password. With it a Config needs only UI, Now, Log and Hosts, and
@@ -18,14 +17,14 @@ type Locked struct {
 var errLocked = node.Errorf(node.Unauthenticated,
 	"Máy đang khóa. Hãy mở trang của nó và gõ mật khẩu.", "the machine is locked; open its page and type a password")
 
-func (s *server) registerLocked(api huma.API) {
-	add(s, api, open(http.MethodGet, "/setup", "setup", "Says that the node is locked."),
-		func(ctx context.Context, _ *struct{}) (*setupOutput, error) {
-			return &setupOutput{setupAnswer{
+func (s *server) registerLocked() {
+	s.add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Says that the node is locked."),
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
+			return setupAnswer{
 				Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true, Proxied: isProxied(ctx),
-			}}, nil
-		})
-	s.registerParts(api)
+			}, nil
+		}))
+	s.registerParts()
 }
 
 // refuseLocked answers everything else, so that a page which was open before a restart asks for a password.

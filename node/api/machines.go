@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -25,40 +23,38 @@ type Inviting interface {
 
 type stickInviteInput struct{ Body StickInvite }
 
-type invitationOutput struct{ Body Invitation }
-
 type sameWordsInput struct {
 	Body struct {
 		Same bool `json:"same" doc:"The four words are the same on both machines."`
 	}
 }
 
-func (s *server) registerMachines(api huma.API) {
-	s.registerFirewall(api)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/invitation", "invite-machine",
+func (s *server) registerMachines() {
+	s.registerFirewall()
+	s.add(route.New(route.Post("/office/invitation", schema.Manage, "invite-machine",
 		"Invite another machine into the office, or see how that is doing. The first time the machine opens its port for others: ask again while the state is opening."),
-		func(ctx context.Context, _ *struct{}) (*invitationOutput, error) {
-			i, err := s.Inviting.Invite(ctx, sessionOf(ctx).Officer.Name)
-			return &invitationOutput{i}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/invitation", "invitation", "How the invited machine is doing."),
-		func(context.Context, *struct{}) (*invitationOutput, error) {
-			return &invitationOutput{s.Inviting.Invited()}, nil
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/office/invitation/words", "agree-words", "Say whether the new machine shows the same words."),
-		func(_ context.Context, in *sameWordsInput) (*invitationOutput, error) {
+		func(ctx context.Context, caller route.Caller, _ *struct{}) (Invitation, error) {
+			return s.Inviting.Invite(ctx, caller.Officer.Name)
+		}))
+	s.add(route.New(route.Get("/office/invitation", schema.Manage, "invitation", "How the invited machine is doing."),
+		func(context.Context, route.Caller, *struct{}) (Invitation, error) {
+			return s.Inviting.Invited(), nil
+		}))
+	s.add(route.New(route.Put("/office/invitation/words", schema.Manage, "agree-words",
+		"Say whether the new machine shows the same words."),
+		func(_ context.Context, _ route.Caller, in *sameWordsInput) (Invitation, error) {
 			err := s.Inviting.AgreeWords(in.Body.Same)
-			return &invitationOutput{s.Inviting.Invited()}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/invitation/stick", "invite-by-stick",
+			return s.Inviting.Invited(), err
+		}))
+	s.add(route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
 		"Take a machine in whose request is on a stick, and write the answer and the records there. While the state is opening, ask again."),
-		func(ctx context.Context, in *stickInviteInput) (*invitationOutput, error) {
-			i, err := s.Inviting.InviteByStick(ctx, sessionOf(ctx).Officer.Name, in.Body)
-			return &invitationOutput{i}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodDelete, "/office/invitation", "uninvite-machine", "End the invitation. A machine that has joined stays."),
-		func(context.Context, *struct{}) (*struct{}, error) {
+		func(ctx context.Context, caller route.Caller, in *stickInviteInput) (Invitation, error) {
+			return s.Inviting.InviteByStick(ctx, caller.Officer.Name, in.Body)
+		}))
+	s.add(route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",
+		"End the invitation. A machine that has joined stays."),
+		func(context.Context, route.Caller, *struct{}) (*struct{}, error) {
 			s.Inviting.Uninvite()
 			return nil, nil
-		})
+		}))
 }

@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -14,15 +12,13 @@ type Members interface {
 	Members(context.Context) (ProvinceMembers, error)
 }
 
-type provinceMembersOutput struct{ Body ProvinceMembers }
-
-func (s *server) registerMembers(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/members", "province-members", "The province's own machines, and whether they have a majority."),
-		func(ctx context.Context, _ *struct{}) (*provinceMembersOutput, error) {
+func (s *server) registerMembers() {
+	s.add(route.New(route.Get("/province/members", schema.Manage, "province-members",
+		"The province's own machines, and whether they have a majority."),
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (ProvinceMembers, error) {
 			if s.Members == nil {
-				return nil, errNoProvince
+				return ProvinceMembers{}, errNoProvince
 			}
-			all, err := s.Members.Members(ctx)
-			return &provinceMembersOutput{all}, err
-		})
+			return s.Members.Members(ctx)
+		}))
 }

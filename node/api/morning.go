@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -83,18 +84,18 @@ func (s *server) markLateness(t *task, c *schema.Collection, v *engine.View) {
 	}
 }
 
-func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
+func (s *server) longestOverdue(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
 	work := engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit}
 	return s.leaderWork(ctx, work)
 }
 
-func (s *server) urgent(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
+func (s *server) urgent(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
 	work := engine.Work{Heap: engine.HeapUrgent, From: math.MinInt64, To: math.MaxInt64, Limit: in.Limit}
 	return s.leaderWork(ctx, work)
 }
 
 // leaderWork lists one kind of pending work across all registers, and offers to assign what is unassigned.
-func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[leaderRows], error) {
+func (s *server) leaderWork(ctx context.Context, work engine.Work) (leaderRows, error) {
 	for _, c := range s.Pack().Collections {
 		if c.KPI != nil && c.KPI.Due != "" {
 			work.Collections = append(work.Collections, c.ID)
@@ -114,30 +115,30 @@ func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[le
 		}
 		out.Rows = append(out.Rows, row)
 	}
-	return answerWith(out, err)
+	return out, err
 }
 
-func (s *server) approvals(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
+func (s *server) approvals(ctx context.Context, _ route.Caller, in *leaderInput) (leaderRows, error) {
 	var out leaderRows
 	for _, c := range s.Pack().Collections {
 		for _, queue := range registers.ApprovalQueues(c) {
 			queue.Query.Limit = in.Limit
 			page, err := s.Engine.Search(ctx, queue.Query)
 			if err != nil {
-				return nil, err
+				return leaderRows{}, err
 			}
 			out.Total += page.Total
 			for _, v := range page.Items[:min(len(page.Items), in.Limit-len(out.Rows))] {
 				row, err := s.approvalRow(ctx, c, v, queue)
 				if err != nil {
-					return nil, err
+					return leaderRows{}, err
 				}
 				out.Rows = append(out.Rows, row)
 			}
 		}
 	}
 	out.More = out.Total > len(out.Rows)
-	return answerWith(out, nil)
+	return out, nil
 }
 
 // approvalRow shows what was said when a record was submitted, and the steps that decide on it.

@@ -2,21 +2,20 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerMoves registers the routes for moves, which are the steps of a record's workflow.
-func (s *server) registerMoves(api huma.API) {
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/moves/{move}", "move",
-		"Take a step with a record: its status, the moments that go with it and the due date are saved at once."), s.move)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/take-back", "takeBack",
-		"Take a record's last step back, with a reason that stays in its history."), s.takeBack)
+func (s *server) registerMoves() {
+	s.add(route.New(route.Post("/collections/{c}/records/{id}/moves/{move}", schema.Write, "move",
+		"Take a step with a record: its status, the moments that go with it and the due date are saved at once."),
+		s.move))
+	s.add(route.New(route.Post("/collections/{c}/records/{id}/take-back", schema.Write, "takeBack",
+		"Take a record's last step back, with a reason that stays in its history."), s.takeBack))
 }
 
 type dueState struct {
@@ -72,22 +71,22 @@ type moveBody struct {
 	Values  map[string]any `json:"values,omitempty" doc:"What the step asks for, and what it offers and is to be otherwise."`
 }
 
-func (s *server) move(ctx context.Context, in *moveInput) (*recordOutput, error) {
+func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recordAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	said, err := parseValues(c, in.Body.Values)
 	if err != nil {
-		return nil, at("values.", err)
+		return recordAnswer{}, at("values.", err)
 	}
 	v, err := s.saver(ctx).Move(ctx, c, in.Move, engine.Change{Record: &id, Seen: in.Body.Version, Values: said})
 	if err != nil {
-		return nil, at("values.", err)
+		return recordAnswer{}, at("values.", err)
 	}
 	return s.whole(ctx, c, v)
 }

@@ -5,6 +5,8 @@ import (
 	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // Newcomer joins this machine to an existing office.
@@ -23,49 +25,48 @@ type Newcomer interface {
 
 type enterByStickInput struct{ Body EnterByStick }
 
-type enterSticksOutput struct{ Body list[StickPlace] }
-
 type enterInput struct{ Body EnterOrder }
 
-type enteringOutput struct{ Body Entering }
-
-func (s *server) registerNewcomer(api huma.API) {
-	answer := func(err error) (*enteringOutput, error) {
+func (s *server) registerNewcomer() {
+	answer := func(err error) (Entering, error) {
 		if err != nil {
-			return nil, err
+			return Entering{}, err
 		}
-		return &enteringOutput{s.Setup.Newcomer.Entering()}, nil
+		return s.Setup.Newcomer.Entering(), nil
 	}
-	add(s, api, s.atSetup(http.MethodPost, "/setup/join", "enter-office", "Have this machine join an office that is there, by a code that the office's machine shows."),
-		func(_ context.Context, in *enterInput) (*enteringOutput, error) {
+	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join", "enter-office",
+		"Have this machine join an office that is there, by a code that the office's machine shows."),
+		func(_ context.Context, _ route.Caller, in *enterInput) (Entering, error) {
 			return answer(s.Setup.Newcomer.Enter(in.Body))
-		})
-	add(s, api, s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "Sticks that are plugged in."),
-		func(context.Context, *struct{}) (*enterSticksOutput, error) {
-			return &enterSticksOutput{s.Setup.Newcomer.Sticks()}, nil
-		})
-	add(s, api, s.atSetup(http.MethodPost, "/setup/join/stick", "enter-by-stick", "Join by a stick: write the request on it, or take the office's answer from it."),
-		func(ctx context.Context, in *enterByStickInput) (*enteringOutput, error) {
-			state, err := s.Setup.Newcomer.EnterByStick(ctx, in.Body)
-			return &enteringOutput{state}, err
-		})
-	op := s.atSetup(http.MethodGet, "/setup/join", "entering", "How the joining is doing. Once the node has opened, everybody is told that it has.")
-	guard := op.Middlewares[0]
-	op.Middlewares = huma.Middlewares{func(ctx huma.Context, next func(huma.Context)) {
+		}))
+	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "Sticks that are plugged in."),
+		func(context.Context, route.Caller, *struct{}) (list[StickPlace], error) {
+			return s.Setup.Newcomer.Sticks(), nil
+		}))
+	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join/stick", "enter-by-stick",
+		"Join by a stick: write the request on it, or take the office's answer from it."),
+		func(ctx context.Context, _ route.Caller, in *enterByStickInput) (Entering, error) {
+			return s.Setup.Newcomer.EnterByStick(ctx, in.Body)
+		}))
+	op := s.atSetup(http.MethodGet, "/setup/join", "entering",
+		"How the joining is doing. Once the node has opened, everybody is told that it has.")
+	guard := op.Guard.Check
+	op.Guard.Check = func(ctx huma.Context, next func(huma.Context)) {
 		if s.Setup == nil {
 			next(ctx)
 			return
 		}
 		guard(ctx, next)
-	}}
-	add(s, api, op, func(context.Context, *struct{}) (*enteringOutput, error) {
+	}
+	s.add(route.New(op, func(context.Context, route.Caller, *struct{}) (Entering, error) {
 		if s.Setup == nil {
-			return &enteringOutput{Entering{State: "joined"}}, nil
+			return Entering{State: "joined"}, nil
 		}
 		return answer(nil)
-	})
-	add(s, api, s.atSetup(http.MethodPut, "/setup/join/words", "join-words", "Say whether the office's machine shows the same words."),
-		func(_ context.Context, in *sameWordsInput) (*enteringOutput, error) {
+	}))
+	s.add(route.New(s.atSetup(http.MethodPut, "/setup/join/words", "join-words",
+		"Say whether the office's machine shows the same words."),
+		func(_ context.Context, _ route.Caller, in *sameWordsInput) (Entering, error) {
 			return answer(s.Setup.Newcomer.SameWords(in.Body.Same))
-		})
+		}))
 }

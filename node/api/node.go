@@ -2,13 +2,13 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"strconv"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -196,8 +196,6 @@ func (s *server) unsent() (u unsent, err error) {
 	return u, err
 }
 
-type nodeOutput struct{ Body nodeAnswer }
-
 type lineInput struct {
 	Device string `path:"device" maxLength:"64"`
 	Body   lineBody
@@ -207,23 +205,26 @@ type lineBody struct {
 	Cut bool `json:"cut"`
 }
 
-func (s *server) registerNode(api huma.API) {
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/node", "node", "This node, its peers, and what the province has not received."), s.node)
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/schema", "schema", "The pack: collections that the officer may see, their fields, code lists, and roles."),
-		func(ctx context.Context, _ *struct{}) (*schemaOutput, error) {
-			return &schemaOutput{schemaOf(s.Pack(), s.rightsOf(ctx), s.Node.Info().Role == "province")}, nil
-		})
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/demo/lines/{device}", "cut-line", "Cut or mend a line of the demonstration."), s.cutLine)
+func (s *server) registerNode() {
+	s.add(route.New(route.Get("/node", route.Anyone, "node",
+		"This node, its peers, and what the province has not received."), s.node))
+	s.add(route.New(route.Get("/schema", route.Anyone, "schema",
+		"The pack: collections that the officer may see, their fields, code lists, and roles."),
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
+			return schemaOf(s.Pack(), s.rightsOf(ctx), s.Node.Info().Role == "province"), nil
+		}))
+	s.add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
+		"Cut or mend a line of the demonstration."), s.cutLine))
 }
 
-func (s *server) node(ctx context.Context, _ *struct{}) (*nodeOutput, error) {
+func (s *server) node(ctx context.Context, _ route.Caller, _ *struct{}) (nodeAnswer, error) {
 	waiting, err := s.unsent()
 	if err != nil {
-		return nil, err
+		return nodeAnswer{}, err
 	}
 	states, err := s.Engine.Views()
 	if err != nil {
-		return nil, err
+		return nodeAnswer{}, err
 	}
 	var views []view
 	for _, v := range states {
@@ -233,7 +234,7 @@ func (s *server) node(ctx context.Context, _ *struct{}) (*nodeOutput, error) {
 	if s.seesOnlyFigures(ctx) {
 		i.Peers = nil
 	}
-	return &nodeOutput{nodeAnswer{
+	return nodeAnswer{
 		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune},
 		Province: i.Province,
 		Demo:     s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
@@ -243,18 +244,16 @@ func (s *server) node(ctx context.Context, _ *struct{}) (*nodeOutput, error) {
 		Checking:   checking(i.Checking),
 		Views:      views,
 		Unflushed:  !store.Flushes(),
-	}}, nil
+	}, nil
 }
 
-func (s *server) cutLine(_ context.Context, in *lineInput) (*struct{}, error) {
+func (s *server) cutLine(_ context.Context, _ route.Caller, in *lineInput) (*struct{}, error) {
 	if s.Lines == nil {
 		return nil, node.Errorf(node.NotFound, "Đây không phải bản trình diễn nên không có đường truyền để cắt.",
 			"lines can be cut only in the demo")
 	}
 	return nil, s.Lines.Cut(in.Device, in.Body.Cut)
 }
-
-type schemaOutput struct{ Body schemaAnswer }
 
 type schemaAnswer struct {
 	Pack        packAnswer          `json:"pack"`

@@ -10,12 +10,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -60,8 +59,6 @@ type CodeAnswer struct {
 	Link       string `json:"link,omitempty" doc:"It signs in with the code at the public address, if the page has one."`
 }
 
-type officerListOutput struct{ Body list[officeOfficer] }
-
 type addOfficerInput struct{ Body OfficerFields }
 
 type addedOfficer struct {
@@ -69,14 +66,10 @@ type addedOfficer struct {
 	CodeAnswer
 }
 
-type addOfficerOutput struct{ Body addedOfficer }
-
 type changeOfficerInput struct {
 	ID   string `path:"id" maxLength:"64"`
 	Body officerChange
 }
-
-type officerOutput struct{ Body officeOfficer }
 
 type codeInput struct {
 	ID   string `path:"id" maxLength:"64"`
@@ -87,26 +80,29 @@ type codeOrder struct {
 	Device string `json:"device,omitempty" maxLength:"64" doc:"Another machine of the office; empty: this one."`
 }
 
-type codeOutput struct{ Body CodeAnswer }
-
-func (s *server) registerOffice(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/officers", "office-officers", "Who works at the office, and who has left, by name."), s.listOfficers)
-	op := s.signedIn(schema.Manage, http.MethodPost, "/office/officers", "add-officer", "Add an officer, with a one-time code for the first sign-in at this machine.")
-	op.DefaultStatus = http.StatusCreated
-	add(s, api, op, s.addOfficer)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/office/officers/{id}", "change-officer", "Change an officer. The last administrator stays one."), s.changeOfficer)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/officers/{id}/code", "officer-code",
-		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the office. Another one needs no line for it."), s.officerCode)
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/machines", "office-machines", "The machines that have a certificate here, and when they were last heard from."),
-		s.machines)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/office/machines/{id}/digit", "machine-digit",
-		"Give a machine the digit with which its numbers begin. A machine that was copied or restored needs it anew."), s.giveDigit)
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/office/calendar", "office-calendar", "Days of a year that aren't as their weekday: the national ones and the office's own."), s.calendar)
+func (s *server) registerOffice() {
+	s.add(route.New(route.Get("/office/officers", schema.Manage, "office-officers",
+		"Who works at the office, and who has left, by name."), s.listOfficers))
+	op := route.Post("/office/officers", schema.Manage, "add-officer",
+		"Add an officer, with a one-time code for the first sign-in at this machine.")
+	op.Status = http.StatusCreated
+	s.add(route.New(op, s.addOfficer))
+	s.add(route.New(route.Put("/office/officers/{id}", schema.Manage, "change-officer",
+		"Change an officer. The last administrator stays one."), s.changeOfficer))
+	s.add(route.New(route.Post("/office/officers/{id}/code", schema.Manage, "officer-code",
+		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the office. Another one needs no line for it."),
+		s.officerCode))
+	s.add(route.New(route.Get("/office/machines", schema.Manage, "office-machines",
+		"The machines that have a certificate here, and when they were last heard from."),
+		s.machines))
+	s.add(route.New(route.Put("/office/machines/{id}/digit", schema.Manage, "machine-digit",
+		"Give a machine the digit with which its numbers begin. A machine that was copied or restored needs it anew."),
+		s.giveDigit))
+	s.add(route.New(route.Get("/office/calendar", route.Anyone, "office-calendar",
+		"Days of a year that aren't as their weekday: the national ones and the office's own."), s.calendar))
 }
 
-type machinesOutput struct{ Body list[coveredDevice] }
-
-func (s *server) machines(context.Context, *struct{}) (*machinesOutput, error) {
+func (s *server) machines(context.Context, route.Caller, *struct{}) (list[coveredDevice], error) {
 	all, err := s.devices()
 	if err != nil {
 		return nil, err
@@ -115,7 +111,7 @@ func (s *server) machines(context.Context, *struct{}) (*machinesOutput, error) {
 	for i := range all {
 		all[i].Digit = digits[all[i].Device]
 	}
-	return &machinesOutput{all}, err
+	return all, err
 }
 
 type digitInput struct {
@@ -125,14 +121,14 @@ type digitInput struct {
 	}
 }
 
-func (s *server) giveDigit(ctx context.Context, in *digitInput) (*machinesOutput, error) {
+func (s *server) giveDigit(ctx context.Context, caller route.Caller, in *digitInput) (list[coveredDevice], error) {
 	if !slices.ContainsFunc(s.Node.Certified(), func(c Certified) bool { return c.Device == in.ID && c.Role != "province" }) {
 		return nil, node.Errorf(node.NotFound, "Văn phòng không có máy này.", "the office has no such machine")
 	}
-	if err := s.Numbers.Give(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Digit); err != nil {
+	if err := s.Numbers.Give(ctx, caller.Officer.Name, in.ID, in.Body.Digit); err != nil {
 		return nil, err
 	}
-	return s.machines(ctx, nil)
+	return s.machines(ctx, caller, nil)
 }
 
 type calendarInput struct {
@@ -156,9 +152,7 @@ type calendarAnswer struct {
 	Weeks list[officeWeek]  `json:"weeks" doc:"The hours that apply today, then those that begin later. Empty at a province."`
 }
 
-type calendarOutput struct{ Body calendarAnswer }
-
-func (s *server) calendar(_ context.Context, in *calendarInput) (*calendarOutput, error) {
+func (s *server) calendar(_ context.Context, _ route.Caller, in *calendarInput) (calendarAnswer, error) {
 	out := calendarAnswer{Year: cmp.Or(in.Year, s.Now().In(s.Pack().Zone()).Year())}
 	within := func(day string) bool { return strings.HasPrefix(day, fmt.Sprintf("%04d-", out.Year)) }
 	days := map[string]calendarDay{}
@@ -193,10 +187,10 @@ func (s *server) calendar(_ context.Context, in *calendarInput) (*calendarOutput
 	if err == nil && !elsewhere {
 		out.Weeks, err = s.workingWeeks()
 	}
-	return &calendarOutput{out}, err
+	return out, err
 }
 
-func (s *server) listOfficers(context.Context, *struct{}) (*officerListOutput, error) {
+func (s *server) listOfficers(context.Context, route.Caller, *struct{}) (list[officeOfficer], error) {
 	all, err := s.Office.List()
 	if err != nil {
 		return nil, err
@@ -207,9 +201,9 @@ func (s *server) listOfficers(context.Context, *struct{}) (*officerListOutput, e
 			return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name))
 		})
 	}
-	out := &officerListOutput{}
+	out := list[officeOfficer]{}
 	for _, o := range all {
-		out.Body = append(out.Body, s.officerOf(o))
+		out = append(out, s.officerOf(o))
 	}
 	return out, nil
 }
@@ -228,8 +222,8 @@ func (s *server) officerOf(o officers.Officer) officeOfficer {
 	return out
 }
 
-func (s *server) addOfficer(ctx context.Context, in *addOfficerInput) (*addOfficerOutput, error) {
-	by := sessionOf(ctx).Officer.Name
+func (s *server) addOfficer(ctx context.Context, caller route.Caller, in *addOfficerInput) (addedOfficer, error) {
+	by := caller.Officer.Name
 	o := in.Body.officer("")
 	if _, protected := s.Auth.Policy(); protected {
 		o.Withheld = s.Pack().WithheldAtFirst(o.Roles)
@@ -237,31 +231,30 @@ func (s *server) addOfficer(ctx context.Context, in *addOfficerInput) (*addOffic
 	o.Limits = in.Body.over(o.Limits)
 	o, err := s.Office.Add(ctx, by, o)
 	if err != nil {
-		return nil, err
+		return addedOfficer{}, err
 	}
-	out := &addOfficerOutput{}
-	out.Body.Officer = s.officerOf(o)
-	out.Body.CodeAnswer, err = s.newCode(ctx, o.ID, "")
+	out := addedOfficer{}
+	out.Officer = s.officerOf(o)
+	out.CodeAnswer, err = s.newCode(ctx, o.ID, "")
 	return out, err
 }
 
-func (s *server) changeOfficer(ctx context.Context, in *changeOfficerInput) (*officerOutput, error) {
+func (s *server) changeOfficer(ctx context.Context, _ route.Caller, in *changeOfficerInput) (officeOfficer, error) {
 	o := in.Body.officer(in.ID)
 	before, err := s.Office.Find(in.ID)
 	if err != nil {
-		return nil, err
+		return officeOfficer{}, err
 	}
 	o.Left, o.Limits = in.Body.Left, in.Body.over(before.Limits)
 	o, err = s.Office.ChangeAs(ctx, s.Auth.Officer(sessionOf(ctx)), o)
 	if err != nil {
-		return nil, err
+		return officeOfficer{}, err
 	}
-	return &officerOutput{s.officerOf(o)}, nil
+	return s.officerOf(o), nil
 }
 
-func (s *server) officerCode(ctx context.Context, in *codeInput) (*codeOutput, error) {
-	c, err := s.newCode(ctx, in.ID, in.Body.Device)
-	return &codeOutput{c}, err
+func (s *server) officerCode(ctx context.Context, _ route.Caller, in *codeInput) (CodeAnswer, error) {
+	return s.newCode(ctx, in.ID, in.Body.Device)
 }
 
 func (s *server) newCode(ctx context.Context, officer, device string) (CodeAnswer, error) {

@@ -2,11 +2,9 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -36,10 +34,6 @@ type (
 	Silence         = officestatus.Silence
 )
 
-type officesOutput struct{ Body ProvinceOffices }
-
-type officeHistoryOutput struct{ Body OfficeHistory }
-
 type officeHistoryInput struct {
 	Commune string `path:"commune" maxLength:"8"`
 }
@@ -49,28 +43,29 @@ type expectInput struct {
 	Body    Expected
 }
 
-func (s *server) registerOffices(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/offices", "province-offices", "How the province's offices are: who is late, who is silent and why, what needs a hand."),
-		func(context.Context, *struct{}) (*officesOutput, error) {
+func (s *server) registerOffices() {
+	s.add(route.New(route.Get("/province/offices", schema.Manage, "province-offices",
+		"How the province's offices are: who is late, who is silent and why, what needs a hand."),
+		func(context.Context, route.Caller, *struct{}) (ProvinceOffices, error) {
+			if s.Offices == nil {
+				return ProvinceOffices{}, errNoProvince
+			}
+			return s.Offices.Offices()
+		}))
+	s.add(route.New(route.Get("/province/offices/{commune}", schema.Manage, "province-office",
+		"One office: its machines and the last 90 days."),
+		func(_ context.Context, _ route.Caller, in *officeHistoryInput) (OfficeHistory, error) {
+			if s.Offices == nil {
+				return OfficeHistory{}, errNoProvince
+			}
+			return s.Offices.Office(in.Commune)
+		}))
+	s.add(route.Raw(route.Put("/province/offices/{commune}", schema.Manage, "expect-office",
+		"Say when an office is expected, how long it may be silent, and whom to call."),
+		func(_ context.Context, caller route.Caller, in *expectInput) (*struct{}, error) {
 			if s.Offices == nil {
 				return nil, errNoProvince
 			}
-			all, err := s.Offices.Offices()
-			return &officesOutput{all}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/offices/{commune}", "province-office", "One office: its machines and the last 90 days."),
-		func(_ context.Context, in *officeHistoryInput) (*officeHistoryOutput, error) {
-			if s.Offices == nil {
-				return nil, errNoProvince
-			}
-			one, err := s.Offices.Office(in.Commune)
-			return &officeHistoryOutput{one}, err
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/province/offices/{commune}", "expect-office", "Say when an office is expected, how long it may be silent, and whom to call."),
-		func(ctx context.Context, in *expectInput) (*struct{}, error) {
-			if s.Offices == nil {
-				return nil, errNoProvince
-			}
-			return nil, s.Offices.Expect(sessionOf(ctx).Officer.Name, in.Commune, in.Body)
-		})
+			return nil, s.Offices.Expect(caller.Officer.Name, in.Commune, in.Body)
+		}))
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/extract"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/suggest"
 )
 
@@ -26,7 +27,7 @@ type paperField struct {
 	Cutout    []byte   `json:"cutout,omitempty" doc:"That part of the picture, as PNG."`
 }
 
-func (s *server) readPaper(ctx context.Context, in *paperInput) (*answered[list[paperField]], error) {
+func (s *server) readPaper(ctx context.Context, _ route.Caller, in *paperInput) (list[paperField], error) {
 	if err := infer.Extract.Require(s.Engine); err != nil {
 		return nil, err
 	}
@@ -57,5 +58,5 @@ func (s *server) readPaper(ctx context.Context, in *paperInput) (*answered[list[
 		}
 		out = append(out, field)
 	}
-	return answerWith(out, nil)
+	return out, nil
 }

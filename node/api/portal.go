@@ -3,27 +3,26 @@ package api
 import (
 	"context"
 	"errors"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerPortal registers the routes that reconcile records with the official portal, where they are entered again.
-func (s *server) registerPortal(api huma.API) {
-	op := s.signedIn(schema.Write, http.MethodPost, "/portal/list", "compare-list", "What a list that the official system exported says beside the dossiers here. Nothing is changed.")
-	op.Middlewares = append(op.Middlewares, unhurried)
+func (s *server) registerPortal() {
+	op := route.Post("/portal/list", schema.Write, "compare-list",
+		"What a list that the official system exported says beside the dossiers here. Nothing is changed.")
+	op.Slow = true
 	op.MaxBodyBytes = imports.MaxPlain
-	op.RequestBody = &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{
-		"application/octet-stream": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}},
-	}}
-	add(s, api, op, s.compareList)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/portal/take", "take-from-list", "Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."), s.takeFromList)
+	op.Upload = true
+	s.add(route.New(op, s.compareList))
+	s.add(route.New(route.Post("/portal/take", schema.Write, "take-from-list",
+		"Save what an officer chose of a list. Each dossier is saved or refused by itself; a date that isn't given is none."),
+		s.takeFromList))
 }
 
 // mostLines is the maximum number of dossiers in a response. Once those are handled, the list is compared again.
@@ -84,12 +83,10 @@ type listFault struct {
 	Reason label  `json:"reason"`
 }
 
-type comparisonOutput struct{ Body comparisonAnswer }
-
-func (s *server) compareList(ctx context.Context, in *compareListInput) (*comparisonOutput, error) {
+func (s *server) compareList(ctx context.Context, _ route.Caller, in *compareListInput) (comparisonAnswer, error) {
 	found, err := portal.Compare(ctx, s.desk(), in.RawBody)
 	if err != nil {
-		return nil, err
+		return comparisonAnswer{}, err
 	}
 	out := comparisonAnswer{Rows: found.Rows, Same: found.Same, Total: len(found.Lines), Absent: len(found.Missing)}
 	for _, l := range found.Lines[:min(mostLines, len(found.Lines))] {
@@ -104,7 +101,7 @@ func (s *server) compareList(ctx context.Context, in *compareListInput) (*compar
 	for _, f := range found.Faults {
 		out.Faults = append(out.Faults, listFault{f.Row, f.Column, labelOf(f.Reason)})
 	}
-	return &comparisonOutput{out}, nil
+	return out, nil
 }
 
 func (s *server) listLineOf(l portal.Line) listLine {
@@ -145,25 +142,23 @@ type takenRefusal struct {
 	Reason label  `json:"reason"`
 }
 
-type takenOutput struct{ Body takenAnswer }
-
-func (s *server) takeFromList(ctx context.Context, in *takeInput) (*takenOutput, error) {
-	out := &takenOutput{}
+func (s *server) takeFromList(ctx context.Context, _ route.Caller, in *takeInput) (takenAnswer, error) {
+	out := takenAnswer{}
 	for _, r := range in.Body.Records {
 		err := s.takeRow(ctx, r)
 		if err != nil && node.CodeOf(err) != node.Invalid && node.CodeOf(err) != node.NotFound {
-			if out.Body.Saved == 0 {
-				return nil, err
+			if out.Saved == 0 {
+				return takenAnswer{}, err
 			}
 			_ = s.refuse("take-from-list", err) // for the log
-			out.Body.Stopped = &label{problemOf(err, vietnamese).Detail, problemOf(err, english).Detail}
+			out.Stopped = &label{problemOf(err, vietnamese).Detail, problemOf(err, english).Detail}
 			return out, nil
 		}
 		if err != nil {
-			out.Body.Refused = append(out.Body.Refused, takenRefusal{r.ID, *reasonOf(firstField(err))})
+			out.Refused = append(out.Refused, takenRefusal{r.ID, *reasonOf(firstField(err))})
 			continue
 		}
-		out.Body.Saved++
+		out.Saved++
 	}
 	return out, nil
 }

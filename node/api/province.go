@@ -2,11 +2,9 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -24,11 +22,7 @@ type Province interface {
 	Certify(order CertifyOrder) (Certifying, error)
 }
 
-type provinceOutput struct{ Body ProvinceCommunes }
-
 type inviteInput struct{ Body InviteOrder }
-
-type invitedOutput struct{ Body Invited }
 
 type lettersInput struct {
 	Body struct {
@@ -40,47 +34,34 @@ type lettersAnswer struct {
 	HTML string `json:"html" doc:"A whole document of A4. It asks nobody for anything."`
 }
 
-type lettersOutput struct{ Body lettersAnswer }
-
 type certifyInput struct{ Body CertifyOrder }
 
-type certifyOutput struct{ Body Certifying }
-
-func (s *server) registerProvince(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province", "province", "The province's communes: who has joined, who waits, whose invitation is old."),
-		func(context.Context, *struct{}) (*provinceOutput, error) {
-			return atProvince(s, func(p Province) (*provinceOutput, error) {
-				all, err := p.Communes()
-				return &provinceOutput{all}, err
-			})
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/invitations", "invite", "Invite communes, each by a code of its own. One that nobody has used is replaced."),
-		func(ctx context.Context, in *inviteInput) (*invitedOutput, error) {
-			return atProvince(s, func(p Province) (*invitedOutput, error) {
-				made, err := p.Invite(sessionOf(ctx).Officer.Name, in.Body)
-				return &invitedOutput{made}, err
-			})
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/letters", "letters", "The letters of invitations that still hold, to print."),
-		func(_ context.Context, in *lettersInput) (*lettersOutput, error) {
-			return atProvince(s, func(p Province) (*lettersOutput, error) {
-				html, err := p.Letters(in.Body.Communes)
-				return &lettersOutput{lettersAnswer{html}}, err
-			})
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/certify", "certify", "Certify the offices that wait, also those that ask by a stick."),
-		func(_ context.Context, in *certifyInput) (*certifyOutput, error) {
-			return atProvince(s, func(p Province) (*certifyOutput, error) {
-				done, err := p.Certify(in.Body)
-				return &certifyOutput{done}, err
-			})
-		})
+func (s *server) registerProvince() {
+	s.add(route.New(route.Get("/province", schema.Manage, "province",
+		"The province's communes: who has joined, who waits, whose invitation is old."),
+		inviting(s, func(context.Context, route.Caller, *struct{}) (ProvinceCommunes, error) {
+			return s.Province.Communes()
+		})))
+	s.add(route.New(route.Post("/province/invitations", schema.Manage, "invite",
+		"Invite communes, each by a code of its own. One that nobody has used is replaced."),
+		inviting(s, func(_ context.Context, caller route.Caller, in *inviteInput) (Invited, error) {
+			return s.Province.Invite(caller.Officer.Name, in.Body)
+		})))
+	s.add(route.New(route.Post("/province/letters", schema.Manage, "letters",
+		"The letters of invitations that still hold, to print."),
+		inviting(s, func(_ context.Context, _ route.Caller, in *lettersInput) (lettersAnswer, error) {
+			html, err := s.Province.Letters(in.Body.Communes)
+			return lettersAnswer{html}, err
+		})))
+	s.add(route.New(route.Post("/province/certify", schema.Manage, "certify",
+		"Certify the offices that wait, also those that ask by a stick."),
+		inviting(s, func(_ context.Context, _ route.Caller, in *certifyInput) (Certifying, error) {
+			return s.Province.Certify(in.Body)
+		})))
 }
 
-// atProvince calls f with the Province, or returns node.NotFound if this node is no province's server.
-func atProvince[O any](s *server, f func(Province) (*O, error)) (*O, error) {
-	if s.Province == nil {
-		return nil, node.Errorf(node.NotFound, "Chỉ máy chủ của tỉnh mời được các xã.", "only a province's server invites communes")
-	}
-	return f(s.Province)
+// inviting refuses a request unless this node is a province's server.
+func inviting[I, O any](s *server, handle handler[I, O]) handler[I, O] {
+	return only(s.Province != nil, node.Errorf(node.NotFound,
+		"Chỉ máy chủ của tỉnh mời được các xã.", "only a province's server invites communes"), handle)
 }

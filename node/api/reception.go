@@ -3,30 +3,34 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"time"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerReception registers the counter's routes: procedures, due dates and earlier applicants.
-func (s *server) registerReception(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures", "procedures", "Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words."), s.procedures)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures/{code}", "procedure", "One procedure, with its terms, fees, papers and what has to be asked."), s.procedure)
-	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/due", "due", "Until when a dossier is due, and why."), s.due)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/people", "people", "Who was here before, by any words or digits of them, each once, the newest first."), s.people)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/people/one", "person", "Everything that a person has here, newest first."), s.person)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/similar", "similar",
-		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the last 30 days."), s.similar)
-	s.registerPreview(api)
+func (s *server) registerReception() {
+	s.add(route.New(route.Get("/procedures", schema.Read, "procedures",
+		"Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words."),
+		s.procedures))
+	s.add(route.New(route.Get("/procedures/{code}", schema.Read, "procedure",
+		"One procedure, with its terms, fees, papers and what has to be asked."), s.procedure))
+	s.add(route.New(route.Post("/due", schema.Read, "due", "Until when a dossier is due, and why."), s.due))
+	s.add(route.New(route.Get("/people", schema.Read, "people",
+		"Who was here before, by any words or digits of them, each once, the newest first."), s.people))
+	s.add(route.New(route.Get("/people/one", schema.Read, "person",
+		"Everything that a person has here, newest first."), s.person))
+	s.add(route.New(route.Post("/collections/{c}/similar", schema.Write, "similar",
+		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the last 30 days."),
+		s.similar))
+	s.registerPreview()
 }
 
 func (s *server) desk() *reception.Desk {
@@ -58,13 +62,11 @@ type FoundProcedure struct {
 	Unsure    bool      `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
 }
 
-type proceduresOutput struct{ Body list[FoundProcedure] }
-
-func (s *server) procedures(_ context.Context, in *wordsInput) (*proceduresOutput, error) {
+func (s *server) procedures(_ context.Context, _ route.Caller, in *wordsInput) (list[FoundProcedure], error) {
 	found, err := s.desk().Procedures(in.Q, in.limit())
-	out := &proceduresOutput{}
+	out := list[FoundProcedure]{}
 	for _, f := range found {
-		out.Body = append(out.Body, FoundProcedure{
+		out = append(out, FoundProcedure{
 			f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, surenessOf(f.Guess), f.Replaces, f.Unsure,
 		})
 	}
@@ -131,22 +133,21 @@ type replacementOf struct {
 	From string `json:"from" doc:"The day, as 2026-11-23; empty if it isn't known."`
 }
 
-type procedureOutput struct{ Body procedureAnswer }
-
-func (s *server) procedure(_ context.Context, in *procedureInput) (*procedureOutput, error) {
+func (s *server) procedure(_ context.Context, _ route.Caller, in *procedureInput) (procedureAnswer, error) {
 	p, err := s.desk().Procedure(in.Code)
 	if err != nil {
-		return nil, err
+		return procedureAnswer{}, err
 	}
 	if p == nil {
-		return nil, node.Errorf(node.NotFound, "Không có thủ tục mang mã này.", "there is no procedure of this code")
+		return procedureAnswer{}, node.Errorf(node.NotFound, "Không có thủ tục mang mã này.",
+			"there is no procedure of this code")
 	}
 	out := procedureAnswer{FoundProcedure: foundOf(p), Who: p.Who, Result: p.Result, Help: p.Help, Sources: p.Source}
 	out.PapersIncomplete = p.PapersIncomplete
 	if p.Term != nil {
 		usual, err := p.Term.Due()
 		if err != nil {
-			return nil, err
+			return procedureAnswer{}, err
 		}
 		words := labelOf(usual.Text())
 		out.Term.Value, out.TermNote = &words, p.Term.Note
@@ -169,13 +170,13 @@ func (s *server) procedure(_ context.Context, in *procedureInput) (*procedureOut
 	for _, code := range p.SeenWith {
 		other, err := s.desk().Procedure(code)
 		if err != nil {
-			return nil, err
+			return procedureAnswer{}, err
 		}
 		if other != nil {
 			out.SeenWith = append(out.SeenWith, foundOf(other))
 		}
 	}
-	return &procedureOutput{out}, nil
+	return out, nil
 }
 
 func foundOf(p *procedures.Procedure) FoundProcedure {
@@ -207,13 +208,11 @@ type dueAnswer struct {
 	Values      map[string]any  `json:"values" doc:"What a dossier keeps of it: add them to the values that are saved."`
 }
 
-type dueOutput struct{ Body dueAnswer }
-
-func (s *server) due(_ context.Context, in *dueInput) (*dueOutput, error) {
+func (s *server) due(_ context.Context, _ route.Caller, in *dueInput) (dueAnswer, error) {
 	b := in.Body
 	d, err := s.desk().Due(reception.Ask{Procedure: b.Procedure, Other: b.Term, Received: moment(b.ReceivedMS), Elsewhere: moment(b.ElsewhereMS)})
 	if err != nil {
-		return nil, err
+		return dueAnswer{}, err
 	}
 	out := dueAnswer{Provisional: d.Provisional, Values: map[string]any{}}
 	for _, step := range d.Steps {
@@ -229,7 +228,7 @@ func (s *server) due(_ context.Context, in *dueInput) (*dueOutput, error) {
 			out.Values[name] = f.Present(value)
 		}
 	}
-	return &dueOutput{out}, nil
+	return out, nil
 }
 
 func moment(ms int64) time.Time {
@@ -257,13 +256,11 @@ type recordName struct {
 	Title      string `json:"title" doc:"What it was about."`
 }
 
-type peopleOutput struct{ Body list[personAnswer] }
-
-func (s *server) people(ctx context.Context, in *wordsInput) (*peopleOutput, error) {
+func (s *server) people(ctx context.Context, _ route.Caller, in *wordsInput) (list[personAnswer], error) {
 	found, err := s.desk().People(ctx, in.Q, in.limit())
-	out := &peopleOutput{}
+	out := list[personAnswer]{}
 	for _, p := range found {
-		out.Body = append(out.Body, personAnswer{
+		out = append(out, personAnswer{
 			p.Name, p.Number, p.Phone, p.Address, p.Email, p.Born, p.Times, p.Last.CreatedMS,
 			recordName{p.Last.Collection, p.Last.ID.String(), s.about(p.Last)},
 		})
@@ -291,17 +288,15 @@ type personInput struct {
 	Address string `query:"address" maxLength:"300"`
 }
 
-type recordsOutput struct{ Body list[recordAnswer] }
-
-func (s *server) person(ctx context.Context, in *personInput) (*recordsOutput, error) {
+func (s *server) person(ctx context.Context, _ route.Caller, in *personInput) (list[recordAnswer], error) {
 	views, err := s.desk().Records(ctx, reception.Person{Name: in.Name, Number: in.Number, Phone: in.Phone, Address: in.Address})
 	if err == nil && len(views) == 0 { // the name only chooses among the people who have the number
 		views, err = s.desk().Records(ctx, reception.Person{Number: in.Number})
 	}
-	out := &recordsOutput{}
+	out := list[recordAnswer]{}
 	for _, v := range views {
 		c, _ := s.Pack().Collection(v.Collection)
-		out.Body = append(out.Body, s.recordOf(c, v))
+		out = append(out, s.recordOf(c, v))
 	}
 	return out, err
 }
@@ -310,12 +305,10 @@ type similarAnswer struct {
 	Records list[recordAnswer] `json:"records" doc:"Newest first."`
 }
 
-type similarOutput struct{ Body similarAnswer }
-
-func (s *server) similar(ctx context.Context, in *createInput) (*similarOutput, error) {
+func (s *server) similar(ctx context.Context, _ route.Caller, in *createInput) (similarAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return similarAnswer{}, err
 	}
 	values := map[string]any{}
 	for name, given := range in.Body.Values {
@@ -326,9 +319,9 @@ func (s *server) similar(ctx context.Context, in *createInput) (*similarOutput, 
 		}
 	}
 	views, err := s.desk().Similar(ctx, c, values)
-	out := &similarOutput{}
+	out := similarAnswer{}
 	for _, v := range views {
-		out.Body.Records = append(out.Body.Records, s.recordOf(c, v))
+		out.Records = append(out.Records, s.recordOf(c, v))
 	}
 	return out, err
 }

@@ -6,8 +6,6 @@ import (
 	"fmt"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
@@ -40,8 +38,6 @@ type pageAnswer struct {
 	Next   *string            `json:"next"`
 	AsOfMS int64              `json:"as_of_ms"`
 }
-
-type pageOutput struct{ Body pageAnswer }
 
 type recordAnswer struct {
 	ID         string          `json:"id"`
@@ -146,17 +142,19 @@ type changeInput struct {
 	Body changeBody
 }
 
-type recordOutput struct{ Body recordAnswer }
-
-func (s *server) registerRecords(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/collections/{c}/search", "search", "A page of a collection's records."), s.search)
-	op := s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records", "create", "Save a new record.")
-	op.DefaultStatus = http.StatusCreated
-	add(s, api, op, s.create)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}", "record", "One record, with all that stands in its fields."), s.record)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/history", "history", "What was ever saved of a record, newest first."), s.history)
-	add(s, api, s.signedIn(schema.Write, http.MethodPatch, "/collections/{c}/records/{id}", "change", "Save fields of a record."), s.change)
-	s.registerDeletion(api)
+func (s *server) registerRecords() {
+	s.add(route.New(route.Post("/collections/{c}/search", schema.Read, "search",
+		"A page of a collection's records."), s.search))
+	op := route.Post("/collections/{c}/records", schema.Write, "create", "Save a new record.")
+	op.Status = http.StatusCreated
+	s.add(route.New(op, s.create))
+	s.add(route.New(route.Get("/collections/{c}/records/{id}", schema.Read, "record",
+		"One record, with all that stands in its fields."), s.record))
+	s.add(route.New(route.Get("/collections/{c}/records/{id}/history", schema.Read, "history",
+		"What was ever saved of a record, newest first."), s.history))
+	s.add(route.New(route.Patch("/collections/{c}/records/{id}", schema.Write, "change",
+		"Save fields of a record."), s.change))
+	s.registerDeletion()
 }
 
 func (s *server) collection(id string) (*schema.Collection, error) {
@@ -166,39 +164,39 @@ func (s *server) collection(id string) (*schema.Collection, error) {
 	return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ này.", "there is no such collection")
 }
 
-func (s *server) search(ctx context.Context, in *searchInput) (*pageOutput, error) {
+func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (pageAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return pageAnswer{}, err
 	}
 	q, err := s.queryOf(c, in.Body)
 	if err != nil {
-		return nil, err
+		return pageAnswer{}, err
 	}
 	office := s.registers(ctx)
 	if q.Tags, err = office.Tags(registers.Whose(in.Body.Whose)); err != nil {
-		return nil, err
+		return pageAnswer{}, err
 	}
 	page, err := s.Engine.Search(ctx, q)
 	if err != nil {
-		return nil, err
+		return pageAnswer{}, err
 	}
-	out := &pageOutput{pageAnswer{Total: page.Total, Next: orNull(page.Next), AsOfMS: page.AsOfMS}}
+	out := pageAnswer{Total: page.Total, Next: orNull(page.Next), AsOfMS: page.AsOfMS}
 	for _, v := range page.Items {
 		r := s.recordOf(c, v)
 		if in.Body.Progress {
 			if r.Progress, err = progressOf(ctx, office, v); err != nil {
-				return nil, err
+				return pageAnswer{}, err
 			}
 		}
 		if in.Body.Tasks {
 			t, err := s.taskOf(ctx, v)
 			if err != nil {
-				return nil, err
+				return pageAnswer{}, err
 			}
 			r.Task = &t
 		}
-		out.Body.Items = append(out.Body.Items, r)
+		out.Items = append(out.Items, r)
 	}
 	return out, nil
 }
@@ -279,10 +277,10 @@ func parseValues(c *schema.Collection, given map[string]any) (map[string]any, er
 	return values, nil
 }
 
-func (s *server) create(ctx context.Context, in *createInput) (*recordOutput, error) {
+func (s *server) create(ctx context.Context, _ route.Caller, in *createInput) (recordAnswer, error) {
 	request, err := requestOf(ctx, createRecord+" "+in.C, in.Body)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	saver := s.saver(ctx)
 	saver.Request = request
@@ -293,10 +291,10 @@ func (s *server) create(ctx context.Context, in *createInput) (*recordOutput, er
 	return out, err
 }
 
-func (s *server) change(ctx context.Context, in *changeInput) (*recordOutput, error) {
+func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (recordAnswer, error) {
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	saver := s.saver(ctx)
 	saver.Office.KeepSignature = in.Body.KeepSignature
@@ -318,32 +316,32 @@ func (s *server) saver(ctx context.Context) saving.Saver {
 // save parses a form's values, saves them, and answers with the record.
 func (s *server) save(
 	ctx context.Context, saver saving.Saver, collection string, change engine.Change, given map[string]any,
-) (*recordOutput, error) {
+) (recordAnswer, error) {
 	c, err := s.collection(collection)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	if change.Values, err = parseValues(c, given); err != nil {
-		return nil, at("values.", err)
+		return recordAnswer{}, at("values.", err)
 	}
 	v, err := saver.Save(ctx, c, change)
 	if err != nil {
-		return nil, at("values.", err)
+		return recordAnswer{}, at("values.", err)
 	}
 	return s.whole(ctx, c, v)
 }
 
-func (s *server) record(ctx context.Context, in *recordInput) (*recordOutput, error) {
+func (s *server) record(ctx context.Context, _ route.Caller, in *recordInput) (recordAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	out, err := s.read(ctx, c, id)
-	if err == nil && out.Body.Deleted != nil && !out.Body.Edited {
+	if err == nil && out.Deleted != nil && !out.Edited {
 		err = need(ctx, schema.SeeDeleted, c)
 	}
 	return out, err
@@ -357,49 +355,49 @@ func recordID(s string) (crdt.RecordID, error) {
 	return id, nil
 }
 
-func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordID) (*recordOutput, error) {
+func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordID) (recordAnswer, error) {
 	v, err := s.Engine.Get(ctx, c.ID, id)
 	if node.CodeOf(err) == node.NotFound {
 		return s.readDeleted(ctx, c, id)
 	}
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	return s.whole(ctx, c, v)
 }
 
 // whole returns a record with all the details that lists omit.
-func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out *recordOutput, err error) {
-	out = &recordOutput{s.recordOf(c, v)}
-	if out.Body.Moves, err = s.movesOf(ctx, c, v); err != nil {
-		return nil, err
+func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out recordAnswer, err error) {
+	out = s.recordOf(c, v)
+	if out.Moves, err = s.movesOf(ctx, c, v); err != nil {
+		return recordAnswer{}, err
 	}
 	if v.Locked {
-		out.Body.Moves = &list[possibleMove]{}
+		out.Moves = &list[possibleMove]{}
 	}
-	if err := s.addSteps(ctx, c, v, &out.Body); err != nil {
-		return nil, err
+	if err := s.addSteps(ctx, c, v, &out); err != nil {
+		return recordAnswer{}, err
 	}
-	if out.Body.Submission, err = s.submissionOf(ctx, v); err != nil {
-		return nil, err
+	if out.Submission, err = s.submissionOf(ctx, v); err != nil {
+		return recordAnswer{}, err
 	}
 	if c.Slips != nil {
-		out.Body.Printed = printedOf(c, v)
+		out.Printed = printedOf(c, v)
 	}
-	if out.Body.Files, err = s.filesOf(c, v); err != nil {
-		return nil, err
+	if out.Files, err = s.filesOf(c, v); err != nil {
+		return recordAnswer{}, err
 	}
 	if v.Edited {
 		d, err := s.Engine.DeletedRecord(ctx, c.ID, v.ID)
 		if err != nil {
-			return nil, err
+			return recordAnswer{}, err
 		}
-		out.Body.Deleted = s.deletionOf(d.Deletion)
+		out.Deleted = s.deletionOf(d.Deletion)
 	}
-	out.Body.Cells = map[string]cell{}
+	out.Cells = map[string]cell{}
 	for name, view := range v.Cells {
 		if f, ok := c.Field(name); ok && f.KeptBy == "" {
-			out.Body.Cells[name] = s.cellOf(f, view)
+			out.Cells[name] = s.cellOf(f, view)
 		}
 	}
 	return out, nil

@@ -3,20 +3,20 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerRegisters registers the routes for links between records, and for reminders.
-func (s *server) registerRegisters(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/links", "links", "Where a record came from, and what came from it."), s.links)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reminders", "reminders", "What is soon due, overdue or with nobody, as far as it has reached the officer."), s.reminders)
+func (s *server) registerRegisters() {
+	s.add(route.New(route.Get("/collections/{c}/records/{id}/links", schema.Read, "links",
+		"Where a record came from, and what came from it."), s.links))
+	s.add(route.New(route.Get("/reminders", schema.Read, "reminders",
+		"What is soon due, overdue or with nobody, as far as it has reached the officer."), s.reminders))
 }
 
 func (s *server) registers(ctx context.Context) *registers.Office {
@@ -109,25 +109,23 @@ type linkChild struct {
 	Progress *linkProgress `json:"progress,omitempty"`
 }
 
-type linksOutput struct{ Body linksAnswer }
-
-func (s *server) links(ctx context.Context, in *recordInput) (*linksOutput, error) {
+func (s *server) links(ctx context.Context, _ route.Caller, in *recordInput) (linksAnswer, error) {
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return linksAnswer{}, err
 	}
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return linksAnswer{}, err
 	}
 	v, err := s.Engine.Get(ctx, c.ID, id)
 	if err != nil {
-		return nil, err
+		return linksAnswer{}, err
 	}
 	office, out := s.registers(ctx), linksAnswer{}
 	origins, err := office.Origins(ctx, v)
 	if err != nil {
-		return nil, err
+		return linksAnswer{}, err
 	}
 	for _, o := range origins {
 		origin := linkOrigin{Label: labelOf(o.Field.Label)}
@@ -139,12 +137,12 @@ func (s *server) links(ctx context.Context, in *recordInput) (*linksOutput, erro
 	for _, link := range s.Pack().LinksTo(c.ID) {
 		group, err := s.linkGroupOf(ctx, office, link, v)
 		if err != nil {
-			return nil, err
+			return linksAnswer{}, err
 		}
 		out.Groups = append(out.Groups, group)
 	}
 	out.Progress, err = progressOf(ctx, office, v)
-	return &linksOutput{out}, err
+	return out, err
 }
 
 func (s *server) linkGroupOf(ctx context.Context, office *registers.Office, link schema.Backlink, v *engine.View) (g linkGroup, err error) {
@@ -189,9 +187,7 @@ type reminder struct {
 
 var reminderLevels = [...]string{registers.Holder: "holder", registers.Head: "head", registers.Chairman: "chairman"}
 
-type remindersOutput struct{ Body remindersAnswer }
-
-func (s *server) reminders(ctx context.Context, in *remindersInput) (*remindersOutput, error) {
+func (s *server) reminders(ctx context.Context, _ route.Caller, in *remindersInput) (remindersAnswer, error) {
 	all, partial, err := s.registers(ctx).Reminders(ctx, in.Everyone)
 	out := remindersAnswer{AsOfMS: s.Now().UnixMilli(), Counts: map[string]int{}, Total: len(all), Partial: partial}
 	for i, r := range all {
@@ -200,5 +196,5 @@ func (s *server) reminders(ctx context.Context, in *remindersInput) (*remindersO
 			out.Items = append(out.Items, reminder{s.taskWords(c, r.View), string(r.Reason), reminderLevels[r.Level], c.Moment(c.KPI.Due, r.View.Values)})
 		}
 	}
-	return &remindersOutput{out}, err
+	return out, err
 }

@@ -45,6 +45,7 @@ type (
 	Certifying       = payload.Certifying
 	Admitted         = payload.Admitted
 	ProvinceMachine  = payload.ProvinceMachine
+	Cut              = payload.Cut
 	RevokeOrder      = payload.RevokeOrder
 	Revoked          = payload.Revoked
 
@@ -53,9 +54,6 @@ type (
 
 	SendOrder = payload.SendOrder
 	SentUp    = payload.SentUp
-
-	//lint:ignore U1000 The released type of ProvinceMachine.Cut has this name.
-	cut = payload.Cut
 )
 
 // ErrNoProvince is returned when a node other than a province's server is asked to send to the centre.

@@ -2,16 +2,14 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -24,19 +22,29 @@ type reporting struct {
 	desk func() *reports.Desk
 }
 
-func (s *server) registerReports(api huma.API) {
+func (s *server) registerReports() {
 	r := reporting{s, sync.OnceValue(s.reportDesk)}
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports", "reports", "All reports, the most urgent first."), r.list)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports", "request-report", "Send an Excel template and a deadline to communes."), r.request)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/preview", "preview-report", "How a template is understood. Nothing is saved."), r.preview)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/disaster", "begin-disaster", "Begin a disaster report on the built-in form; a province asks communes for it."), r.disaster)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports/{id}", "report", "An office's draft or answer; at a province, the total and who is missing."), r.open)
-	add(s, api, s.signedIn(schema.Write, http.MethodPatch, "/reports/{id}", "fill-report", "Change the draft, which stays on this machine. An empty change reopens a sent report."), r.fill)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports/{id}/workbook", "report-workbook", "The same as an Excel file."), r.workbook)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports/{id}/rows", "report-rows", "The records that a cell counts."), r.rows)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/{id}/send", "send-report", "Send the draft by whatever carrier comes next."), r.send)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/{id}/remind", "remind-report", "Ask the communes that are missing."), r.remind)
-	add(s, api, s.signedIn(schema.Write, http.MethodPut, "/reports/{id}/closed", "close-report", "Stop asking for a report, or ask again."), r.close)
+	s.add(route.New(route.Get("/reports", schema.Read, "reports", "All reports, the most urgent first."), r.list))
+	s.add(route.New(route.Post("/reports", schema.Write, "request-report",
+		"Send an Excel template and a deadline to communes."), r.request))
+	s.add(route.New(route.Post("/reports/preview", schema.Write, "preview-report",
+		"How a template is understood. Nothing is saved."), r.preview))
+	s.add(route.New(route.Post("/reports/disaster", schema.Write, "begin-disaster",
+		"Begin a disaster report on the built-in form; a province asks communes for it."), r.disaster))
+	s.add(route.New(route.Get("/reports/{id}", schema.Read, "report",
+		"An office's draft or answer; at a province, the total and who is missing."), r.open))
+	s.add(route.New(route.Patch("/reports/{id}", schema.Write, "fill-report",
+		"Change the draft, which stays on this machine. An empty change reopens a sent report."), r.fill))
+	s.add(route.Raw(route.Get("/reports/{id}/workbook", schema.Read, "report-workbook",
+		"The same as an Excel file."), r.workbook))
+	s.add(route.Raw(route.Get("/reports/{id}/rows", schema.Read, "report-rows",
+		"The records that a cell counts."), r.rows))
+	s.add(route.New(route.Post("/reports/{id}/send", schema.Write, "send-report",
+		"Send the draft by whatever carrier comes next."), r.send))
+	s.add(route.New(route.Post("/reports/{id}/remind", schema.Write, "remind-report",
+		"Ask the communes that are missing."), r.remind))
+	s.add(route.New(route.Put("/reports/{id}/closed", schema.Write, "close-report",
+		"Stop asking for a report, or ask again."), r.close))
 }
 
 func (s *server) reportDesk() *reports.Desk {
@@ -51,17 +59,13 @@ func (s *server) reportDesk() *reports.Desk {
 }
 
 type (
-	reportsOutput struct{ Body list[reports.Report] }
-	reportOutput  struct{ Body *reports.ReportPage }
-	begunOutput   struct{ Body reportBegun }
-	reportBegun   struct {
+	reportBegun struct {
 		ID string `json:"id"`
 	}
 )
 
-func (r reporting) list(context.Context, *struct{}) (*reportsOutput, error) {
-	all, err := r.desk().List()
-	return &reportsOutput{all}, err
+func (r reporting) list(context.Context, route.Caller, *struct{}) (list[reports.Report], error) {
+	return r.desk().List()
 }
 
 func cellValues(cells map[string]string) (form.Values, error) {
@@ -99,7 +103,9 @@ type reportTrial struct {
 	To      string `json:"to,omitempty" maxLength:"10"`
 }
 
-func (r reporting) preview(ctx context.Context, in *struct{ Body ReportTemplate }) (*reportOutput, error) {
+func (r reporting) preview(
+	ctx context.Context, _ route.Caller, in *struct{ Body ReportTemplate },
+) (*reports.ReportPage, error) {
 	marks, err := cellValues(in.Body.Marks)
 	if err != nil {
 		return nil, err
@@ -111,8 +117,7 @@ func (r reporting) preview(ctx context.Context, in *struct{ Body ReportTemplate 
 			return nil, err
 		}
 	}
-	page, err := r.desk().Try(ctx, o)
-	return &reportOutput{page}, err
+	return r.desk().Try(ctx, o)
 }
 
 type reportOrder struct {
@@ -125,18 +130,20 @@ type reportOrder struct {
 	Communes []string  `json:"communes,omitempty" maxItems:"500" doc:"None: all."`
 }
 
-func (r reporting) request(ctx context.Context, in *struct{ Body reportOrder }) (_ *begunOutput, err error) {
+func (r reporting) request(
+	ctx context.Context, caller route.Caller, in *struct{ Body reportOrder },
+) (_ reportBegun, err error) {
 	b := in.Body
 	o := reports.Order{Template: b.Workbook, Title: b.Title, From: b.From, To: b.To, Due: b.Due, Disaster: b.Disaster}
 	o.Ties = b.Ties
 	if o.Communes, err = r.scopes(b.Communes); err != nil {
-		return nil, err
+		return reportBegun{}, err
 	}
 	if o.Marks, err = cellValues(b.Marks); err != nil {
-		return nil, err
+		return reportBegun{}, err
 	}
-	id, err := r.desk().Request(context.WithoutCancel(ctx), sessionOf(ctx).Officer.Name, o)
-	return &begunOutput{reportBegun{id}}, err
+	id, err := r.desk().Request(context.WithoutCancel(ctx), caller.Officer.Name, o)
+	return reportBegun{id}, err
 }
 
 type disasterInput struct {
@@ -146,15 +153,15 @@ type disasterInput struct {
 	}
 }
 
-func (r reporting) disaster(ctx context.Context, in *disasterInput) (_ *begunOutput, err error) {
+func (r reporting) disaster(ctx context.Context, caller route.Caller, in *disasterInput) (_ reportBegun, err error) {
 	var communes []crdt.Scope
 	if r.Communes != nil {
 		if communes, err = r.scopes(in.Body.Communes); err != nil {
-			return nil, err
+			return reportBegun{}, err
 		}
 	}
-	id, err := r.desk().BeginDisaster(ctx, sessionOf(ctx).Officer.Name, in.Body.Began, communes)
-	return &begunOutput{reportBegun{id}}, err
+	id, err := r.desk().BeginDisaster(ctx, caller.Officer.Name, in.Body.Began, communes)
+	return reportBegun{id}, err
 }
 
 type reportInput struct {
@@ -179,20 +186,23 @@ func (r reporting) admit(ctx context.Context, id string) error {
 	return err
 }
 
-func (r reporting) open(ctx context.Context, in *reportInput) (*reportOutput, error) {
+func (r reporting) open(ctx context.Context, _ route.Caller, in *reportInput) (*reports.ReportPage, error) {
+	return r.report(ctx, in)
+}
+
+func (r reporting) report(ctx context.Context, in *reportInput) (*reports.ReportPage, error) {
 	if err := r.admit(ctx, in.ID); err != nil {
 		return nil, err
 	}
-	page, err := r.desk().Open(ctx, in.ID, in.Commune, in.Sending)
-	return &reportOutput{page}, err
+	return r.desk().Open(ctx, in.ID, in.Commune, in.Sending)
 }
 
 // after answers a change with the report as it now stands.
-func (r reporting) after(ctx context.Context, id string, err error) (*reportOutput, error) {
+func (r reporting) after(ctx context.Context, id string, err error) (*reports.ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	return r.open(ctx, &reportInput{ID: id})
+	return r.report(ctx, &reportInput{ID: id})
 }
 
 type reportWorkbookOutput struct {
@@ -201,12 +211,12 @@ type reportWorkbookOutput struct {
 	Body        []byte `contentType:"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"`
 }
 
-func (r reporting) workbook(ctx context.Context, in *reportInput) (*reportWorkbookOutput, error) {
-	page, err := r.open(ctx, in)
+func (r reporting) workbook(ctx context.Context, _ route.Caller, in *reportInput) (*reportWorkbookOutput, error) {
+	page, err := r.report(ctx, in)
 	if err != nil {
 		return nil, err
 	}
-	content, err := page.Body.Workbook()
+	content, err := page.Workbook()
 	return &reportWorkbookOutput{"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", `attachment; filename="bao-cao.xlsx"`, content}, err
 }
 
@@ -219,7 +229,7 @@ type fillReportInput struct {
 	}
 }
 
-func (r reporting) fill(ctx context.Context, in *fillReportInput) (*reportOutput, error) {
+func (r reporting) fill(ctx context.Context, _ route.Caller, in *fillReportInput) (*reports.ReportPage, error) {
 	if err := r.admit(ctx, in.ID); err != nil {
 		return nil, err
 	}
@@ -245,19 +255,21 @@ type sendReportInput struct {
 	}
 }
 
-func (r reporting) send(ctx context.Context, in *sendReportInput) (*reportOutput, error) {
+func (r reporting) send(ctx context.Context, caller route.Caller, in *sendReportInput) (*reports.ReportPage, error) {
 	if err := r.admit(ctx, in.ID); err != nil {
 		return nil, err
 	}
-	return r.after(ctx, in.ID, r.desk().Send(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Version, in.Body.Final))
+	return r.after(ctx, in.ID, r.desk().Send(ctx, caller.Officer.Name, in.ID, in.Body.Version, in.Body.Final))
 }
 
 type remindReportInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
 
-func (r reporting) remind(ctx context.Context, in *remindReportInput) (*reportOutput, error) {
-	return r.after(ctx, in.ID, r.desk().Remind(ctx, sessionOf(ctx).Officer.Name, in.ID))
+func (r reporting) remind(
+	ctx context.Context, caller route.Caller, in *remindReportInput,
+) (*reports.ReportPage, error) {
+	return r.after(ctx, in.ID, r.desk().Remind(ctx, caller.Officer.Name, in.ID))
 }
 
 type closeReportInput struct {
@@ -267,8 +279,8 @@ type closeReportInput struct {
 	}
 }
 
-func (r reporting) close(ctx context.Context, in *closeReportInput) (*reportOutput, error) {
-	return r.after(ctx, in.ID, r.desk().Close(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Closed))
+func (r reporting) close(ctx context.Context, caller route.Caller, in *closeReportInput) (*reports.ReportPage, error) {
+	return r.after(ctx, in.ID, r.desk().Close(ctx, caller.Officer.Name, in.ID, in.Body.Closed))
 }
 
 type reportRowsInput struct {
@@ -292,7 +304,7 @@ type reportRecord struct {
 
 const reportRowsPage = 30
 
-func (r reporting) rows(ctx context.Context, in *reportRowsInput) (*struct{ Body reportRows }, error) {
+func (r reporting) rows(ctx context.Context, _ route.Caller, in *reportRowsInput) (*struct{ Body reportRows }, error) {
 	cell, err := form.ParseRef(in.Cell)
 	if err != nil {
 		return nil, err

@@ -6,8 +6,11 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
+
+const anyone = route.Anyone
 
 // needs is which right each operation needs of who is signed in. Nobody need be for those
 // of the open door, and the command line has a door of its own.

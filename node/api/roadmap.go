@@ -2,39 +2,38 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-func (s *server) registerRoadmap(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/roadmap", "roadmap", "Each commune's phase and what it lacks, and what goes out in waves."), s.readRoadmap)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/roadmap", "steer-roadmap", "Set phases, begin waves, pause them or go back."), s.steerRoadmap)
-	add(s, api, s.signedIn(anyone, http.MethodPut, "/roadmap/{id}/trouble", "tell-trouble", "Tell the province what is wrong with a rule or a phase that came in a wave. No text: all is well again."), officeOnly(s, s.tellTrouble))
+func (s *server) registerRoadmap() {
+	s.add(route.New(route.Get("/province/roadmap", schema.Manage, "roadmap",
+		"Each commune's phase and what it lacks, and what goes out in waves."), s.readRoadmap))
+	s.add(route.Raw(route.Post("/province/roadmap", schema.Manage, "steer-roadmap",
+		"Set phases, begin waves, pause them or go back."), s.steerRoadmap))
+	s.add(route.Raw(route.Put("/roadmap/{id}/trouble", route.Anyone, "tell-trouble",
+		"Tell the province what is wrong with a rule or a phase that came in a wave. No text: all is well again."),
+		officeOnly(s, s.tellTrouble)))
 }
 
-type roadmapOutput struct{ Body roadmap.Roadmap }
-
-func (s *server) readRoadmap(ctx context.Context, _ *struct{}) (*roadmapOutput, error) {
+func (s *server) readRoadmap(ctx context.Context, _ route.Caller, _ *struct{}) (roadmap.Roadmap, error) {
 	if s.Roadmap == nil {
-		return nil, errNoProvince
+		return roadmap.Roadmap{}, errNoProvince
 	}
-	page, err := s.Roadmap.Read(ctx)
-	return &roadmapOutput{page}, err
+	return s.Roadmap.Read(ctx)
 }
 
 type steerRoadmapInput struct{ Body roadmap.RoadmapOrder }
 
-func (s *server) steerRoadmap(ctx context.Context, in *steerRoadmapInput) (*struct{}, error) {
+func (s *server) steerRoadmap(ctx context.Context, caller route.Caller, in *steerRoadmapInput) (*struct{}, error) {
 	if s.Roadmap == nil {
 		return nil, errNoProvince
 	}
-	return nil, s.Roadmap.Do(ctx, sessionOf(ctx).Officer.Name, in.Body)
+	return nil, s.Roadmap.Do(ctx, caller.Officer.Name, in.Body)
 }
 
-func (s *server) tellTrouble(ctx context.Context, in *askReplyInput) (*struct{}, error) {
-	return nil, s.OnRoad.Tell(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Text)
+func (s *server) tellTrouble(ctx context.Context, caller route.Caller, in *askReplyInput) (*struct{}, error) {
+	return nil, s.OnRoad.Tell(ctx, caller.Officer.Name, in.ID, in.Body.Text)
 }

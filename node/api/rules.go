@@ -2,23 +2,25 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"time"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/rules/trial"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
 )
 
-func (s *server) registerRules(api huma.API) {
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/rules", "rules", "The province's rules, and who has them."), s.listRules)
-	add(s, api, s.signedIn(anyone, http.MethodPost, "/rules/seen", "see-rules", "Note that an officer has looked at the rules."), officeOnly(s, s.seeRules))
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/rules/try", "try-rule", "Try a rule on an example. Nothing is saved."), provinceOnly(s, s.tryRule))
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/rules", "send-rule", "Send a rule with each office's next contact."), provinceOnly(s, s.sendRule))
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/province/rules/{id}/end", "end-rule", "Give a rule its last day, or withdraw it."), provinceOnly(s, s.endRule))
+func (s *server) registerRules() {
+	s.add(route.New(route.Get("/rules", route.Anyone, "rules", "The province's rules, and who has them."), s.listRules))
+	s.add(route.Raw(route.Post("/rules/seen", route.Anyone, "see-rules",
+		"Note that an officer has looked at the rules."), officeOnly(s, s.seeRules)))
+	s.add(route.New(route.Post("/province/rules/try", schema.Manage, "try-rule",
+		"Try a rule on an example. Nothing is saved."), provinceOnly(s, s.tryRule)))
+	s.add(route.New(route.Post("/province/rules", schema.Manage, "send-rule",
+		"Send a rule with each office's next contact."), provinceOnly(s, s.sendRule)))
+	s.add(route.Raw(route.Post("/province/rules/{id}/end", schema.Manage, "end-rule",
+		"Give a rule its last day, or withdraw it."), provinceOnly(s, s.endRule)))
 }
 
 type ruleKind struct {
@@ -33,31 +35,29 @@ type rulesAnswer struct {
 	Slips map[string]string `json:"slips" doc:"The text of each slip as it ships, to start from."`
 }
 
-type rulesOutput struct{ Body rulesAnswer }
-
-func (s *server) listRules(ctx context.Context, _ *struct{}) (out *rulesOutput, err error) {
+func (s *server) listRules(ctx context.Context, _ route.Caller, _ *struct{}) (out rulesAnswer, err error) {
 	if s.Asking == nil && s.Asked == nil {
-		return nil, errNoProvince
+		return rulesAnswer{}, errNoProvince
 	}
-	out = &rulesOutput{}
+	out = rulesAnswer{}
 	for _, k := range rules.Kinds {
 		c, _ := s.Rules.Pack.Collection(k.Collection)
-		out.Body.Kinds = append(out.Body.Kinds, ruleKind{k.Collection, k.Fields(c), k.OneDay()})
+		out.Kinds = append(out.Kinds, ruleKind{k.Collection, k.Fields(c), k.OneDay()})
 	}
-	if out.Body.Slips, err = slips.Texts(s.Now()); err != nil {
-		return nil, err
+	if out.Slips, err = slips.Texts(s.Now()); err != nil {
+		return rulesAnswer{}, err
 	}
-	out.Body.Rules, err = s.Rules.List()
+	out.Rules, err = s.Rules.List()
 	if s.seesOnlyFigures(ctx) {
-		for _, rule := range out.Body.Rules {
+		for _, rule := range out.Rules {
 			rule.By = ""
 		}
 	}
 	return out, err
 }
 
-func (s *server) seeRules(ctx context.Context, _ *struct{}) (*struct{}, error) {
-	return nil, s.Rules.MarkSeen(ctx, sessionOf(ctx).Officer.Name)
+func (s *server) seeRules(ctx context.Context, caller route.Caller, _ *struct{}) (*struct{}, error) {
+	return nil, s.Rules.MarkSeen(ctx, caller.Officer.Name)
 }
 
 type ruleDraft struct {
@@ -114,19 +114,17 @@ type ruleTrial struct {
 	Slip       string              `json:"slip" doc:"A whole HTML document, if the rule is a slip."`
 }
 
-type ruleTrialOutput struct{ Body ruleTrial }
-
-func (s *server) tryRule(_ context.Context, in *tryRuleInput) (*ruleTrialOutput, error) {
+func (s *server) tryRule(_ context.Context, _ route.Caller, in *tryRuleInput) (ruleTrial, error) {
 	d, e, err := s.ruleDraftOf(in.Body.Rule)
 	if err != nil {
-		return nil, err
+		return ruleTrial{}, err
 	}
 	given := in.Body.Example
 	e.Received, e.Procedure, e.Pages = given.Received, given.Procedure, given.Pages
 	if given.Commune != "" {
 		one, err := s.chosen([]string{given.Commune})
 		if err != nil {
-			return nil, err
+			return ruleTrial{}, err
 		}
 		e.Commune = one[0]
 	}
@@ -138,7 +136,7 @@ func (s *server) tryRule(_ context.Context, in *tryRuleInput) (*ruleTrialOutput,
 	for _, step := range tried.Steps {
 		out.Steps = append(out.Steps, labelOf(step))
 	}
-	return &ruleTrialOutput{out}, at("values.", err)
+	return out, at("values.", err)
 }
 
 type sendRuleInput struct{ Body ruleDraft }
@@ -147,26 +145,24 @@ type sentRule struct {
 	ID string `json:"id"`
 }
 
-type sentRuleOutput struct{ Body sentRule }
-
-func (s *server) sendRule(ctx context.Context, in *sendRuleInput) (*sentRuleOutput, error) {
+func (s *server) sendRule(ctx context.Context, caller route.Caller, in *sendRuleInput) (sentRule, error) {
 	d, _, err := s.ruleDraftOf(in.Body)
 	if err != nil {
-		return nil, err
+		return sentRule{}, err
 	}
 	// In no commune, so that no office's own setting hides a rule that would fail elsewhere.
 	if _, err := trial.Try(s.Rules, d, trial.Example{}); err != nil {
-		return nil, at("values.", err)
+		return sentRule{}, at("values.", err)
 	}
 	send := s.Rules.Send
 	if in.Body.Waves {
 		if s.Roadmap == nil {
-			return nil, errNoProvince
+			return sentRule{}, errNoProvince
 		}
 		send = s.Roadmap.SendRule
 	}
-	id, err := send(ctx, sessionOf(ctx).Officer.Name, d)
-	return &sentRuleOutput{sentRule{id}}, err
+	id, err := send(ctx, caller.Officer.Name, d)
+	return sentRule{id}, err
 }
 
 type endRuleInput struct {
@@ -176,6 +172,6 @@ type endRuleInput struct {
 	}
 }
 
-func (s *server) endRule(ctx context.Context, in *endRuleInput) (*struct{}, error) {
-	return nil, s.Rules.End(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Until)
+func (s *server) endRule(ctx context.Context, caller route.Caller, in *endRuleInput) (*struct{}, error) {
+	return nil, s.Rules.End(ctx, caller.Officer.Name, in.ID, in.Body.Until)
 }

@@ -2,24 +2,22 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
 // What an officer searches for is often a name or an identity number, and addresses end up in the logs of proxies. So
 // each search that takes its words from the address has a twin that takes them from the body. The page uses the twins.
 
-func (s *server) registerSearchesByBody(api huma.API) {
-	post := func(path, id, twin string) huma.Operation {
-		return s.signedIn(schema.Read, http.MethodPost, path, id, "Like GET "+twin+", with the words in the body.")
+func (s *server) registerSearchesByBody() {
+	post := func(path, id, twin string) route.Operation {
+		return route.Post(path, schema.Read, id, "Like GET "+twin+", with the words in the body.")
 	}
-	add(s, api, post("/find", "find-by-body", "/find"), withWordsInBody(s.find))
-	add(s, api, post("/people/search", "people-by-body", "/people"), withWordsInBody(s.people))
-	add(s, api, post("/procedures/search", "procedures-by-body", "/procedures"), withWordsInBody(s.procedures))
-	add(s, api, post("/people/one", "person-by-body", "/people/one"), s.personByBody)
+	s.add(route.New(post("/find", "find-by-body", "/find"), withWordsInBody(s.find)))
+	s.add(route.New(post("/people/search", "people-by-body", "/people"), withWordsInBody(s.people)))
+	s.add(route.New(post("/procedures/search", "procedures-by-body", "/procedures"), withWordsInBody(s.procedures)))
+	s.add(route.New(post("/people/one", "person-by-body", "/people/one"), s.personByBody))
 }
 
 type searchWords struct {
@@ -29,11 +27,9 @@ type searchWords struct {
 
 type searchWordsInput struct{ Body searchWords }
 
-func withWordsInBody[O any](
-	search func(context.Context, *wordsInput) (*O, error),
-) func(context.Context, *searchWordsInput) (*O, error) {
-	return func(ctx context.Context, in *searchWordsInput) (*O, error) {
-		return search(ctx, &wordsInput{Q: in.Body.Q, Limit: in.Body.Limit})
+func withWordsInBody[O any](search handler[wordsInput, O]) handler[searchWordsInput, O] {
+	return func(ctx context.Context, caller route.Caller, in *searchWordsInput) (O, error) {
+		return search(ctx, caller, &wordsInput{Q: in.Body.Q, Limit: in.Body.Limit})
 	}
 }
 
@@ -46,7 +42,9 @@ type searchedPerson struct {
 
 type searchedPersonInput struct{ Body searchedPerson }
 
-func (s *server) personByBody(ctx context.Context, in *searchedPersonInput) (*recordsOutput, error) {
+func (s *server) personByBody(
+	ctx context.Context, caller route.Caller, in *searchedPersonInput,
+) (list[recordAnswer], error) {
 	person := personInput(in.Body)
-	return s.person(ctx, &person)
+	return s.person(ctx, caller, &person)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/base/access"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -65,9 +66,6 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 	next(huma.WithValue(ctx, sessionKey{}, session))
 }
 
-// anyone is the right that every signed-in officer has.
-const anyone schema.Right = ""
-
 func (s *server) rightsOf(ctx context.Context) []schema.Right {
 	if p := programOf(ctx); p != nil {
 		return p.Rights
@@ -93,7 +91,7 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 	return func(ctx huma.Context, next func(huma.Context)) {
 		c, _ := s.Pack().Collection(ctx.Param("c"))
 		trailOf(ctx.Context()).admitted(sessionOf(ctx.Context()).Officer, right)
-		if rights := s.rightsOf(ctx.Context()); right != anyone && !may(rights, right, c) {
+		if rights := s.rightsOf(ctx.Context()); right != route.Anyone && !may(rights, right, c) {
 			missing, refusal := right, error(errNoRight)
 			switch {
 			case programOf(ctx.Context()) != nil:
@@ -220,8 +218,6 @@ type signInOutput struct {
 	Body      signedIn
 }
 
-type sessionOutput struct{ Body SessionAnswer }
-
 type signOutOutput struct {
 	SetCookie http.Cookie `header:"Set-Cookie" hidden:"true"`
 }
@@ -233,38 +229,37 @@ type passwordBody struct {
 
 type passwordInput struct{ Body passwordBody }
 
-type officersOutput struct{ Body list[officerBody] }
-
-func (s *server) registerSession(api huma.API) {
-	s.registerSessionSteps(api)
-	op := open(http.MethodPost, "/session", "sign-in", "Sign in by a one-time code or by a password.")
+func (s *server) registerSession() {
+	s.registerSessionSteps()
+	op := route.Open(http.MethodPost, "/session", "sign-in", "Sign in by a one-time code or by a password.")
 	op.MaxBodyBytes = maxSignIn
-	add(s, api, op, s.signIn)
-	add(s, api, s.signedIn(anyone, http.MethodGet, "/session", "session", "Who is signed in."),
-		func(ctx context.Context, _ *struct{}) (*sessionOutput, error) {
-			return &sessionOutput{s.as(sessionOf(ctx))}, nil
-		})
-	add(s, api, s.signedIn(anyone, http.MethodDelete, "/session", "sign-out", "Sign out."), s.signOut)
-	op = s.signedIn(anyone, http.MethodPut, "/session/password", "set-password", "Set or change the password. Other sessions of the officer end.")
+	s.add(route.Raw(op, s.signIn))
+	s.add(route.New(route.Get("/session", route.Anyone, "session", "Who is signed in."),
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (SessionAnswer, error) {
+			return s.as(sessionOf(ctx)), nil
+		}))
+	s.add(route.Raw(route.Delete("/session", route.Anyone, "sign-out", "Sign out."), s.signOut))
+	op = route.Put("/session/password", route.Anyone, "set-password",
+		"Set or change the password. Other sessions of the officer end.")
 	op.MaxBodyBytes = maxSignIn
-	add(s, api, op, func(ctx context.Context, in *passwordInput) (*struct{}, error) {
+	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, in *passwordInput) (*struct{}, error) {
 		return nil, s.Auth.SetPassword(ctx, sessionOf(ctx), in.Body.Password, in.Body.Current)
-	})
-	add(s, api, open(http.MethodGet, "/officers", "officers",
+	}))
+	s.add(route.New(route.Open(http.MethodGet, "/officers", "officers",
 		"Who may sign in here. A protected machine lists nobody, nor does a proxy."),
-		func(ctx context.Context, _ *struct{}) (*officersOutput, error) {
-			out := &officersOutput{}
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (list[officerBody], error) {
+			out := list[officerBody]{}
 			if s.hidesNames() || isProxied(ctx) {
 				return out, nil
 			}
 			for _, o := range s.Auth.Officers() {
-				out.Body = append(out.Body, officerBody{o.ID, o.Name})
+				out = append(out, officerBody{o.ID, o.Name})
 			}
 			return out, nil
-		})
+		}))
 }
 
-func (s *server) signIn(ctx context.Context, in *signInInput) (*signInOutput, error) {
+func (s *server) signIn(ctx context.Context, _ route.Caller, in *signInInput) (*signInOutput, error) {
 	if err := s.whyRevoked(); err != nil {
 		return nil, err
 	}
@@ -302,7 +297,7 @@ func (s *server) stale(ctx context.Context, cookies []*http.Cookie) []http.Cooki
 	return out
 }
 
-func (s *server) signOut(ctx context.Context, _ *struct{}) (*signOutOutput, error) {
+func (s *server) signOut(ctx context.Context, _ route.Caller, _ *struct{}) (*signOutOutput, error) {
 	session := sessionOf(ctx)
 	s.Auth.SignOut(session)
 	return &signOutOutput{s.cookie(ctx, session.Tag, "")}, nil

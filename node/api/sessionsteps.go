@@ -8,10 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/slips"
 )
 
@@ -53,31 +52,31 @@ type printedCodesAnswer struct {
 	Codes list[string] `json:"codes" doc:"Each replaces the app's code once. They are shown only now."`
 }
 
-func (s *server) registerSessionSteps(api huma.API) {
-	operation := func(method, path, id, summary string) huma.Operation {
-		op := s.signedIn(anyone, method, path, id, summary)
-		op.MaxBodyBytes = maxSignIn
-		return op
+func (s *server) registerSessionSteps() {
+	operation := func(method, path, id, summary string) route.Operation {
+		return route.Operation{Method: method, Path: path, ID: id, Summary: summary, MaxBodyBytes: maxSignIn}
 	}
-	add(s, api, operation(http.MethodPost, "/session/activity", "session-activity",
+	s.add(route.Raw(operation(http.MethodPost, "/session/activity", "session-activity",
 		"Report a person's action. On a protected machine, nothing else keeps a session alive."),
-		func(ctx context.Context, _ *struct{}) (*struct{}, error) {
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (*struct{}, error) {
 			s.Auth.Touch(sessionOf(ctx))
 			return nil, nil
-		})
-	add(s, api, operation(http.MethodPost, "/session/second-factor", "verify-second-factor",
-		"Complete a sign-in with the second factor."), s.verifySecondFactor)
-	add(s, api, operation(http.MethodPost, "/session/second-factor/key", "begin-second-factor",
-		"Get a new key for an authenticator app."), s.beginEnrolment)
-	add(s, api, operation(http.MethodPut, "/session/second-factor/key", "finish-second-factor",
+		}))
+	s.add(route.Raw(operation(http.MethodPost, "/session/second-factor", "verify-second-factor",
+		"Complete a sign-in with the second factor."), s.verifySecondFactor))
+	s.add(route.New(operation(http.MethodPost, "/session/second-factor/key", "begin-second-factor",
+		"Get a new key for an authenticator app."), s.beginEnrolment))
+	s.add(route.New(operation(http.MethodPut, "/session/second-factor/key", "finish-second-factor",
 		"Confirm the new key with the app's code, and get the printed codes."),
-		func(ctx context.Context, in *answered[secondFactorCode]) (*answered[printedCodesAnswer], error) {
+		func(ctx context.Context, _ route.Caller, in *struct{ Body secondFactorCode }) (printedCodesAnswer, error) {
 			codes, err := s.Auth.FinishEnrolment(sessionOf(ctx), in.Body.Code)
-			return answerWith(printedCodesAnswer{codes}, err)
-		})
+			return printedCodesAnswer{codes}, err
+		}))
 }
 
-func (s *server) verifySecondFactor(ctx context.Context, in *answered[secondFactorCode]) (*struct{}, error) {
+func (s *server) verifySecondFactor(
+	ctx context.Context, _ route.Caller, in *struct{ Body secondFactorCode },
+) (*struct{}, error) {
 	session := sessionOf(ctx)
 	err := s.Auth.VerifySecondFactor(session, in.Body.Code)
 	if err != nil {
@@ -87,18 +86,18 @@ func (s *server) verifySecondFactor(ctx context.Context, in *answered[secondFact
 }
 
 func (s *server) beginEnrolment(
-	ctx context.Context, in *answered[enrolmentRequest],
-) (*answered[enrolmentAnswer], error) {
+	ctx context.Context, _ route.Caller, in *struct{ Body enrolmentRequest },
+) (enrolmentAnswer, error) {
 	session := sessionOf(ctx)
 	key, err := s.Auth.BeginEnrolment(ctx, session, in.Body.Password)
 	if err != nil {
-		return nil, err
+		return enrolmentAnswer{}, err
 	}
 	// Each of a province's servers has a key of its own, so the app's entry names the machine.
 	account := session.Officer.ID + "@" + strings.ReplaceAll(s.Node.Info().Name, ":", " ")
 	svg, err := slips.Picture("otpauth://totp/VungXa:" + url.PathEscape(account) + "?issuer=VungXa&secret=" + key)
 	picture := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg))
-	return answerWith(enrolmentAnswer{Key: key, Picture: picture}, err)
+	return enrolmentAnswer{Key: key, Picture: picture}, err
 }
 
 // hidesNames reports whether the officers' names are kept from whoever hasn't signed in.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -41,8 +42,6 @@ type setupAnswer struct {
 	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
 }
 
-type setupOutput struct{ Body setupAnswer }
-
 type setupCommune struct {
 	Code     string `json:"code"`
 	Name     string `json:"name"`
@@ -53,15 +52,11 @@ type communesInput struct {
 	Q string `query:"q" maxLength:"200" doc:"Of the name, the province or the code; without accents too."`
 }
 
-type communesOutput struct{ Body list[setupCommune] }
-
 type foundInput struct{ Body Founding }
 
 type foundedAnswer struct {
 	Officer string `json:"officer" doc:"The handle by which the first officer signs in, with the password, as soon as needed is false."`
 }
-
-type foundedOutput struct{ Body foundedAnswer }
 
 type firstPassword struct {
 	Name     string `json:"name" maxLength:"256" doc:"The first officer's."`
@@ -74,60 +69,59 @@ type passwordVerdict struct {
 	Guessable bool `json:"guessable" doc:"A protected machine refuses it."`
 }
 
-type passwordVerdictOutput struct{ Body passwordVerdict }
-
 // communesShown is the maximum number of communes that setup suggests.
 const communesShown = 20
 
-func (s *server) registerSetup(api huma.API) {
-	add(s, api, open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
-		func(ctx context.Context, _ *struct{}) (*setupOutput, error) {
-			out := &setupOutput{setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || isProxied(ctx)}}
-			out.Body.Proxied = isProxied(ctx)
+func (s *server) registerSetup() {
+	s.add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
+			out := setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || isProxied(ctx)}
+			out.Proxied = isProxied(ctx)
 			if s.Setup == nil {
 				i := s.Node.Info()
-				out.Body.Machine = i.Name
+				out.Machine = i.Name
 				if i.Commune != nil {
-					out.Body.Office = i.Commune.Name
+					out.Office = i.Commune.Name
 				}
 			}
 			if err := s.whyRevoked(); err != nil {
-				out.Body.Revoked = reasonOf(err)
+				out.Revoked = reasonOf(err)
 			}
 			if s.Arriving != nil {
-				out.Body.Arriving = s.Arriving()
+				out.Arriving = s.Arriving()
 			}
 			return out, nil
-		})
-	add(s, api, s.atSetup(http.MethodGet, "/setup/communes", "setup-communes", "Communes of the national list, the best first."),
-		func(_ context.Context, in *communesInput) (*communesOutput, error) {
-			out := &communesOutput{}
+		}))
+	s.add(route.New(s.atSetup(http.MethodGet, "/setup/communes", "setup-communes",
+		"Communes of the national list, the best first."),
+		func(_ context.Context, _ route.Caller, in *communesInput) (list[setupCommune], error) {
+			out := list[setupCommune]{}
 			for _, c := range places.Search(in.Q, communesShown) {
-				out.Body = append(out.Body, setupCommune{c.Code, c.Name, c.Province.Name})
+				out = append(out, setupCommune{c.Code, c.Name, c.Province.Name})
 			}
 			return out, nil
-		})
+		}))
 	check := s.atSetup(http.MethodPost, "/setup/password-check", "setup-password-check",
 		"Whether the first officer's password is too easy to guess. Nothing is stored.")
 	check.MaxBodyBytes = maxSignIn
-	add(s, api, check, func(_ context.Context, in *firstPasswordInput) (*passwordVerdictOutput, error) {
-		return &passwordVerdictOutput{passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}}, nil
-	})
-	s.registerSetupProvince(api)
+	s.add(route.New(check, func(_ context.Context, _ route.Caller, in *firstPasswordInput) (passwordVerdict, error) {
+		return passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}, nil
+	}))
+	s.registerSetupProvince()
 	op := s.atSetup(http.MethodPost, "/setup", "found", "Found an office on this machine.")
 	op.MaxBodyBytes = maxSignIn
-	add(s, api, op, func(ctx context.Context, in *foundInput) (*foundedOutput, error) {
+	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *foundInput) (foundedAnswer, error) {
 		officer, err := s.Setup.Found(ctx, in.Body)
-		return &foundedOutput{foundedAnswer{officer}}, err
-	})
-	s.registerNewcomer(api)
+		return foundedAnswer{officer}, err
+	}))
+	s.registerNewcomer()
 }
 
 // atSetup describes an operation that needs the setup link, and works only while there is no office.
-func (s *server) atSetup(method, path, id, summary string) huma.Operation {
-	op := open(method, path, id, summary)
-	op.Security = []map[string][]string{{"setup": {}}}
-	op.Middlewares = huma.Middlewares{func(ctx huma.Context, next func(huma.Context)) {
+func (s *server) atSetup(method, path, id, summary string) route.Operation {
+	op := route.Open(method, path, id, summary)
+	op.MaxBodyBytes, op.Guard.Scheme = maxBody, "setup"
+	op.Guard.Check = func(ctx huma.Context, next func(huma.Context)) {
 		r, w := humago.Unwrap(ctx)
 		switch {
 		case s.Setup == nil:
@@ -139,6 +133,6 @@ func (s *server) atSetup(method, path, id, summary string) huma.Operation {
 		default:
 			next(ctx)
 		}
-	}}
+	}
 	return op
 }

@@ -4,8 +4,7 @@ import (
 	"context"
 	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -14,25 +13,24 @@ type setupProvince struct {
 	Name string `json:"name"`
 }
 
-type provincesOutput struct{ Body list[setupProvince] }
-
 type foundProvinceInput struct{ Body ProvinceFounding }
 
-func (s *server) registerSetupProvince(api huma.API) {
-	add(s, api, s.atSetup(http.MethodGet, "/setup/provinces", "setup-provinces", "The provinces of the national list."),
-		func(context.Context, *struct{}) (*provincesOutput, error) {
-			out := &provincesOutput{}
+func (s *server) registerSetupProvince() {
+	s.add(route.New(s.atSetup(http.MethodGet, "/setup/provinces", "setup-provinces",
+		"The provinces of the national list."),
+		func(context.Context, route.Caller, *struct{}) (list[setupProvince], error) {
+			out := list[setupProvince]{}
 			for c := range places.All() {
-				if n := len(out.Body); n == 0 || out.Body[n-1].Code != c.Province.Code {
-					out.Body = append(out.Body, setupProvince(c.Province))
+				if n := len(out); n == 0 || out[n-1].Code != c.Province.Code {
+					out = append(out, setupProvince(c.Province))
 				}
 			}
 			return out, nil
-		})
+		}))
 	op := s.atSetup(http.MethodPost, "/setup/province", "found-province", "Found a province's server on this machine.")
 	op.MaxBodyBytes = maxSignIn
-	add(s, api, op, func(ctx context.Context, in *foundProvinceInput) (*foundedOutput, error) {
+	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *foundProvinceInput) (foundedAnswer, error) {
 		officer, err := s.Setup.FoundProvince(ctx, in.Body)
-		return &foundedOutput{foundedAnswer{officer}}, err
-	})
+		return foundedAnswer{officer}, err
+	}))
 }

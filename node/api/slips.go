@@ -2,22 +2,20 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/citizens/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
 )
 
 // registerSlips registers the routes that print slips for citizens.
-func (s *server) registerSlips(api huma.API) {
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/slips/{form}", "print",
-		"A slip to print: as it was printed the last time, or the first one from the record as it stands."), s.print)
+func (s *server) registerSlips() {
+	s.add(route.New(route.Post("/collections/{c}/records/{id}/slips/{form}", schema.Write, "print",
+		"A slip to print: as it was printed the last time, or the first one from the record as it stands."), s.print))
 }
 
 // PrintedSlip is a slip that was printed for a record.
@@ -68,41 +66,39 @@ type slipAnswer struct {
 	Outdated bool   `json:"outdated" doc:"It was printed before, and the record says something else by now: anew prints that."`
 }
 
-type slipOutput struct{ Body slipAnswer }
-
-func (s *server) print(ctx context.Context, in *printInput) (*slipOutput, error) {
+func (s *server) print(ctx context.Context, caller route.Caller, in *printInput) (slipAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return slipAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return slipAnswer{}, err
 	}
 	v, err := s.Engine.Get(ctx, c.ID, id)
 	if err != nil {
-		return nil, err
+		return slipAnswer{}, err
 	}
-	officer := sessionOf(ctx).Officer.Name
+	officer := caller.Officer.Name
 	slip, saved, err := s.desk().Print(v, reception.Order{Form: in.Form, Officer: officer, Anew: in.Anew, Of: moment(in.PrintedMS)})
 	if err != nil {
-		return nil, err
+		return slipAnswer{}, err
 	}
 	html, err := slips.Render(slip)
 	if err != nil {
-		return nil, err
+		return slipAnswer{}, err
 	}
-	out := &slipOutput{slipAnswer{PrintedSlip: slipOf(slip), HTML: string(html)}}
+	out := slipAnswer{PrintedSlip: slipOf(slip), HTML: string(html)}
 	changes, err := s.registerCode(ctx, v, slip)
 	if err != nil {
-		return nil, err
+		return slipAnswer{}, err
 	}
 	save := engine.Save{Officer: officer, Class: crdt.ClassRecords, Changes: changes}
 	if len(changes) > 0 {
 		save.Keeper = slipcode.Keeper
 	}
 	if saved == nil {
-		out.Body.Outdated, err = s.desk().Outdated(v, slip)
+		out.Outdated, err = s.desk().Outdated(v, slip)
 	} else {
 		save.Changes = append(changes, engine.Change{Collection: c.ID, Record: &id, Seen: v.Version, Values: saved})
 	}

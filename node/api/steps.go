@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -83,35 +84,35 @@ type takeBackBody struct {
 	Reason string `json:"reason" doc:"At most 500 characters."`
 }
 
-func (s *server) takeBack(ctx context.Context, in *takeBackInput) (*recordOutput, error) {
+func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBackInput) (recordAnswer, error) {
 	c, err := s.collection(in.C)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	id, err := recordID(in.ID)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	v, err := s.Engine.Get(ctx, c.ID, id)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	history, err := s.sight.Engine.History(ctx, c.ID, id, "", savesSearched)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	change, err := s.registers(ctx).TakeBack(ctx, v, history.Saves, in.Body.Step, in.Body.Reason)
 	if err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	save := engine.Save{
-		Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
+		Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
 	}
 	if _, err := s.Engine.Save(ctx, save); err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	if v, err = s.sight.Engine.Get(ctx, c.ID, id); err != nil {
-		return nil, err
+		return recordAnswer{}, err
 	}
 	return s.whole(ctx, c, v)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -23,47 +24,40 @@ type Sticks interface {
 	SwapStick(ctx context.Context, order StickOrder) (StickSwapped, error)
 }
 
-type stickPlacesOutput struct{ Body StickPlaces }
-
 type stickInspectInput struct {
 	Body struct {
 		Path string `json:"path" minLength:"1" maxLength:"4096"`
 	}
 }
 
-type stickContentsOutput struct{ Body StickContents }
-
 type stickSwapInput struct{ Body StickOrder }
 
-type stickSwappedOutput struct{ Body StickSwapped }
-
-func (s *server) registerSticks(api huma.API) {
-	add(s, api, s.signedIn(schema.Write, http.MethodGet, "/sticks", "sticks", "Removable disks, and the devices that they can carry to."),
-		func(context.Context, *struct{}) (*stickPlacesOutput, error) {
+func (s *server) registerSticks() {
+	s.add(route.New(route.Get("/sticks", schema.Write, "sticks",
+		"Removable disks, and the devices that they can carry to."),
+		func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
 			if s.Sticks == nil {
-				return nil, errNoSticks
+				return StickPlaces{}, errNoSticks
 			}
-			p, err := s.Sticks.Sticks()
-			return &stickPlacesOutput{p}, err
-		})
-	inspect := s.signedIn(schema.Write, http.MethodPost, "/sticks/inspect", "inspect-stick", "What lies on a stick; nothing is changed.")
-	inspect.Middlewares = append(inspect.Middlewares, unhurried)
-	add(s, api, inspect, func(ctx context.Context, in *stickInspectInput) (*stickContentsOutput, error) {
+			return s.Sticks.Sticks()
+		}))
+	inspect := route.Post("/sticks/inspect", schema.Write, "inspect-stick", "What lies on a stick; nothing is changed.")
+	inspect.Slow = true
+	s.add(route.New(inspect, func(ctx context.Context, _ route.Caller, in *stickInspectInput) (StickContents, error) {
 		if s.Sticks == nil {
-			return nil, errNoSticks
+			return StickContents{}, errNoSticks
 		}
-		c, err := s.Sticks.InspectStick(ctx, in.Body.Path)
-		return &stickContentsOutput{c}, err
-	})
-	swap := s.signedIn(schema.Write, http.MethodPost, "/sticks/swap", "swap-stick", "Take in what a stick brings for this node, and write what its readers lack.")
-	swap.Middlewares = append(swap.Middlewares, unhurried)
-	add(s, api, swap, func(ctx context.Context, in *stickSwapInput) (*stickSwappedOutput, error) {
+		return s.Sticks.InspectStick(ctx, in.Body.Path)
+	}))
+	swap := route.Post("/sticks/swap", schema.Write, "swap-stick",
+		"Take in what a stick brings for this node, and write what its readers lack.")
+	swap.Slow = true
+	s.add(route.New(swap, func(ctx context.Context, _ route.Caller, in *stickSwapInput) (StickSwapped, error) {
 		if s.Sticks == nil {
-			return nil, errNoSticks
+			return StickSwapped{}, errNoSticks
 		}
-		r, err := s.Sticks.SwapStick(ctx, in.Body)
-		return &stickSwappedOutput{r}, err
-	})
+		return s.Sticks.SwapStick(ctx, in.Body)
+	}))
 }
 
 var errNoSticks = node.Errorf(node.Unavailable, "Nút này không dùng được USB.", "this node can't use sticks")

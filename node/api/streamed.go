@@ -9,13 +9,14 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // addStream registers an operation that answers in the lines of a job, with a result of type R.
-func addStream[R, I any](s *server, api huma.API, op huma.Operation, f func(context.Context, *I) (*huma.StreamResponse, error)) {
-	add(s, api, op, f)
-	of := func(t reflect.Type) *huma.Schema { return api.OpenAPI().Components.Schemas.Schema(t, true, "") }
-	api.OpenAPI().Paths[op.Path].Post.Responses["200"].Content = map[string]*huma.MediaType{"application/x-ndjson": {Schema: &huma.Schema{
+func addStream[R any](s *server, r route.Route) {
+	s.add(r)
+	of := func(t reflect.Type) *huma.Schema { return s.api.OpenAPI().Components.Schemas.Schema(t, true, "") }
+	s.api.OpenAPI().Paths[prefix+r.Path].Post.Responses["200"].Content = map[string]*huma.MediaType{"application/x-ndjson": {Schema: &huma.Schema{
 		Type: huma.TypeObject, Description: "One of these a line. The last has a result or a problem; without one, the answer was cut off.",
 		Properties: map[string]*huma.Schema{
 			"alive": {Type: huma.TypeBoolean}, "line": of(reflect.TypeFor[exports.Piece]()), "result": of(reflect.TypeFor[R]()), "problem": of(problemType),

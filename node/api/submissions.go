@@ -2,20 +2,22 @@ package api
 
 import (
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 )
 
-func (s *server) registerSubmissions(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/submissions", "submissions", "The adapters with what each assumes; at a province also its settings, and what is under way."), s.submissions)
-	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/submissions", "prepare-submissions", "Have the province hand dossiers to the authority: all of them, or none. It needs no line."), s.prepareSubmissions)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/province/submissions", "set-submissions", "Set where dossiers go, and try to sign in there."), s.setSubmissions)
+func (s *server) registerSubmissions() {
+	s.add(route.New(route.Get("/submissions", schema.Manage, "submissions",
+		"The adapters with what each assumes; at a province also its settings, and what is under way."), s.submissions))
+	s.add(route.Raw(route.Post("/submissions", schema.Write, "prepare-submissions",
+		"Have the province hand dossiers to the authority: all of them, or none. It needs no line."),
+		s.prepareSubmissions))
+	s.add(route.Raw(route.Put("/province/submissions", schema.Manage, "set-submissions",
+		"Set where dossiers go, and try to sign in there."), s.setSubmissions))
 }
 
 // submission is how far a dossier has got on its way to the authority.
@@ -55,24 +57,26 @@ type prepareSubmissionsInput struct {
 	}
 }
 
-func (s *server) prepareSubmissions(ctx context.Context, in *prepareSubmissionsInput) (_ *struct{}, err error) {
+func (s *server) prepareSubmissions(
+	ctx context.Context, caller route.Caller, in *prepareSubmissionsInput,
+) (_ *struct{}, err error) {
 	ids := make([]crdt.RecordID, len(in.Body.Dossiers))
 	for i, id := range in.Body.Dossiers {
 		if ids[i], err = recordID(id); err != nil {
 			return nil, err
 		}
 	}
-	return nil, s.submitting().Prepare(ctx, sessionOf(ctx).Officer.Name, ids, in.Body.Absent)
+	return nil, s.submitting().Prepare(ctx, caller.Officer.Name, ids, in.Body.Absent)
 }
 
 type setSubmissionsInput struct{ Body submit.Settings }
 
-func (s *server) setSubmissions(ctx context.Context, in *setSubmissionsInput) (*struct{}, error) {
+func (s *server) setSubmissions(ctx context.Context, caller route.Caller, in *setSubmissionsInput) (*struct{}, error) {
 	if s.Sender == nil {
 		return nil, errNoProvince
 	}
 	// A closed tab must not leave half the communes untold.
-	if err := s.Sender.Configure(context.WithoutCancel(ctx), sessionOf(ctx).Officer.Name, in.Body); err != nil {
+	if err := s.Sender.Configure(context.WithoutCancel(ctx), caller.Officer.Name, in.Body); err != nil {
 		return nil, err
 	}
 	return nil, s.Sender.Try(ctx)
@@ -112,7 +116,7 @@ type submitOpen struct {
 	AtMS   int64  `json:"at_ms" doc:"Of the last handover; 0: there was none."`
 }
 
-func (s *server) submissions(ctx context.Context, _ *struct{}) (*answered[submissionsAnswer], error) {
+func (s *server) submissions(ctx context.Context, _ route.Caller, _ *struct{}) (submissionsAnswer, error) {
 	var out submissionsAnswer
 	for _, a := range s.Adapters {
 		adapter := submitAdapter{ID: a.ID, Title: labelOf(a.Title)}
@@ -122,7 +126,7 @@ func (s *server) submissions(ctx context.Context, _ *struct{}) (*answered[submis
 		out.Adapters = append(out.Adapters, adapter)
 	}
 	if s.Sender == nil {
-		return answerWith(out, nil)
+		return out, nil
 	}
 	o, err := s.Sender.Overview(ctx)
 	out.Province = &submitOverview{Settings: o.Settings, ContactMS: o.Contact.AtMS, Trouble: labelOf(o.Contact.Trouble), Counts: map[string]int{}, Waiting: o.Waiting}
@@ -132,5 +136,5 @@ func (s *server) submissions(ctx context.Context, _ *struct{}) (*answered[submis
 	for _, open := range o.Open {
 		out.Province.Open = append(out.Province.Open, submitOpen{open.Office, open.Code, string(open.State), open.AtMS})
 	}
-	return answerWith(out, err)
+	return out, err
 }

@@ -3,9 +3,6 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
-
-	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
@@ -14,17 +11,21 @@ import (
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/late"
 	"github.com/vungxa/vungxa/node/infer/scan"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/suggest"
 )
 
-func (s *server) registerSuggestions(api huma.API) {
-	s.registerAccents(api)
-	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/suggestions/petition", "suggest-sorting", "How a petition would be sorted, and who has reported the same. Nothing is saved."), s.suggestSorting)
-	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/suggestions/late", "suggest-delays", "The chance of open records of being late."), s.suggestDelays)
-	op := s.signedIn(schema.Write, http.MethodPost, "/suggestions/paper", "read-paper", "A person and a procedure from a text or a picture. Nothing is saved.")
-	op.MaxBodyBytes, op.Middlewares = scan.MaxBytes*4/3+maxBody, append(op.Middlewares, unhurried)
-	add(s, api, op, s.readPaper)
+func (s *server) registerSuggestions() {
+	s.registerAccents()
+	s.add(route.New(route.Post("/suggestions/petition", schema.Read, "suggest-sorting",
+		"How a petition would be sorted, and who has reported the same. Nothing is saved."), s.suggestSorting))
+	s.add(route.New(route.Post("/suggestions/late", schema.Read, "suggest-delays",
+		"The chance of open records of being late."), s.suggestDelays))
+	op := route.Post("/suggestions/paper", schema.Write, "read-paper",
+		"A person and a procedure from a text or a picture. Nothing is saved.")
+	op.MaxBodyBytes, op.Slow = scan.MaxBytes*4/3+maxBody, true
+	s.add(route.New(op, s.readPaper))
 }
 
 type sortingInput struct {
@@ -47,15 +48,15 @@ type suggestedField struct {
 	Suggested sureness `json:"suggested"`
 }
 
-func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answered[sortingAnswer], error) {
+func (s *server) suggestSorting(ctx context.Context, _ route.Caller, in *sortingInput) (sortingAnswer, error) {
 	c, err := s.collection(suggest.Petitions)
 	if err = cmp.Or(err, infer.Petition.Require(s.Engine)); err != nil {
-		return nil, err
+		return sortingAnswer{}, err
 	}
 	var self crdt.RecordID
 	if in.Body.ID != "" {
 		if self, err = recordID(in.Body.ID); err != nil {
-			return nil, err
+			return sortingAnswer{}, err
 		}
 	}
 	values := map[string]any{}
@@ -64,7 +65,7 @@ func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answere
 	}
 	got, err := suggest.Sort(ctx, s.Engine, s.Pack(), c, self, values, s.Now())
 	if err != nil {
-		return nil, err
+		return sortingAnswer{}, err
 	}
 	out := sortingAnswer{People: got.People, Fields: list[suggestedField]{{c.Working().Kind, got.Topic.Value, *surenessOf(&got.Topic)}}}
 	if got.Elsewhere() {
@@ -76,7 +77,7 @@ func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answere
 	for _, v := range got.Earlier[:min(5, len(got.Earlier))] {
 		out.Earlier = append(out.Earlier, s.taskWords(c, v))
 	}
-	return answerWith(out, nil)
+	return out, nil
 }
 
 type delaysInput struct {
@@ -110,36 +111,36 @@ func (s *server) delayModel(ctx context.Context) (*late.Model, error) {
 	return s.delays.Model(ctx, s.sight.Engine, s.Pack(), s.desk().Calendar, s.Now())
 }
 
-func (s *server) suggestDelays(ctx context.Context, in *delaysInput) (*answered[delaysAnswer], error) {
+func (s *server) suggestDelays(ctx context.Context, _ route.Caller, in *delaysInput) (delaysAnswer, error) {
 	model, err := s.delayModel(ctx)
 	if err != nil {
-		return nil, err
+		return delaysAnswer{}, err
 	}
 	var out delaysAnswer
 	if model.Silent != nil {
 		out.Silent.Value = new(labelOf(*model.Silent))
-		return answerWith(out, nil)
+		return out, nil
 	}
 	for _, name := range in.Body.Records {
 		c, err := s.collection(name.Collection)
 		if err != nil {
-			return nil, err
+			return delaysAnswer{}, err
 		}
 		id, err := recordID(name.ID)
 		if err != nil {
-			return nil, err
+			return delaysAnswer{}, err
 		}
 		v, err := s.Engine.Get(ctx, c.ID, id)
 		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
 			continue
 		} else if err != nil {
-			return nil, err
+			return delaysAnswer{}, err
 		}
 		if chance := model.Chance(c, v.Values, s.Now()); chance != nil {
 			out.Chances = append(out.Chances, delay{name.ID, string(chance.Value), chance.Score, labelOf(chance.Why)})
 		}
 	}
-	return answerWith(out, nil)
+	return out, nil
 }
 
 // byRisk sorts records by their probability of being late. Those without an estimate come last, in their order.

@@ -3,14 +3,12 @@ package api
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"slices"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -18,8 +16,9 @@ import (
 )
 
 // registerToday registers the routes of the officer's to-do page.
-func (s *server) registerToday(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/today", "today", "What the officer has to do: how much of each kind, and the most urgent with their next steps."), s.today)
+func (s *server) registerToday() {
+	s.add(route.New(route.Get("/today", schema.Read, "today",
+		"What the officer has to do: how much of each kind, and the most urgent with their next steps."), s.today))
 }
 
 type todayInput struct {
@@ -70,36 +69,34 @@ type mark struct {
 	Done   bool   `json:"done"`
 }
 
-type todayOutput struct{ Body todayAnswer }
-
-func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error) {
-	d, who := s.desk(), sessionOf(ctx).Officer
+func (s *server) today(ctx context.Context, caller route.Caller, in *todayInput) (todayAnswer, error) {
+	d, who := s.desk(), caller.Officer
 	out := todayAnswer{AsOfMS: s.Now().UnixMilli()}
 	tags, err := s.registers(ctx).Tags(registers.Whose(in.Whose))
 	if err != nil {
-		return nil, err
+		return todayAnswer{}, err
 	}
 	officer := reception.Officer{ID: who.ID, Name: who.Name, Tags: tags}
 	figures, err := d.Figures(ctx, officer)
 	if err != nil {
-		return nil, err
+		return todayAnswer{}, err
 	}
 	for _, f := range figures {
 		out.Heaps = append(out.Heaps, heap(f))
 	}
 	page, err := s.work(ctx, officer, in)
 	if err != nil {
-		return nil, err
+		return todayAnswer{}, err
 	}
 	out.Total = page.Total
 	for _, v := range page.Items {
 		t, err := s.taskOf(ctx, v)
 		if err != nil {
-			return nil, err
+			return todayAnswer{}, err
 		}
 		if in.Heap == reception.OfficialFigure {
 			if t.Submission, err = s.submissionOf(ctx, v); err != nil {
-				return nil, err
+				return todayAnswer{}, err
 			}
 			t.Next.Value = nil // a submission is looked at on its dossier's page
 			if s.mayStep(ctx) && (t.Submission == nil || t.Submission.State == string(submit.Unsent)) {
@@ -108,7 +105,7 @@ func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error
 		}
 		out.Tasks = append(out.Tasks, t)
 	}
-	return &todayOutput{out}, nil
+	return out, nil
 }
 
 func (s *server) work(ctx context.Context, officer reception.Officer, in *todayInput) (engine.Page, error) {

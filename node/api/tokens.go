@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"strings"
 
@@ -11,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/tokens"
 )
@@ -88,21 +88,23 @@ type tokenName struct {
 	Name string `path:"name" maxLength:"64"`
 }
 
-func (s *server) registerTokens(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/tokens", "tokens", "The tokens of this machine, the revoked ones last."), s.listTokens)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/tokens", "make-token", "Let a program use this machine."),
-		func(ctx context.Context, in *answered[tokens.Scope]) (*answered[tokenMade], error) {
-			maker := sessionOf(ctx).Officer
+func (s *server) registerTokens() {
+	s.add(route.New(route.Get("/office/tokens", schema.Manage, "tokens",
+		"The tokens of this machine, the revoked ones last."), s.listTokens))
+	s.add(route.New(route.Post("/office/tokens", schema.Manage, "make-token", "Let a program use this machine."),
+		func(ctx context.Context, caller route.Caller, in *struct{ Body tokens.Scope }) (tokenMade, error) {
+			maker := caller.Officer
 			secret, err := s.Tokens.MakeAs(ctx, maker.ID, maker.Name, in.Body)
-			return answerWith(tokenMade{secret}, err)
-		})
-	add(s, api, s.signedIn(schema.Manage, http.MethodDelete, "/office/tokens/{name}", "revoke-token", "End a program's token, at once."),
-		func(ctx context.Context, in *tokenName) (*struct{}, error) {
-			return nil, s.Tokens.Revoke(ctx, sessionOf(ctx).Officer.Name, in.Name)
-		})
+			return tokenMade{secret}, err
+		}))
+	s.add(route.Raw(route.Delete("/office/tokens/{name}", schema.Manage, "revoke-token",
+		"End a program's token, at once."),
+		func(ctx context.Context, caller route.Caller, in *tokenName) (*struct{}, error) {
+			return nil, s.Tokens.Revoke(ctx, caller.Officer.Name, in.Name)
+		}))
 }
 
-func (s *server) listTokens(context.Context, *struct{}) (*answered[tokensAnswer], error) {
+func (s *server) listTokens(context.Context, route.Caller, *struct{}) (tokensAnswer, error) {
 	all, err := s.Tokens.List()
 	out := tokensAnswer{Tokens: all}
 	for _, c := range s.Pack().Collections {
@@ -110,5 +112,5 @@ func (s *server) listTokens(context.Context, *struct{}) (*answered[tokensAnswer]
 			out.Collections = append(out.Collections, tokenCollection{c.ID, labelOf(c.Label)})
 		}
 	}
-	return answerWith(out, err)
+	return out, err
 }

@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -31,28 +29,28 @@ type updatingMachine struct {
 	Bytes  int64  `json:"bytes" doc:"Of what it has to fetch."`
 }
 
-type updateOutput struct{ Body officeUpdate }
-
-func (s *server) registerUpdate(api huma.API) {
-	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/update", "update", "Which program runs, what the province offers, and how far the office's machines are."), s.update)
-	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/update", "update-now", "Update this machine now, also in office hours. Everybody has to sign in again."),
-		func(ctx context.Context, in *struct{}) (*updateOutput, error) {
-			out, err := s.update(ctx, in)
+func (s *server) registerUpdate() {
+	s.add(route.New(route.Get("/office/update", schema.Manage, "update",
+		"Which program runs, what the province offers, and how far the office's machines are."), s.update))
+	s.add(route.New(route.Post("/office/update", schema.Manage, "update-now",
+		"Update this machine now, also in office hours. Everybody has to sign in again."),
+		func(ctx context.Context, caller route.Caller, in *struct{}) (officeUpdate, error) {
+			out, err := s.update(ctx, caller, in)
 			if err != nil {
-				return nil, err
+				return officeUpdate{}, err
 			}
 			return out, s.Updating.Ask()
-		})
+		}))
 }
 
-func (s *server) update(context.Context, *struct{}) (*updateOutput, error) {
+func (s *server) update(context.Context, route.Caller, *struct{}) (officeUpdate, error) {
 	if s.Updating == nil {
-		return nil, updates.ErrNoUpdates
+		return officeUpdate{}, updates.ErrNoUpdates
 	}
 	u, err := s.Updating.Standing()
 	out := officeUpdate{Running: u.Running, Former: u.Former, Offered: u.Offered, Withdrawn: u.Withdrawn, Notes: u.Notes, Ready: u.Ready, Fetched: u.Fetched}
 	for _, r := range u.Machines {
 		out.Machines = append(out.Machines, updatingMachine{r.Device, r.Name, string(r.State), labelOf(r.Text()), r.Detail, r.AtMS, r.Bytes})
 	}
-	return &updateOutput{out}, err
+	return out, err
 }

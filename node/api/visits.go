@@ -5,9 +5,8 @@ import (
 	"net/http"
 	"strings"
 
-	"github.com/danielgtaylor/huma/v2"
-
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 )
 
 // Visited is the local address at which another node's page has been opened.
@@ -22,22 +21,20 @@ type visitInput struct {
 	}
 }
 
-type visitOutput struct{ Body Visited }
-
-func (s *server) registerVisits(api huma.API) {
-	add(s, api, s.signedIn(anyone, http.MethodPost, "/visits", "visit", "Open the page of another node, over the lines that there are."),
-		func(ctx context.Context, in *visitInput) (*visitOutput, error) {
+func (s *server) registerVisits() {
+	s.add(route.New(route.Post("/visits", route.Anyone, "visit",
+		"Open the page of another node, over the lines that there are."),
+		func(ctx context.Context, _ route.Caller, in *visitInput) (Visited, error) {
 			if s.Visit == nil {
-				return nil, node.Errorf(node.Unavailable, "Trang này đang được xem từ máy khác. Hãy mở trang của máy thứ ba từ chính máy của bạn.",
+				return Visited{}, node.Errorf(node.Unavailable, "Trang này đang được xem từ máy khác. Hãy mở trang của máy thứ ba từ chính máy của bạn.",
 					"this page is being seen from another machine; open a third one's from your own")
 			}
 			if isProxied(ctx) { // it would open at this node's machine, where the browser isn't
-				return nil, node.Errorf(node.Unavailable, "Trang này đang mở qua mạng. Trang của máy khác chỉ mở được khi ngồi ở chính máy chạy chương trình.",
+				return Visited{}, node.Errorf(node.Unavailable, "Trang này đang mở qua mạng. Trang của máy khác chỉ mở được khi ngồi ở chính máy chạy chương trình.",
 					"this page is open over the network; another machine's can be opened only at the machine itself on which the program runs")
 			}
-			v, err := s.Visit(ctx, in.Body.To)
-			return &visitOutput{v}, err
-		})
+			return s.Visit(ctx, in.Body.To)
+		}))
 }
 
 // Unreachable is the handler that answers for another node's page while the connection to that node is down.

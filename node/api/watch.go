@@ -2,10 +2,8 @@ package api
 
 import (
 	"context"
-	"net/http"
 
-	"github.com/danielgtaylor/huma/v2"
-
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -42,8 +40,6 @@ type sitesInput struct {
 	RawBody []byte `contentType:"application/octet-stream"`
 }
 
-type sitesOutput struct{ Body SitesImported }
-
 type reportLostInput struct {
 	Device string `path:"device" maxLength:"64"`
 	Body   struct {
@@ -51,34 +47,34 @@ type reportLostInput struct {
 	}
 }
 
-// addWatch registers an operation of a province's administrator.
-func addWatch[I, O any](s *server, api huma.API, method, path, id, summary string, f func(context.Context, *I) (*O, error)) {
-	add(s, api, s.signedIn(schema.Manage, method, "/province"+path, id, summary), func(ctx context.Context, in *I) (*O, error) {
-		if s.Watch == nil {
-			return nil, errNoProvince
-		}
-		return f(ctx, in)
-	})
+// withWatch refuses a request unless this node is a province's server.
+func withWatch[I, O any](s *server, handle handler[I, O]) handler[I, O] {
+	return only(s.Watch != nil, errNoProvince, handle)
 }
 
-func (s *server) registerWatch(api huma.API) {
-	addWatch(s, api, http.MethodPost, "/notices", "announce-outage", "Enter or change works or a storm, which then explain silences.",
-		func(_ context.Context, in *noticeInput) (*struct{}, error) { return nil, s.Watch.Announce(in.Body) })
-	addWatch(s, api, http.MethodDelete, "/notices/{id}", "withdraw-outage", "Take a notice back.",
-		func(_ context.Context, in *withdrawNoticeInput) (*struct{}, error) {
+func (s *server) registerWatch() {
+	s.add(route.Raw(route.Post("/province/notices", schema.Manage, "announce-outage",
+		"Enter or change works or a storm, which then explain silences."),
+		withWatch(s, func(_ context.Context, _ route.Caller, in *noticeInput) (*struct{}, error) {
+			return nil, s.Watch.Announce(in.Body)
+		})))
+	s.add(route.Raw(route.Delete("/province/notices/{id}", schema.Manage, "withdraw-outage", "Take a notice back."),
+		withWatch(s, func(_ context.Context, _ route.Caller, in *withdrawNoticeInput) (*struct{}, error) {
 			return nil, s.Watch.Withdraw(in.ID)
-		})
-	addWatch(s, api, http.MethodPut, "/sites/{commune}", "set-site", "Set a commune's region, feeder and line.",
-		func(_ context.Context, in *siteInput) (*struct{}, error) {
+		})))
+	s.add(route.Raw(route.Put("/province/sites/{commune}", schema.Manage, "set-site",
+		"Set a commune's region, feeder and line."),
+		withWatch(s, func(_ context.Context, _ route.Caller, in *siteInput) (*struct{}, error) {
 			return nil, s.Watch.SetSite(in.Commune, in.Body)
-		})
-	addWatch(s, api, http.MethodPost, "/sites", "import-sites", "Import regions, feeders and lines from Excel or CSV.",
-		func(_ context.Context, in *sitesInput) (*sitesOutput, error) {
-			done, err := s.Watch.ImportSites(in.RawBody)
-			return &sitesOutput{done}, err
-		})
-	addWatch(s, api, http.MethodPut, "/machines/{device}/lost", "report-lost", "Note that a machine was reported lost, or found. This cuts nothing off.",
-		func(_ context.Context, in *reportLostInput) (*struct{}, error) {
+		})))
+	s.add(route.New(route.Post("/province/sites", schema.Manage, "import-sites",
+		"Import regions, feeders and lines from Excel or CSV."),
+		withWatch(s, func(_ context.Context, _ route.Caller, in *sitesInput) (SitesImported, error) {
+			return s.Watch.ImportSites(in.RawBody)
+		})))
+	s.add(route.Raw(route.Put("/province/machines/{device}/lost", schema.Manage, "report-lost",
+		"Note that a machine was reported lost, or found. This cuts nothing off."),
+		withWatch(s, func(_ context.Context, _ route.Caller, in *reportLostInput) (*struct{}, error) {
 			return nil, s.Watch.ReportLost(in.Device, in.Body.Lost)
-		})
+		})))
 }

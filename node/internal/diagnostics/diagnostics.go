@@ -13,7 +13,6 @@ package diagnostics
 import (
 	"context"
 	"log/slog"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -154,14 +153,11 @@ func Routes(s *Service) []route.Route {
 		}
 	}
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/node/status", ID: "node-status",
-			Summary: "Who this node is, whom it reaches, and the checks that need no network.",
-		}, serve(s.Status)),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/node/doctor", ID: "node-doctor",
-			Summary: "The status, after trying each address of the node's peers and comparing clocks with them.",
-		}, serve(s.Doctor)),
+		route.New(route.Get("/node/status", route.Anyone, "node-status",
+			"Who this node is, whom it reaches, and the checks that need no network."), serve(s.Status)),
+		route.New(route.Post("/node/doctor", route.Anyone, "node-doctor",
+			"The status, after trying each address of the node's peers and comparing clocks with them."),
+			serve(s.Doctor)),
 	}
 }
 

@@ -3,7 +3,6 @@ package lookup
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"net/netip"
 	"regexp"
 	"strings"
@@ -68,19 +67,17 @@ func (p *Province) Part() part.Part {
 // Routes returns the feature's routes. p may be nil if they are only described.
 func Routes(p *Province) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/province/public", Right: schema.Manage,
-			ID: "public-side", Summary: "Whether the public side is on, its address, and which communes know that.",
-		}, func(context.Context, route.Caller, *struct{}) (PublicSide, error) { return p.Status() }),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/province/public", Right: schema.Manage,
-			ID: "set-public-address", Summary: "Set the address for citizens' look-ups, and tell the communes.",
-		}, func(ctx context.Context, caller route.Caller, in *struct{ Body PublicAddressRequest }) (PublicSide, error) {
-			if err := p.Set(ctx, caller.Officer.Name, in.Body.Address); err != nil {
-				return PublicSide{}, err
-			}
-			return p.Status()
-		}),
+		route.New(route.Get("/province/public", schema.Manage, "public-side",
+			"Whether the public side is on, its address, and which communes know that."),
+			func(context.Context, route.Caller, *struct{}) (PublicSide, error) { return p.Status() }),
+		route.New(route.Put("/province/public", schema.Manage, "set-public-address",
+			"Set the address for citizens' look-ups, and tell the communes."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body PublicAddressRequest }) (PublicSide, error) {
+				if err := p.Set(ctx, caller.Officer.Name, in.Body.Address); err != nil {
+					return PublicSide{}, err
+				}
+				return p.Status()
+			}),
 	}
 }
 

@@ -2,7 +2,6 @@ package opendata
 
 import (
 	"context"
-	"net/http"
 
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -30,34 +29,29 @@ func (p *Publisher) Part() part.Part { return part.Part{Name: "open data", Route
 // Routes returns a province's routes. p may be nil if they are only described.
 func Routes(p *Publisher) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/open-data", Right: schema.Manage, ID: "open-data",
-			Summary: "What a province can publish as open data, and what it has published.",
-		}, func(context.Context, route.Caller, *struct{}) (OpenData, error) { return p.Status() }),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/open-data/preview", Right: schema.Manage, ID: "preview-open-data",
-			Summary: "Build a publication without publishing it.",
-		}, func(ctx context.Context, _ route.Caller, in *struct{ Body PublicationChoice }) (PublicationPreview, error) {
-			return p.Preview(ctx, in.Body)
-		}),
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/open-data/files/{digest}", Right: schema.Manage, ID: "open-data-file",
-			Summary: "The ZIP file of a preview or a publication, or one file from it.",
-		}, func(ctx context.Context, _ route.Caller, in *fileInput) (PublicationFile, error) {
-			return p.File(ctx, in.Digest, in.Name)
-		}),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/open-data/publications", Right: schema.Manage, ID: "publish-open-data",
-			Summary: "Publish what a preview showed. It is refused if the bytes would now be different.",
-		}, func(ctx context.Context, caller route.Caller, in *struct{ Body PublishRequest }) (OpenData, error) {
-			return p.Publish(ctx, caller.Officer.Name, in.Body.Choice, in.Body.Digest)
-		}),
-		route.New(route.Operation{
-			Method: http.MethodDelete, Path: "/open-data/publications/{id}", Right: schema.Manage,
-			ID: "withdraw-open-data", Summary: "Withdraw the current publication.",
-		}, func(ctx context.Context, caller route.Caller, in *idInput) (OpenData, error) {
-			return p.Withdraw(ctx, caller.Officer.Name, in.ID)
-		}),
+		route.New(route.Get("/open-data", schema.Manage, "open-data",
+			"What a province can publish as open data, and what it has published."),
+			func(context.Context, route.Caller, *struct{}) (OpenData, error) { return p.Status() }),
+		route.New(route.Post("/open-data/preview", schema.Manage, "preview-open-data",
+			"Build a publication without publishing it."),
+			func(ctx context.Context, _ route.Caller, in *struct{ Body PublicationChoice }) (PublicationPreview, error) {
+				return p.Preview(ctx, in.Body)
+			}),
+		route.New(route.Get("/open-data/files/{digest}", schema.Manage, "open-data-file",
+			"The ZIP file of a preview or a publication, or one file from it."),
+			func(ctx context.Context, _ route.Caller, in *fileInput) (PublicationFile, error) {
+				return p.File(ctx, in.Digest, in.Name)
+			}),
+		route.New(route.Post("/open-data/publications", schema.Manage, "publish-open-data",
+			"Publish what a preview showed. It is refused if the bytes would now be different."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body PublishRequest }) (OpenData, error) {
+				return p.Publish(ctx, caller.Officer.Name, in.Body.Choice, in.Body.Digest)
+			}),
+		route.New(route.Delete("/open-data/publications/{id}", schema.Manage, "withdraw-open-data",
+			"Withdraw the current publication."),
+			func(ctx context.Context, caller route.Caller, in *idInput) (OpenData, error) {
+				return p.Withdraw(ctx, caller.Officer.Name, in.ID)
+			}),
 	}
 }
 
@@ -67,21 +61,18 @@ func (p *Posters) Part() part.Part { return part.Part{Name: "posters", Routes: P
 // PosterRoutes returns an office's routes. p may be nil if they are only described.
 func PosterRoutes(p *Posters) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/posters", Right: schema.Figures, ID: "posters",
-			Summary: "The figures and procedures that an office is offered for its notice board.",
-		}, func(context.Context, route.Caller, *struct{}) (PosterOffer, error) { return p.Offer() }),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/posters/figures", Right: schema.Figures, ID: "figures-poster",
-			Summary: "An office's own figures for its notice board, without small counts.",
-		}, func(ctx context.Context, _ route.Caller, in *struct{ Body FigureChoice }) (FiguresPoster, error) {
-			return p.Figures(ctx, in.Body)
-		}),
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/posters/procedures/{id}", Right: schema.Figures, ID: "posted-procedure",
-			Summary: "A procedure's term and fee, in words for the notice board.",
-		}, func(_ context.Context, _ route.Caller, in *idInput) (PostedProcedure, error) {
-			return p.Procedure(in.ID)
-		}),
+		route.New(route.Get("/posters", schema.Figures, "posters",
+			"The figures and procedures that an office is offered for its notice board."),
+			func(context.Context, route.Caller, *struct{}) (PosterOffer, error) { return p.Offer() }),
+		route.New(route.Post("/posters/figures", schema.Figures, "figures-poster",
+			"An office's own figures for its notice board, without small counts."),
+			func(ctx context.Context, _ route.Caller, in *struct{ Body FigureChoice }) (FiguresPoster, error) {
+				return p.Figures(ctx, in.Body)
+			}),
+		route.New(route.Get("/posters/procedures/{id}", schema.Figures, "posted-procedure",
+			"A procedure's term and fee, in words for the notice board."),
+			func(_ context.Context, _ route.Caller, in *idInput) (PostedProcedure, error) {
+				return p.Procedure(in.ID)
+			}),
 	}
 }

@@ -15,7 +15,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -233,13 +232,9 @@ func Routes(b *Board) []route.Route {
 		return list(ctx, caller, nil)
 	}
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/notices", ID: "unread-notices",
-			Summary: "The notices that the officer hasn't read on this machine.",
-		}, list),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/notices/read", ID: "read-notices",
-			Summary: "Mark some of the officer's own notices as read.",
-		}, mark),
+		route.New(route.Get("/notices", route.Anyone, "unread-notices",
+			"The notices that the officer hasn't read on this machine."), list),
+		route.New(route.Post("/notices/read", route.Anyone, "read-notices",
+			"Mark some of the officer's own notices as read."), mark),
 	}
 }

@@ -4,6 +4,9 @@
 // the feature's Part method declares what it brings. The file parts.go in package daemon lists the parts of an office,
 // of a province and of the centre, so a feature doesn't have to ask which kind of node it runs on.
 //
+// A feature doesn't import package api. It declares its routes with package route. The daemon connects the older
+// features, whose routes package api serves from the released fields of its Config, in the file wire_api.go.
+//
 // A node goes through these stages:
 //
 //  1. The store and the engine are opened.

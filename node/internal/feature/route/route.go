@@ -1,7 +1,9 @@
-// Package route lets a feature declare HTTP routes without importing package api.
+// Package route is how every HTTP route is declared, by a feature or by package api:
 //
-// Package api serves them below /api/v0, and does for them what it does for its own routes: it checks the session and
-// the right, bounds the body, honours idempotency keys, and turns errors of package node into problems.
+//	route.New(route.Get("/senders", schema.Read, "senders", "People who sent several letters."), list)
+//
+// Package api serves them below /api/v0. It checks the session and the right, bounds the body, honours idempotency
+// keys, and turns errors of package node into problems.
 package route
 
 import (
@@ -14,19 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
-
-// Operation describes a route.
-type Operation struct {
-	Method  string
-	Path    string       // below /api/v0, such as "/senders/{id}"
-	Right   schema.Right // what the officer needs; empty admits anyone who is signed in
-	ID      string       // the operation's unique name in the OpenAPI document
-	Summary string
-	Public  bool // it needs no session, so the handler must check a secret of its own or give nothing away
-	Local   bool // a public route that is refused through a reverse proxy
-
-	MaxBodyBytes int64 // of a route that isn't public; 0 means 1 MiB
-}
 
 // Caller is the signed-in officer who sent a request.
 type Caller struct {
@@ -49,7 +38,7 @@ type Records interface {
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }
 
-// Route is an operation with its handler. Make one with [New].
+// Route is an operation with its handler. Make one with [New] or [Raw].
 type Route struct {
 	Operation
 	// Register is called by package api, with the completed operation and the code that surrounds every handler.
@@ -66,16 +55,28 @@ type Middleware func(ctx context.Context, in any, handle Handler) (any, error)
 // tagged as path or query parameters, and whose field Body is the request's JSON.
 func New[In, Out any](op Operation, handle func(context.Context, Caller, *In) (Out, error)) Route {
 	type output struct{ Body Out }
+	return newRoute(op, handle, func(body Out) *output { return &output{body} })
+}
+
+// Raw is like [New], for a handler that returns a huma output: a struct with headers, a stream, or a nil *struct{} for
+// an answer without a body.
+func Raw[In, Output any](op Operation, handle func(context.Context, Caller, *In) (*Output, error)) Route {
+	return newRoute(op, handle, func(out *Output) *Output { return out })
+}
+
+func newRoute[In, Out, Output any](
+	op Operation, handle func(context.Context, Caller, *In) (Out, error), wrap func(Out) *Output,
+) Route {
 	return Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
-		huma.Register(api, op, func(ctx context.Context, in *In) (*output, error) {
+		huma.Register(api, op, func(ctx context.Context, in *In) (*Output, error) {
 			out, err := serve(ctx, in, func(ctx context.Context, caller Caller) (any, error) {
-				body, err := handle(ctx, caller, in)
-				return &output{body}, err
+				return handle(ctx, caller, in)
 			})
 			if err != nil {
 				return nil, err
 			}
-			return out.(*output), nil
+			body, _ := out.(Out) // It fails only for a nil interface.
+			return wrap(body), nil
 		})
 	}}
 }

@@ -3,7 +3,6 @@ package accesslog
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"slices"
 	"time"
 
@@ -26,18 +25,12 @@ const maxLines = 500
 // Routes returns the access log's routes. l may be nil if they are only described.
 func Routes(l *Log) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/access", ID: "access-log",
-			Summary: "The access log, the newest first. For leaders and administrators.",
-		}, l.list),
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/access/check", ID: "check-access-log",
-			Summary: "Whether this machine's access log is as it was written. For leaders and administrators.",
-		}, l.verify),
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/collections/{c}/records/{id}/readers", Right: schema.Read, ID: "readers",
-			Summary: "Who has opened a record on this machine. For leaders and administrators.",
-		}, l.readers),
+		route.New(route.Get("/access", route.Anyone, "access-log",
+			"The access log, the newest first. For leaders and administrators."), l.list),
+		route.New(route.Get("/access/check", route.Anyone, "check-access-log",
+			"Whether this machine's access log is as it was written. For leaders and administrators."), l.verify),
+		route.New(route.Get("/collections/{c}/records/{id}/readers", schema.Read, "readers",
+			"Who has opened a record on this machine. For leaders and administrators."), l.readers),
 	}
 }
 

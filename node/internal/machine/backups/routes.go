@@ -21,10 +21,8 @@ func Routes(s *Scheduler) []route.Route {
 		return route.Operation{Method: method, Path: path, Right: schema.Manage, ID: id, Summary: summary}
 	}
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/office/backup/age", ID: "backup-age",
-			Summary: "Whether any machine of this office, or any server of this province, has a recent backup.",
-		}, s.age),
+		route.New(route.Get("/office/backup/age", route.Anyone, "backup-age",
+			"Whether any machine of this office, or any server of this province, has a recent backup."), s.age),
 		route.New(manage(http.MethodGet, daily, "daily-backups", "Where this machine makes daily backups."), s.status),
 		route.New(manage(http.MethodPost, daily, "add-daily-backup",
 			"Make daily backups on a USB drive or another disk. The first one begins at once."), s.addPlace),

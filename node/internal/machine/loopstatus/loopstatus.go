@@ -5,7 +5,6 @@ package loopstatus
 
 import (
 	"context"
-	"net/http"
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -39,10 +38,8 @@ func (s *Service) Part() part.Part { return part.Part{Name: "loop status", Route
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{route.New(route.Operation{
-		Method: http.MethodGet, Path: "/node/loops", Right: schema.Manage,
-		ID: "loops", Summary: "When each background loop last ran, and its last error.",
-	}, s.list)}
+	return []route.Route{route.New(route.Get("/node/loops", schema.Manage, "loops",
+		"When each background loop last ran, and its last error."), s.list)}
 }
 
 func (s *Service) list(context.Context, route.Caller, *struct{}) (LoopStatuses, error) {

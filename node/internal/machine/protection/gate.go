@@ -51,12 +51,11 @@ type UnlockRequest struct {
 }
 
 func unlockRoute(unlock func(UnlockRequest) error) route.Route {
-	return route.New(route.Operation{
-		Method: http.MethodPost, Path: "/unlock", Public: true,
-		ID: "unlock", Summary: "Unlock a protected node. It signs nobody in, and does nothing if the node is open.",
-	}, func(_ context.Context, _ route.Caller, in *struct{ Body UnlockRequest }) (Acknowledged, error) {
-		return Acknowledged{}, unlock(in.Body)
-	})
+	return route.New(route.Open(http.MethodPost, "/unlock", "unlock",
+		"Unlock a protected node. It signs nobody in, and does nothing if the node is open."),
+		func(_ context.Context, _ route.Caller, in *struct{ Body UnlockRequest }) (Acknowledged, error) {
+			return Acknowledged{}, unlock(in.Body)
+		})
 }
 
 // Unlock tries a secret. A recovery code is never delayed, since nobody can guess one.

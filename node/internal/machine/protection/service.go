@@ -109,10 +109,8 @@ func Routes(s *Service) []route.Route {
 		return route.Operation{Method: method, Path: path, Right: schema.Manage, ID: id, Summary: summary}
 	}
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/protection",
-			ID: "protection", Summary: "Whether this machine is protected, and who asks for that.",
-		}, s.status),
+		route.New(route.Get("/protection", route.Anyone, "protection",
+			"Whether this machine is protected, and who asks for that."), s.status),
 		route.New(manage(http.MethodPost, "/protection", "protect",
 			"Protect this machine. It encrypts its data again, and other requests wait meanwhile."), s.protect),
 		route.New(manage(http.MethodGet, "/protection/checklist", "protection-checklist",

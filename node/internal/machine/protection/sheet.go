@@ -49,11 +49,10 @@ type NewRecoveryCode struct {
 
 // SheetRoute draws codes for sheets. It is public, because the wizard needs it before there are any officers.
 func SheetRoute(rand io.Reader) route.Route {
-	return route.New(route.Operation{
-		Method: http.MethodGet, Path: "/recovery/new-code", Public: true,
-		ID: "new-recovery-code", Summary: "Draw a code for a recovery sheet. Nothing is stored.",
-	}, func(context.Context, route.Caller, *struct{}) (NewRecoveryCode, error) {
-		code, err := keyring.NewSheet(rand)
-		return NewRecoveryCode{code}, err
-	})
+	return route.New(route.Open(http.MethodGet, "/recovery/new-code", "new-recovery-code",
+		"Draw a code for a recovery sheet. Nothing is stored."),
+		func(context.Context, route.Caller, *struct{}) (NewRecoveryCode, error) {
+			code, err := keyring.NewSheet(rand)
+			return NewRecoveryCode{code}, err
+		})
 }

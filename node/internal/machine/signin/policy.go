@@ -3,7 +3,6 @@ package signin
 import (
 	"context"
 	"io"
-	"net/http"
 	"slices"
 	"strconv"
 	"time"
@@ -180,13 +179,9 @@ func Routes(s *Service) []route.Route {
 		return s.State()
 	}
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/office/sign-in", Right: schema.Manage, ID: "sign-in-rules",
-			Summary: "The rules for signing in, and who has yet to meet them on this machine.",
-		}, get),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/office/sign-in", Right: schema.Manage, ID: "set-sign-in-rules",
-			Summary: "Change the rules for signing in, for all of the office's machines.",
-		}, set),
+		route.New(route.Get("/office/sign-in", schema.Manage, "sign-in-rules",
+			"The rules for signing in, and who has yet to meet them on this machine."), get),
+		route.New(route.Put("/office/sign-in", schema.Manage, "set-sign-in-rules",
+			"Change the rules for signing in, for all of the office's machines."), set),
 	}
 }

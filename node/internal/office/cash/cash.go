@@ -8,7 +8,6 @@ package cash
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"slices"
 	"time"
 
@@ -76,10 +75,8 @@ func (s *Service) Part() part.Part { return part.Part{Name: "cash", Routes: Rout
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
-	return []route.Route{route.New(route.Operation{
-		Method: http.MethodGet, Path: "/cash", Right: schema.Read,
-		ID: "cash", Summary: "The fees that were taken in all registers, by day and officer.",
-	}, s.Count)}
+	return []route.Route{route.New(route.Get("/cash", schema.Read, "cash",
+		"The fees that were taken in all registers, by day and officer."), s.Count)}
 }
 
 // Count adds up a period's payments.

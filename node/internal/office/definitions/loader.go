@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -128,10 +127,9 @@ func (l *Loader) report(ctx context.Context, using Selection) error {
 
 // NodeRoutes returns the route that every node has. l may be nil if it is only described.
 func NodeRoutes(l *Loader) []route.Route {
-	return []route.Route{route.New(route.Operation{
-		Method: http.MethodGet, Path: "/node/registers", ID: "node-registers",
-		Summary: "The versions of the province's registers that this node can't use, and records that wait for one.",
-	}, func(context.Context, route.Caller, *struct{}) (Pending, error) { return l.Pending() })}
+	return []route.Route{route.New(route.Get("/node/registers", route.Anyone, "node-registers",
+		"The versions of the province's registers that this node can't use, and records that wait for one."),
+		func(context.Context, route.Caller, *struct{}) (Pending, error) { return l.Pending() })}
 }
 
 // Pending is what a node can't show.

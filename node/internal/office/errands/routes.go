@@ -2,7 +2,6 @@ package errands
 
 import (
 	"context"
-	"net/http"
 
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/rules"
@@ -22,10 +21,9 @@ type confirmYearInput struct {
 
 // Routes returns a province's routes. book may be nil if they are only described.
 func Routes(book *rules.Book) []route.Route {
-	return []route.Route{route.New(route.Operation{
-		Method: http.MethodPut, Path: "/province/calendar/{year}", Right: schema.Manage,
-		ID: "confirm-year", Summary: "Confirm a year's days off for all communes, in place of the proposed ones.",
-	}, func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
-		return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
-	})}
+	return []route.Route{route.New(route.Put("/province/calendar/{year}", schema.Manage, "confirm-year",
+		"Confirm a year's days off for all communes, in place of the proposed ones."),
+		func(ctx context.Context, caller route.Caller, in *confirmYearInput) (YearCalendar, error) {
+			return in.Body, book.ConfirmYear(ctx, caller.Officer.Name, in.Year, in.Body.Days, in.Body.Basis)
+		})}
 }

@@ -3,7 +3,6 @@ package mergers
 import (
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -70,28 +69,25 @@ func (s *Service) Part() part.Part {
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/mergers", Right: schema.Manage, ID: "mergers",
-			Summary: "A province's communes or an office's hamlets, and the decisions to rename and merge them.",
-		}, func(context.Context, route.Caller, *struct{}) (Mergers, error) { return s.List() }),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/mergers/preview", Right: schema.Manage, ID: "preview-merger",
-			Summary: "Check a decision and show what it would do, without saving it.",
-		}, func(ctx context.Context, caller route.Caller, in *struct{ Body MergerDraft }) (MergerPreview, error) {
-			return s.Preview(ctx, in.Body, slices.Contains(s.cfg.Pack().Rights(caller.Officer.Roles), schema.Figures))
-		}),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/mergers", Right: schema.Manage, ID: "add-merger",
-			Summary: "Rename or merge communes or hamlets from a day on.",
-		}, func(ctx context.Context, caller route.Caller, in *struct{ Body MergerDraft }) (Mergers, error) {
-			return s.Add(ctx, caller.Officer.Name, in.Body)
-		}),
-		route.New(route.Operation{
-			Method: http.MethodDelete, Path: "/mergers/{id}", Right: schema.Manage, ID: "withdraw-merger",
-			Summary: "Take a decision back, as if it had never been made.",
-		}, func(ctx context.Context, caller route.Caller, in *withdrawInput) (Mergers, error) {
-			return s.Withdraw(ctx, caller.Officer.Name, in.ID)
-		}),
+		route.New(route.Get("/mergers", schema.Manage, "mergers",
+			"A province's communes or an office's hamlets, and the decisions to rename and merge them."),
+			func(context.Context, route.Caller, *struct{}) (Mergers, error) { return s.List() }),
+		route.New(route.Post("/mergers/preview", schema.Manage, "preview-merger",
+			"Check a decision and show what it would do, without saving it."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body MergerDraft }) (MergerPreview, error) {
+				rights := s.cfg.Pack().Rights(caller.Officer.Roles)
+				return s.Preview(ctx, in.Body, slices.Contains(rights, schema.Figures))
+			}),
+		route.New(route.Post("/mergers", schema.Manage, "add-merger",
+			"Rename or merge communes or hamlets from a day on."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body MergerDraft }) (Mergers, error) {
+				return s.Add(ctx, caller.Officer.Name, in.Body)
+			}),
+		route.New(route.Delete("/mergers/{id}", schema.Manage, "withdraw-merger",
+			"Take a decision back, as if it had never been made."),
+			func(ctx context.Context, caller route.Caller, in *withdrawInput) (Mergers, error) {
+				return s.Withdraw(ctx, caller.Officer.Name, in.ID)
+			}),
 	}
 }
 

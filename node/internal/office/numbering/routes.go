@@ -2,7 +2,6 @@ package numbering
 
 import (
 	"context"
-	"net/http"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -113,26 +112,17 @@ func describeDuplicates(c *schema.Collection, found *index) (all []DuplicateNumb
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/numbering", ID: "numbering",
-			Summary: "The series of consecutive numbers, and the numbers that several documents have.",
-		}, func(context.Context, route.Caller, *struct{}) (NumberingStatus, error) { return s.Status() }),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/numbering/series/{id}/holder", Right: schema.Manage, ID: "numbering-holder",
-			Summary: "Name the machine that holds a series.",
-		}, s.putHolder),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/numbering/series/{id}/kinds", Right: schema.Manage, ID: "numbering-kinds",
-			Summary: "Set a series' kinds of document. Given the main series, add a series for them.",
-		}, s.putKinds),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/numbering/series/{id}/confirm", ID: "numbering-confirm",
-			Summary: "Confirm a series' last number at its holder. It needs the right write or manage.",
-		}, s.postConfirmation),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/numbering/documents/{register}/{id}", Right: schema.Write,
-			ID: "numbering-renumber", Summary: "Ask for a document's number, or replace one that is shared or was typed.",
-		}, s.postNumber),
+		route.New(route.Get("/numbering", route.Anyone, "numbering",
+			"The series of consecutive numbers, and the numbers that several documents have."),
+			func(context.Context, route.Caller, *struct{}) (NumberingStatus, error) { return s.Status() }),
+		route.New(route.Put("/numbering/series/{id}/holder", schema.Manage, "numbering-holder",
+			"Name the machine that holds a series."), s.putHolder),
+		route.New(route.Put("/numbering/series/{id}/kinds", schema.Manage, "numbering-kinds",
+			"Set a series' kinds of document. Given the main series, add a series for them."), s.putKinds),
+		route.New(route.Post("/numbering/series/{id}/confirm", route.Anyone, "numbering-confirm",
+			"Confirm a series' last number at its holder. It needs the right write or manage."), s.postConfirmation),
+		route.New(route.Post("/numbering/documents/{register}/{id}", schema.Write, "numbering-renumber",
+			"Ask for a document's number, or replace one that is shared or was typed."), s.postNumber),
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"context"
 	"fmt"
 	"net"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -78,16 +77,14 @@ func (s *Server) Part() part.Part {
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Server) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/province/addresses", Right: schema.Manage,
-			ID: "server-addresses", Summary: "This server's public addresses, and which communes have learned them.",
-		}, func(context.Context, route.Caller, *struct{}) (ServerAddresses, error) { return s.Status() }),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/province/addresses", Right: schema.Manage,
-			ID: "announce-addresses", Summary: "Set this server's public addresses, and announce them to the communes.",
-		}, func(ctx context.Context, caller route.Caller, in *struct{ Body AddressRequest }) (ServerAddresses, error) {
-			return s.Announce(ctx, caller.Officer.Name, in.Body.Addresses)
-		}),
+		route.New(route.Get("/province/addresses", schema.Manage, "server-addresses",
+			"This server's public addresses, and which communes have learned them."),
+			func(context.Context, route.Caller, *struct{}) (ServerAddresses, error) { return s.Status() }),
+		route.New(route.Put("/province/addresses", schema.Manage, "announce-addresses",
+			"Set this server's public addresses, and announce them to the communes."),
+			func(ctx context.Context, caller route.Caller, in *struct{ Body AddressRequest }) (ServerAddresses, error) {
+				return s.Announce(ctx, caller.Officer.Name, in.Body.Addresses)
+			}),
 	}
 }
 

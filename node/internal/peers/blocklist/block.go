@@ -3,7 +3,6 @@ package blocklist
 import (
 	"context"
 	"errors"
-	"net/http"
 	"strings"
 	"time"
 
@@ -50,25 +49,23 @@ type blockInput struct {
 // Routes returns the routes for blocking. The list may be nil if they are only described.
 func Routes(l *List) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/office/blocking", Right: schema.Manage,
-			ID: "blocking", Summary: "Whether a lost machine of the office can be blocked from this one.",
-		}, func(context.Context, route.Caller, *struct{}) (Blocking, error) {
-			if err := l.obstacle(); err != nil {
-				reason := node.Reason(err)
-				return Blocking{Obstacle: &reason}, nil
-			}
-			return Blocking{}, nil
-		}),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/office/machines/{id}/block", Right: schema.Manage,
-			ID: "block-machine", Summary: "Block a lost machine for good, in an office that has no province.",
-		}, func(ctx context.Context, caller route.Caller, in *blockInput) (BlockedMachine, error) {
-			if err := caller.Confirm(ctx, in.Body.Password); err != nil {
-				return BlockedMachine{}, err
-			}
-			return l.Block(ctx, caller.Officer, in.ID, in.Body.Reason)
-		}),
+		route.New(route.Get("/office/blocking", schema.Manage, "blocking",
+			"Whether a lost machine of the office can be blocked from this one."),
+			func(context.Context, route.Caller, *struct{}) (Blocking, error) {
+				if err := l.obstacle(); err != nil {
+					reason := node.Reason(err)
+					return Blocking{Obstacle: &reason}, nil
+				}
+				return Blocking{}, nil
+			}),
+		route.New(route.Post("/office/machines/{id}/block", schema.Manage, "block-machine",
+			"Block a lost machine for good, in an office that has no province."),
+			func(ctx context.Context, caller route.Caller, in *blockInput) (BlockedMachine, error) {
+				if err := caller.Confirm(ctx, in.Body.Password); err != nil {
+					return BlockedMachine{}, err
+				}
+				return l.Block(ctx, caller.Officer, in.ID, in.Body.Reason)
+			}),
 	}
 }
 

@@ -3,7 +3,6 @@ package ways
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"net/url"
 	"slices"
 	"strings"
@@ -63,22 +62,19 @@ func (s *Service) Part() part.Part {
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/node/connection", Right: schema.Manage,
-			ID: "connection", Summary: "This machine's proxy, and its ways to the province or the centre.",
-		}, func(context.Context, route.Caller, *struct{}) (ConnectionSettings, error) { return s.Status() }),
-		route.New(route.Operation{
-			Method: http.MethodPatch, Path: "/node/connection", Right: schema.Manage,
-			ID: "change-connection", Summary: "Set this machine's proxy, or a further address of the server.",
-		}, func(ctx context.Context, c route.Caller, in *struct{ Body ConnectionChange }) (ConnectionSettings, error) {
-			return s.Change(ctx, c.Officer.Name, in.Body)
-		}),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/node/connection/probe", Right: schema.Manage,
-			ID: "probe-way", Summary: "Try one of the listed ways.",
-		}, func(ctx context.Context, _ route.Caller, in *struct{ Body Way }) (WayProbe, error) {
-			return s.probe(ctx, in.Body)
-		}),
+		route.New(route.Get("/node/connection", schema.Manage, "connection",
+			"This machine's proxy, and its ways to the province or the centre."),
+			func(context.Context, route.Caller, *struct{}) (ConnectionSettings, error) { return s.Status() }),
+		route.New(route.Patch("/node/connection", schema.Manage, "change-connection",
+			"Set this machine's proxy, or a further address of the server."),
+			func(ctx context.Context, c route.Caller, in *struct{ Body ConnectionChange }) (ConnectionSettings, error) {
+				return s.Change(ctx, c.Officer.Name, in.Body)
+			}),
+		route.New(route.Post("/node/connection/probe", schema.Manage, "probe-way",
+			"Try one of the listed ways."),
+			func(ctx context.Context, _ route.Caller, in *struct{ Body Way }) (WayProbe, error) {
+				return s.probe(ctx, in.Body)
+			}),
 	}
 }
 

@@ -15,7 +15,6 @@ package benefits
 
 import (
 	"context"
-	"net/http"
 	"slices"
 	"sync"
 	"time"
@@ -83,22 +82,14 @@ func (s *Service) Part() part.Part {
 // Routes returns an office's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/benefits", Right: schema.SeeResidents, ID: "benefits",
-			Summary: "Who is owed the social pension, and whose payment should be looked at.",
-		}, s.list),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/benefits/residents/{id}", Right: schema.Write, ID: "decide-pension",
-			Summary: "Prepare a resident's request for the social pension, or note why she gets none.",
-		}, s.decidePension),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/benefits/payments/{id}", Right: schema.Write, ID: "decide-payment",
-			Summary: "Say whom a row of the payment list is about, stop it, keep it, or take that back.",
-		}, s.decidePayment),
-		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/benefits/reviews/{id}", Right: schema.Write, ID: "decide-review",
-			Summary: "Give a poverty list's row to a resident's household, or take that back.",
-		}, s.decideReview),
+		route.New(route.Get("/benefits", schema.SeeResidents, "benefits",
+			"Who is owed the social pension, and whose payment should be looked at."), s.list),
+		route.New(route.Post("/benefits/residents/{id}", schema.Write, "decide-pension",
+			"Prepare a resident's request for the social pension, or note why she gets none."), s.decidePension),
+		route.New(route.Post("/benefits/payments/{id}", schema.Write, "decide-payment",
+			"Say whom a row of the payment list is about, stop it, keep it, or take that back."), s.decidePayment),
+		route.New(route.Post("/benefits/reviews/{id}", schema.Write, "decide-review",
+			"Give a poverty list's row to a resident's household, or take that back."), s.decideReview),
 		countsRoute(s.Counts),
 	}
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"unicode/utf8"
@@ -69,10 +68,9 @@ type PensionCounts struct {
 }
 
 func countsRoute(counts func(context.Context) (PensionCounts, error)) route.Route {
-	return route.New(route.Operation{
-		Method: http.MethodGet, Path: "/benefits/counts", Right: schema.Figures, ID: "pension-counts",
-		Summary: "How many are eligible for the social pension and not yet served, by commune and hamlet.",
-	}, func(ctx context.Context, _ route.Caller, _ *struct{}) (PensionCounts, error) { return counts(ctx) })
+	return route.New(route.Get("/benefits/counts", schema.Figures, "pension-counts",
+		"How many are eligible for the social pension and not yet served, by commune and hamlet."),
+		func(ctx context.Context, _ route.Caller, _ *struct{}) (PensionCounts, error) { return counts(ctx) })
 }
 
 var countOf = map[Kind]PensionCount{

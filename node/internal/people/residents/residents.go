@@ -151,18 +151,17 @@ func Routes(s *Service) []route.Route {
 			func(ctx context.Context, caller route.Caller, in *eventsInput) (LifeEvents, error) {
 				return s.Events(ctx, caller.Records, in.Dossier)
 			}),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/residents/events/{dossier}", Right: schema.Write, ID: "decide-life-event",
-			Summary: "Accept or dismiss a birth or a death, or take that back. It also needs the right residents.",
-		}, func(ctx context.Context, caller route.Caller, in *decisionInput) (LifeEvents, error) {
-			if err := caller.Need(ctx, schema.SeeResidents); err != nil {
-				return LifeEvents{}, err
-			}
-			if err := s.Decide(ctx, caller.Records, caller.Officer, in.Dossier, in.Body); err != nil {
-				return LifeEvents{}, err
-			}
-			return s.Events(ctx, caller.Records, in.Dossier)
-		}),
+		route.New(route.Put("/residents/events/{dossier}", schema.Write, "decide-life-event",
+			"Accept or dismiss a birth or a death, or take that back. It also needs the right residents."),
+			func(ctx context.Context, caller route.Caller, in *decisionInput) (LifeEvents, error) {
+				if err := caller.Need(ctx, schema.SeeResidents); err != nil {
+					return LifeEvents{}, err
+				}
+				if err := s.Decide(ctx, caller.Records, caller.Officer, in.Dossier, in.Body); err != nil {
+					return LifeEvents{}, err
+				}
+				return s.Events(ctx, caller.Records, in.Dossier)
+			}),
 	}
 }
 

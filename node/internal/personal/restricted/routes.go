@@ -3,7 +3,6 @@ package restricted
 import (
 	"cmp"
 	"context"
-	"net/http"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -76,29 +75,26 @@ type recordInput struct {
 // Routes returns the feature's routes. v may be nil if they are only described.
 func Routes(v *Vault) []route.Route {
 	return []route.Route{
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/restricted", Right: schema.Manage,
-			ID: "marking", Summary: "Which machines can read restricted records.",
-		}, func(context.Context, route.Caller, *struct{}) (Marking, error) { return v.Marking() }),
-		route.New(route.Operation{
-			Method: http.MethodPut, Path: "/restricted/machines/{device}", Right: schema.Manage,
-			ID: "mark-machine", Summary: "Let a machine read restricted records, or stop it.",
-		}, func(ctx context.Context, caller route.Caller, in *markInput) (Marking, error) {
-			change := map[bool]func(context.Context, auth.Officer, string) error{true: v.Mark, false: v.Unmark}
-			if err := caller.Confirm(ctx, in.Body.Password); err != nil {
-				return Marking{}, err
-			}
-			if err := change[in.Body.Marked](ctx, caller.Officer, strings.ToLower(in.Device)); err != nil {
-				return Marking{}, err
-			}
-			return v.Marking()
-		}),
-		route.New(route.Operation{
-			Method: http.MethodGet, Path: "/restricted/records/{record}", Right: schema.Read,
-			ID: "record-encryption", Summary: "On which machines a restricted record can be read.",
-		}, func(_ context.Context, _ route.Caller, in *recordInput) (RecordEncryption, error) {
-			return v.encryptionOf(in.Record)
-		}),
+		route.New(route.Get("/restricted", schema.Manage, "marking",
+			"Which machines can read restricted records."),
+			func(context.Context, route.Caller, *struct{}) (Marking, error) { return v.Marking() }),
+		route.New(route.Put("/restricted/machines/{device}", schema.Manage, "mark-machine",
+			"Let a machine read restricted records, or stop it."),
+			func(ctx context.Context, caller route.Caller, in *markInput) (Marking, error) {
+				change := map[bool]func(context.Context, auth.Officer, string) error{true: v.Mark, false: v.Unmark}
+				if err := caller.Confirm(ctx, in.Body.Password); err != nil {
+					return Marking{}, err
+				}
+				if err := change[in.Body.Marked](ctx, caller.Officer, strings.ToLower(in.Device)); err != nil {
+					return Marking{}, err
+				}
+				return v.Marking()
+			}),
+		route.New(route.Get("/restricted/records/{record}", schema.Read, "record-encryption",
+			"On which machines a restricted record can be read."),
+			func(_ context.Context, _ route.Caller, in *recordInput) (RecordEncryption, error) {
+				return v.encryptionOf(in.Record)
+			}),
 	}
 }
 

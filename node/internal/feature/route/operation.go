@@ -1,0 +1,69 @@
+package route
+
+import (
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Anyone is the right of a route that every signed-in officer may call.
+const Anyone schema.Right = ""
+
+// Operation describes a route. Make one with [Get] or its like, and then set what is unusual about it.
+type Operation struct {
+	Method  string
+	Path    string       // below /api/v0, such as "/senders/{id}"
+	Right   schema.Right // what the officer needs
+	ID      string       // the operation's unique name in the OpenAPI document
+	Summary string
+
+	Description string // what the summary has no room for
+	Hidden      bool   // it is left out of the OpenAPI document
+
+	Public bool // it needs no session, so it must have a Guard, check a secret itself, or give nothing away
+	Local  bool // it is refused through a reverse proxy
+	Guard  Guard
+
+	MaxBodyBytes int64 // 0 means 1 MiB, or 8 KiB for a public route
+	Upload       bool  // the request's body is a file
+	Slow         bool  // the answer has no deadline
+	Status       int   // of a success; 0 means 200, or 204 without a body
+}
+
+// Guard checks other credentials than a session, before the body is read.
+type Guard struct {
+	Scheme string // their name in the OpenAPI document
+	Check  func(ctx huma.Context, next func(huma.Context))
+}
+
+// Get describes a GET route for officers with a right.
+func Get(path string, right schema.Right, id, summary string) Operation {
+	return Operation{Method: http.MethodGet, Path: path, Right: right, ID: id, Summary: summary}
+}
+
+// Post describes a POST route for officers with a right.
+func Post(path string, right schema.Right, id, summary string) Operation {
+	return Operation{Method: http.MethodPost, Path: path, Right: right, ID: id, Summary: summary}
+}
+
+// Put describes a PUT route for officers with a right.
+func Put(path string, right schema.Right, id, summary string) Operation {
+	return Operation{Method: http.MethodPut, Path: path, Right: right, ID: id, Summary: summary}
+}
+
+// Patch describes a PATCH route for officers with a right.
+func Patch(path string, right schema.Right, id, summary string) Operation {
+	return Operation{Method: http.MethodPatch, Path: path, Right: right, ID: id, Summary: summary}
+}
+
+// Delete describes a DELETE route for officers with a right.
+func Delete(path string, right schema.Right, id, summary string) Operation {
+	return Operation{Method: http.MethodDelete, Path: path, Right: right, ID: id, Summary: summary}
+}
+
+// Open describes a public route. Its handler gets an empty Caller.
+func Open(method, path, id, summary string) Operation {
+	return Operation{Method: method, Path: path, ID: id, Summary: summary, Public: true}
+}
