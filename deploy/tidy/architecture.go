@@ -46,8 +46,3 @@ func PackageTable(t *Tree) []Finding {
 	}
 	return found
 }
-
-// PackageTable checks the architecture page's table of packages.
-//
-// Deprecated: That table now lists groups. Use [GroupTable].
-func PackageTable(t *Tree) []Finding { return GroupTable(t) }
