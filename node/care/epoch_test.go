@@ -5,15 +5,12 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // Each restore of a hub begins a later epoch than what is restored had, whatever the
 // clock says.
 func TestARestoredHubsEpochIsALaterOne(t *testing.T) {
-	s, err := store.Open(t.TempDir(), store.Options{Keys: keyring.Keys{StoreID: [16]byte{1}, Data: [32]byte{2}}, Ballast: -1})
-	testkit.Check(t, err)
-	defer s.Close()
+	s := testkit.Store(t, testkit.Now)
 	last := uint64(0)
 	for _, seconds := range []int64{1_800_000_000, 1_800_000_000, 0, -1, 1_800_000_100} {
 		err := s.Update(func(tx *store.Tx) error {

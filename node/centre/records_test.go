@@ -1,19 +1,15 @@
 package centre
 
 import (
-	"crypto/ed25519"
 	"fmt"
-	"math/rand/v2"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func TestOnlyWhatWasSeenGoes(t *testing.T) {
@@ -21,16 +17,10 @@ func TestOnlyWhatWasSeenGoes(t *testing.T) {
 		t.Helper()
 		testkit.Check(t, err)
 	}
-	pack, err := packs.Commune()
-	must(err)
+	pack := testkit.Pack(t)
 	now := func() time.Time { return time.Date(2026, 3, 4, 0, 0, 0, 0, time.UTC) }
 	open := func(scope crdt.Scope) *engine.Engine {
-		e, err := engine.OpenBare(t.TempDir(), ed25519.NewKeyFromSeed(make([]byte, 32)), engine.Config{
-			Pack: pack, Role: identity.RoleBox, Scopes: []crdt.Scope{scope}, Now: now, Rand: rand.NewChaCha8([32]byte{}),
-		})
-		must(err)
-		t.Cleanup(func() { must(e.Close()) })
-		return e.Engine
+		return testkit.Engine(t, testkit.Key("box"), engine.Config{Scopes: []crdt.Scope{scope}, Now: now}).Engine
 	}
 	office := open("c/01290")
 	post := &Post{Province: places.Province{Code: "04", Name: "Tỉnh Cao Bằng"}, Pack: func() *schema.Pack { return pack }, From: office, Envoy: open("c/04"), Now: now}

@@ -11,8 +11,6 @@ import (
 	"slices"
 	"testing"
 
-	"crypto/rand"
-
 	"filippo.io/age"
 	"github.com/dgraph-io/badger/v4"
 
@@ -21,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -144,10 +143,7 @@ func TestAttachmentsAreCollected(t *testing.T) {
 // the data key: every version that Badger has of every item, and every attachment.
 func found(t *testing.T, dir, text string) (places []string) {
 	t.Helper()
-	ring, err := keyring.Open(dir, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	ring := testkit.Ring(dir)
 	key := ring.Keys().Derive("badger 1")
 	err = filepath.WalkDir(dir, func(name string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {

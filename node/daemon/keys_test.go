@@ -2,7 +2,6 @@ package daemon_test
 
 import (
 	"bytes"
-	"crypto/rand"
 	"errors"
 	"io/fs"
 	"os"
@@ -85,10 +84,7 @@ func TestProtectionIsTold(t *testing.T) {
 		}
 	}
 	told(keyring.ClassNone, false)
-	ring, err := keyring.Open(dir, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	ring := testkit.Ring(dir)
 	password, err := keyring.PasswordSecret("mật khẩu của kho")
 	if err == nil {
 		err = ring.Replace(1, password)

@@ -179,10 +179,7 @@ func TestRotate(t *testing.T) {
 
 func TestRotateRefuses(t *testing.T) {
 	dir := filepath.Join(provision(t), "box")
-	ring, err := keyring.Open(dir, rand.Reader)
-	if err != nil {
-		t.Fatal(err)
-	}
+	ring := testkit.Ring(dir)
 	text, err := keyring.NewKeyText(rand.Reader)
 	if err != nil {
 		t.Fatal(err)

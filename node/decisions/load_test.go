@@ -10,15 +10,13 @@ import (
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // BenchmarkLoad measures what a start spends on one commune's checkpoints of ten years: nine on each of 250 working
 // days, in which two logs have grown.
 func BenchmarkLoad(b *testing.B) {
 	const checkpoints, batch = 10 * 250 * 9, 500
-	s := testkit.Must(store.Open(b.TempDir(), store.Options{Keys: keyring.Keys{Data: [32]byte{1}}, Ballast: -1}))
-	defer s.Close()
+	s := testkit.Store(b, testkit.Now)
 	var previous crdt.Hash
 	for first := uint64(1); first <= checkpoints; first += batch {
 		testkit.Check(b, s.Update(func(tx *store.Tx) error {

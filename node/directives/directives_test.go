@@ -1,9 +1,7 @@
 package directives_test
 
 import (
-	"bytes"
 	"context"
-	"crypto/ed25519"
 	"fmt"
 	"math/rand/v2"
 	"testing"
@@ -24,10 +22,9 @@ func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 	pack := testkit.Pack(t)
 	chance := rand.NewChaCha8([32]byte{})
 	open := func(role identity.Role, scopes ...crdt.Scope) *engine.Bare {
-		e, err := engine.OpenBare(dir, ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, 32)), engine.Config{
+		e := testkit.OpenEngine(t, dir, testkit.Key("box"), engine.Config{
 			Pack: pack, Role: role, Scopes: scopes, Now: func() time.Time { return now }, Rand: chance,
 		})
-		testkit.Check(t, err)
 		e.Figures().Wait()
 		return e
 	}

@@ -18,10 +18,10 @@ func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testi
 	scopes, key := []crdt.Scope{"c/00001", "c/00002", "c/00003"}, memlog.Key("hub")
 	dir := t.TempDir()
 	open := func() *engine.Bare {
-		return testkit.Must(engine.OpenBare(dir, key, engine.Config{
-			Pack: testkit.Pack(t), Role: identity.RoleHub, Scopes: scopes, Now: time.Now, Rand: rand.Reader,
+		return testkit.OpenEngine(t, dir, key, engine.Config{
+			Role: identity.RoleHub, Scopes: scopes, Now: time.Now, Rand: rand.Reader,
 			RoleOf: func(crdt.Device) (identity.Role, bool) { return identity.RoleHub, true },
-		}))
+		})
 	}
 	hub := open()
 	hub.Figures().Wait() // The first count wakes every scope when it ends.

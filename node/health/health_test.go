@@ -3,14 +3,13 @@ package health_test
 import (
 	"crypto/ed25519"
 	"log/slog"
-	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -37,16 +36,7 @@ func (v *valley) open(n byte, role identity.Role) (*health.Keeper, crdt.Device) 
 	d := crdt.Device{n}
 	v.keys[d] = ed25519.NewKeyFromSeed(append(make([]byte, 31), n))
 	v.role[d] = role
-	s, err := store.Open(filepath.Join(v.t.TempDir(), "store"), store.Options{Log: slog.New(slog.DiscardHandler), Keys: keyring.Keys{Data: [32]byte{1}}, Ballast: -1, Now: func() time.Time { return v.now }})
-	if err != nil {
-		v.t.Fatal(err)
-	}
-	v.t.Cleanup(func() {
-		if err := s.Close(); err != nil {
-			v.t.Error(err)
-		}
-	})
-	v.stores[d] = s
+	v.stores[d] = testkit.Store(v.t, func() time.Time { return v.now })
 	return v.reopen(d), d
 }
 

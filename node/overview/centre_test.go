@@ -1,8 +1,6 @@
 package overview_test
 
 import (
-	"crypto/ed25519"
-	"math/rand/v2"
 	"reflect"
 	"testing"
 	"time"
@@ -10,10 +8,10 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // The sums of a random history, sent now and then, give the figures of the records themselves.
@@ -21,11 +19,7 @@ import (
 func TestSumsGiveTheSameFigures(t *testing.T) {
 	o := newOffice(t)
 	now := func() time.Time { return time.UnixMilli(o.now.Load()) }
-	up, err := engine.OpenBare(t.TempDir(), ed25519.NewKeyFromSeed(make([]byte, 32)), engine.Config{
-		Pack: o.pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"n"}, Now: now, Rand: rand.NewChaCha8([32]byte{}),
-	})
-	o.must(err)
-	defer func() { o.must(up.Close()) }()
+	up := testkit.Engine(t, testkit.Key("uplink"), engine.Config{Pack: o.pack, Scopes: []crdt.Scope{"n"}, Now: now})
 	post := &centre.Post{
 		Province: places.Province{Code: "n", Name: "Tỉnh"}, Pack: func() *schema.Pack { return o.pack }, From: o, Envoy: up.Engine, Now: now,
 		Machines: func() ([]overview.Machine, error) { return nil, nil },

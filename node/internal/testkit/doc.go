@@ -2,7 +2,7 @@
 // temporary directories, without a daemon, Raft or a network. None of it is in the program.
 //
 //   - [Check], [Must], [Equal] and [Refused] check results.
-//   - [Engine] opens a single engine.
+//   - [Store] opens a store, and [Engine] a single engine.
 //   - A [World] is a set of nodes with one clock, which moves only when the test says so. Its province commits saves
 //     as a single-member cluster would, and can be told to fail half way. [World.Sync] is a contact between two nodes.
 //   - An [Authority] certifies machines, for code that checks certificates. [EngineOf] opens the engine of one.

@@ -16,6 +16,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -42,6 +44,16 @@ func Pack(t testing.TB) *schema.Pack {
 	pack, err := loadPack()
 	Check(t, err)
 	return pack
+}
+
+// Store opens an empty store with a clock, and closes it when the test ends.
+func Store(t testing.TB, now func() time.Time) *store.Store {
+	t.Helper()
+	keys := keyring.Keys{StoreID: [16]byte{1}, Data: [32]byte{2}}
+	s, err := store.Open(t.TempDir(), store.Options{Keys: keys, Log: Log, Ballast: -1, Now: now})
+	Check(t, err)
+	t.Cleanup(func() { Check(t, s.Close()) })
+	return s
 }
 
 // Key returns the signing key of the machine with a name. It is the same in every run.

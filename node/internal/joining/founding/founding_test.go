@@ -38,11 +38,7 @@ func foundOffice(t *testing.T) (dir string, result founding.OfficeResult) {
 // read opens a data directory as a starting node does.
 func read(t *testing.T, dir string) (*home.Self, keyring.Keys) {
 	t.Helper()
-	ring, err := keyring.Open(dir, rand.Reader)
-	testkit.Check(t, err)
-	self, err := home.ReadSelf(dir, ring.Keys())
-	testkit.Check(t, err)
-	return self, ring.Keys()
+	return testkit.SelfIn(dir), testkit.Ring(dir).Keys()
 }
 
 func TestFirstMachineHoldsTheOfficeKeyAndIsCertifiedByIt(t *testing.T) {

@@ -18,13 +18,6 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-func sure[T any](value T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return value
-}
-
 type memory struct{ stored []byte }
 
 func (m *memory) LoadOfficers() ([]byte, error) { return m.stored, nil }
@@ -43,9 +36,9 @@ type machine struct {
 var hoa, mai = auth.Officer{ID: "hoa", Name: "Nông Thị Hoa"}, auth.Officer{ID: "mai", Name: "Lò Thị Mai"}
 
 func newMachine(t *testing.T) *machine {
-	m := &machine{t: t, dir: t.TempDir(), sheet: sure(keyring.NewSheet(rand.Reader))}
-	ring := sure(keyring.Create(m.dir, sure(keyring.SheetSecret(m.sheet)), "", rand.Reader))
-	m.auth = sure(auth.New(&memory{}, testkit.Now, rand.Reader))
+	m := &machine{t: t, dir: t.TempDir(), sheet: testkit.Must(keyring.NewSheet(rand.Reader))}
+	ring := testkit.Must(keyring.Create(m.dir, testkit.Must(keyring.SheetSecret(m.sheet)), "", rand.Reader))
+	m.auth = testkit.Must(auth.New(&memory{}, testkit.Now, rand.Reader))
 	m.keeper = NewKeeper(KeeperConfig{
 		Dir: m.dir, Key: ring.Secret(), Stamps: m.auth.PasswordStamps, Rand: rand.Reader, Log: testkit.Log,
 		Province: func() ed25519.PublicKey { return m.province },
@@ -57,7 +50,7 @@ func newMachine(t *testing.T) *machine {
 }
 
 func (m *machine) useCode(officer string) *auth.Session {
-	session, _, err := m.auth.SignInByCode("test", sure(m.auth.NewCode(officer)))
+	session, _, err := m.auth.SignInByCode("test", testkit.Must(m.auth.NewCode(officer)))
 	testkit.Check(m.t, err)
 	return session
 }
@@ -92,7 +85,7 @@ func TestSlotsFollowPasswords(t *testing.T) {
 	testkit.Check(t, m.auth.SetPassword(t.Context(), session, second, first))
 	m.wantUnlocks(false, UnlockRequest{Password: first})
 	testkit.Check(t, m.auth.SetPassword(t.Context(), m.useCode(mai.ID), other, ""))
-	if file := sure(os.ReadFile(filepath.Join(m.dir, keyring.FileName))); bytes.Contains(file, []byte("officer hoa")) ||
+	if file := testkit.Must(os.ReadFile(filepath.Join(m.dir, keyring.FileName))); bytes.Contains(file, []byte("officer hoa")) ||
 		bytes.Contains(file, []byte(hoa.Name)) {
 		t.Error("the key file names an officer")
 	}
@@ -133,7 +126,7 @@ func TestAPasswordFromBeforeTheConversionGetsItsSlotAtSignIn(t *testing.T) {
 	if _, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, "a wrong guess"); err == nil {
 		t.Fatal("a wrong password signs in")
 	}
-	if slots := officerSlots(sure(keyring.Read(m.dir))); len(slots) > 0 {
+	if slots := officerSlots(testkit.Must(keyring.Read(m.dir))); len(slots) > 0 {
 		t.Fatal("a wrong password was given a slot")
 	}
 	_, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, password)
@@ -148,7 +141,7 @@ func TestTheThirteenthOfficerWaitsForAFreeSlot(t *testing.T) {
 		stamps[fmt.Sprint(i)] = fmt.Sprint(i)
 		m.keeper.PasswordEntered(fmt.Sprint(i), fmt.Sprint("password ", i))
 	}
-	if slots := officerSlots(sure(keyring.Read(m.dir))); len(slots) != MaxOfficers || slots[MaxOfficers-1] != "11" {
+	if slots := officerSlots(testkit.Must(keyring.Read(m.dir))); len(slots) != MaxOfficers || slots[MaxOfficers-1] != "11" {
 		t.Fatalf("the slots are %v", slots)
 	}
 	delete(stamps, "0")
@@ -159,13 +152,13 @@ func TestTheThirteenthOfficerWaitsForAFreeSlot(t *testing.T) {
 func TestTheProvincesAnswerIsSpentByRenewal(t *testing.T) {
 	m := newMachine(t)
 	testkit.Check(t, m.keeper.FollowProvince())
-	if request := sure(keyring.EscrowRequest(m.dir)); request != "" {
+	if request := testkit.Must(keyring.EscrowRequest(m.dir)); request != "" {
 		t.Fatal("an office without a province has a request")
 	}
 	public, private, _ := ed25519.GenerateKey(rand.Reader)
 	m.province = public
 	testkit.Check(t, m.keeper.FollowProvince())
-	answer, _, err := keyring.AnswerEscrow(private, sure(keyring.EscrowRequest(m.dir)))
+	answer, _, err := keyring.AnswerEscrow(private, testkit.Must(keyring.EscrowRequest(m.dir)))
 	testkit.Check(t, err)
 	testkit.Check(t, m.keeper.escrow(public, false)) // as at the next start
 	m.wantUnlocks(true, UnlockRequest{Code: answer})
@@ -193,11 +186,11 @@ func TestTheGateSlowsGuessesButNotTheSheet(t *testing.T) {
 		t.Fatal("a guess has opened the gate")
 	}
 	testkit.Check(t, gate.Unlock(UnlockRequest{Code: m.sheet}))
-	sure(keyring.ReadOnly(m.dir, <-gate.Opened()...))
+	testkit.Must(keyring.ReadOnly(m.dir, <-gate.Opened()...))
 }
 
 func TestASheetMustBeTypedBack(t *testing.T) {
-	code, other := sure(keyring.NewSheet(rand.Reader)), sure(keyring.NewSheet(rand.Reader))
+	code, other := testkit.Must(keyring.NewSheet(rand.Reader)), testkit.Must(keyring.NewSheet(rand.Reader))
 	for _, typed := range []string{"", other, code[1:]} {
 		if _, err := SheetSecret(payload.RecoverySheet{Code: code, Typed: typed}); node.CodeOf(err) != node.Invalid {
 			t.Errorf("%q: %v", typed, err)

@@ -339,11 +339,9 @@ func TestAnOlderProgramCannotLiftTheRestrictionOfWhatItCannotRead(t *testing.T) 
 	petitions, _ := pack.Collection("petitions")
 	petitions.Secret = nil // The engine then takes encrypted values for an unknown form, as older ones do.
 	self := w.authority.Certify("old", identity.RoleLaptop, scope)
-	old.engine = testkit.Must(engine.OpenBare(t.TempDir(), self.Keys.Seal, engine.Config{
-		Pack: pack, Role: identity.RoleLaptop, Scopes: self.Config.Scopes, Now: testkit.Now,
-		Rand: main.cfg.Rand,
-	}))
-	t.Cleanup(func() { check(t, old.engine.Close()) })
+	old.engine = testkit.Engine(t, self.Keys.Seal, engine.Config{
+		Pack: pack, Role: identity.RoleLaptop, Scopes: self.Config.Scopes, Rand: main.cfg.Rand,
+	})
 	main.push(old)
 	equal(t, "what it shows", []any{old.text(id), old.get(id).Values["HanChe"]}, []any{nil, true})
 	old.edit(id, map[string]any{"HanChe": false})

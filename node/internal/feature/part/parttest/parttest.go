@@ -1,4 +1,7 @@
-// Package parttest runs the jobs of a part in tests.
+// Package parttest runs the jobs of a part in tests, with requests that go through JSON as those of the command line
+// do. It is apart from package testkit so that the packages that a part is built from can use that kit too:
+//
+//	tokens, err := parttest.Run[TokenList](t, service.Part(), "tokens", TokenRequest{})
 package parttest
 
 import (
