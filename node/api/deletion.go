@@ -73,11 +73,7 @@ func (s *server) restore(ctx context.Context, _ route.Caller, in *versionInput) 
 }
 
 func (s *server) exist(ctx context.Context, in *versionInput, change engine.Change) (recordAnswer, error) {
-	c, err := s.collection(in.C)
-	if err != nil {
-		return recordAnswer{}, err
-	}
-	id, err := recordID(in.ID)
+	c, id, err := s.address(in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}

@@ -130,15 +130,7 @@ type personOfAnswer struct {
 }
 
 func (s *server) personOf(ctx context.Context, _ route.Caller, in *recordInput) (personOfAnswer, error) {
-	c, err := s.collection(in.C)
-	if err != nil {
-		return personOfAnswer{}, err
-	}
-	id, err := recordID(in.ID)
-	if err != nil {
-		return personOfAnswer{}, err
-	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
+	_, v, err := s.view(ctx, in.C, in.ID)
 	if err != nil {
 		return personOfAnswer{}, err
 	}

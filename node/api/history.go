@@ -68,11 +68,7 @@ type past struct {
 }
 
 func (s *server) history(ctx context.Context, _ route.Caller, in *historyInput) (historyAnswer, error) {
-	c, err := s.collection(in.C)
-	if err != nil {
-		return historyAnswer{}, err
-	}
-	id, err := recordID(in.ID)
+	c, id, err := s.address(in.C, in.ID)
 	if err != nil {
 		return historyAnswer{}, err
 	}

@@ -72,11 +72,7 @@ type moveBody struct {
 }
 
 func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recordAnswer, error) {
-	c, err := s.collection(in.C)
-	if err != nil {
-		return recordAnswer{}, err
-	}
-	id, err := recordID(in.ID)
+	c, id, err := s.address(in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}

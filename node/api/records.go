@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -332,11 +333,7 @@ func (s *server) save(
 }
 
 func (s *server) record(ctx context.Context, _ route.Caller, in *recordInput) (recordAnswer, error) {
-	c, err := s.collection(in.C)
-	if err != nil {
-		return recordAnswer{}, err
-	}
-	id, err := recordID(in.ID)
+	c, id, err := s.address(in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}
@@ -345,6 +342,23 @@ func (s *server) record(ctx context.Context, _ route.Caller, in *recordInput) (r
 		err = need(ctx, schema.SeeDeleted, c)
 	}
 	return out, err
+}
+
+// address returns the collection and the ID of the record that a path names.
+func (s *server) address(collection, record string) (*schema.Collection, crdt.RecordID, error) {
+	c, errCollection := s.collection(collection)
+	id, errID := recordID(record)
+	return c, id, cmp.Or(errCollection, errID)
+}
+
+// view reads the record that a path names.
+func (s *server) view(ctx context.Context, collection, record string) (*schema.Collection, *engine.View, error) {
+	c, id, err := s.address(collection, record)
+	if err != nil {
+		return nil, nil, err
+	}
+	v, err := s.Engine.Get(ctx, c.ID, id)
+	return c, v, err
 }
 
 func recordID(s string) (crdt.RecordID, error) {

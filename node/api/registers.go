@@ -110,15 +110,7 @@ type linkChild struct {
 }
 
 func (s *server) links(ctx context.Context, _ route.Caller, in *recordInput) (linksAnswer, error) {
-	id, err := recordID(in.ID)
-	if err != nil {
-		return linksAnswer{}, err
-	}
-	c, err := s.collection(in.C)
-	if err != nil {
-		return linksAnswer{}, err
-	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
+	c, v, err := s.view(ctx, in.C, in.ID)
 	if err != nil {
 		return linksAnswer{}, err
 	}

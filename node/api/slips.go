@@ -67,15 +67,7 @@ type slipAnswer struct {
 }
 
 func (s *server) print(ctx context.Context, caller route.Caller, in *printInput) (slipAnswer, error) {
-	c, err := s.collection(in.C)
-	if err != nil {
-		return slipAnswer{}, err
-	}
-	id, err := recordID(in.ID)
-	if err != nil {
-		return slipAnswer{}, err
-	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
+	c, v, err := s.view(ctx, in.C, in.ID)
 	if err != nil {
 		return slipAnswer{}, err
 	}
@@ -100,7 +92,7 @@ func (s *server) print(ctx context.Context, caller route.Caller, in *printInput)
 	if saved == nil {
 		out.Outdated, err = s.desk().Outdated(v, slip)
 	} else {
-		save.Changes = append(changes, engine.Change{Collection: c.ID, Record: &id, Seen: v.Version, Values: saved})
+		save.Changes = append(changes, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: saved})
 	}
 	if err == nil && len(save.Changes) > 0 {
 		_, err = s.Engine.Save(ctx, save)

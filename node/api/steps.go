@@ -85,19 +85,11 @@ type takeBackBody struct {
 }
 
 func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBackInput) (recordAnswer, error) {
-	c, err := s.collection(in.C)
+	c, v, err := s.view(ctx, in.C, in.ID)
 	if err != nil {
 		return recordAnswer{}, err
 	}
-	id, err := recordID(in.ID)
-	if err != nil {
-		return recordAnswer{}, err
-	}
-	v, err := s.Engine.Get(ctx, c.ID, id)
-	if err != nil {
-		return recordAnswer{}, err
-	}
-	history, err := s.sight.Engine.History(ctx, c.ID, id, "", savesSearched)
+	history, err := s.sight.Engine.History(ctx, c.ID, v.ID, "", savesSearched)
 	if err != nil {
 		return recordAnswer{}, err
 	}
@@ -111,7 +103,7 @@ func (s *server) takeBack(ctx context.Context, caller route.Caller, in *takeBack
 	if _, err := s.Engine.Save(ctx, save); err != nil {
 		return recordAnswer{}, err
 	}
-	if v, err = s.sight.Engine.Get(ctx, c.ID, id); err != nil {
+	if v, err = s.sight.Engine.Get(ctx, c.ID, v.ID); err != nil {
 		return recordAnswer{}, err
 	}
 	return s.whole(ctx, c, v)
