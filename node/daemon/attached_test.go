@@ -145,7 +145,7 @@ func found(t *testing.T, dir, text string) (places []string) {
 	t.Helper()
 	ring := testkit.Ring(dir)
 	key := ring.Keys().Derive("badger 1")
-	err = filepath.WalkDir(dir, func(name string, e fs.DirEntry, err error) error {
+	err := filepath.WalkDir(dir, func(name string, e fs.DirEntry, err error) error {
 		if err != nil || e.IsDir() {
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
@@ -180,7 +181,7 @@ func (c *counter) count(r *register, cells []*tally) error {
 			if c.isMergedHamlet(r, x.values) && (t.sum == "" || x.values[t.sum] == nil) {
 				continue
 			}
-			n, has := x.values[t.sum].(int64)
+			n, has := fields.Number(t.sum).Lookup(x.values)
 			if fixed, ok := x.values[t.sum].(schema.Fixed); ok {
 				n, has, t.decimal = int64(fixed), true, true
 			}
@@ -297,7 +298,7 @@ func (c *counter) atStage(s *Source, x *record) bool {
 
 func (c *counter) timing(s *Source, x *record) string {
 	r := s.register
-	status, _ := x.values[r.collection.StatusField].(string)
+	status := fields.Text(r.collection.StatusField).Get(x.values)
 	_, until := c.span(s)
 	at, due := until-1, x.due
 	finished := x.resolved != nil && *x.resolved < until
@@ -327,7 +328,7 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 	if x.sector != "" {
 		return cond.field == sector && slices.Contains(cond.codes, x.sector)
 	}
-	code, _ := x.values["MaTTHC"].(string)
+	code := fields.Text("MaTTHC").Get(x.values)
 	words, known := c.described[code]
 	if !known {
 		if p, ok, _ := c.procedures.Get(code); ok {
@@ -351,7 +352,7 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 // hasCode reports whether a field has one of a condition's codes. In a list that each office fills for itself, the
 // province can only name a label, so there the words are compared.
 func (c *counter) hasCode(r *register, cond condition, values map[string]any) bool {
-	held, several := values[cond.field].([]string)
+	held, several := fields.List(cond.field).Lookup(values)
 	switch v := values[cond.field]; {
 	case v == nil:
 		held = []string{"", "false"}

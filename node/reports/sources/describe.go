@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -123,7 +124,7 @@ func (p *Plan) text(r *register, field string, values map[string]any) string {
 	if f.Type == schema.Date || f.Type == schema.Datetime {
 		return time.UnixMilli(*r.collection.Moment(field, values)).In(p.pack.Zone()).Format(form.DayLayout)
 	}
-	codes, several := values[field].([]string)
+	codes, several := fields.List(field).Lookup(values)
 	if !several {
 		codes = []string{fmt.Sprint(values[field])}
 	}

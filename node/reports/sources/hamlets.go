@@ -2,13 +2,15 @@ package sources
 
 import (
 	"cmp"
+
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // hamletCode returns the code of a record's hamlet. In the register of hamlets, that is the record's own code.
 func hamletCode(r *register, values map[string]any) string {
-	code, _ := values[cmp.Or(r.collection.Working().Hamlet, r.collection.CodeField)].(string)
+	code := fields.Text(cmp.Or(r.collection.Working().Hamlet, r.collection.CodeField)).Get(values)
 	if r.ID == hamlets && code == "" {
-		code, _ = values[hamletName].(string)
+		code = fields.Text(hamletName).Get(values)
 	}
 	return code
 }

@@ -4,6 +4,7 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
 // Record is a [Household], a [Resident], a [Review], a [Payment] or a [Copy].
@@ -86,8 +87,7 @@ func PaymentOf(id ID, values map[string]any) Payment {
 		Amount: v.number("MucHuong"), From: v.text("TuNgay"), Until: v.text("DenNgay"), Note: v.text("GhiChu"),
 		Copy: v.id("BanSao"), Resident: v.id(FieldResident),
 	}
-	others, _ := values["KhongPhai"].([]string)
-	for _, other := range others {
+	for _, other := range fields.List("KhongPhai").Get(values) {
 		p.NotResident = append(p.NotResident, parseID(other))
 	}
 	return p
@@ -132,15 +132,9 @@ func (c Copy) describe() (string, ID, map[string]any) {
 // stored is a record's values as the engine gives them.
 type stored map[string]any
 
-func (v stored) text(field string) string {
-	s, _ := v[field].(string)
-	return s
-}
+func (v stored) text(field string) string { return fields.Text(field).Get(v) }
 
-func (v stored) number(field string) int64 {
-	n, _ := v[field].(int64)
-	return n
-}
+func (v stored) number(field string) int64 { return fields.Number(field).Get(v) }
 
 func (v stored) identity() string { return WithoutFiller(v.text("SoDinhDanh")) }
 

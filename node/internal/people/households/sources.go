@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -70,7 +71,7 @@ func coveringLists(from Reader, pack *schema.Pack, kind CopyKind) (lists []cover
 		if text := stored(values).text(FieldCoveredHamlets); text != "" {
 			list.hamlets = strings.Split(text, "\n")
 		}
-		if groups, _ := values[FieldCoveredGroups].([]string); kind == PaymentList && len(groups) > 0 {
+		if groups := fields.List(FieldCoveredGroups).Get(values); kind == PaymentList && len(groups) > 0 {
 			list.groups = groups
 		}
 		lists = append(lists, list)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
 
@@ -46,9 +47,8 @@ func (p *planner) compareWithCopies() error {
 	c, _ := p.pack.Collection(households.Copies)
 	err := p.engine.EachHeld(c, p.scope, func(held engine.Held) {
 		stored := &storedCopy{Copy: households.CopyOf(held.ID, held.Values)}
-		hamlets, _ := held.Values[households.FieldCoveredHamlets].(string)
-		stored.hamlets = strings.Split(hamlets, "\n")
-		stored.groups, _ = held.Values[households.FieldCoveredGroups].([]string)
+		stored.hamlets = strings.Split(fields.Text(households.FieldCoveredHamlets).Get(held.Values), "\n")
+		stored.groups = fields.List(households.FieldCoveredGroups).Get(held.Values)
 		if held.ID == p.copyID() && !held.Deleted {
 			p.earlier, p.preview.Source, p.preview.Date = stored, stored.Source, stored.Date
 			p.date = cmp.Or(p.choices.Date, stored.Date)
