@@ -131,7 +131,7 @@ func (b *box) pick(paths []string) string {
 
 // dated labels a USB drive, or a folder on one with its modification time, so that people can pick the newer backup.
 func dated(path string) string {
-	name := strings.TrimPrefix(path, "/media/")
+	name := strings.TrimPrefix(path, mediaDir+"/")
 	if info, err := os.Stat(path); err == nil && strings.Contains(name, "/") {
 		return name + ", " + info.ModTime().In(vietnam).Format(clockLayout)
 	}
@@ -140,7 +140,7 @@ func dated(path string) string {
 
 // foldersWith returns the folders on USB drives that have a file with this name.
 func foldersWith(name string) (folders []string) {
-	for _, file := range glob("/media/*/"+name, "/media/*/*/"+name, "/media/*/*/*/"+name) {
+	for _, file := range glob(mediaDir+"/*/"+name, mediaDir+"/*/*/"+name, mediaDir+"/*/*/*/"+name) {
 		folders = append(folders, filepath.Dir(file))
 	}
 	return folders

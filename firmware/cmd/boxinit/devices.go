@@ -112,8 +112,8 @@ func (d *devices) mountSticks() {
 	there := map[string]string{}
 	for _, name := range drives() {
 		if name != d.own && onUSB(name) {
-			for _, path := range glob("/sys/block/"+name, "/sys/block/"+name+"/"+name+"*") {
-				there[filepath.Base(path)+" "+sysfs("/sys/block", name, "diskseq")] = "/dev/" + filepath.Base(path)
+			for _, path := range glob(blockDir+"/"+name, blockDir+"/"+name+"/"+name+"*") {
+				there[filepath.Base(path)+" "+sysfs(blockDir, name, "diskseq")] = "/dev/" + filepath.Base(path)
 			}
 		}
 	}
@@ -134,14 +134,14 @@ func (d *devices) mountSticks() {
 
 func (d *devices) mountStick(device string) (place string) {
 	for n := 1; n < 100 && place == ""; n++ {
-		if free := fmt.Sprint("/media/USB", n); os.Mkdir(free, 0o755) == nil {
+		if free := fmt.Sprint(mediaDir+"/USB", n); os.Mkdir(free, 0o755) == nil {
 			place = free
 		}
 	}
 	owner := fmt.Sprintf("uid=%d,gid=%[1]d,umask=077", officer)
 	for _, fs := range [][2]string{{"vfat", owner + ",flush"}, {"exfat", owner}} {
 		// Without dirsync, a file that was just renamed is empty on a drive that is pulled out.
-		if unix.Mount(device, place, fs[0], unix.MS_DIRSYNC|unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, fs[1]) == nil {
+		if mount(device, place, fs[0], unix.MS_DIRSYNC|unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, fs[1]) == nil {
 			d.screen.say("Đã nhận %s.", "%s is plugged in.", filepath.Base(place))
 			return place
 		}
@@ -150,11 +150,11 @@ func (d *devices) mountStick(device string) (place string) {
 	return ""
 }
 
-func sticks() []string { return glob("/media/*") }
+func sticks() []string { return glob(mediaDir + "/*") }
 
 // drives returns the kernel's names of all disks and USB drives.
 func drives() (names []string) {
-	for _, path := range glob("/sys/block/*/device") {
+	for _, path := range glob(blockDir + "/*/device") {
 		name := filepath.Base(filepath.Dir(path))
 		if bytesOf(name) > 0 && !strings.Contains(name, "boot") { // eMMC has small disks for firmware
 			names = append(names, name)
@@ -164,12 +164,12 @@ func drives() (names []string) {
 }
 
 func bytesOf(drive string) int64 {
-	sectors, _ := strconv.ParseInt(sysfs("/sys/block", drive, "size"), 10, 64) // 0 if it has gone
+	sectors, _ := strconv.ParseInt(sysfs(blockDir, drive, "size"), 10, 64) // 0 if it has gone
 	return sectors * 512
 }
 
 func onUSB(drive string) bool {
-	path, _ := os.Readlink("/sys/block/" + drive)
+	path, _ := os.Readlink(blockDir + "/" + drive)
 	return strings.Contains(path, "/usb")
 }
 

@@ -89,7 +89,7 @@ func targets(stick string) (all []disk.Target) {
 		if name == stick || onUSB(name) {
 			continue
 		}
-		t := disk.Target{Name: name, Bytes: bytesOf(name), Model: cmp.Or(sysfs("/sys/block", name, "device/model"), sysfs("/sys/block", name, "device/name"))}
+		t := disk.Target{Name: name, Bytes: bytesOf(name), Model: cmp.Or(sysfs(blockDir, name, "device/model"), sysfs(blockDir, name, "device/name"))}
 		_, t.Office = tableOf(name).partition(disk.DataPartition)
 		if f, err := os.Open("/dev/" + name); err == nil {
 			t.Blank = disk.Blank(f, t.Bytes)
@@ -113,7 +113,7 @@ func (b *box) installOn(drive string) error {
 	carry := func(file string) func() error {
 		return func() error {
 			to := filepath.Join(place, file)
-			return errors.Join(os.MkdirAll(filepath.Dir(to), 0o755), disk.Copy(to, filepath.Join("/boot", file)))
+			return errors.Join(os.MkdirAll(filepath.Dir(to), 0o755), disk.Copy(to, filepath.Join(bootDir, file)))
 		}
 	}
 	return steps(
@@ -122,7 +122,7 @@ func (b *box) installOn(drive string) error {
 		},
 		func() error { return tool("", "mkfs.fat", "-F", "32", "-n", "VUNGXA", system) },
 		func() error { return os.Mkdir(place, 0o700) },
-		func() error { return unix.Mount(system, place, "vfat", unix.MS_DIRSYNC, "") },
+		func() error { return mount(system, place, "vfat", unix.MS_DIRSYNC, "") },
 		func() error { return os.MkdirAll(string(first), 0o755) },
 		func() error { return first.First(slots.Path(b.running)) },
 		carry("LICENCES.TXT"), carry("loader/loader.conf"), carry("EFI/BOOT/BOOTX64.EFI"),

@@ -25,11 +25,24 @@ import (
 // version is set when an image is built.
 var version = "dev"
 
-const (
-	officeDir = "/data/office"
-	program   = "/bin/vungxa"
-	officer   = 1000 // the user and group that run the node
-	slots     = disk.Slots("/boot/EFI/Linux")
+// officer is the user and group that run the node.
+const officer = 1000
+
+// The box's paths, and two calls that need root. Only tests change them.
+var (
+	officeDir    = "/data/office"
+	faultFile    = "/data/fault" // why a new system failed, until a node has been told
+	program      = "/bin/vungxa"
+	bootDir      = "/boot"
+	slots        = disk.Slots("/boot/EFI/Linux")
+	runningImage = "/run/running.efi"
+	keyInMemory  = "/run/key" // a copy of the key from a USB drive, until the box loses power
+	mediaDir     = "/media"
+	blockDir     = "/sys/block"
+	efiVariables = "/sys/firmware/efi/efivars"
+
+	mount = unix.Mount
+	chown = os.Chown
 )
 
 // box is the running machine.
@@ -125,12 +138,12 @@ func mountKernel() error {
 	const closed = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC
 	return errors.Join(
 		os.Setenv("PATH", "/sbin:/bin"),
-		unix.Mount("dev", "/dev", "devtmpfs", unix.MS_NOSUID, ""),
-		unix.Mount("proc", "/proc", "proc", closed, ""),
-		unix.Mount("sys", "/sys", "sysfs", closed, ""),
-		unix.Mount("tmp", "/tmp", "tmpfs", closed, ""),
+		mount("dev", "/dev", "devtmpfs", unix.MS_NOSUID, ""),
+		mount("proc", "/proc", "proc", closed, ""),
+		mount("sys", "/sys", "sysfs", closed, ""),
+		mount("tmp", "/tmp", "tmpfs", closed, ""),
 		tool("", "modprobe", "-a", "efivarfs", "crc32c_generic", "evdev", "realtek"), // no device asks for these by name
-		unix.Mount("efi", "/sys/firmware/efi/efivars", "efivarfs", closed|unix.MS_RDONLY, ""),
+		mount("efi", efiVariables, "efivarfs", closed|unix.MS_RDONLY, ""),
 		tool("", "ip", "link", "set", "lo", "up"),
 		unix.Sethostname([]byte("vungxa")),
 	)
@@ -140,10 +153,10 @@ func mountData(partition string) error {
 	if err := mended(tool("", "e2fsck", "-p", partition)); err != nil {
 		return err
 	}
-	if err := unix.Mount(partition, "/data", "ext4", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, "errors=remount-ro"); err != nil {
+	if err := mount(partition, "/data", "ext4", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, "errors=remount-ro"); err != nil {
 		return fmt.Errorf("mount %s: %w", partition, err)
 	}
-	return errors.Join(os.MkdirAll(officeDir, 0o700), os.Chown(officeDir, officer, officer))
+	return errors.Join(os.MkdirAll(officeDir, 0o700), chown(officeDir, officer, officer))
 }
 
 // mended returns the error of a file system check, or nil if it only corrected errors.

@@ -22,9 +22,6 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// keyInMemory holds a copy of the key from a USB drive until the box loses power.
-const keyInMemory = "/run/key"
-
 // keeper is the state of the supervised node process.
 type keeper struct {
 	mu   sync.Mutex // guards stop
@@ -71,13 +68,13 @@ func keyName() string {
 
 // takeKey copies this store's key to memory, and reports whether a USB drive had it.
 func takeKey() bool {
-	found := glob("/media/*/" + keyName())
+	found := glob(mediaDir + "/*/" + keyName())
 	return len(found) > 0 && sysfs(found[0]) != "" && keepInMemory(keyInMemory, sysfs(found[0])) == nil
 }
 
 // keepInMemory writes a secret to a file in RAM that only the node's user can read.
 func keepInMemory(file, secret string) error {
-	return errors.Join(os.RemoveAll(file), os.WriteFile(file, []byte(secret+"\n"), 0o600), os.Chown(file, officer, officer))
+	return errors.Join(os.RemoveAll(file), os.WriteFile(file, []byte(secret+"\n"), 0o600), chown(file, officer, officer))
 }
 
 // waitForKey waits for the key drive of a box that isn't protected. A protected node does that by itself. The wait

@@ -25,7 +25,7 @@ func isProtected() bool {
 }
 
 // hasTPM reports whether the box has a TPM, and lets the node's user reach it.
-func hasTPM() bool { return os.Chown(tpmDevice, officer, officer) == nil }
+func hasTPM() bool { return chown(tpmDevice, officer, officer) == nil }
 
 // asAdministrator runs a choice of the menu. On a protected box, it first has the node check a password, which the
 // choice's commands then get as their first line of input.

@@ -16,18 +16,15 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
+// The slots are writable only for the moment of a change.
 const (
-	runningImage = "/run/running.efi"
-	// faultFile records why a new system failed, until a node has been told.
-	faultFile = "/data/fault"
-	// The slots are writable only for the moment of a change.
 	slotsOpen   = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_NOATIME
 	slotsClosed = slotsOpen | unix.MS_RDONLY
 )
 
 // loaderSays reads an EFI variable that systemd-boot has set: four bytes of attributes, then ASCII as UTF-16.
 func loaderSays(name string) string {
-	value := sysfs("/sys/firmware/efi/efivars", name+"-4a67b082-0a4c-41cf-b6c7-440b29bb8c4f")
+	value := sysfs(efiVariables, name+"-4a67b082-0a4c-41cf-b6c7-440b29bb8c4f")
 	return strings.ReplaceAll(value[min(4, len(value)):], "\x00", "")
 }
 
@@ -45,7 +42,7 @@ func (b *box) mountSystem() (own table, err error) {
 	if _, installed := own.partition(disk.DataPartition); installed {
 		b.fail(mended(tool("", "fsck.fat", "-a", partition))) // after a power cut, it frees what was half written
 	}
-	if err := unix.Mount(partition, "/boot", "vfat", slotsClosed, "umask=022"); err != nil {
+	if err := mount(partition, bootDir, "vfat", slotsClosed, "umask=022"); err != nil {
 		return own, fmt.Errorf("mount %s: %w", partition, err)
 	}
 	b.mu.Lock()
@@ -87,7 +84,7 @@ func (b *box) onTrial() bool {
 
 // link points runningImage at the running slot, which gives the node a stable name for it.
 func (b *box) link() error {
-	const next = runningImage + ".new"
+	next := runningImage + ".new"
 	return errors.Join(os.Symlink(slots.Path(b.running), next), os.Rename(next, runningImage))
 }
 
@@ -128,17 +125,17 @@ func (b *box) noteFault(why update.Reason, detail string) {
 func (b *box) changeSlots(change func() error) error {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	if err := unix.Mount("", "/boot", "", unix.MS_REMOUNT|slotsOpen, ""); err != nil {
+	if err := mount("", bootDir, "", unix.MS_REMOUNT|slotsOpen, ""); err != nil {
 		return fmt.Errorf("open the slots: %w", err)
 	}
 	err := change()
-	b.fail(errors.Join(unix.Mount("", "/boot", "", unix.MS_REMOUNT|slotsClosed, ""), b.link()))
+	b.fail(errors.Join(mount("", bootDir, "", unix.MS_REMOUNT|slotsClosed, ""), b.link()))
 	return err
 }
 
 func (b *box) put(file, version string) error {
 	b.say("Đang ghi bản mới %s…", "Writing the new version %s…", version)
-	for _, rest := range glob("/boot/FSCK*.REC") {
+	for _, rest := range glob(bootDir + "/FSCK*.REC") {
 		b.fail(os.Remove(rest))
 	}
 	return slots.Put(b.running, file, version)
