@@ -36,7 +36,7 @@ type BackupReport struct {
 }
 
 // Backup adds a backup of the node to a set. The node may go on working: the backup shows
-// the moment at which it began. It is read back before any older backup is removed.
+// the moment at which it began. Older backups are removed only if it lacks nothing and has been read back.
 func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err error) {
 	keys := n.Ring.Keys()
 	set, err := backup.Writable(o.To, keys, o.Recipients, n.Rand)
@@ -75,7 +75,7 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 	if err := readBack(ctx, set, r.Number, n.rester(ctx)); err != nil {
 		return r, err
 	}
-	if o.Keep > 0 {
+	if o.Keep > 0 && len(left) == 0 { // An older backup may be the only one that still has what is damaged.
 		r.Expired, err = set.Expire(o.Keep)
 	}
 	return r, err

@@ -109,3 +109,11 @@ func TestBackupPlaceRefusesWhatWouldBeLostWithTheNode(t *testing.T) {
 	_, err = care.BackupPlace(dir, filepath.Join(link, "backups"))
 	wantError(t, err, node.Invalid, "own directory")
 }
+
+func TestABackupThatLacksADamagedScanRemovesNoOlderOne(t *testing.T) {
+	o := newOffice(t)
+	o.backUp(0)
+	check(t, flip(o.scanFile("first")))
+	equal(t, "the files left out", len(o.backUp(1).LeftOut), 1)
+	o.wantBackups("[1 2]", "[]")
+}
