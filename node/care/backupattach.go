@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/attach"
@@ -23,6 +24,33 @@ func attachments(ctx context.Context, s *attach.Store) (files []backup.File, lef
 		return nil
 	}, func(f attach.Finding) { left = append(left, ofAttachments(f)) })
 	return files, left, err
+}
+
+// copyAttachmentsOf copies some attachments from a backup. It reads only from the first of them to the last.
+func copyAttachmentsOf(
+	ctx context.Context, set *backup.Set, number uint64, to *attach.Store, wanted map[attach.Hash]bool,
+) error {
+	manifest, err := set.Manifest(number)
+	if err != nil {
+		return err
+	}
+	var names []string
+	for h := range wanted {
+		names = append(names, backupAttach+h.String())
+	}
+	last := slices.Max(names)
+	sink := &attachSink{ctx: ctx, store: to, wants: func(h attach.Hash) bool { return wanted[h] }}
+	pastLast := errors.New("past the last attachment")
+	err = set.FilesFrom(ctx, manifest, slices.Min(names), func(name string, offset uint64, piece []byte) error {
+		if name > last {
+			return pastLast
+		}
+		return sink.piece(name, offset, piece)
+	})
+	if ended := sink.end(); err == nil || errors.Is(err, pastLast) {
+		return ended
+	}
+	return err
 }
 
 // attachSink writes a backup's attachments, which arrive in pieces, to an attachment store.

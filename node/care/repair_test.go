@@ -140,3 +140,22 @@ func TestMendCertificatesRestoresOnlyWhatIsDamaged(t *testing.T) {
 		}
 	}
 }
+
+func TestRepairFindsADamagedScanInAnOlderBackup(t *testing.T) {
+	o := newOffice(t)
+	o.save("second")
+	o.save("third")
+	o.backUp(0)
+	o.backUp(0)
+	o.save("in no backup")
+	for _, text := range []string{"first", "third", "in no backup"} {
+		check(t, flip(o.scanFile(text)))
+	}
+	o.backUp(0)
+	check(t, flip(manifestFile(o.set, 2)))
+
+	r := testkit.Must(o.repair(t.Context(), care.RepairOrder{From: o.set}))
+	if r.Attached != 2 || len(r.AttachedLost) != 1 || o.path(r.AttachedLost[0].Place) != o.scanFile("in no backup") {
+		t.Errorf("%d scans were mended, and these are lost: %+v", r.Attached, r.AttachedLost)
+	}
+}

@@ -6,6 +6,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -268,7 +269,39 @@ func (m *mender) attachedOfSet(o RepairOrder, wants func(attach.Hash) bool) erro
 		}
 		return sink.piece(name, offset, piece)
 	}})
-	return errors.Join(err, sink.end(), set.Close())
+	if err = errors.Join(err, sink.end()); err == nil {
+		err = m.attachedOfOlder(set, wants)
+	}
+	return errors.Join(err, set.Close())
+}
+
+// attachedOfOlder looks in the older backups for the attachments that are still damaged, because each backup that was
+// made after the damage has left them out.
+func (m *mender) attachedOfOlder(set *backup.Set, wants func(attach.Hash) bool) error {
+	numbers, err := set.Manifests()
+	if err != nil {
+		return err
+	}
+	damaged := map[attach.Hash]bool{}
+	err = m.fresh.Attachments(m.ctx, func(h attach.Hash) error {
+		if wants(h) {
+			damaged[h] = true
+		}
+		return nil
+	})
+	for _, number := range slices.Backward(numbers[:len(numbers)-1]) {
+		maps.DeleteFunc(damaged, func(h attach.Hash, _ bool) bool {
+			_, _, err := m.Attached.Piece(h, 0, 1)
+			return node.CodeOf(err) != node.Damaged
+		})
+		if err != nil || len(damaged) == 0 {
+			break
+		}
+		if err = copyAttachmentsOf(m.ctx, set, number, m.Attached, damaged); node.CodeOf(err) == node.Damaged {
+			err = nil // A still older backup may have them. What none has is reported as lost.
+		}
+	}
+	return err
 }
 
 func (m *mender) attachedOfNode(dir string, wants func(attach.Hash) bool) (err error) {
