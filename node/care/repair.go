@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // RepairOrder is a request to repair a store, and names the sources to use.
@@ -163,8 +164,13 @@ func kindOf(from string) (isSet, isNode bool, err error) {
 	return err == nil, false, err
 }
 
-// openSet opens the set of backups to repair from, and its newest backup.
+// openSet opens the set of backups to repair from, and its newest backup, which must be this device's. The device is
+// known by its key, since its certificate may be what needs repair.
 func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
+	own, err := home.KeysThere(n.Dir, n.Ring.Keys())
+	if err != nil {
+		return nil, nil, err
+	}
 	who := o.Who
 	if who == nil {
 		who = []age.Identity{backup.Own(n.Ring.Keys())}
@@ -174,6 +180,10 @@ func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
 		return nil, nil, err
 	}
 	manifest, err := set.Manifest(0)
+	if err == nil && manifest.Device != identity.DeviceOf(identity.Public(own.Seal)) {
+		err = node.Errorf(node.Invalid,
+			"Bản sao lưu trong %s là của thiết bị khác.", "the backup in %s belongs to another device", o.From)
+	}
 	if err != nil {
 		return nil, nil, errors.Join(err, set.Close())
 	}
@@ -186,10 +196,7 @@ func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
 	if err != nil {
 		return err
 	}
-	if manifest.Device != m.Self.Claims.Device {
-		err = node.Errorf(node.Invalid, "Bản sao lưu trong %s là của thiết bị khác.", "the backup in %s belongs to another device", o.From)
-	}
-	if err == nil && manifest.StoreFormat != store.Format {
+	if manifest.StoreFormat != store.Format {
 		err = node.Errorf(node.Invalid, "Bản sao lưu trong %s có định dạng kho cũ. Hãy khôi phục nó vào thư mục mới (`vungxa restore`), rồi sửa với --from thư mục đó.",
 			"the backup in %s is of an older store format; restore it to a new directory (`vungxa restore`), and repair with --from that", o.From)
 	}

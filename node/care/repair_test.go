@@ -159,3 +159,12 @@ func TestRepairFindsADamagedScanInAnOlderBackup(t *testing.T) {
 		t.Errorf("%d scans were mended, and these are lost: %+v", r.Attached, r.AttachedLost)
 	}
 }
+
+func TestMendCertificatesTakesNothingFromAnotherDevicesBackup(t *testing.T) {
+	o, other := newOffice(t), newOffice(t)
+	other.backUp(0)
+	check(t, os.Remove(o.path(home.FileOfficeKey)))
+	_, err := o.MendCertificates(t.Context(), care.RepairOrder{From: other.set, Who: []age.Identity{other.recovery}})
+	wantError(t, err, node.Invalid, "belongs to another device")
+	equal(t, "the other office's key was taken", home.IsThere(o.Dir, home.FileOfficeKey), false)
+}
