@@ -67,6 +67,7 @@ func TestARotationThatWouldLoseDataIsRefusedAndKeepsTheKey(t *testing.T) {
 		code  node.Code
 		cause string
 	}{
+		{"a damaged scan", func(o *office) error { return flip(o.scanFile("first")) }, node.Damaged, "attachment"},
 		{"a damaged office key", func(o *office) error {
 			return flip(o.path(home.FileOfficeKey))
 		}, node.Damaged, home.FileOfficeKey},
