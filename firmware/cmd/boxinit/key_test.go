@@ -142,3 +142,20 @@ func TestALockedNodeThatEndsIsNoLongerShownAsLocked(t *testing.T) {
 		equal(t, "the watchdog's deadline", b.watchdog.due.Load(), 0)
 	}
 }
+
+func TestADamagedKeyIsNamedAndDoesNotHideAGoodOne(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		b := newBox(t)
+		key := b.keyOnDrive()
+		b.plugIn("USB1", keyName(), key[:30])
+		waits := b.startWaiting(t.Context())
+		equal(t, "it waits with a damaged key", waits(), true)
+		contains(t, "the screen", b.shown(), "USB1/"+keyName()+" is damaged")
+		b.plugIn("USB2", keyName(), key)
+		equal(t, "it waits with a good copy", waits(), false)
+
+		check(t, os.RemoveAll(filepath.Join(mediaDir, "USB2")))
+		takeKey()
+		equal(t, "the key in memory", sysfs(keyInMemory), key)
+	})
+}

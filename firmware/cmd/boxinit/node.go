@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -66,10 +67,17 @@ func keyName() string {
 	return fmt.Sprintf("VX%X.KEY", p.StoreID[:3])
 }
 
-// takeKey copies this store's key to memory, and reports whether a USB drive had it.
-func takeKey() bool {
-	found := glob(mediaDir + "/*/" + keyName())
-	return len(found) > 0 && sysfs(found[0]) != "" && keepInMemory(keyInMemory, sysfs(found[0])) == nil
+// takeKey copies this store's key to memory, and reports whether a USB drive had it. It skips the files that hold no
+// key, and returns their names.
+func takeKey() (taken bool, damaged []string) {
+	for _, file := range glob(mediaDir + "/*/" + keyName()) {
+		text := sysfs(file)
+		if _, err := keyring.KeySecret(keyring.KeyFile, text); err == nil {
+			return keepInMemory(keyInMemory, text) == nil, damaged
+		}
+		damaged = append(damaged, strings.TrimPrefix(file, mediaDir+"/"))
+	}
+	return false, damaged
 }
 
 // keepInMemory writes a secret to a file in RAM that only the node's user can read.
@@ -85,8 +93,12 @@ func (b *box) waitForKey(ctx context.Context) {
 	}
 	for told := false; protection() == keyring.ClassKeyFile && sysfs(keyInMemory) == "" && ctx.Err() == nil; told = true {
 		changed := b.devices.next()
-		if takeKey() {
+		taken, damaged := takeKey()
+		if taken {
 			return
+		}
+		for _, file := range damaged {
+			b.say("Tệp khóa %s bị hỏng. Hãy cắm một bản sao của nó.", "The key file %s is damaged. Plug in a copy.", file)
 		}
 		b.watchdog.rest()
 		if !told {
