@@ -45,17 +45,20 @@ type instrumenter struct {
 	fset   *token.FileSet
 	text   string
 	faults []fault
+	joins  map[token.Position]bool // see concatenations
 }
 
 // instrument gives a file with its faults in it, the package's name, and the list
 // of faults, of which those of other files are already given.
-func instrument(name string, text []byte, faults []fault) ([]byte, string, []fault, error) {
+func instrument(
+	name string, text []byte, faults []fault, joins map[token.Position]bool,
+) ([]byte, string, []fault, error) {
 	fset := token.NewFileSet()
 	file, err := parser.ParseFile(fset, name, text, parser.SkipObjectResolution)
 	if err != nil {
 		return nil, "", nil, err
 	}
-	in := &instrumenter{fset: fset, text: string(text), faults: faults}
+	in := &instrumenter{fset: fset, text: string(text), faults: faults, joins: joins}
 	var edits []edit
 	for _, d := range file.Decls {
 		if f, ok := d.(*ast.FuncDecl); ok && f.Body != nil {
@@ -153,7 +156,7 @@ func (in *instrumenter) node(n ast.Node) string {
 
 func (in *instrumenter) operator(n *ast.BinaryExpr) string {
 	op, ok := wrong[n.Op]
-	if !ok || isText(n.X) || isText(n.Y) || constant(n) {
+	if !ok || isText(n.X) || isText(n.Y) || constant(n) || in.joins[in.fset.Position(n.OpPos)] {
 		return in.inside(n)
 	}
 	other := in.source(n.X) + " " + op + " " + in.source(n.Y)

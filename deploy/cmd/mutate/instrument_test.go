@@ -20,6 +20,8 @@ func less(a, b int) bool {
 	return min(a, 7)+1 < b
 }
 
+func path(dir, name string) string { return dir + "/" + name }
+
 func ready() bool { return !false }
 
 func count(list []int, stop func(int) bool) (n int) {
@@ -34,7 +36,7 @@ func count(list []int, stop func(int) bool) (n int) {
 `
 
 func TestFaultsAreListed(t *testing.T) {
-	_, name, faults, err := instrument("sample.go", []byte(sample), nil)
+	_, name, faults, err := instrument("sample.go", []byte(sample), nil, nil)
 	if err != nil || name != "sample" {
 		t.Fatal(name, err)
 	}

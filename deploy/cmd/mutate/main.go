@@ -93,6 +93,10 @@ func plant(dir, work string) ([]fault, map[string]string, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	joins, err := concatenations(dir)
+	if err != nil {
+		return nil, nil, err
+	}
 	var faults []fault
 	overlay := map[string]string{}
 	name := ""
@@ -106,7 +110,7 @@ func plant(dir, work string) ([]fault, map[string]string, error) {
 			return nil, nil, err
 		}
 		var planted []byte
-		if planted, name, faults, err = instrument(file, text, faults); err != nil {
+		if planted, name, faults, err = instrument(file, text, faults, joins); err != nil {
 			return nil, nil, err
 		}
 		if err := replace(overlay, work, file, planted); err != nil {
