@@ -179,7 +179,9 @@ func (o *office) backUp(keep int) care.BackupReport {
 }
 
 func (o *office) restoreOrder(number uint64) care.RestoreOrder {
-	return care.RestoreOrder{From: o.set, Number: number, Who: []age.Identity{o.recovery}, Secret: keyring.BesideSecret()}
+	return care.RestoreOrder{
+		From: o.set, Number: number, Who: []age.Identity{o.recovery}, Secret: keyring.BesideSecret(),
+	}
 }
 
 // restored returns a running office that was restored from one of o's backups.

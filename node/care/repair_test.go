@@ -27,7 +27,8 @@ func TestRepairJoinsTheBackupWithWhatWasSavedLater(t *testing.T) {
 	equal(t, "the number of findings", len(o.findings()), 2)
 
 	r := testkit.Must(o.repair(t.Context(), care.RepairOrder{From: o.set}))
-	equal(t, "backup, mended, lost, unused", []any{r.Backup, r.Attached, r.AttachedLost, r.Lost, r.Unused}, "[1 1 [] [] []]")
+	equal(t, "backup, mended, lost, unused",
+		[]any{r.Backup, r.Attached, r.AttachedLost, r.Lost, r.Unused}, "[1 1 [] [] []]")
 	equal(t, "the old store is kept", store.There(r.Was), true)
 	o.start().wantPetitions("first", "second")
 	equal(t, "the findings", o.findings(), "[attachments/foreign]")

@@ -254,7 +254,8 @@ func (n *Node) copyAttachments(ctx context.Context, old, next keyring.Keys) erro
 	}
 	if err = to.CopyAll(ctx, from); node.CodeOf(err) == node.Damaged {
 		return node.Errorf(node.Damaged,
-			"Có tệp đính kèm bị hỏng, nên chưa đổi được khóa dữ liệu. Khóa cũ vẫn dùng được. Hãy xem `vungxa verify`: %w",
+			"Có tệp đính kèm bị hỏng, nên chưa đổi được khóa dữ liệu. Khóa cũ vẫn dùng được. "+
+				"Hãy xem `vungxa verify`: %w",
 			"an attachment is damaged, so the data key wasn't changed; the old key stays. See `vungxa verify`: %w", err)
 	}
 	return err

@@ -56,7 +56,7 @@ func TestAMistypedNumberPicksNoBackup(t *testing.T) {
 
 func TestAFileSystemCheckFailsOnlyIfErrorsAreLeft(t *testing.T) {
 	check(t, mended(tool("", "sh", "-c", "exit 1")))
-	contains(t, "the error", mended(tool("", "sh", "-c", "echo bad superblock; exit 4")), "exit status 4: bad superblock")
+	contains(t, "the error", mended(tool("", "sh", "-c", "echo bad block; exit 4")), "exit status 4: bad block")
 	contains(t, "the error", mended(tool("", filepath.Join(t.TempDir(), "e2fsck"))), "no such file")
 }
 

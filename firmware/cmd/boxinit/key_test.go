@@ -133,10 +133,13 @@ func TestAWrongSecretIsRefusedWithTheNodesReason(t *testing.T) {
 
 func TestALockedNodeThatEndsIsNoLongerShownAsLocked(t *testing.T) {
 	const locked = `{"url":"unlock","locked":true}`
-	for output, page := range map[string]string{locked: "", locked + `{"url":"op`: "", locked + `{"url":"open"}`: "open"} {
+	for output, page := range map[string]string{
+		locked: "", locked + `{"url":"op`: "", locked + `{"url":"open"}`: "open",
+	} {
 		b, whileLocked := newBox(t), ""
 		b.watchdog.expect(time.Minute)
-		equal(t, "the page", b.awaitOpen(strings.NewReader(output), func() { whileLocked = *b.node.locked.Load() }), page)
+		got := b.awaitOpen(strings.NewReader(output), func() { whileLocked = *b.node.locked.Load() })
+		equal(t, "the page", got, page)
 		equal(t, "the page while it is locked", whileLocked, "unlock")
 		equal(t, "it is still locked", b.node.locked.Load() != nil, false)
 		equal(t, "the watchdog's deadline", b.watchdog.due.Load(), 0)

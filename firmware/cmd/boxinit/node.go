@@ -98,7 +98,8 @@ func (b *box) waitForKey(ctx context.Context) {
 			return
 		}
 		for _, file := range damaged {
-			b.say("Tệp khóa %s bị hỏng. Hãy cắm một bản sao của nó.", "The key file %s is damaged. Plug in a copy.", file)
+			b.say("Tệp khóa %s bị hỏng. Hãy cắm một bản sao của nó.",
+				"The key file %s is damaged. Plug in a copy.", file)
 		}
 		b.watchdog.rest()
 		if !told {

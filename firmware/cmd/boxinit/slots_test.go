@@ -86,7 +86,7 @@ func TestEveryOrderLeavesASystemThatIsKnownToWork(t *testing.T) {
 		{"no trial", settled, good, "", false, unchanged, "", ""},
 		{"a failed trial", trial, back, "", true, "0001.efi 0002+0-3.efi", "returns to the former", ""},
 		{"a missing former slot", "0002.efi", back, "", false, "0002.efi", "no former system", ""},
-		{"a failed former slot", "0002.efi 0003+0-3.efi", back, "", false, "0002.efi 0003+0-3.efi", "no former system", ""},
+		{"a failed slot", "0002.efi 0003+0-3.efi", back, "", false, "0002.efi 0003+0-3.efi", "no former system", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			b := newBox(t)

@@ -120,7 +120,9 @@ func TestARefusedRequestLeavesTheScheduleAsItWas(t *testing.T) {
 
 func TestAnUnreadableScheduleIsReportedAndNotOverwritten(t *testing.T) {
 	p := newPC(t)
-	check(t, p.cfg.Node.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(itemKind, scheduleName, []byte("{")) }))
+	check(t, p.cfg.Node.Store.Update(func(tx *store.Tx) error {
+		return tx.PutLocal(itemKind, scheduleName, []byte("{"))
+	}))
 	_, err := p.choose(t.TempDir())
 	wantCause(t, err, `the item "schedule"`)
 	wantCause(t, p.RunDue(t.Context()), `the item "schedule"`)

@@ -190,7 +190,8 @@ func TestAnEmptyFileIsNeverRequested(t *testing.T) {
 func TestAnErasedScanDoesNotComeBackWithItsLastPiece(t *testing.T) {
 	box, province := synced(t, scan)
 	check(t, province.receive(scan, 0, 5))
-	check(t, province.node.Erase(testkit.Must(province.node.ErasureOf(t.Context(), "12/QĐ", "petitions", box.records[0]))))
+	order := testkit.Must(province.node.ErasureOf(t.Context(), "12/QĐ", "petitions", box.records[0]))
+	check(t, province.node.Erase(order))
 	check(t, province.Erase(hashOf(scan)))
 	province.wantStored(scan, 0, false)
 	wantRefusal(t, "the last piece", province.receive(scan, 5, len(scan)), reconcile.Missing)
