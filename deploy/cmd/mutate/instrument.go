@@ -132,7 +132,7 @@ func (in *instrumenter) node(n ast.Node) string {
 	case *ast.UnaryExpr:
 		if n.Op == token.NOT {
 			i := in.add(n, in.source(n), in.source(n.X))
-			return fmt.Sprintf("faultPick(%d, %s, %s)", i, in.inside(n), in.source(n.X))
+			return either(i, in.inside(n), in.source(n.X))
 		}
 	case *ast.CallExpr:
 		if f, ok := n.Fun.(*ast.Ident); ok && (f.Name == "min" || f.Name == "max") {
@@ -161,10 +161,15 @@ func (in *instrumenter) operator(n *ast.BinaryExpr) string {
 	}
 	other := in.source(n.X) + " " + op + " " + in.source(n.Y)
 	i := in.add(n, in.source(n), other)
-	if n.Op == token.LAND || n.Op == token.LOR { // what comes second may not be looked at
-		return fmt.Sprintf("(func() bool { if faultOn(%d) { return %s }; return %s }())", i, other, in.inside(n))
+	if n.Op != token.ADD && n.Op != token.SUB {
+		return either(i, in.inside(n), other)
 	}
 	return fmt.Sprintf("faultPick(%d, %s, %s)", i, in.inside(n), other)
+}
+
+// either returns a condition that evaluates only one of its two forms, since they may have side effects.
+func either(fault int, right, wrong string) string {
+	return fmt.Sprintf("(func() bool { if faultOn(%d) { return %s }; return %s }())", fault, wrong, right)
 }
 
 func isText(x ast.Expr) bool {

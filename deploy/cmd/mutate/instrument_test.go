@@ -22,6 +22,8 @@ func less(a, b int) bool {
 
 func path(dir, name string) string { return dir + "/" + name }
 
+func stops(next func() bool) bool { return !next() == true }
+
 func ready() bool { return !false }
 
 func count(list []int, stop func(int) bool) (n int) {
@@ -72,6 +74,10 @@ import "testing"
 func TestLess(t *testing.T) {
 	if less(1, 1) || !less(1, 3) || less(9, 8) {
 		t.Error("less")
+	}
+	calls := 0
+	if stops(func() bool { calls++; return true }); calls != 1 {
+		t.Error("calls:", calls)
 	}
 }
 `,
