@@ -286,9 +286,12 @@ func (v *converter) isMisplaced(f *schema.Field, text string) bool {
 	case v.Collection.Clock != nil && f.Name == v.Collection.Clock.Procedure:
 		return isDay || isNumber || fullName.MatchString(text)
 	case f.Type == schema.Code || f.Name == v.Collection.TitleField:
-		return isDay || isNumber
+		return isDay || isNumber && !identifierLabel.MatchString(f.Label.VI)
 	}
 	return false
 }
+
+// identifierLabel matches the label of a field such as a tax code, whose values may look like telephone numbers.
+var identifierLabel = regexp.MustCompile(`(?i)^(?:mã|số|mst|cccd|cmnd)(?:\PL|$)`)
 
 var nonDigits = regexp.MustCompile(`\D+`)

@@ -261,3 +261,23 @@ func TestAMappingStatesAYearOfTwoDigits(t *testing.T) {
 		}
 	}
 }
+
+func TestANumberIsMisplacedInATitleUnlessThatIsAnIdentifier(t *testing.T) {
+	for title, want := range map[string]string{"MaHo": "[]", "GhiChu": "[misplaced]"} {
+		register := *collection(t, "households")
+		register.TitleField = title
+		field, _ := register.Field(title)
+		label := field.Label.VI
+		job := jobFor(t, "Chủ hộ;"+label+"\nLò Văn Thử;8012345671\nLò Thị Mẫu;0012345673\n", imports.Choices{})
+		job.Collection = &register
+		var kinds []string
+		job.Found = func(e imports.RowError) error {
+			if e.Row > 0 && e.Level == imports.Doubtful {
+				kinds = append(kinds, e.Kind)
+			}
+			return nil
+		}
+		testkit.Must(job.Run(t.Context(), &listed{collection: &register}))
+		testkit.Equal(t, label, kinds, want)
+	}
+}
