@@ -138,7 +138,8 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 }
 
 // told reports whether a reminder has reached the officer. What no present officer holds is
-// with its department, or with whoever entered it if there is none that may see it.
+// with its department, or with whoever entered it if there is none that may see it. If there is no such officer either,
+// as in an imported list, the leaders hear at once that it is late or unassigned.
 func (s staff) told(c *schema.Collection, r Reminder) bool {
 	values := r.View.Values
 	holder, department := fields.Text(c.AssignedField).Get(values), fields.Text(c.Work.Department).Get(values)
@@ -154,6 +155,8 @@ func (s staff) told(c *schema.Collection, r Reminder) bool {
 		return s.isMe(holder)
 	case s.department(department).code != "" && !c.IsSecret(values):
 		return s.worksIn(department)
+	case !s.present[schema.Fold(by)] && (r.Reason == Overdue || r.Reason == Nobody):
+		return s.leads || s.isMe(by)
 	}
 	return s.isMe(by)
 }

@@ -111,3 +111,24 @@ func TestWhatWasNeverWorkInHandIsNotOpenWithoutADate(t *testing.T) {
 		testkit.Equal(t, what+" counts as open", register.EverOpen(c.said), false)
 	}
 }
+
+func TestLateWorkThatIsWithNobodyReachesTheLeadersAtOnce(t *testing.T) {
+	for what, c := range map[string]struct {
+		said values
+		want string
+	}{
+		"a task with nobody":           {values{}, "[overdue]"},
+		"a task that somebody holds":   {values{"NguoiLam": specialist.Name}, "[]"},
+		"a task that somebody entered": {values{"NguoiGiao": clerk.Name}, "[]"},
+	} {
+		c.said["NoiDung"], c.said["Han"] = "Sửa cầu treo", in(-time.Hour)
+		r := newRecord(t, "tasks", c.said, clerk, specialist, chairman)
+		reminders, _, err := r.office(chairman).Reminders(t.Context(), false)
+		testkit.Check(t, err)
+		var reasons []registers.Reason
+		for _, reminder := range reminders {
+			reasons = append(reasons, reminder.Reason)
+		}
+		testkit.Equal(t, what, reasons, c.want)
+	}
+}
