@@ -109,6 +109,9 @@ const (
 	DoubleRequest Kind = "double_request" // several dossiers of hers are open, as after two machines each prepared one
 )
 
+// SaidDead is the finding about a resident of any age whose death a list notes, and no officer has confirmed.
+const SaidDead Kind = "said_dead"
+
 // The findings about a row of the payment list.
 const (
 	Gone      Kind = "gone"       // its person has died or left
@@ -128,11 +131,11 @@ const (
 
 // needsOfficer are the kinds that the menu counts. It leaves out MaybePaid, of which a payment list without identity
 // numbers raises hundreds.
-var needsOfficer = []Kind{Due, DoubleRequest, Gone, MaybeGone, Twice, Unfounded}
+var needsOfficer = []Kind{Due, DoubleRequest, Gone, MaybeGone, Twice, Unfounded, SaidDead}
 
 // Finding is one line of the page. Only its note may have an identity number.
 type Finding struct {
-	Kind     Kind   `json:"kind" enum:"due,in_hand,granted,declined,ineligible,maybe_paid,double_request,gone,maybe_gone,twice,stopped,unfounded,kept,answered,unmatched_payment,unmatched_review"`
+	Kind     Kind   `json:"kind" enum:"due,in_hand,granted,declined,ineligible,maybe_paid,double_request,gone,maybe_gone,twice,stopped,unfounded,kept,answered,unmatched_payment,unmatched_review,said_dead"`
 	Resident string `json:"resident,omitempty" doc:"The id of the resident's record."`
 	Payment  string `json:"payment,omitempty" doc:"The id of the row of the payment list."`
 	Review   string `json:"review,omitempty" doc:"The id of the row of the poverty list."`
@@ -216,7 +219,7 @@ func (s *Service) currentSurvey() (*survey, error) {
 			return nil, err
 		}
 		found := &survey{version: current, summary: c.summary, entitled: c.entitled(), unmatched: c.unmatched()}
-		found.rows = append(c.rowFindings(), c.givenReviews()...)
+		found.rows = slices.Concat(c.rowFindings(), c.givenReviews(), c.saidDead())
 		for _, rows := range [][]rowFinding{found.rows, found.unmatched} {
 			order.Stable(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
 		}

@@ -63,10 +63,14 @@ func (p *person) isGone() bool { return p.Status != households.Present }
 
 // isSaidDead reports whether a list has noted her death, and no officer has confirmed it.
 func (p *person) isSaidDead() bool {
-	if p.Status != households.Unlisted {
-		return false
+	var note string
+	switch p.Status {
+	case households.Unlisted:
+		note = p.Note
+	case households.Present: // A poverty list changes nobody's status.
+		note, _ = households.SplitNote(p.Note)
 	}
-	died, _ := households.DeathIn(p.Note)
+	died, _ := households.DeathIn(note)
 	return died
 }
 

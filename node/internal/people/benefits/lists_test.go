@@ -63,7 +63,7 @@ func TestHighlandListsProposeTheSevenWhoAreOwedAPension(t *testing.T) {
 	m := highlandOffice(t)
 	// Ađhir's payment has no identity number, so that it is hers stays a question.
 	m.expect("due Bhling Thị Nhứt", "due Y-Thông Byă", "due H’Nhung Mlô", "due Pơloong Nhiêu", "due Cơlâu Nâm",
-		"due Ríah Thị Mơ", "due Bríu Pố", "maybe_paid Zơrâm Thị Ađhir", "gone Ka Hiền")
+		"due Ríah Thị Mơ", "due Bríu Pố", "maybe_paid Zơrâm Thị Ađhir", "gone Ka Hiền", "said_dead Ka Hiền")
 	m.expectUnmatched()
 	testkit.Equal(t, "Nhiêu's note", m.named("Pơloong Nhiêu").Note, "Hưu trí")
 	dead := m.expectWords(Gone, "ghi là đã mất, vẫn có tên")
@@ -71,20 +71,42 @@ func TestHighlandListsProposeTheSevenWhoAreOwedAPension(t *testing.T) {
 	testkit.Equal(t, "the first month without her payment", dead.StopFrom, "2026-11")
 }
 
-func TestAnUnconfirmedDeathLeavesHerPensionInSightWithAWarning(t *testing.T) {
+func TestAnUnconfirmedDeathIsAQuestion(t *testing.T) {
 	m := highlandOffice(t)
 	m.importList([]byte("Họ và tên;Năm sinh;Quan hệ;Thôn;Ghi chú\nAlăng Thị Bhơi;1940;Chủ hộ;Ahu;Ông đã mất\n" +
 		"Alăng Tin;1980;Con;Ahu;\n"))
 	f := m.named("Alăng Thị Bhơi")
-	testkit.Equal(t, "the finding", f.Kind, Due)
+	testkit.Equal(t, "the finding", f.Kind, SaidDead)
 	testkit.Equal(t, "it warns", strings.Contains(f.Reason.VI, "chưa ai xác nhận"), true)
+}
+
+func TestSomebodyWhomAPovertyListNotesAsDeadIsOwedNothingUntilThatIsSettled(t *testing.T) {
+	m := newOffice(t)
+	m.world.Advance(30 * day)
+	home := m.add(households.Household{Head: "Arất Bhlóo"})
+	id := m.add(resident{Name: "Arất Bhlóo", Born: "1947", Household: home, Relation: households.RelationHead})
+	m.add(payment{Name: "Ama Sen", Born: "1950", Kind: households.SocialPension})
+	unserved := func() int { return testkit.Must(m.Counts(t.Context())).Communes[0].Total.Unserved }
+
+	m.importList([]byte("Chủ hộ;Năm sinh;Phân loại;Ghi chú\nA Rất Bhlóo;1947;Cận nghèo;chết 12/2026\n"))
+	m.expect("said_dead Arất Bhlóo")
+	testkit.Equal(t, "unserved while it is open", unserved(), 0)
+	_, err := m.pension(id, "prepare", "")
+	testkit.Refused(t, "a request for him", err, node.Conflict)
+
+	m.Edit(households.Residents, id, map[string]any{households.FieldStatus: "died"})
+	m.expect()
+	m.Edit(households.Residents, id, map[string]any{households.FieldStatus: "present", "GhiChu": "Còn sống"})
+	m.expect("due Arất Bhlóo")
+	testkit.Equal(t, "unserved once he is known to live", unserved(), 1)
 }
 
 func TestPovertyRowIsGivenToAHouseholdAndTakenBack(t *testing.T) {
 	m := highlandOffice(t)
 	nam := m.named("Cơlâu Nâm").Resident
 	poor := []byte("Chủ hộ;Năm sinh;Thôn;Phân loại\nAma Sen;1953;Ahu;Nghèo\n")
-	m.importList(poor) // It lacks Nâm, whose household is then not poor.
+	m.importList([]byte("Chủ hộ;Năm sinh;Thôn;Phân loại\nBríu Pố;1949;Ahu;Nghèo\n")) // Nâm is then not poor.
+	m.importList(poor)
 	isDue := func() bool {
 		return slices.ContainsFunc(m.found(), func(f Finding) bool { return f.Kind == Due && f.Resident == nam })
 	}

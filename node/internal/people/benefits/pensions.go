@@ -34,7 +34,7 @@ func (c *commune) entitled() (all []entitled) {
 		review := c.reviews[p.Household]
 		e := entitled{person: p, today: c.summary.Today, class: review.Class, round: review.Year}
 		var ok bool
-		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() && !p.isSaidDead() {
+		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() || p.isSaidDead() {
 			continue
 		}
 		var excluding []households.Payment
@@ -44,6 +44,19 @@ func (c *commune) entitled() (all []entitled) {
 		}
 	}
 	order.Stable(all, func(a, b entitled) int { return cmp.Compare(a.Birthday, b.Birthday) })
+	return all
+}
+
+// saidDead asks about each death that nobody has confirmed. The note may be wrong or misread, so she stays in sight,
+// but she is owed nothing until that is settled.
+func (c *commune) saidDead() (all []rowFinding) {
+	for _, p := range c.people {
+		if p.isSaidDead() {
+			f := rowFinding{Finding: Finding{Kind: SaidDead, Reason: saidDeadReason, Detail: saidDeadAdvice}}
+			f.about(p)
+			all = append(all, f)
+		}
+	}
 	return all
 }
 
@@ -86,9 +99,6 @@ func (e entitled) findings(requests []request, summary *Findings) (all []Finding
 	f := Finding{
 		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
 		Head: e.head, Note: e.Note, Reason: e.ageReason(),
-	}
-	if e.isSaidDead() { // The note may have been misread, so she stays in sight.
-		f.Reason = f.Reason.and(saidDeadReason)
 	}
 	hers := requestsOf(e.person, requests)
 	switch decided := Kind(e.decision.kind); {

@@ -185,10 +185,15 @@ func departure(p *person) Reason {
 	return say("%s ngày %s", "%s on %s", r, showDay(p.Since))
 }
 
-var saidDeadReason = Reason{
-	"danh sách hộ ghi là đã mất nhưng chưa ai xác nhận: hãy hỏi trưởng thôn, rồi sửa tình trạng của người này",
-	"the list of households notes a death that nobody has confirmed: ask the hamlet's head, and correct the status",
-}
+var (
+	saidDeadReason = Reason{
+		"Danh sách ghi là đã mất, chưa ai xác nhận", "A list notes a death that nobody has confirmed",
+	}
+	saidDeadAdvice = Reason{
+		"hãy hỏi trưởng thôn, rồi sửa tình trạng; nếu còn sống thì sửa cả ghi chú",
+		"ask the hamlet's head and correct the status; if the person is alive, correct the note too",
+	}
+)
 
 func goneReason(p *person, month string) Reason {
 	return say("%s, vẫn có tên trong danh sách chi tháng %s", "%s, and is still on the payment list for %s",

@@ -42,7 +42,7 @@ var (
 	// unambiguous replaces the words that would be taken for others without their accents.
 	unambiguous = strings.NewReplacer("mắt", "x", "mặt", "x", "mật", "x", "mát", "x", "mạt", "x", "chét", "x",
 		"còn", "x", "chỉ", "x", "bỏ", "x", "bộ", "x", "vô", "x", "thể", "x", "tài", "x",
-		"chi trả", "huong", "sổ", "giay", "mất tại", "mat o", "bà ", "cu ")
+		"chi trả", "huong", "sổ", "giay", "mất tại", "mat o", "bà ", "cu ", "†", " chet ", "✝", " chet ")
 	clauseEnd  = regexp.MustCompile(`[,;\n]|\.\s| [-–] `)
 	dateInNote = regexp.MustCompile(`(?:(?:(\d\d?)(?:[/.-]| tháng ))?(\d\d?)(?:[/.-]| năm ))?((?:19|20)\d\d)\b`)
 )
@@ -51,7 +51,7 @@ var (
 func MentionsDeath(text string) bool {
 	folded := schema.Fold(text)
 	has := func(stem string) bool { return strings.Contains(folded, stem) }
-	if !slices.ContainsFunc([]string{"chet", "mat", "qua doi", "tu"}, has) {
+	if !slices.ContainsFunc([]string{"chet", "mat", "qua doi", "tu"}, has) && !strings.ContainsAny(text, "†✝") {
 		return false
 	}
 	words := spaced(simplified(text))
@@ -113,4 +113,25 @@ func dateIn(text string) string {
 		return month.Format("2006-01")
 	}
 	return m[3]
+}
+
+// fromPovertyList ends the part of a resident's note that a poverty list wrote. That part stands first, so that no
+// words about a relative come before the death.
+const fromPovertyList = " (theo danh sách hộ nghèo)"
+
+// SplitNote divides a resident's note into the death that a poverty list has reported, and the rest.
+func SplitNote(note string) (reported, rest string) {
+	reported, rest, found := strings.Cut(note, fromPovertyList)
+	if !found {
+		return "", note
+	}
+	return reported, strings.TrimPrefix(rest, "; ")
+}
+
+// JoinNote is the reverse of [SplitNote].
+func JoinNote(reported, rest string) string {
+	if reported == "" {
+		return rest
+	}
+	return strings.TrimSuffix(reported+fromPovertyList+"; "+rest, "; ")
 }

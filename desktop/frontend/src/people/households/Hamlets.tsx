@@ -51,6 +51,7 @@ const questions: Partial<Record<Finding['kind'], string>> = {
   maybe_paid: 'Có đang nhận lương hưu hay trợ cấp không?',
   gone: 'Xin xác nhận có đúng không.',
   maybe_gone: 'Trong thôn có ai khác cùng tên đang nhận tiền không?',
+  said_dead: 'Người này còn sống không? Nếu đã mất, xin ghi ngày mất.',
   twice: 'Mỗi tháng đang nhận mấy khoản?',
 }
 

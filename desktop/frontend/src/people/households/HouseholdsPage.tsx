@@ -142,6 +142,7 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
         {card('due', t('benefits.amount', { amount: showCount(found.amount, language) }))}
         {card('gone', deadline)}
         {card('twice', deadline)}
+        {card('saidDead')}
         {card('unmatched', t('benefits.unmatchedHint'))}
         <LifeEvents />
         <DuplicatesCard hamlet={hamlet} />

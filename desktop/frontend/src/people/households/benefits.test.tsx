@@ -188,3 +188,9 @@ it('counts the rows that match nobody, and gives one to a household only once so
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
   await waitFor(() => expect(decideReview.mock.calls).toEqual([['r1', { action: 'same', resident: 'n1' }]]))
 })
+
+it('asks about a death that nobody has confirmed, and offers no request', async () => {
+  await open({ findings: [finding('said_dead', 'Bhlóo')] })
+  expect(await screen.findByRole('button', { name: 'Sửa tình trạng: Bhlóo' })).toBeDefined()
+  expect(screen.queryByText(/chưa có trợ cấp hưu trí/)).toBeNull()
+})

@@ -46,6 +46,7 @@ export const lists = {
   due: ['due'],
   gone: ['gone', 'maybe_gone'],
   twice: ['twice'],
+  saidDead: ['said_dead'],
   inHand: ['in_hand', 'granted'],
   maybePaid: ['maybe_paid'],
   unmatched: ['unmatched_review', 'unmatched_payment'],
@@ -55,7 +56,7 @@ export const lists = {
 export type List = keyof typeof lists
 
 /** The lists that wait for an officer, which the menu and the hamlets count. */
-export const waiting: List[] = ['wrong', 'due', 'gone', 'twice']
+export const waiting: List[] = ['wrong', 'due', 'gone', 'twice', 'saidDead']
 
 export function inLists(findings: Finding[], ...names: List[]): Finding[] {
   const kinds = names.flatMap((name): Finding['kind'][] => lists[name])

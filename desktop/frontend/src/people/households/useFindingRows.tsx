@@ -5,7 +5,7 @@ import type { Finding, Findings, PaymentDecision } from '../../base/api/benefits
 import { useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
-import { Link, paths } from '../../base/ui/router'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { codeText } from '../../feature/fields/FieldValue'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
@@ -89,6 +89,8 @@ export function useFindingRows(schema: Schema, found: Findings) {
         return [button(t('benefits.chooseHousehold'), ask('give'))]
       case 'unmatched_payment':
         return [button(t('benefits.choosePerson'), ask('give'))]
+      case 'said_dead':
+        return [button(t('benefits.settle'), () => navigate(paths.edit('residents', finding.resident ?? '')))]
       case 'granted':
       case 'double_request':
         return []

@@ -55,7 +55,7 @@ func (p *planner) planDeath(r *row, home households.ID) {
 
 // writeDeath proposes the death of a stored resident, and gives her the row's note unless she has an officer's.
 func (p *planner) writeDeath(r *row, s *record, after households.Resident) {
-	after.Note = s.noteAfter(after.Note, r.note)
+	after.Note = p.noteAfter(s, after.Note, r.note)
 	p.proposeDeath(r, &after)
 	p.write(s, households.Update(s.value, after))
 }

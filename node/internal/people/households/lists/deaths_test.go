@@ -140,7 +140,31 @@ func TestDeathInAPovertyListKeepsTheHouseholdPoor(t *testing.T) {
 	o.take(couple("2026-09-01", "Ngày chết", ""))
 	poor := list("2026-12-01", "Chủ hộ|Năm sinh|Phân loại|Ghi chú\nLò Văn Inh|1950|Nghèo|Đã chết 5/10/2026")
 	o.expect(o.take(o.confirmDeaths(poor)), "new Lò Văn Inh", "died Lò Văn Inh")
-	o.expectStatus("Lò Văn Inh", households.Died, "2026-10-05", "Đã chết 5/10/2026")
+	o.expectStatus("Lò Văn Inh", households.Died, "2026-10-05", "Đã chết 5/10/2026 (theo danh sách hộ nghèo)")
+}
+
+func TestOneListsNoteDoesNotEraseAnothers(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	const widower = "Họ và tên|Năm sinh|Quan hệ|Thôn|Ghi chú\nLò Văn Inh|1950|Chủ hộ|Đông|"
+	const reported = "chết 12/2026 (theo danh sách hộ nghèo); "
+	o.take(list("2026-09-01", widower+"vợ mất, ở một mình"))
+	poor := list("2026-12-01", "Chủ hộ|Năm sinh|Phân loại|Ghi chú\nLò Văn Inh|1950|Nghèo|chết 12/2026")
+	o.take(poor)
+	o.expectStatus("Lò Văn Inh", households.Present, "", reported+"vợ mất, ở một mình")
+	testkit.Equal(t, "saves of the same file", o.look(poor).Saves, 0)
+	o.take(list("2026-12-02", widower+"ở với cháu"))
+	o.expectStatus("Lò Văn Inh", households.Present, "", reported+"ở với cháu")
+}
+
+func TestDoubtfulNotesOfADeathAreNeverPassedOver(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	const woman = "Họ và tên|Năm sinh|Quan hệ|Thôn|Ghi chú\nLò Văn Inh|1950|Chủ hộ|Đông|\nLò Thị Mai|1940|Mẹ|Đông|"
+	for _, note := range []string{`"Chồng chết 2019; bà mất 11/2026"`, "Mẹ liệt sĩ đã mất 10/2026"} {
+		o.expect(o.look(list("2026-12-01", woman+note)), "new Lò Văn Inh", "new Lò Thị Mai", "noted Lò Thị Mai")
+	}
+	o.expect(o.look(list("2026-12-01", woman+"† 2026")), "new Lò Văn Inh", "died Lò Thị Mai")
 }
 
 func TestPaymentOfADeadPayeeIsImportedWithTheNote(t *testing.T) {

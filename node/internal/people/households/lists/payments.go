@@ -100,7 +100,7 @@ func (p *planner) planPayment(r *row) {
 		after.Number = now.number
 	}
 	after.PayeeNumber, after.Amount = cmp.Or(r.payeeNumber, after.PayeeNumber), cmp.Or(r.amount, after.Amount)
-	after.Note = r.match.noteAfter(after.Note, r.death)
+	after.Note = p.noteAfter(r.match, after.Note, r.death)
 	if after.From = cmp.Or(r.from, after.From); r.until != "" || !after.PaidFor(p.date[:7]) {
 		after.Until = r.until
 	}

@@ -56,7 +56,8 @@ func TestPovertyListKeepsEarlierYearsAndGuessesNoHousehold(t *testing.T) {
 	next := list("2026-12-15", "Danh sách hộ nghèo, cận nghèo|||\n"+top+`1|Cà Văn Hặc|1951|Đông
 B|Hộ cận nghèo||
 1|Giàng A Sử|1964|Nà Ca`)
-	o.expect(o.take(next), "unmatched Cà Văn Hặc", "new Giàng A Sử", "gone Lò Văn Inh")
+	next.Choices.Take = []string{o.resident("Lò Văn Inh").Household.String()} // Hặc's row isn't his.
+	o.expect(o.take(next), "unmatched Cà Văn Hặc", "new Giàng A Sử", "held Lò Văn Inh", "gone Lò Văn Inh")
 	var got []string
 	testkit.Check(t, households.EachReview(o.Node, func(r households.Review) {
 		if r.Household != (households.ID{}) {

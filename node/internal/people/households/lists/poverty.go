@@ -57,10 +57,40 @@ func (p *planner) planPoverty() error {
 			expected = append(expected, listed{home, listedAt[home] != nil})
 		}
 	}
+	unplaced := p.hamletsOfUnplacedRows(listedAt)
 	for _, home := range p.absent(expected) {
-		p.planReview(home, latest[home.id], households.NotPoor, p.lineOfRecord(home))
+		line := p.lineOfRecord(home)
+		if line.Name == "" && len(home.members) > 0 { // Its head was erased.
+			line = p.lineOfRecord(home.members[0])
+		}
+		mayBeListed := unplaced[home.hamletToday] || unplaced[""] || home.hamletToday == "" && len(unplaced) > 0
+		if !mayBeListed || p.hold(home.id.String(), line, mayBeAnUnplacedRow) {
+			p.planReview(home, latest[home.id], households.NotPoor, line)
+		}
 	}
 	return nil
+}
+
+var mayBeAnUnplacedRow = node.Textf(
+	"Không thấy hộ này trong danh sách, nhưng có dòng chưa rõ là hộ nào. Hộ giữ nguyên phân loại; "+
+		"chỉ đánh dấu nếu hộ đã thoát nghèo.",
+	"This household wasn't found in the list, but a row without a household may be its own. It keeps its class; "+
+		"tick it only if it is no longer poor.")
+
+// hamletsOfUnplacedRows returns the hamlets in which the list has a family that got no household, whatever the reason.
+func (p *planner) hamletsOfUnplacedRows(listedAt map[*record]*row) map[string]bool {
+	placed, hamlets := map[*family]bool{}, map[string]bool{}
+	for _, r := range listedAt {
+		placed[r.family] = true
+	}
+	for _, f := range p.families {
+		for _, r := range f.rows {
+			if !placed[f] && !r.crossedOut {
+				hamlets[r.hamletToday] = true
+			}
+		}
+	}
+	return hamlets
 }
 
 // liveHousehold returns nil if there is no such household, or it was deleted.

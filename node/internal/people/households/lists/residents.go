@@ -109,7 +109,7 @@ func (p *planner) planResident(r *row, home households.ID) {
 	if now.number != schema.Number(after.Number) {
 		after.Number = now.number
 	}
-	after.Note = s.noteAfter(after.Note, r.note)
+	after.Note = p.noteAfter(s, after.Note, r.note)
 	if r.relation != "" || s.isHead || after.Household != home {
 		after.Relation = r.relation
 	}

@@ -35,14 +35,19 @@ func (s *record) isByHand(field string) bool {
 
 const fieldNote = "GhiChu"
 
-// noteAfter returns a record's note once a list has had its say. An officer's note stays. So does an earlier list's
-// while the new one has none, unless it tells of a death.
-func (s *record) noteAfter(stored, listed string) string {
-	died, _ := households.DeathIn(stored)
-	if s.isByHand(fieldNote) && stored != "" || listed == "" && !died {
+// noteAfter returns a record's note once a list has had its say. An officer's note stays, and so does what a list of
+// another kind has noted. An earlier list's stays while the new one has none, unless it tells of a death.
+func (p *planner) noteAfter(s *record, stored, listed string) string {
+	reported, rest := households.SplitNote(stored)
+	switch died, _ := households.DeathIn(rest); {
+	case s.isByHand(fieldNote) && stored != "":
 		return stored
+	case p.kind == households.PovertyList:
+		reported = cut(listed, maxNote/2)
+	case listed != "" || died:
+		rest = listed
 	}
-	return listed
+	return cut(households.JoinNote(reported, rest), maxNote)
 }
 
 // register is the records of a collection.
