@@ -266,7 +266,7 @@ func (s *server) itemOf(i engine.InboxItem) inboxItem {
 		return out
 	}
 	if i.View != nil {
-		out.Title, out.Version, out.Damaged = titleOf(c, i.View.Values), i.View.Version, i.View.Damaged
+		out.Title, out.Version, out.Damaged = s.titleOf(c, i.View.Values), i.View.Version, i.View.Damaged
 	}
 	for _, w := range i.Wrote {
 		out.Wrote = append(out.Wrote, saidOf(c, w))

@@ -278,7 +278,7 @@ func (s *server) about(v *engine.View) string {
 			}
 		}
 	}
-	return titleOf(c, v.Values)
+	return s.titleOf(c, v.Values)
 }
 
 type personInput struct {

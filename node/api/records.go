@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
@@ -59,6 +58,7 @@ type recordAnswer struct {
 	Cells      map[string]cell `json:"cells,omitempty" doc:"Not in lists."`
 
 	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
+	Whose   string `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *task  `json:"task,omitempty" doc:"In lists that ask for it."`
 
 	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
@@ -185,6 +185,9 @@ func (s *server) search(ctx context.Context, _ route.Caller, in *searchInput) (p
 	out := pageAnswer{Total: page.Total, Next: orNull(page.Next), AsOfMS: page.AsOfMS}
 	for _, v := range page.Items {
 		r := s.recordOf(c, v)
+		if err := s.addWhose(ctx, c, v, &r); err != nil {
+			return pageAnswer{}, err
+		}
 		if in.Body.Progress {
 			if r.Progress, err = progressOf(ctx, office, v); err != nil {
 				return pageAnswer{}, err
@@ -383,6 +386,9 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 // whole returns a record with all the details that lists omit.
 func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out recordAnswer, err error) {
 	out = s.recordOf(c, v)
+	if err := s.addWhose(ctx, c, v, &out); err != nil {
+		return recordAnswer{}, err
+	}
 	if out.Moves, err = s.movesOf(ctx, c, v); err != nil {
 		return recordAnswer{}, err
 	}
@@ -419,7 +425,7 @@ func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View
 
 func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	r := recordAnswer{
-		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: titleOf(c, v.Values), Values: map[string]any{}, Secret: c.IsSecret(v.Values),
+		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: s.titleOf(c, v.Values), Values: map[string]any{}, Secret: c.IsSecret(v.Values),
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
 	r.Erased = v.Erased
@@ -439,14 +445,6 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 		r.Flags = append(r.Flags, flag{f.Check, labelOf(f.Message), f.Fields})
 	}
 	return r
-}
-
-// titleOf returns a record's title, or its code if it has none.
-func titleOf(c *schema.Collection, values map[string]any) string {
-	if s := fields.Text(c.TitleField).Get(values); s != "" {
-		return s
-	}
-	return fields.Text(c.CodeField).Get(values)
 }
 
 func (s *server) cellOf(f *schema.Field, v engine.CellView) cell {

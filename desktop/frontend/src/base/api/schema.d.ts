@@ -6348,7 +6348,7 @@ export interface components {
             /** @description The name of her household's head, which tells namesakes apart. */
             head?: string;
             /** @enum {string} */
-            kind: "due" | "in_hand" | "granted" | "declined" | "ineligible" | "maybe_paid" | "double_request" | "gone" | "maybe_gone" | "twice" | "stopped" | "unfounded" | "kept" | "answered" | "unmatched_payment" | "unmatched_review";
+            kind: "due" | "in_hand" | "granted" | "declined" | "ineligible" | "maybe_paid" | "double_request" | "gone" | "maybe_gone" | "twice" | "stopped" | "unfounded" | "kept" | "answered" | "unmatched_payment" | "unmatched_review" | "said_dead";
             name: string;
             /** @description The resident's note. It is free text, and not meant for printing. */
             note?: string;
@@ -9099,6 +9099,8 @@ export interface components {
             };
             /** @description What a reader of this answer has seen. */
             version: string;
+            /** @description Where the title field is a code: the title of the record that this one came from, or its person's name. */
+            whose?: string;
         };
         RecordEncryption: {
             /** @description This office has marked a machine. */

@@ -17,6 +17,7 @@ import type { FieldSort } from '../../base/schema/search'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
 import { Table, type Column } from '../../base/ui/Table'
 import { useUndelivered } from '../../base/ui/Tick'
+import { dotted } from '../../base/format/text'
 import css from './list.module.css'
 
 type Props = CollectionProps & {
@@ -88,7 +89,9 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
       primary: true,
       cell: (record) => (
         <span className={css.content}>
-          {record.damaged === true ? t('list.damaged') : (text(record, title) ?? t(whyUntitled(record)))}
+          {record.damaged === true
+            ? t('list.damaged')
+            : dotted(record.whose, text(record, title) ?? t(whyUntitled(record)))}
         </span>
       ),
       detail: (record) => (
