@@ -78,7 +78,7 @@ var deeds = map[string]deed{
 	"update-now":      deedOf(acts.Update, func(_ *struct{}, out officeUpdate) string { return out.Offered }),
 	"back-up":         deedOf(acts.Backup, func(in *backupInput, _ BackupMade) string { return in.Body.To }),
 	"invite":          deedOf(acts.Invite, func(_ *inviteInput, out Invited) string { return communes(out.Communes) }),
-	"certify": deedOf(acts.Certify, func(_ *certifyInput, out Certifying) string {
+	"certify": deedOf(acts.Certify, func(_ *struct{ Body CertifyOrder }, out Certifying) string {
 		if out.Certified == 0 {
 			return ""
 		}

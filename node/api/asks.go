@@ -80,13 +80,11 @@ type askOrder struct {
 	Communes []string `json:"communes,omitempty" maxItems:"256" nullable:"false" doc:"None: all that have joined."`
 }
 
-type askOfficesInput struct{ Body askOrder }
-
 type oneAskInput struct {
 	ID string `path:"id" maxLength:"64"`
 }
 
-func (s *server) askOffices(ctx context.Context, caller route.Caller, in *askOfficesInput) (*asks.Ask, error) {
+func (s *server) askOffices(ctx context.Context, caller route.Caller, in *struct{ Body askOrder }) (*asks.Ask, error) {
 	to, err := s.chosen(in.Body.Communes)
 	if err != nil {
 		return nil, err

@@ -33,9 +33,7 @@ func (s *server) registerCare() {
 		}))
 	s.add(route.New(route.Get("/office/backup", schema.Manage, "backups",
 		"When and where the node was last backed up, and where it can be."),
-		func(context.Context, route.Caller, *struct{}) (Backups, error) {
-			return s.Care.Backups()
-		}))
+		func(context.Context, route.Caller, *struct{}) (Backups, error) { return s.Care.Backups() }))
 	op := route.Post("/office/backup", schema.Manage, "back-up", "Back the node up; it works meanwhile.")
 	op.Slow = true
 	s.add(route.New(op, func(ctx context.Context, caller route.Caller, in *backupInput) (BackupMade, error) {

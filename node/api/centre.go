@@ -16,23 +16,17 @@ type Upwards interface {
 	SendToCentre(ctx context.Context, by string, o SendOrder) (SentUp, error)
 }
 
-type sendUpInput struct{ Body SendOrder }
-
 func (s *server) registerCentre() {
 	s.add(route.New(route.Get("/province/centre", schema.Manage, "for-centre",
 		"What goes to the centre, and the records that wait for an administrator."),
-		func(context.Context, route.Caller, *struct{}) (centre.List, error) {
-			if s.Upwards == nil {
-				return centre.List{}, ErrNoProvince
-			}
-			return s.Upwards.ForCentre()
-		}))
+		only(s.Upwards != nil, ErrNoProvince,
+			func(context.Context, route.Caller, *struct{}) (centre.List, error) {
+				return s.Upwards.ForCentre()
+			})))
 	s.add(route.New(route.Post("/province/centre", schema.Manage, "send-to-centre",
 		"Send records of the list to the centre."),
-		func(ctx context.Context, caller route.Caller, in *sendUpInput) (SentUp, error) {
-			if s.Upwards == nil {
-				return SentUp{}, ErrNoProvince
-			}
-			return s.Upwards.SendToCentre(ctx, caller.Officer.Name, in.Body)
-		}))
+		only(s.Upwards != nil, ErrNoProvince,
+			func(ctx context.Context, caller route.Caller, in *struct{ Body SendOrder }) (SentUp, error) {
+				return s.Upwards.SendToCentre(ctx, caller.Officer.Name, in.Body)
+			})))
 }

@@ -33,24 +33,20 @@ type revokeInput struct {
 func (s *server) registerCutting() {
 	s.add(route.New(route.Get("/province/machines", schema.Manage, "province-machines",
 		"The machines of the province's offices; of those that were cut off, who has heard of it."),
-		func(context.Context, route.Caller, *struct{}) (list[ProvinceMachine], error) {
-			if s.Cutting == nil {
-				return nil, errNoProvince
-			}
-			return s.Cutting.Machines()
-		}))
+		only(s.Cutting != nil, errNoProvince,
+			func(context.Context, route.Caller, *struct{}) (list[ProvinceMachine], error) {
+				return s.Cutting.Machines()
+			})))
 	s.add(route.New(route.Post("/province/machines/revoke", schema.Manage, "revoke-machine",
 		"Cut a lost machine off, for good. What it writes from now on is kept apart, for a person."),
-		func(ctx context.Context, _ route.Caller, in *revokeInput) (Revoked, error) {
-			if s.Cutting == nil {
-				return Revoked{}, errNoProvince
-			}
-			session := sessionOf(ctx)
-			if err := s.Auth.Confirm(ctx, session, in.Body.Password); err != nil {
-				return Revoked{}, err
-			}
-			return s.Cutting.Revoke(ctx, session.Officer.Name, in.Body.RevokeOrder)
-		}))
+		only(s.Cutting != nil, errNoProvince,
+			func(ctx context.Context, _ route.Caller, in *revokeInput) (Revoked, error) {
+				session := sessionOf(ctx)
+				if err := s.Auth.Confirm(ctx, session, in.Body.Password); err != nil {
+					return Revoked{}, err
+				}
+				return s.Cutting.Revoke(ctx, session.Officer.Name, in.Body.RevokeOrder)
+			})))
 }
 
 var errNoProvince = node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh. Hãy gọi cho quản trị viên của tỉnh.", "this is done at the province's server; call its administrator")

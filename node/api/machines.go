@@ -21,8 +21,6 @@ type Inviting interface {
 	Uninvite()
 }
 
-type stickInviteInput struct{ Body StickInvite }
-
 type sameWordsInput struct {
 	Body struct {
 		Same bool `json:"same" doc:"The four words are the same on both machines."`
@@ -48,7 +46,7 @@ func (s *server) registerMachines() {
 		}))
 	s.add(route.New(route.Post("/office/invitation/stick", schema.Manage, "invite-by-stick",
 		"Take a machine in whose request is on a stick, and write the answer and the records there. While the state is opening, ask again."),
-		func(ctx context.Context, caller route.Caller, in *stickInviteInput) (Invitation, error) {
+		func(ctx context.Context, caller route.Caller, in *struct{ Body StickInvite }) (Invitation, error) {
 			return s.Inviting.InviteByStick(ctx, caller.Officer.Name, in.Body)
 		}))
 	s.add(route.Raw(route.Delete("/office/invitation", schema.Manage, "uninvite-machine",

@@ -15,10 +15,8 @@ type Members interface {
 func (s *server) registerMembers() {
 	s.add(route.New(route.Get("/province/members", schema.Manage, "province-members",
 		"The province's own machines, and whether they have a majority."),
-		func(ctx context.Context, _ route.Caller, _ *struct{}) (ProvinceMembers, error) {
-			if s.Members == nil {
-				return ProvinceMembers{}, errNoProvince
-			}
-			return s.Members.Members(ctx)
-		}))
+		only(s.Members != nil, errNoProvince,
+			func(ctx context.Context, _ route.Caller, _ *struct{}) (ProvinceMembers, error) {
+				return s.Members.Members(ctx)
+			})))
 }

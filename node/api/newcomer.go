@@ -23,10 +23,6 @@ type Newcomer interface {
 	EnterByStick(context.Context, EnterByStick) (Entering, error)
 }
 
-type enterByStickInput struct{ Body EnterByStick }
-
-type enterInput struct{ Body EnterOrder }
-
 func (s *server) registerNewcomer() {
 	answer := func(err error) (Entering, error) {
 		if err != nil {
@@ -36,7 +32,7 @@ func (s *server) registerNewcomer() {
 	}
 	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join", "enter-office",
 		"Have this machine join an office that is there, by a code that the office's machine shows."),
-		func(_ context.Context, _ route.Caller, in *enterInput) (Entering, error) {
+		func(_ context.Context, _ route.Caller, in *struct{ Body EnterOrder }) (Entering, error) {
 			return answer(s.Setup.Newcomer.Enter(in.Body))
 		}))
 	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "Sticks that are plugged in."),
@@ -45,7 +41,7 @@ func (s *server) registerNewcomer() {
 		}))
 	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join/stick", "enter-by-stick",
 		"Join by a stick: write the request on it, or take the office's answer from it."),
-		func(ctx context.Context, _ route.Caller, in *enterByStickInput) (Entering, error) {
+		func(ctx context.Context, _ route.Caller, in *struct{ Body EnterByStick }) (Entering, error) {
 			return s.Setup.Newcomer.EnterByStick(ctx, in.Body)
 		}))
 	op := s.atSetup(http.MethodGet, "/setup/join", "entering",

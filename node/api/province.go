@@ -34,8 +34,6 @@ type lettersAnswer struct {
 	HTML string `json:"html" doc:"A whole document of A4. It asks nobody for anything."`
 }
 
-type certifyInput struct{ Body CertifyOrder }
-
 func (s *server) registerProvince() {
 	s.add(route.New(route.Get("/province", schema.Manage, "province",
 		"The province's communes: who has joined, who waits, whose invitation is old."),
@@ -55,7 +53,7 @@ func (s *server) registerProvince() {
 		})))
 	s.add(route.New(route.Post("/province/certify", schema.Manage, "certify",
 		"Certify the offices that wait, also those that ask by a stick."),
-		inviting(s, func(_ context.Context, _ route.Caller, in *certifyInput) (Certifying, error) {
+		inviting(s, func(_ context.Context, _ route.Caller, in *struct{ Body CertifyOrder }) (Certifying, error) {
 			return s.Province.Certify(in.Body)
 		})))
 }

@@ -139,13 +139,11 @@ func (s *server) tryRule(_ context.Context, _ route.Caller, in *tryRuleInput) (r
 	return out, at("values.", err)
 }
 
-type sendRuleInput struct{ Body ruleDraft }
-
 type sentRule struct {
 	ID string `json:"id"`
 }
 
-func (s *server) sendRule(ctx context.Context, caller route.Caller, in *sendRuleInput) (sentRule, error) {
+func (s *server) sendRule(ctx context.Context, caller route.Caller, in *struct{ Body ruleDraft }) (sentRule, error) {
 	d, _, err := s.ruleDraftOf(in.Body)
 	if err != nil {
 		return sentRule{}, err

@@ -40,10 +40,8 @@ type searchedPerson struct {
 	Address string `json:"address,omitempty" maxLength:"300"`
 }
 
-type searchedPersonInput struct{ Body searchedPerson }
-
 func (s *server) personByBody(
-	ctx context.Context, caller route.Caller, in *searchedPersonInput,
+	ctx context.Context, caller route.Caller, in *struct{ Body searchedPerson },
 ) (list[recordAnswer], error) {
 	person := personInput(in.Body)
 	return s.person(ctx, caller, &person)

@@ -227,8 +227,6 @@ type passwordBody struct {
 	Current  string `json:"current,omitempty" doc:"Needed if a password is set."`
 }
 
-type passwordInput struct{ Body passwordBody }
-
 func (s *server) registerSession() {
 	s.registerSessionSteps()
 	op := route.Open(http.MethodPost, "/session", "sign-in", "Sign in by a one-time code or by a password.")
@@ -242,7 +240,7 @@ func (s *server) registerSession() {
 	op = route.Put("/session/password", route.Anyone, "set-password",
 		"Set or change the password. Other sessions of the officer end.")
 	op.MaxBodyBytes = maxSignIn
-	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, in *passwordInput) (*struct{}, error) {
+	s.add(route.Raw(op, func(ctx context.Context, _ route.Caller, in *struct{ Body passwordBody }) (*struct{}, error) {
 		return nil, s.Auth.SetPassword(ctx, sessionOf(ctx), in.Body.Password, in.Body.Current)
 	}))
 	s.add(route.New(route.Open(http.MethodGet, "/officers", "officers",

@@ -52,8 +52,6 @@ type communesInput struct {
 	Q string `query:"q" maxLength:"200" doc:"Of the name, the province or the code; without accents too."`
 }
 
-type foundInput struct{ Body Founding }
-
 type foundedAnswer struct {
 	Officer string `json:"officer" doc:"The handle by which the first officer signs in, with the password, as soon as needed is false."`
 }
@@ -110,7 +108,7 @@ func (s *server) registerSetup() {
 	s.registerSetupProvince()
 	op := s.atSetup(http.MethodPost, "/setup", "found", "Found an office on this machine.")
 	op.MaxBodyBytes = maxSignIn
-	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *foundInput) (foundedAnswer, error) {
+	s.add(route.New(op, func(ctx context.Context, _ route.Caller, in *struct{ Body Founding }) (foundedAnswer, error) {
 		officer, err := s.Setup.Found(ctx, in.Body)
 		return foundedAnswer{officer}, err
 	}))

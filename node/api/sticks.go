@@ -35,12 +35,10 @@ type stickSwapInput struct{ Body StickOrder }
 func (s *server) registerSticks() {
 	s.add(route.New(route.Get("/sticks", schema.Write, "sticks",
 		"Removable disks, and the devices that they can carry to."),
-		func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
-			if s.Sticks == nil {
-				return StickPlaces{}, errNoSticks
-			}
-			return s.Sticks.Sticks()
-		}))
+		only(s.Sticks != nil, errNoSticks,
+			func(context.Context, route.Caller, *struct{}) (StickPlaces, error) {
+				return s.Sticks.Sticks()
+			})))
 	inspect := route.Post("/sticks/inspect", schema.Write, "inspect-stick", "What lies on a stick; nothing is changed.")
 	inspect.Slow = true
 	s.add(route.New(inspect, func(ctx context.Context, _ route.Caller, in *stickInspectInput) (StickContents, error) {

@@ -25,8 +25,6 @@ type Watch interface {
 	CloseMetrics() error
 }
 
-type noticeInput struct{ Body Notice }
-
 type withdrawNoticeInput struct {
 	ID string `path:"id" maxLength:"16"`
 }
@@ -55,7 +53,7 @@ func withWatch[I, O any](s *server, handle handler[I, O]) handler[I, O] {
 func (s *server) registerWatch() {
 	s.add(route.Raw(route.Post("/province/notices", schema.Manage, "announce-outage",
 		"Enter or change works or a storm, which then explain silences."),
-		withWatch(s, func(_ context.Context, _ route.Caller, in *noticeInput) (*struct{}, error) {
+		withWatch(s, func(_ context.Context, _ route.Caller, in *struct{ Body Notice }) (*struct{}, error) {
 			return nil, s.Watch.Announce(in.Body)
 		})))
 	s.add(route.Raw(route.Delete("/province/notices/{id}", schema.Manage, "withdraw-outage", "Take a notice back."),

@@ -3,7 +3,6 @@ package backups
 import (
 	"context"
 	"fmt"
-	"net/http"
 
 	"filippo.io/age"
 
@@ -17,18 +16,15 @@ import (
 // Routes returns the routes of daily backups. s may be nil if they are only described.
 func Routes(s *Scheduler) []route.Route {
 	const daily = "/office/backup/daily"
-	manage := func(method, path, id, summary string) route.Operation {
-		return route.Operation{Method: method, Path: path, Right: schema.Manage, ID: id, Summary: summary}
-	}
 	return []route.Route{
 		route.New(route.Get("/office/backup/age", route.Anyone, "backup-age",
 			"Whether any machine of this office, or any server of this province, has a recent backup."), s.age),
-		route.New(manage(http.MethodGet, daily, "daily-backups", "Where this machine makes daily backups."), s.status),
-		route.New(manage(http.MethodPost, daily, "add-daily-backup",
+		route.New(route.Get(daily, schema.Manage, "daily-backups", "Where this machine makes daily backups."), s.status),
+		route.New(route.Post(daily, schema.Manage, "add-daily-backup",
 			"Make daily backups on a USB drive or another disk. The first one begins at once."), s.addPlace),
-		route.New(manage(http.MethodDelete, daily+"/{id}", "stop-daily-backup",
+		route.New(route.Delete(daily+"/{id}", schema.Manage, "stop-daily-backup",
 			"Stop the daily backups on one destination. Those that are there stay."), s.removePlace),
-		route.New(manage(http.MethodPost, daily+"/run", "run-daily-backups",
+		route.New(route.Post(daily+"/run", schema.Manage, "run-daily-backups",
 			"Begin a backup on every connected destination."), s.runNow),
 	}
 }

@@ -105,23 +105,20 @@ func Routes(s *Service) []route.Route {
 	if s == nil {
 		s = &Service{}
 	}
-	manage := func(method, path, id, summary string) route.Operation {
-		return route.Operation{Method: method, Path: path, Right: schema.Manage, ID: id, Summary: summary}
-	}
 	return []route.Route{
 		route.New(route.Get("/protection", route.Anyone, "protection",
 			"Whether this machine is protected, and who asks for that."), s.status),
-		route.New(manage(http.MethodPost, "/protection", "protect",
+		route.New(route.Post("/protection", schema.Manage, "protect",
 			"Protect this machine. It encrypts its data again, and other requests wait meanwhile."), s.protect),
-		route.New(manage(http.MethodGet, "/protection/checklist", "protection-checklist",
+		route.New(route.Get("/protection/checklist", schema.Manage, "protection-checklist",
 			"What is still open before this machine is fit for real data."), s.checklist),
-		route.New(manage(http.MethodGet, "/protection/keys", "protection-keys",
+		route.New(route.Get("/protection/keys", schema.Manage, "protection-keys",
 			"Who and what can unlock this machine."), s.holders),
-		route.New(manage(http.MethodPut, "/protection/sheet", "renew-recovery-sheet",
+		route.New(route.Put("/protection/sheet", schema.Manage, "renew-recovery-sheet",
 			"Replace the recovery sheet."), s.renewSheet),
-		route.New(manage(http.MethodPut, "/province/protection", "require-protection",
+		route.New(route.Put("/province/protection", schema.Manage, "require-protection",
 			"Require protection of the province's offices, or stop requiring it."), s.setPolicy),
-		route.New(manage(http.MethodPost, "/province/recovery", "answer-recovery",
+		route.New(route.Post("/province/recovery", schema.Manage, "answer-recovery",
 			"Make the recovery code for an office's machine, with the province's key."), s.answer),
 		route.New(route.Operation{
 			Method: http.MethodPost, Path: "/recovery", Public: true, Local: true,

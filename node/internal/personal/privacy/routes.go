@@ -3,7 +3,6 @@ package privacy
 import (
 	"context"
 	"errors"
-	"net/http"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/auth"
@@ -70,10 +69,6 @@ type (
 	}
 )
 
-func operation(method, path string, right schema.Right, id, summary string) route.Operation {
-	return route.Operation{Method: method, Path: path, Right: right, ID: id, Summary: summary}
-}
-
 func candidates(found []Candidate, err error) (Candidates, error) {
 	return Candidates{append([]Candidate{}, found...)}, err
 }
@@ -83,20 +78,20 @@ func Routes(s *Service) []route.Route { return append(administratorRoutes(s), of
 
 func administratorRoutes(s *Service) []route.Route {
 	return []route.Route{
-		route.New(operation(http.MethodGet, "/erasures", schema.Manage, "erasures",
+		route.New(route.Get("/erasures", schema.Manage, "erasures",
 			"Citizens' requests, retention terms, and the orders to erase with the machines that haven't obeyed."),
 			func(context.Context, route.Caller, *struct{}) (ErasureOverview, error) { return s.Overview() }),
-		route.New(operation(http.MethodPost, "/erasures/search", schema.Manage, "erasure-search",
+		route.New(route.Post("/erasures/search", schema.Manage, "erasure-search",
 			"The records with a number, or of the person with an identity number. They name nobody."),
 			func(_ context.Context, _ route.Caller, in *searchInput) (Candidates, error) {
 				return candidates(s.Find(in.Body.Text))
 			}),
-		route.New(operation(http.MethodPost, "/erasures/plan", schema.Manage, "erasure-plan",
+		route.New(route.Post("/erasures/plan", schema.Manage, "erasure-plan",
 			"What an order for some records would erase. It changes nothing."),
 			func(_ context.Context, _ route.Caller, in *planInput) (ErasurePlan, error) {
 				return s.Plan(in.Body.Records)
 			}),
-		route.New(operation(http.MethodPost, "/erasures", schema.Manage, "erase",
+		route.New(route.Post("/erasures", schema.Manage, "erase",
 			"Erase the personal data of some records for good, on every machine."),
 			func(ctx context.Context, caller route.Caller, in *orderInput) (ErasureOrdered, error) {
 				if err := caller.Confirm(ctx, in.Body.Password); err != nil {
@@ -104,12 +99,12 @@ func administratorRoutes(s *Service) []route.Route {
 				}
 				return s.Order(ctx, caller.Officer, in.Body.Records, in.Body.Mark, in.Body.Reason)
 			}),
-		route.New(operation(http.MethodDelete, "/erasures/requests/{id}", schema.Manage, "dismiss-erasure-request",
+		route.New(route.Delete("/erasures/requests/{id}", schema.Manage, "dismiss-erasure-request",
 			"Take a citizen's request off the list, without erasing anything."),
 			func(ctx context.Context, caller route.Caller, in *idInput) (RequestSaved, error) {
 				return RequestSaved{}, s.Dismiss(ctx, caller.Officer, in.ID)
 			}),
-		route.New(operation(http.MethodGet, "/machines/{id}/holdings", schema.Manage, "lost-machine-report",
+		route.New(route.Get("/machines/{id}/holdings", schema.Manage, "lost-machine-report",
 			"Which kinds of data and how many people a machine held, and whether it was protected."),
 			func(_ context.Context, _ route.Caller, in *idInput) (LostMachineReport, error) {
 				return s.Report(in.ID)
@@ -140,12 +135,12 @@ func sightOf(ctx context.Context, caller route.Caller) sight {
 func officerRoutes(s *Service) []route.Route {
 	const person = "/collections/{c}/records/{id}/person"
 	return []route.Route{
-		route.New(operation(http.MethodGet, person+"/holdings", schema.Read, "person-holdings",
+		route.New(route.Get(person+"/holdings", schema.Read, "person-holdings",
 			"The records that may be about the person of a record, without restricted ones."),
 			func(ctx context.Context, caller route.Caller, in *personInput) (Candidates, error) {
 				return candidates(s.Holdings(in.C+"/"+in.ID, sightOf(ctx, caller)))
 			}),
-		route.New(operation(http.MethodPost, person+"/extract", schema.Read, "person-extract",
+		route.New(route.Post(person+"/extract", schema.Read, "person-extract",
 			"What the chosen records hold about her, without other people's data."),
 			func(ctx context.Context, caller route.Caller, in *choiceInput) (PersonExtract, error) {
 				if err := needToAnswer(ctx, caller, schema.Export); err != nil {
@@ -154,7 +149,7 @@ func officerRoutes(s *Service) []route.Route {
 				records, err := s.Extract(in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
 				return PersonExtract{records}, err
 			}),
-		route.New(operation(http.MethodPost, person+"/erasure-request", schema.Write, "request-erasure",
+		route.New(route.Post(person+"/erasure-request", schema.Write, "request-erasure",
 			"Ask the administrator to erase the chosen records."),
 			func(ctx context.Context, caller route.Caller, in *choiceInput) (RequestSaved, error) {
 				return RequestSaved{}, s.PassOn(ctx, caller.Officer, in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
