@@ -50,14 +50,12 @@ func Groups(t *Tree) []Finding {
 	return found
 }
 
-// httpLayer finds features that import node/api, directly or through a public package. Tests and their kit may.
+// httpLayer finds features that import node/api, directly or through another package. Tests and their kit may.
 func httpLayer(t *Tree) []Finding {
-	imports := map[string][]string{} // of the public packages
+	imports := map[string][]string{} // by package
 	for f := range t.Source {
-		if _, internal := groupOf(f.Dir()); !internal {
-			for _, p := range f.imports {
-				imports[Module+"/"+f.Dir()] = append(imports[Module+"/"+f.Dir()], p)
-			}
+		for _, p := range f.imports {
+			imports[Module+"/"+f.Dir()] = append(imports[Module+"/"+f.Dir()], p)
 		}
 	}
 	reached := map[string]bool{Module + "/node/api": true}

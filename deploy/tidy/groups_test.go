@@ -28,8 +28,9 @@ func TestFeaturesDoNotDependOnTheHTTPLayer(t *testing.T) {
 		"node/internal/people/a/direct.go":   uses("api"),
 		"node/internal/people/a/indirect.go": uses("api/client"),
 		"node/internal/people/a/a_test.go":   uses("api"),
+		"node/internal/server/b/b.go":        uses("internal/people/a"),
 		"node/internal/testkit/a/a.go":       uses("api"),
-	}, "node/internal/people/a/direct.go:2", "node/internal/people/a/indirect.go:2")
+	}, "node/internal/people/a/direct.go:2", "node/internal/people/a/indirect.go:2", "node/internal/server/b/b.go:2")
 }
 
 func TestANewPublicPackageIsRefused(t *testing.T) {

@@ -1,8 +1,10 @@
 package daemon_test
 
 import (
+	"fmt"
 	"maps"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -55,7 +57,18 @@ func sendsRules(admin, officer *browser, join func()) {
 
 	off := send(aRule("office_days", "2090-03-01", object{"Ten": "Lễ hội"}, here))
 	send(aRule("office_days", "2090-03-03", object{"Ten": "Lễ hội"}, here, object{"replaces": off}))
-	officer.sees("office/calendar?year=2090", "days.0.day days.0.from days.1", "2090-03-03 | province | <nil>")
+	eventually(officer.t, "the province's days off, among the country's proposed ones", func() error {
+		var days []string
+		for _, day := range officer.ask("GET", "office/calendar?year=2090", nil)["days"].([]any) {
+			if pluck(day, "from") == "province" {
+				days = append(days, pluck(day, "day"))
+			}
+		}
+		if !slices.Equal(days, []string{"2090-03-03"}) {
+			return fmt.Errorf("got %v, want only 2090-03-03", days)
+		}
+		return nil
+	})
 
 	send(aRule("code_items", "2090-01-01", item("coming"), here))
 	send(aRule("code_items", "2020-01-01", item("ended"), here, object{"until": "2020-12-31"}))

@@ -21,8 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
-	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -79,7 +78,7 @@ func (s *Service) Part() part.Part {
 func (s *Service) open() (err error) {
 	s.tunnels, err = visit.New(visit.Config{
 		Host: s.cfg.Host(), Directory: s.cfg.Directory, Certificate: s.cfg.Certificate,
-		Lines: s.routesToPeers, Named: IsNamed, Log: s.cfg.Log,
+		Lines: s.routesToPeers, Named: discovery.IsNamed, Log: s.cfg.Log,
 	})
 	if err != nil {
 		return err
@@ -124,16 +123,6 @@ func (s *Service) close() error {
 
 // hostOf returns the Host header of requests that reach a node through a tunnel.
 func hostOf(device string) string { return device + ".vungxa" }
-
-// IsNamed reports whether a text names a machine, by its own name, its office's, or both. Accents and case are ignored.
-// After the machine's name, the office's may lack its kind, such as "Xã".
-func IsNamed(text string, c identity.Claims) bool {
-	text = schema.Fold(strings.TrimSpace(text))
-	if office, ok := strings.CutPrefix(text, schema.Fold(c.Name)+","); ok && places.IsCalled(c.Issuer, office) {
-		return true
-	}
-	return text == schema.Fold(c.Name) || text == schema.Fold(c.Issuer)
-}
 
 // routesToPeers returns the peers that a tunnel may go to or through, the connected ones first.
 func (s *Service) routesToPeers() []visit.Line {

@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
-	"github.com/vungxa/vungxa/node/internal/peers/remotepage"
+	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -125,7 +125,7 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 	for _, c := range r.Self.Directory.All() {
 		today := r.Desk.renamed(c)
 		meant := c.Device.String() == strings.TrimSpace(text) ||
-			remotepage.IsNamed(text, c) || remotepage.IsNamed(text, today)
+			discovery.IsNamed(text, c) || discovery.IsNamed(text, today)
 		if meant && (c.Role != identity.RoleHub || r.Cluster.IsFormer(c.Device)) {
 			found = append(found, today)
 		}

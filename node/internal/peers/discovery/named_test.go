@@ -1,4 +1,4 @@
-package remotepage
+package discovery
 
 import (
 	"testing"
