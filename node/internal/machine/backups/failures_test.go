@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -126,4 +127,35 @@ func TestAnUnreadableScheduleIsReportedAndNotOverwritten(t *testing.T) {
 	_, err := p.choose(t.TempDir())
 	wantCause(t, err, `the item "schedule"`)
 	wantCause(t, p.RunDue(t.Context()), `the item "schedule"`)
+}
+
+func TestAFullDriveGetsItsBackupAsSoonAsThereIsRoom(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	p.configure(drive, 0)
+	p.after(day)
+	p.make = func(context.Context, care.BackupOrder) (care.BackupReport, error) {
+		p.make = p.cfg.Make
+		return care.BackupReport{}, fmt.Errorf("write: %w", syscall.ENOSPC)
+	}
+	p.after(day)
+	p.wantBackups(drive, "[2 3]")
+}
+
+func TestADriveIsOneDestinationAndCanBeStoppedWhileItIsAway(t *testing.T) {
+	p, lost, kept := newPC(t), t.TempDir(), t.TempDir()
+	p.drives = []payload.StickPlace{{Path: lost}}
+	for _, drive := range []string{lost, lost, kept} {
+		testkit.Must(p.choose(drive))
+	}
+	status := testkit.Must(p.Status())
+	equal(t, "destinations, connected, other drives",
+		[]any{len(status.Destinations), p.destination().Connected, len(status.Drives)}, "[2 true 0]")
+
+	check(t, os.RemoveAll(lost))
+	testkit.Must(p.Configure(t.Context(), DailyRequest{To: lost, Stop: true}))
+	remove := &removeRequest{p.destination().ID}
+	equal(t, "what is left to keep", testkit.Must(p.removePlace(t.Context(), route.Caller{}, remove)).Keep, defaultKeep)
+	_, err := p.removePlace(t.Context(), route.Caller{}, remove)
+	wantCause(t, err, "no daily backups there")
+	equal(t, "the audit log", p.audited[3:], []string{"− " + kept})
 }

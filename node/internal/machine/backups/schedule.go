@@ -195,7 +195,8 @@ func (s *Scheduler) remove(matches func(destination) bool) (path string, err err
 			return node.Errorf(node.NotFound, "Máy này không tự sao lưu vào nơi đó.",
 				"this machine makes no daily backups there")
 		}
-		path, plan.Destinations = plan.Destinations[i].Path, slices.DeleteFunc(plan.Destinations, matches)
+		path = plan.Destinations[i].Path
+		plan.Destinations = slices.DeleteFunc(plan.Destinations, matches)
 		return nil
 	})
 	return path, err
