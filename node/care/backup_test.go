@@ -2,6 +2,7 @@ package care_test
 
 import (
 	"context"
+	"crypto/rand"
 	"os"
 	"path/filepath"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // backups returns the numbers of an office's backups, and the findings of their verification.
@@ -116,4 +118,20 @@ func TestABackupThatLacksADamagedScanRemovesNoOlderOne(t *testing.T) {
 	check(t, flip(o.scanFile("first")))
 	equal(t, "the files left out", len(o.backUp(1).LeftOut), 1)
 	o.wantBackups("[1 2]", "[]")
+}
+
+func TestTheKeyOfAProtectedNodeOpensItsBackupsWithoutTheNode(t *testing.T) {
+	o := newOffice(t)
+	o.Self.Config.Protected = true
+	check(t, o.Self.Config.Write(o.Dir))
+	o.backUp(0)
+	equal(t, "a key file that opens for everyone was copied", testkit.Must(keyring.Exists(o.set)), false)
+
+	key := testkit.Must(keyring.KeySecret(keyring.KeyFile, testkit.Must(keyring.NewKeyText(rand.Reader))))
+	testkit.Must(o.Ring.Add(key, "USB"))
+	check(t, o.Ring.Remove(1))
+	o.backUp(0)
+	request := o.restoreOrder(0)
+	request.Who[0] = backup.Own(testkit.Must(keyring.ReadOnly(o.set, key)).Keys())
+	equal(t, "the backup is protected", testkit.Must(care.IsProtectedBackup(t.Context(), request)), true)
 }

@@ -6,10 +6,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
+	"time"
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
@@ -168,4 +172,50 @@ func TestMendCertificatesTakesNothingFromAnotherDevicesBackup(t *testing.T) {
 	_, err := o.MendCertificates(t.Context(), care.RepairOrder{From: other.set, Who: []age.Identity{other.recovery}})
 	wantError(t, err, node.Invalid, "belongs to another device")
 	equal(t, "the other office's key was taken", home.IsThere(o.Dir, home.FileOfficeKey), false)
+}
+
+func TestMendCertificatesGoesOnWithoutAnOfficeKeyInTheBackup(t *testing.T) {
+	o := newOffice(t)
+	o.Self.Keys.Office = nil
+	o.backUp(0)
+	check(t, os.Remove(o.path(home.FileOfficeKey)))
+	check(t, os.Remove(o.path(home.FileCertificate)))
+	mended := testkit.Must(o.MendCertificates(t.Context(), care.RepairOrder{From: o.set}))
+	equal(t, "mended", mended, []string{home.FileCertificate})
+}
+
+func TestRepairOfADamagedStoreNamesTheFilesAndTakesTheBackup(t *testing.T) {
+	o := newOffice(t)
+	o.backUp(0)
+	o.stop()
+	o.start().stop() // The store moves its journal into tables.
+	isNoTable := func(file string) bool { return filepath.Ext(file) != ".sst" }
+	tables := slices.DeleteFunc(filesIn(t, o.path(home.DirStore)), isNoTable)
+	for _, table := range tables {
+		check(t, truncate(table))
+	}
+	r := testkit.Must(o.repair(t.Context(), care.RepairOrder{From: o.set}))
+	if len(tables) == 0 || len(r.Damaged) != len(tables) || r.Lost != nil {
+		t.Errorf("after damage to %v, the repair reports %+v", tables, r)
+	}
+	o.start().wantPetitions("first")
+	equal(t, "the findings", o.findings(), "[]")
+}
+
+func TestRepairKeepsRecordsWhoseEntriesWereCompacted(t *testing.T) {
+	o := newOffice(t)
+	c := &crdt.Checkpoint{
+		Scope: testkit.CommuneScope, At: crdt.Cite{Epoch: 1, Index: 1}, TimeMS: testkit.Start.UnixMilli(),
+	}
+	for log, head := range testkit.Must(o.Engine.Heads(c.Scope)) {
+		testkit.Must(o.Engine.Segment(log, 0, head.Seq)) // This seals the entries, as syncing does.
+		c.Floor = append(c.Floor, crdt.Pos{Log: log, Seq: head.Seq})
+	}
+	check(t, o.Engine.ApplyCheckpoint(c, wire.CheckpointHash(testkit.Must(wire.EncodeCheckpoint(c)))))
+	equal(t, "the entries dropped", testkit.Must(o.Engine.Compact(t.Context(), -time.Hour, nil)), 1)
+	o.save("second")
+
+	r := testkit.Must(o.repair(t.Context(), care.RepairOrder{}))
+	equal(t, "entries, lost, unused, older", []any{r.Entries, r.Lost, r.Unused, r.Older}, "[1 [] [] []]")
+	o.start().wantPetitions("first", "second")
 }

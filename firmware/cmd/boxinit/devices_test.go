@@ -8,6 +8,8 @@ import (
 	"testing"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/vungxa/vungxa/firmware/disk"
 )
 
 // addDrive describes a drive as the kernel does.
@@ -65,4 +67,20 @@ func TestStepsStopAtTheFirstFailure(t *testing.T) {
 	step := func() error { done++; return nil }
 	equal(t, "the error", steps(step, func() error { return unix.ENOSPC }, step), unix.ENOSPC)
 	equal(t, "the steps done", done, 1)
+}
+
+func TestTheInstallerSaysWhatErasingADiskWouldLose(t *testing.T) {
+	for shown, target := range map[string]disk.Target{
+		"too small":                    {Bytes: disk.MinBytes - 1, Blank: true},
+		"blank":                        {Bytes: disk.MinBytes, Blank: true},
+		"HOLDS DATA":                   {Bytes: disk.MinBytes},
+		"may hold an office's records": {Bytes: disk.MinBytes, Office: true},
+	} {
+		b := newBox(t)
+		b.list([]disk.Target{target})
+		contains(t, "the screen", b.shown(), shown)
+	}
+	b := newBox(t)
+	b.list(nil)
+	contains(t, "the screen", b.shown(), "No disk is found")
 }

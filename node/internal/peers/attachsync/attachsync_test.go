@@ -197,3 +197,12 @@ func TestAnErasedScanDoesNotComeBackWithItsLastPiece(t *testing.T) {
 	wantRefusal(t, "the last piece", province.receive(scan, 5, len(scan)), reconcile.Missing)
 	province.wantNoRequest()
 }
+
+func TestAScanThatIsAlreadyHereDoesNotHoldUpTheNextRequest(t *testing.T) {
+	for here, lacked := range map[string]string{scan: otherScan, otherScan: scan} {
+		_, province := synced(t, scan, otherScan)
+		_, _, err := province.Attachments.Put(t.Context(), strings.NewReader(here))
+		check(t, err)
+		province.wantRequest(lacked, 0)
+	}
+}
