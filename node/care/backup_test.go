@@ -135,3 +135,13 @@ func TestTheKeyOfAProtectedNodeOpensItsBackupsWithoutTheNode(t *testing.T) {
 	request.Who[0] = backup.Own(testkit.Must(keyring.ReadOnly(o.set, key)).Keys())
 	equal(t, "the backup is protected", testkit.Must(care.IsProtectedBackup(t.Context(), request)), true)
 }
+
+func TestReadBackFindsADamagedPart(t *testing.T) {
+	o := newOffice(t)
+	o.backUp(0)
+	set := testkit.Must(backup.Open(o.set, o.recovery))
+	defer func() { check(t, set.Close()) }()
+	check(t, care.ReadBack(t.Context(), set, 1))
+	check(t, flip(filesIn(t, filepath.Join(o.set, "parts"))[0]))
+	wantError(t, care.ReadBack(t.Context(), set, 1), node.Damaged, "can't be read back")
+}
