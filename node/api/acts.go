@@ -38,7 +38,7 @@ func (s *server) acts(context.Context, route.Caller, *struct{}) (actsAnswer, err
 	out := actsAnswer{Total: len(all)}
 	kinds := s.Pack().CodeLists[acts.Kinds]
 	for _, a := range all[:min(len(all), maxActs)] {
-		shown := act{AtMS: a.AtMS, By: a.By, Kind: label{a.Kind, a.Kind}, About: a.About, Why: a.Why, Where: a.Where}
+		shown := act{AtMS: a.AtMS, By: a.By, Kind: label{VI: a.Kind, EN: a.Kind}, About: a.About, Why: a.Why, Where: a.Where}
 		if item, known := kinds.Item(a.Kind); known {
 			shown.Kind = labelOf(item.Label)
 		}

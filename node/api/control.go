@@ -163,7 +163,7 @@ func outcomeOf(number int, o engine.Outcome) ImportOutcome {
 	switch {
 	case o.Held:
 		out.Result = "refused"
-		out.Refusal = &label{"Dòng này có thể ghi đè việc mới hơn.", "the row might undo newer work"}
+		out.Refusal = &label{VI: "Dòng này có thể ghi đè việc mới hơn.", EN: "the row might undo newer work"}
 	case o.Err != nil:
 		out.Result, out.Refusal = "refused", reasonOf(o.Err)
 	case o.Created:

@@ -173,7 +173,7 @@ func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, err
 		s.markLateness(&row.Task, c, v)
 	}
 	if fields := overview.Mend(hit); len(fields) > 0 && s.mayStep(ctx) {
-		mend := possibleMove{Label: label{"Sửa", "Mend"}, Offers: fields, Values: map[string]any{}}
+		mend := possibleMove{Label: label{VI: "Sửa", EN: "Mend"}, Offers: fields, Values: map[string]any{}}
 		for _, name := range fields {
 			f, _ := c.Field(name)
 			mend.Values[name] = f.Present(v.Values[name])

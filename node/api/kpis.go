@@ -63,12 +63,12 @@ type coveredDevice struct {
 // figureLabels name the measures of package kpi on screen. kpi.Resolved counts all that has ended, with a result or
 // without, so its label differs from that of the pack's figure resolved.
 var figureLabels = map[kpi.Measure]label{
-	kpi.Received: {"Tiếp nhận trong tháng", "Received in the month"},
-	kpi.Resolved: {"Kết thúc trong tháng", "Ended in the month"},
-	kpi.Open:     {"Đang giải quyết", "Open"},
-	kpi.Overdue:  {"Quá hạn", "Overdue"},
-	kpi.OnTime:   {"Đúng hạn", "On time"},
-	kpi.Undated:  {"Thiếu ngày tiếp nhận", "Without a date of receipt"},
+	kpi.Received: {VI: "Tiếp nhận trong tháng", EN: "Received in the month"},
+	kpi.Resolved: {VI: "Kết thúc trong tháng", EN: "Ended in the month"},
+	kpi.Open:     {VI: "Đang giải quyết", EN: "Open"},
+	kpi.Overdue:  {VI: "Quá hạn", EN: "Overdue"},
+	kpi.OnTime:   {VI: "Đúng hạn", EN: "On time"},
+	kpi.Undated:  {VI: "Thiếu ngày tiếp nhận", EN: "Without a date of receipt"},
 }
 
 func (s *server) registerKPIs() {
@@ -125,17 +125,20 @@ func setOf(c *schema.Collection, f kpi.Figures) kpiSet {
 func dueSource(c *schema.Collection) label {
 	due, ok := c.Field(c.KPI.Due)
 	if !ok {
-		return label{"không có trường nào ghi hạn; không tính quá hạn", "no field holds a due date; nothing is overdue"}
+		return label{
+			VI: "không có trường nào ghi hạn; không tính quá hạn",
+			EN: "no field holds a due date; nothing is overdue",
+		}
 	}
 	if first, ok := c.Field(c.FirstDueField()); ok {
 		return label{
-			"theo “" + due.Label.VI + "” đã lưu; nếu đã gia hạn thì theo “" + first.Label.VI + "”",
-			"by the stored “" + due.Label.EN + "”, or by “" + first.Label.EN + "” if it was extended",
+			VI: "theo “" + due.Label.VI + "” đã lưu; nếu đã gia hạn thì theo “" + first.Label.VI + "”",
+			EN: "by the stored “" + due.Label.EN + "”, or by “" + first.Label.EN + "” if it was extended",
 		}
 	}
 	return label{
-		"theo “" + due.Label.VI + "” đã lưu; chưa có bộ tính hạn",
-		"by the stored “" + due.Label.EN + "”; there is no calculator of due dates yet",
+		VI: "theo “" + due.Label.VI + "” đã lưu; chưa có bộ tính hạn",
+		EN: "by the stored “" + due.Label.EN + "”; there is no calculator of due dates yet",
 	}
 }
 

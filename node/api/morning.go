@@ -111,7 +111,10 @@ func (s *server) leaderWork(ctx context.Context, work engine.Work) (leaderRows, 
 			s.markLateness(&row.Task, c, v)
 		}
 		if row.Task.Holder == "" && c.AssignedField != "" && !v.Damaged && s.mayStep(ctx) {
-			row.Steps = list[possibleMove]{{Label: label{"Giao người", "Assign"}, Asks: list[string]{c.AssignedField}, Values: map[string]any{}}}
+			row.Steps = list[possibleMove]{{
+				Label: label{VI: "Giao người", EN: "Assign"},
+				Asks:  list[string]{c.AssignedField}, Values: map[string]any{},
+			}}
 		}
 		out.Rows = append(out.Rows, row)
 	}
@@ -147,7 +150,7 @@ func (s *server) approvalRow(
 ) (leaderRow, error) {
 	row := s.leaderRow(ctx, c, v)
 	for _, said := range queue.Says(v.Values) {
-		row.Why = append(row.Why, label{beginning(said.VI), beginning(said.EN)})
+		row.Why = append(row.Why, label{VI: beginning(said.VI), EN: beginning(said.EN)})
 	}
 	if v.Damaged || !s.mayStep(ctx) {
 		return row, nil

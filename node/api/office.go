@@ -175,7 +175,10 @@ func (s *server) calendar(_ context.Context, _ route.Caller, in *calendarInput) 
 	}
 	for _, w := range words {
 		name := fields.Text("Ten").Get(w.Values)
-		day := calendarDay{Day: w.From, Work: w.Values["LamViec"] == true, Name: label{name, name}, Basis: w.Basis, From: "province"}
+		day := calendarDay{
+			Day: w.From, Work: w.Values["LamViec"] == true, Name: label{VI: name, EN: name},
+			Basis: w.Basis, From: "province",
+		}
 		if !w.Province {
 			day.From, day.Record = "office", w.Record.String()
 		}

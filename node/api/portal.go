@@ -151,7 +151,7 @@ func (s *server) takeFromList(ctx context.Context, _ route.Caller, in *takeInput
 				return takenAnswer{}, err
 			}
 			_ = s.refuse("take-from-list", err) // for the log
-			out.Stopped = &label{problemOf(err, vietnamese).Detail, problemOf(err, english).Detail}
+			out.Stopped = &label{VI: problemOf(err, vietnamese).Detail, EN: problemOf(err, english).Detail}
 			return out, nil
 		}
 		if err != nil {

@@ -36,11 +36,11 @@ type pendingRequest struct {
 
 func takenStepOf(c *schema.Collection, step steplog.Step) takenStep {
 	out := takenStep{
-		Move: step.Move, Label: label{"Chuyển trạng thái", "Change of status"},
+		Move: step.Move, Label: label{VI: "Chuyển trạng thái", EN: "Change of status"},
 		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back,
 	}
 	if m, ok := c.Move(step.Move); ok && m.Assigns {
-		out.Label = label{"Phân công", "Assign"} // its own label is only the beginning of a sentence
+		out.Label = label{VI: "Phân công", EN: "Assign"} // its own label is only the beginning of a sentence
 	} else if ok {
 		out.Label = labelOf(m.Label)
 	}

@@ -124,7 +124,10 @@ func (s *server) work(ctx context.Context, officer reception.Officer, in *todayI
 // official returns the step of entering the national portal's code.
 func (s *server) official(collection string) *possibleMove {
 	c, _ := s.Pack().Collection(collection)
-	return &possibleMove{Label: label{"Ghi mã trên Cổng", "Enter the official code"}, Asks: list[string]{c.OfficialField}, Values: map[string]any{}}
+	return &possibleMove{
+		Label: label{VI: "Ghi mã trên Cổng", EN: "Enter the official code"},
+		Asks:  list[string]{c.OfficialField}, Values: map[string]any{},
+	}
 }
 
 // taskOf returns a record as a task, with its next step if the officer may take one.
