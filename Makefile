@@ -177,7 +177,7 @@ fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
 .PHONY: coverage
 coverage: bin/testsum ## the share of statements that any Go test runs, except for those that start the program; by function in bin/coverage.txt
 	@$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -coverpkg=./crdt/...,./kpi/...,./sync/...,./firmware/...,./node/...,./internal/... \
-	  -coverprofile=bin/coverage.out $$(go list ./... | grep -v -e /deploy/ -e /systemtest) | bin/testsum -o bin/coverage
+	  -coverprofile=bin/coverage.out $$(go list ./... | grep -v -e /deploy/ -e /desktop/ -e /systemtest) | bin/testsum -o bin/coverage
 	@go tool cover -func=bin/coverage.out | tee bin/coverage.txt | tail -n 1
 
 races: ## all Go tests with the race detector, which takes half an hour
