@@ -70,7 +70,7 @@ func cloneLists[T any](m map[LogID][]T) map[LogID][]T {
 	return c
 }
 
-// permits checks that a checkpoint doesn't contradict earlier ones.
+// permits returns an error wrapping ErrCheckpoint if a new checkpoint is invalid or contradicts those already applied.
 func (a *Authority) permits(c *Checkpoint) error {
 	if c.TimeMS < 0 || c.TimeMS > maxMillis {
 		return fmt.Errorf("%w: its time is none", ErrCheckpoint)
@@ -228,8 +228,8 @@ func (a *Authority) Committed(l LogID) (heads []Head) {
 	return heads
 }
 
-// headAt returns the hub's head of a log as of a checkpoint. A void checkpoint serves too: a head is a fact, not a
-// decision.
+// headAt returns the hub's head of a log as of checkpoint l. It also works for a checkpoint that a restore of the hub
+// has made void, because a head is a fact, not a decision.
 func (a *Authority) headAt(log LogID, l *link) (Head, bool) {
 	if l == nil {
 		return Head{}, false

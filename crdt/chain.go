@@ -80,7 +80,7 @@ func (a *Authority) leads(l *link) bool {
 	return ok && a.chain[i] == l
 }
 
-// said returns the checkpoint at, void or not, or nil if it is unknown.
+// said looks up a stored checkpoint, void or not, by its hub epoch and raft index. It returns nil if there is none.
 func (a *Authority) said(at Cite) *link {
 	if a == nil {
 		return nil
@@ -125,7 +125,7 @@ func (a *Authority) follows(c *Checkpoint) (prev *link, err error) {
 	return prev, nil
 }
 
-// when returns the Authority as of a stored checkpoint, which is a itself for the newest.
+// when rebuilds the Authority as it was just after checkpoint l was applied. For the newest checkpoint it returns a.
 func (a *Authority) when(l *link) *Authority {
 	if l == a.newest() {
 		return a
@@ -185,7 +185,7 @@ func (a *Authority) Shared(log LogID) (all []Shared) {
 	return all
 }
 
-// headBehind returns the first head at or past p that the checkpoints of l's epoch had listed up to l.
+// headBehind returns the earliest head at or past p that checkpoint l, or an ancestor in its hub epoch, has listed.
 func (a *Authority) headBehind(p Pos, l *link) (head Head, ok bool) {
 	epoch := l.At.Epoch
 	for ; l != nil && l.At.Epoch == epoch && !a.leads(l); l = l.prev {

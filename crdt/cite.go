@@ -33,9 +33,9 @@ func (a *Authority) coveredTo(l LogID) uint64 {
 	return 0
 }
 
-// cited returns the checkpoint that the entry at p is taken to have known, given the one it says it knew. Citing an
-// unknown checkpoint counts for nothing until a checkpoint covers the entry. One that covers the entry was signed after
-// it, so such a cite counts as the last checkpoint before the entry was covered. The zero Cite means none.
+// cited returns the checkpoint that the author of the entry at p is taken to have seen, given the one that the entry
+// claims (says). The zero Cite means none. Citing an unknown checkpoint counts for nothing until a checkpoint covers
+// the entry. One that covers the entry was signed after it, so the last checkpoint before that counts instead.
 func (a *Authority) cited(p Pos, says Cite) Cite {
 	if a == nil || says == (Cite{}) {
 		return Cite{}

@@ -42,7 +42,7 @@ func (e *Entry) pin(l LogID) Head {
 	return Head{Seq: e.Pins[i].Seq, Hash: e.Pins[i].Hash}
 }
 
-// holds reports whether the stored log has the history that the claim refers to.
+// holds reports whether the claim can take effect: the log it names has arrived far enough and matches the pinned hash.
 func (c Claim) holds(held Held) bool {
 	hash, ok := held(c.Over.Log, max(c.Pin.Seq, c.Over.Seq))
 	return ok && (hash == Hash{} || c.Pin.Seq > 0 && hash == c.Pin.Hash)

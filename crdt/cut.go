@@ -11,7 +11,7 @@ func (c Cut) at(l LogID) (seq uint64, listed bool) {
 	return c.Logs[i].Seq, true
 }
 
-// past reports whether the revocation hides a write. The answer depends only on those two.
+// past reports whether the revocation hides w: its device, officer or grant is revoked, and it comes after the cutoff.
 func (c Cut) past(w Write) bool {
 	s := c.Subject
 	switch s.Kind {
@@ -64,8 +64,8 @@ func (a *Authority) upTo(p Pos) Pos {
 	return Pos{p.Log, seq}
 }
 
-// counts returns the effective part of what a write supersedes. A position past a revocation is lowered to it: a writer
-// who saw the revoked entries also saw those before them.
+// counts returns the positions that a write supersedes, with each one in a revoked device's log lowered to the last
+// valid entry: a writer who saw the revoked entries also saw those before them.
 func (a *Authority) counts(over []Pos) []Pos {
 	var counts []Pos
 	for _, p := range over {

@@ -206,7 +206,7 @@ func (f *Forks) rename(branches map[LogID]meant, p Pos) LogID {
 	return f.Name(m.log, m.branch, p.Seq)
 }
 
-// prefix returns the logs that make up the history up to head.
+// prefix returns the logs, each with its last entry, into which forks split the history of l up to head.
 func (f *Forks) prefix(branches map[LogID]meant, l LogID, head Head) []Pin {
 	m, ok := branches[l]
 	if !ok {
@@ -215,7 +215,8 @@ func (f *Forks) prefix(branches map[LogID]meant, l LogID, head Head) []Pin {
 	return f.parts(m.log, m.branch, head)
 }
 
-// over renames positions. A position is a whole prefix, so one past a fork becomes one for each log on its path.
+// over rewrites the positions that an operation supersedes to use the log names of their fork branches. A position is a
+// whole prefix, so one past a fork becomes one for each log on its path.
 func (f *Forks) over(branches map[LogID]meant, over []Pos) []Pos {
 	var out []Pos
 	for _, p := range over {

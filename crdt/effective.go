@@ -71,8 +71,7 @@ func (a *Authority) witness(p Pos) (int64, bool) {
 	return ws[lo].TimeMS, true
 }
 
-// newest orders by effective time, newest first, then the larger log, then the
-// larger dot.
+// newest sorts a cell's concurrent writes by effective time, newest first. Ties go to the larger log, then dot.
 func newest(a, b Sibling) int {
 	return cmp.Or(cmp.Compare(b.Time.At, a.Time.At), b.Dot.Compare(a.Dot))
 }

@@ -41,8 +41,8 @@ const (
 	False byte = 0xf4
 )
 
-// Key is a commitment key: of an entry, from which those of its operations are
-// derived, or of one operation. The zero Key is none.
+// Key is the secret under which payloads are hashed into commitments, so that a hash can't reveal an erased value. It
+// belongs to one operation, or to an entry, whose operations' keys are derived from it. The zero Key is none.
 type Key [16]byte
 
 // Op writes one cell of one record: a field of kind Assign, or one element of a
@@ -107,7 +107,7 @@ type Entry struct {
 	Key Key
 }
 
-// Dot returns the dot of the entry's i-th operation.
+// Dot returns the unique identifier (log, seq and index) of the entry's i-th operation.
 func (e *Entry) Dot(i int) Dot { return Dot{Log: e.Log, Seq: e.Seq, Index: uint16(i)} }
 
 // Pos returns the entry's position in its log.

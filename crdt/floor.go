@@ -42,9 +42,9 @@ type Standing struct {
 	Held        []Pos
 }
 
-// Hear records an acknowledgement; held looks up the hub's own logs. The hub must already have the device's own heads,
-// and records the other heads only where it has them too. Errors wrap ErrAck: the acknowledgement is a replay, comes
-// from an ended incarnation, or names a history that the hub doesn't have.
+// Hear records a device's acknowledgement of what it has stored; held looks up the hub's own logs. The hub must already
+// have the device's own heads, and records the other heads only where it has them too. Errors wrap ErrAck: the
+// acknowledgement is a replay, comes from an ended incarnation, or names a history that the hub doesn't have.
 func (r *Roll) Hear(a Ack, held Held) error {
 	s, known := r.Devices[a.Device]
 	if known && (a.Incarnation != s.Incarnation || a.Number <= s.Number) {

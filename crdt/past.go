@@ -9,8 +9,8 @@ import (
 // pinned them correctly, and devices that have dropped them can't check. But if the floor passed the claiming entry no
 // later than the entries it names, every device checked the pin while it had both, so a wrong pin stays wrong.
 
-// Past wraps held for checking the claims of the entry at p. Any position that the floor passed before it passed p
-// matches every pin.
+// Past wraps the hash lookup held for checking the pins of the entry at p. The result skips the hash check for entries
+// that every device already had before it had p, that is, those that the floor passed first.
 func (a *Authority) Past(p Pos, held Held) Held {
 	if a == nil {
 		return held
@@ -23,8 +23,8 @@ func (a *Authority) Past(p Pos, held Held) Held {
 	}
 }
 
-// passed reports whether the floor passed p before it passed by, in the chain or in void checkpoints. Further
-// checkpoints never make that untrue.
+// passed reports whether the floor reached entry p at an earlier checkpoint than it reached entry by, in the chain or
+// in void checkpoints. Further checkpoints never make that untrue.
 func (a *Authority) passed(p, by Pos) bool {
 	if a == nil {
 		return false

@@ -42,7 +42,7 @@ func (rd Reader) order(sibs []Sibling, p Policy) {
 	})
 }
 
-// first is the order of Serial: by the hub's confirmation and commit time, and only then by the write's own time.
+// first sorts concurrent writes for the Serial policy: confirmed first, then by the hub's commit time, then their own.
 func (rd Reader) first(a, b Sibling) int {
 	return cmp.Or(
 		falseFirst(!rd.Authority.confirmed(a.Dot), !rd.Authority.confirmed(b.Dot)),
@@ -50,7 +50,7 @@ func (rd Reader) first(a, b Sibling) int {
 		cmp.Compare(serialTime(a), serialTime(b)), a.Dot.Compare(b.Dot))
 }
 
-// serialTime maps the effective time so that 0, which must sort last, becomes the largest value.
+// serialTime returns a write's sort key for the Serial policy: its effective time, shifted so that 0 sorts last.
 func serialTime(s Sibling) Stamp { return s.Time.At - 1 }
 
 func falseFirst(a, b bool) int {

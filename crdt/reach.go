@@ -82,8 +82,8 @@ func (l *link) named() []LogID {
 	return slices.SortedFunc(maps.Keys(named), LogID.Compare)
 }
 
-// along returns the combined reach of the checkpoints after from and up to to. a must be the state as of from, and is
-// modified.
+// along returns which records the checkpoints after from and up to to may affect, taken together. a must be the state
+// as of from, and is modified.
 func (a *Authority) along(to, from *link) (r Reach) {
 	var path []*link
 	for ; to != from; to = to.prev {
@@ -101,7 +101,7 @@ func (r *Reach) join(s Reach) {
 	r.Cited, r.Heads = append(r.Cited, s.Cited...), append(r.Heads, s.Heads...)
 }
 
-// times adds the effects of the checkpoint's time.
+// times adds to r the ranges of timestamps whose writes may sort differently once the time of checkpoint now applies.
 func (r *Reach) times(a *Authority, now *link) {
 	first := now
 	for first.prev != nil {
@@ -119,7 +119,7 @@ func (r *Reach) times(a *Authority, now *link) {
 	}
 }
 
-// reach returns the effects of a checkpoint that follows the newest, except those of its time.
+// reach returns which writes the next checkpoint may affect, leaving out the effects of its time (see Reach.times).
 func (a *Authority) reach(c *Checkpoint) Reach {
 	r := Reach{Cited: []Cite{c.At}}
 	for _, h := range c.Heads {
@@ -150,8 +150,8 @@ func (a *Authority) reach(c *Checkpoint) Reach {
 	return r
 }
 
-// Cell reports whether a cell may read differently. There are false positives: revoking an officer reaches every cell
-// that was ever overwritten.
+// Cell reports whether applying the checkpoint may change what a cell shows. There are false positives: revoking an
+// officer reaches every cell that was ever overwritten.
 func (r Reach) Cell(c Cell) bool {
 	return slices.ContainsFunc(c.Writes, r.write) || slices.ContainsFunc(c.Over, r.past) ||
 		slices.ContainsFunc(c.Pending, func(p Claim) bool {
@@ -159,8 +159,8 @@ func (r Reach) Cell(c Cell) bool {
 		})
 }
 
-// Reading is like Cell, for a cell's reading before the checkpoint. If something is hidden, a reading can contain
-// superseded writes, of which the cell keeps only the positions.
+// Reading reports whether applying the checkpoint may change a cell's earlier reading. It complements Cell: if
+// something is hidden, a reading can contain superseded writes, of which the cell keeps only the positions.
 func (r Reach) Reading(before Reading) bool {
 	return slices.ContainsFunc(before.Siblings, func(s Sibling) bool { return r.write(s.Write) }) ||
 		slices.ContainsFunc(before.Hidden, func(h Hidden) bool { return r.write(h.Write) })
@@ -176,7 +176,7 @@ func (r Reach) write(w Write) bool {
 		slices.ContainsFunc(r.Subjects, func(s Subject) bool { return (Cut{Subject: s}).past(w) })
 }
 
-// past reports whether any entry up to p may be affected.
+// past reports whether applying the checkpoint may affect any entry of p's log up to p.
 func (r Reach) past(p Pos) bool {
 	return slices.ContainsFunc(r.Writes, func(in Range) bool { return in.Log == p.Log && in.From <= p.Seq }) ||
 		slices.ContainsFunc(r.Subjects, func(s Subject) bool {

@@ -38,7 +38,7 @@ type Reading struct {
 	Waiting []Claim // claims that can't be checked yet
 }
 
-// Sibling is one visible write.
+// Sibling is one of a cell's visible writes, with its effective time. Concurrent writes give a cell several siblings.
 type Sibling struct {
 	Write
 	Time        Time
@@ -83,7 +83,7 @@ func (rd Reader) In(r *Record, prior func() []Write) Reader {
 	return rd
 }
 
-// Cell reads a cell under a policy.
+// Cell works out what a cell shows: its visible writes in the order of policy p, any conflict, and the hidden writes.
 func (rd Reader) Cell(c Cell, p Policy) Reading {
 	visible, hidden, lost := rd.visible(c, p)
 	r := Reading{Hidden: hidden, Lost: lost}

@@ -74,7 +74,7 @@ func (c Cell) clone() Cell {
 	return Cell{Writes: slices.Clone(c.Writes), Over: slices.Clone(c.Over), Pending: slices.Clone(c.Pending)}
 }
 
-// each replaces every cell of the record.
+// each replaces every cell of the record, including those of sets, with what f returns for it.
 func (r *Record) each(f func(Cell) Cell) {
 	for field, cell := range r.Cells {
 		r.Cells[field] = f(cell)
@@ -149,7 +149,8 @@ func (c Cell) settle() Cell {
 	return c
 }
 
-// Known returns what a writer who has seen the whole cell supersedes: its surviving writes, and all they superseded.
+// Known returns the log positions that a new write must supersede to replace everything in the cell: the surviving
+// writes, and all that they superseded.
 func (c Cell) Known() []Pos {
 	known := c.Over
 	for _, w := range c.Writes {

@@ -56,7 +56,8 @@ func (rd Reader) standing(c Cell, p Policy) (visible []Write, hidden []Hidden, l
 // replaced reports whether a write superseded anything. Compaction clears a cell's Over, but not that of its writes.
 func replaced(w Write) bool { return len(w.Over) > 0 }
 
-// undercut reports whether a hidden write, since superseded, may have shaped the cell.
+// undercut reports whether a revoked or rejected write may be among those that the cell has superseded, in which case
+// reading the cell needs its whole history.
 func (rd Reader) undercut(c Cell, p Policy) bool {
 	a := rd.Authority
 	if a == nil {
@@ -79,7 +80,7 @@ func (rd Reader) over(w Write) []Pos {
 	return rd.Authority.counts(over)
 }
 
-// drop returns the writes that are hidden.
+// drop returns the writes in all that revocations or the hub's rejections hide, each with the reason.
 func (rd Reader) drop(all []Write, p Policy) []Hidden {
 	if rd.Authority == nil {
 		return nil
@@ -119,7 +120,7 @@ func (rd Reader) dropBuilt(all []Write, hidden []Hidden) []Hidden {
 	return hidden
 }
 
-// counted returns the union of what the writes that count supersede.
+// counted returns the log positions superseded by the unhidden writes, and by the hidden ones that those build on.
 func (rd Reader) counted(all []Write, hidden []Hidden) []Pos {
 	var over []Pos
 	count := func(w Write) { over = union(over, rd.over(w)) }
@@ -141,7 +142,7 @@ func (rd Reader) counted(all []Write, hidden []Hidden) []Pos {
 	return over
 }
 
-// counting returns the writes with Over set to what they effectively supersede, which decides what a deletion removed.
+// counting returns ws with each write's Over adjusted for revocations, which decides what a deletion removed.
 func (rd Reader) counting(c Cell, ws []Write) []Write {
 	if rd.Authority == nil || len(rd.Authority.cuts) == 0 {
 		return ws

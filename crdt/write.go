@@ -7,8 +7,9 @@ import (
 
 // This file builds what a device writes: operations that list what their author had seen, and the entry's pins.
 
-// Seen returns [Cell.Known] limited to the positions in seen; nil means no limit. Where a log has written to the cell
-// since, the result is the seen position, which need not be a write to this cell.
+// Seen returns the positions that a new write to the cell supersedes if its author has read the logs only up to seen;
+// nil means all of [Cell.Known]. Where a log has written to the cell since, the result is the seen position, which need
+// not be a write to this cell.
 func (c Cell) Seen(seen []Pos) []Pos {
 	if seen == nil {
 		return c.Known()

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/text/unicode/norm"
 )
 
-// Version is the version of the rules.
+// Version is the version of this package's rules for normalising values.
 const Version = 1
 
 // Same reports whether two canonical CBOR values are equal after normalisation.

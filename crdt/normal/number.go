@@ -41,7 +41,8 @@ func onlySeparators(r rune) rune {
 	return -1
 }
 
-// divide splits off the fraction, which follows the last separator if that differs from the thousands separators.
+// divide turns a number's groups of digits, and the separators between them, into its whole part and fraction. The
+// fraction follows the last separator if that differs from the thousands separators.
 func divide(parts []string, separators string) (whole, fraction string, ok bool) {
 	n := len(separators)
 	switch {

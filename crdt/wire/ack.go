@@ -110,7 +110,7 @@ func EncodeAck(a *Ack) ([]byte, error) {
 	return b, nil
 }
 
-// DecodeAck accepts exactly what EncodeAck writes. It doesn't verify the signature.
+// DecodeAck decodes an acknowledgement, accepting only what EncodeAck writes. It doesn't verify the signature.
 func DecodeAck(b []byte) (*Ack, error) {
 	var w wireAck
 	if err := Unmarshal(b, MaxAck, &w); err != nil {

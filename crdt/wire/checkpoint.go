@@ -171,7 +171,7 @@ func sortedPins(pins []crdt.Pin) bool {
 	return true
 }
 
-// DecodeCheckpoint accepts exactly what EncodeCheckpoint writes.
+// DecodeCheckpoint decodes a checkpoint, accepting only the canonical encoding that EncodeCheckpoint writes.
 func DecodeCheckpoint(b []byte) (*crdt.Checkpoint, error) {
 	var w wireCheckpoint
 	if err := Unmarshal(b, MaxCheckpoint, &w); err != nil {

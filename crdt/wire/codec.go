@@ -15,7 +15,7 @@ type Pool interface {
 	Put(any)
 }
 
-// predictor returns a predictor that has read only the dictionary, and a function that gives it back.
+// predictor returns a compression model trained only on the dictionary, and a function that returns it to the pool.
 func (c Codec) predictor() (_ *predictor, release func()) {
 	if c.Pool == nil {
 		return copyPrimed(), func() {}
@@ -31,14 +31,14 @@ func (c Codec) predictor() (_ *predictor, release func()) {
 	}
 }
 
-// Decoded is a segment as a Codec has read it.
+// Decoded is a segment that a Codec has decoded, with any entries and hash it already computed, for Open to reuse.
 type Decoded struct {
 	*Segment
 	opened []*crdt.Entry // nil unless the segment came in columns, whose entries are chained as they are read
 	last   crdt.Hash     // the chain hash of the last of them
 }
 
-// Open is like [Segment.Open] for the segment as it was decoded, but doesn't hash the entries a second time.
+// Open returns the segment's entries, checked as by [Segment.Open], but doesn't hash them a second time.
 func (d Decoded) Open() ([]*crdt.Entry, error) {
 	if d.opened == nil {
 		return d.Segment.Open()

@@ -86,7 +86,7 @@ type walk struct {
 // known counts the table rows that come from the entry before the segment, and so aren't sent.
 type known struct{ logs, officers, packs, collections int }
 
-// recordAt is a record of the segment's table.
+// recordAt is a row of the table that lists each record that a segment's operations write to.
 type recordAt struct {
 	collection uint64
 	ref        crdt.Ref
@@ -98,7 +98,7 @@ type cellAt struct {
 	field  uint32
 }
 
-// newWalk returns a walk over a stream. The caller sets entries to write, or reading to read.
+// newWalk returns one segment's columnar encoder or decoder. The caller sets entries to write, or reading to read.
 func newWalk(s stream, log crdt.LogID, first uint64, salts map[uint64]Salt) *walk {
 	w := &walk{
 		stream: s, log: log, first: first, salts: salts, budget: MaxSegmentBody,
@@ -109,7 +109,7 @@ func newWalk(s stream, log crdt.LogID, first uint64, salts map[uint64]Salt) *wal
 	return w
 }
 
-// onto seeds the tables with what the previous entry names.
+// onto fills the lookup tables from the entry before the segment, so that what the reader has isn't sent again.
 func (w *walk) onto(before *crdt.Entry) {
 	if before == nil {
 		return
@@ -132,7 +132,7 @@ func writeColumns(s stream, seg *Segment, entries []*crdt.Entry, before *crdt.En
 	return w.broken()
 }
 
-// readColumns reads what writeColumns wrote. Only the first entry has the hash before it; see carry.
+// readColumns decodes a segment's entries from what writeColumns wrote. Only the first has its Prev set; see carry.
 func readColumns(
 	s stream, log crdt.LogID, first uint64, salts map[uint64]Salt, before *crdt.Entry,
 ) ([]*crdt.Entry, error) {
@@ -146,9 +146,9 @@ func readColumns(
 	return w.entries, nil
 }
 
-// carry chains the entries that readColumns returned, and returns their carried form and the last one's hash. They may
-// come from anyone, and are as valid as EncodeEntry makes them. With reopen, each is replaced by what DecodeEntry makes
-// of its carried form before it is hashed, so that the result is exactly what a later reader will find.
+// carry links the entries from readColumns into a hash chain, and returns each one encoded by EncodeEntry, and the last
+// one's hash. They may come from anyone, and are as valid as EncodeEntry makes them. With reopen, each is decoded again
+// from its encoding before it is hashed, so that the result is exactly what a later reader will find.
 func carry(entries []*crdt.Entry, reopen bool) (carried [][]byte, hash crdt.Hash, err error) {
 	carried, hash = make([][]byte, len(entries)), entries[0].Prev
 	size := 0
@@ -186,7 +186,7 @@ func (w *walk) spend(n int) bool {
 	return w.broken() == nil
 }
 
-// columns codes all the columns in order.
+// columns writes or reads a whole segment: the number of entries, then every column in the format's order.
 func (w *walk) columns() {
 	n := uint64(len(w.entries))
 	if w.num(colEntries, &n); w.reading {
@@ -210,7 +210,7 @@ func (w *walk) columns() {
 	w.values()
 }
 
-// prev codes the hash before the first entry, unless there is none or the reader has that entry.
+// prev writes or reads the chain hash before the segment, unless the log starts here or the reader has that entry.
 func (w *walk) prev() {
 	switch {
 	case w.first == 1:
@@ -235,7 +235,7 @@ func (w *walk) rawBytes(b []byte) {
 	}
 }
 
-// small codes a number that can't exceed most.
+// small writes or reads a number in column c. Reading fails if the number exceeds most.
 func (w *walk) small(c class, v *uint64, most uint64) {
 	if w.num(c, v); *v > most && w.reading {
 		w.fail("a number that is too large:", *v)
@@ -333,8 +333,8 @@ func (w *walk) tables() {
 	}
 }
 
-// grown codes how many rows a table has beyond the known ones, and allocates them when reading. Each row takes at least
-// each bytes of the budget.
+// grown writes or reads how many rows a lookup table has beyond those the reader already knows, and allocates them when
+// reading. Each row takes at least each bytes of the budget.
 func grown[T any](w *walk, rows []T, known, each int) []T {
 	n := uint64(len(rows) - known)
 	w.num(colTable, &n)
@@ -395,7 +395,7 @@ func (w *walk) stamps() {
 	}
 }
 
-// stampBefore returns the stamp from which the first difference is taken.
+// stampBefore returns the base for delta-coding the segment's timestamps: the previous entry's stamp, or the first's.
 func (w *walk) stampBefore() crdt.Stamp {
 	if w.before != nil {
 		return w.before.Stamp
@@ -433,7 +433,8 @@ func sinceMS(s, before crdt.Stamp) uint64 {
 	return (uint64(s>>16) - uint64(before>>16)) & (1<<48 - 1)
 }
 
-// lowBits chooses and codes how many bits of a stamp's difference are raw: all but the top two of the median.
+// lowBits chooses, and writes or reads, how many low bits of each timestamp delta are stored uncompressed: all but the
+// top two of the median delta.
 func (w *walk) lowBits(rest []*crdt.Entry) uint64 {
 	var all []int
 	if !w.reading {
@@ -494,7 +495,7 @@ func (w *walk) cites(e *crdt.Entry, last *crdt.Cite) {
 	*last = e.Cites
 }
 
-// operations codes the cell that each operation writes.
+// operations writes or reads the record, field and merge kind of every operation in the segment.
 func (w *walk) operations() {
 	for _, e := range w.entries {
 		var before recordAt

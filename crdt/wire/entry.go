@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// logName is a log within the scope of the item that names it.
+// logName is the encoded form of a crdt.LogID without its scope, which the enclosing item supplies.
 type logName struct {
 	_           struct{} `cbor:",toarray"`
 	Device      crdt.Device
@@ -191,7 +191,7 @@ func encodeKeys(e *crdt.Entry) (cbor.RawMessage, error) {
 	return Marshal(keys)
 }
 
-// bodyOf returns an entry's body, with the result of what in place of each payload.
+// bodyOf converts an entry to its wireBody. what supplies the bytes for each operation: its payload or its commitment.
 func bodyOf(e *crdt.Entry, what func(*crdt.Entry, int) []byte) (wireBody, error) {
 	t := newLogTable(namedLogs(e))
 	w := wireBody{
@@ -411,7 +411,7 @@ func (b *wireBody) decodeOp(op *crdt.Op, i int, records []recordName, keys [][]b
 	return nil
 }
 
-// sameTables compares what decoding an entry and encoding it again could change.
+// sameTables reports whether two entry bodies have equal logs, records and payloads, which re-encoding could change.
 func sameTables(a, b *wireBody) bool {
 	return slices.Equal(a.Logs, b.Logs) &&
 		slices.EqualFunc(a.Records, b.Records, func(x, y wireRecordName) bool {

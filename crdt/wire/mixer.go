@@ -66,14 +66,14 @@ var rates = func() (t [maxCount + 1]int64) {
 	return t
 }()
 
-// What is coded: bits of numbers or of texts.
+// The kinds of input that the compression model predicts: bits of numbers or of texts.
 const (
 	ofNumbers = iota
 	ofTexts
 )
 
-// predictor holds, for each context, a guess in each slot (22 bits of probability,
-// 10 of count), the weights of the inputs, and the text that was seen.
+// predictor is the context-mixing model that predicts each bit for the range coder. It holds slots for each context (22
+// bits of probability, 10 of count), the weights of the inputs, and the text seen so far.
 type predictor struct {
 	slots   [contextsMax][1 << tableBits]uint32
 	weights [2][weightSets][inputs]int32
@@ -143,7 +143,8 @@ type question struct {
 	guess   int32 // that the bit is 1, in 1/4096
 }
 
-// ask predicts the bit at a node from the contexts. The caller supplies q, to avoid an allocation for every bit.
+// ask fills q with the probability that the next bit is 1, mixed from the predictions of the contexts. node identifies
+// the bit within its value. The caller supplies q, to avoid an allocation for every bit.
 func (p *predictor) ask(q *question, of int, contexts []uint32, node uint32, expects int) {
 	q.n, q.expects = len(contexts), expects
 	set := 0
@@ -182,7 +183,8 @@ func (q *question) learn(bit uint32) {
 	}
 }
 
-// expects returns the bit that the match predicts, or -1 if there is no match or its byte disagrees with node.
+// expects predicts the next bit from an earlier occurrence of the recent text. It returns -1 if there is none, or if
+// that disagrees with the bits of the current byte so far (node).
 func (p *predictor) expects(node uint32, place int) int {
 	if p.length == 0 {
 		return -1

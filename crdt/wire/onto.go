@@ -30,7 +30,7 @@ func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 	return Codec{}.EncodeSegmentOnto(s, before)
 }
 
-// EncodeSegmentOnto is like the function [EncodeSegmentOnto].
+// EncodeSegmentOnto encodes a segment for a reader that has the entry before it. See [EncodeSegmentOnto].
 func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 	if before.Log != s.Log || before.Seq+1 != s.First {
 		return nil, fmt.Errorf("%w: seq %d after %d", ErrNotOnto, s.First, before.Seq)
@@ -57,7 +57,7 @@ func DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (*Segment, erro
 	return d.Segment, err
 }
 
-// DecodeSegmentOnto is like the function [DecodeSegmentOnto].
+// DecodeSegmentOnto decodes a segment that was encoded relative to the entry before it. See [DecodeSegmentOnto].
 func (c Codec) DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (Decoded, error) {
 	var w wireOnto
 	if err := Unmarshal(b, MaxSegment, &w); err != nil {

@@ -6,8 +6,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// overs codes each operation's Over and Made. Over is usually predictable: the cell's last write in the segment and
-// what that superseded, or else the entry that created the record, if it is named by a dot.
+// overs writes or reads what each operation supersedes (Op.Over), and its Op.Made. Over is usually predictable: the
+// cell's last write in the segment and what that superseded, or else the entry that created a record named by a dot.
 func (w *walk) overs() {
 	if w.broken() != nil {
 		return
@@ -57,7 +57,7 @@ func creation(e *crdt.Entry, op *crdt.Op) []crdt.Pos {
 	return []crdt.Pos{{Log: d.Log, Seq: d.Seq}}
 }
 
-// after returns over extended by the write at at.
+// after returns a sorted copy of the positions over, in which at is added or replaces the position in the same log.
 func after(over []crdt.Pos, at crdt.Pos) []crdt.Pos {
 	i, own := slices.BinarySearchFunc(over, at.Log, func(p crdt.Pos, l crdt.LogID) int { return p.Log.Compare(l) })
 	if !own {
@@ -97,7 +97,7 @@ func (w *walk) pos(e *crdt.Entry, p *crdt.Pos) {
 	w.lastSeq[uint64(at)] = p.Seq
 }
 
-// madeBy codes Op.Made for a record with a natural key.
+// madeBy writes or reads Op.Made, the position of the entry that created a record with a natural key.
 func (w *walk) madeBy(e *crdt.Entry, op *crdt.Op, record uint64) {
 	how, last := uint64(2), w.made[record]
 	switch op.Made {

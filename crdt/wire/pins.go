@@ -64,7 +64,7 @@ func (w *walk) opKeys(e *crdt.Entry) {
 	}
 }
 
-// pinned codes the pin, if any, for each other log that an entry names.
+// pinned writes or reads each entry's pins: the chain hashes, if any, of the other logs that the entry refers to.
 func (w *walk) pinned() {
 	if w.broken() != nil {
 		return

@@ -26,7 +26,7 @@ func (r *rangeCoder) next() uint32 {
 	return uint32(b)
 }
 
-// split is the last value of the interval that stands for a 1.
+// split returns the last value in the coder's interval that encodes a 1 bit, whose probability is guess/4096.
 func (r *rangeCoder) split(guess int32) uint32 {
 	return r.low + uint32(uint64(r.high-r.low)*uint64(guess)>>12)
 }

@@ -63,7 +63,7 @@ type recordTables struct {
 	officers []string
 }
 
-// namedCell is a cell with its name.
+// namedCell is a record's cell together with its field number and, in a set, its element.
 type namedCell struct {
 	field uint32
 	elem  string

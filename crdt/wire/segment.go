@@ -61,7 +61,7 @@ var ErrNotHeld = fmt.Errorf("%w: the salt of the segment's first span is not hel
 // EncodeSegment encodes a segment in its most compact coding, having checked that it decodes to the same entries.
 func EncodeSegment(s *Segment) ([]byte, error) { return Codec{}.EncodeSegment(s) }
 
-// EncodeSegment is like the function [EncodeSegment].
+// EncodeSegment encodes a segment in its most compact coding, like [EncodeSegment], but reuses the Codec's memory.
 func (c Codec) EncodeSegment(s *Segment) ([]byte, error) {
 	b, err := c.pack(s, nil)
 	if err != nil {
@@ -237,7 +237,7 @@ func carriedSize(entries [][]byte) (n int) {
 	return n
 }
 
-// carried reads a body in columns, and returns its entries in their carried form.
+// carried decodes a segment's columnar body, and returns each entry as EncodeEntry encodes it.
 func (c Codec) carried(s *Segment, b *body, before *crdt.Entry) ([][]byte, error) {
 	entries, err := c.columns(s, b, before)
 	if err != nil {
@@ -247,7 +247,7 @@ func (c Codec) carried(s *Segment, b *body, before *crdt.Entry) ([][]byte, error
 	return carried, err
 }
 
-// columns reads a body in columns. Of the segment it needs the log, the first seq and the salts.
+// columns decompresses and decodes the entries of a columnar body. Of s it needs the log, the first seq and the salts.
 func (c Codec) columns(s *Segment, b *body, before *crdt.Entry) ([]*crdt.Entry, error) {
 	switch b.coding {
 	case codingColumns:
@@ -340,7 +340,7 @@ func DecodeSegment(b []byte) (*Segment, error) {
 	return d.Segment, err
 }
 
-// DecodeSegment is like the function [DecodeSegment].
+// DecodeSegment decodes a segment and checks its form and limits, like [DecodeSegment], but reuses the Codec's memory.
 func (c Codec) DecodeSegment(b []byte) (Decoded, error) {
 	var w wireSegment
 	if err := Unmarshal(b, MaxSegment, &w); err != nil {
@@ -374,7 +374,7 @@ func LogOfNewer(b []byte) (log crdt.LogID, ok bool) {
 	return name.in(crdt.Scope(scope)), err == nil && format > Format
 }
 
-// unpack decodes a body. held may supply the first span's salt.
+// unpack fills in a segment's salts, entries and seal from its encoded body. held may supply the first span's salt.
 func (c Codec) unpack(s *Segment, b *body, before *crdt.Entry, held map[uint64]Salt) (Decoded, error) {
 	var err error
 	if s.Salts, err = saltMap(b.salts, s.First); err != nil {

@@ -26,7 +26,7 @@ const mixedUnits = 24 << 10
 // 64-bit value averages fewer than 24 for each of its units.
 const mixedBits = 24 * mixedUnits
 
-// mixed is a stream through the predictor and the range coder.
+// mixed is a stream that compresses or decompresses with the context-mixing predictor and the range coder.
 type mixed struct {
 	p       *predictor
 	coder   rangeCoder

@@ -314,7 +314,7 @@ func head(major byte, n uint64) []byte {
 	return binary.BigEndian.AppendUint64([]byte{major | 27}, n)
 }
 
-// cutHead takes the head off canonical CBOR.
+// cutHead parses the head of a CBOR item, and returns its major type, its argument and the bytes after the head.
 func cutHead(b []byte) (major byte, n uint64, rest []byte, ok bool) {
 	if len(b) == 0 {
 		return 0, 0, nil, false
