@@ -98,7 +98,7 @@ func (e *Engine) Answer(name string, month Month) Figures {
 // current returns the clock's month, which precedes all valid months until the first Advance.
 func (e *Engine) current() Month { return e.calendar.month(e.now) }
 
-// steps adds a fact's steps, multiplied by n, to a map.
+// steps adds to a map the changes that a record causes in its group's sums over time, each multiplied by n.
 func (e *Engine) steps(f *Fact, n int64, to map[step]int64) {
 	if f == nil {
 		return

@@ -21,7 +21,7 @@ func (s *sums) add(t *sums) {
 	}
 }
 
-// group holds the sums of one group's past steps. Groups are never dropped: there is one per office and collection.
+// group holds the monthly sums behind the figures of one office and collection. Groups are never dropped.
 type group struct {
 	name  string
 	years []*year // ascending; only those in which something changed
@@ -35,7 +35,7 @@ type year struct {
 	months [12]sums
 }
 
-// find returns where a year is, or would be.
+// find returns the index in g.years at which a year is, or would be inserted.
 func (g *group) find(number int) int {
 	return sort.Search(len(g.years), func(i int) bool { return g.years[i].number >= number })
 }

@@ -87,7 +87,7 @@ func (f Fact) openSince() int64 {
 // unknownEnd reports whether the record is done but has no resolved date. It never counts as open.
 func (f Fact) unknownEnd() bool { return f.Closed && !f.Resolved.known }
 
-// whileOverdue begins after the due millisecond, which is still on time.
+// whileOverdue returns the interval in which a record is open and past due. The due millisecond is still on time.
 func whileOverdue(f Fact) span {
 	if !f.Due.known || f.unknownEnd() {
 		return nowhere

@@ -22,7 +22,7 @@ type waiting struct {
 	index int   // in order
 }
 
-// add adds n to a step's amount.
+// add schedules a change of n to a sum, merged with any already queued for that step. A total of 0 is removed.
 func (q *queue) add(s step, n int64) {
 	w := q.byStep[s]
 	if w == nil {
@@ -61,7 +61,7 @@ func (q *queue) next() int64 {
 	return q.order[0].at
 }
 
-// byTime is a heap.Interface. The order of simultaneous steps doesn't matter, since they are only added up.
+// byTime is a min-heap of queued steps by due time. Ties need no order, since steps are only added up.
 type byTime []*waiting
 
 func (h byTime) Len() int           { return len(h) }

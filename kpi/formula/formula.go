@@ -19,7 +19,7 @@ import (
 // Type is the kind of value that a formula gives, as error messages name it.
 type Type string
 
-// The types.
+// The types of value that a formula can have.
 const (
 	Number    Type = "a number"
 	Moment    Type = "a date"
@@ -27,7 +27,7 @@ const (
 	Condition Type = "a condition"
 )
 
-// Name is what a name in a formula stands for.
+// Name describes a variable that a formula may use: where its value is found, its type, and which texts it allows.
 type Name struct {
 	Slot int // its place among the values that the formula is evaluated on
 	Type Type
@@ -35,7 +35,7 @@ type Name struct {
 	Takes func(string) bool
 }
 
-// Names resolves a name, or explains why it can't.
+// Names looks up a variable that a formula uses, or returns an error that explains why it can't be used.
 type Names func(string) (Name, error)
 
 // Formula evaluates an expression on the values of its names.

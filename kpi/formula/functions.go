@@ -83,7 +83,7 @@ func matches(args []term) (term, error) {
 	}), err
 }
 
-// fallBack gives the second argument where the first is in the given state.
+// fallBack builds a formula function that returns its first argument, or its second if the first has the state when.
 func fallBack(when State) func([]term) (term, error) {
 	return func(args []term) (term, error) {
 		return term{kind: args[0].kind, eval: func(s []Value) Value {
@@ -98,7 +98,8 @@ func fallBack(when State) func([]term) (term, error) {
 	}
 }
 
-// applicable adds up the arguments that apply. One unknown argument makes the result unknown.
+// applicable builds a formula function that sums and counts its applicable arguments, and passes both to finish. One
+// unknown argument makes the result unknown.
 func applicable(finish func(sum, count Value) Value) func([]term) (term, error) {
 	return func(args []term) (term, error) {
 		return term{kind: Number, eval: func(s []Value) Value {

@@ -57,7 +57,7 @@ func (v Value) Holds() bool { return v.State == Known && v.N != 0 }
 // Bounded reports whether both bounds are finite.
 func (v Value) Bounded() bool { return !math.IsInf(v.Low, 0) && !math.IsInf(v.High, 0) }
 
-// inapplicable has no value now. Its bounds say whether missing records could give it one.
+// inapplicable returns a NotApplicable value. Unless certain, it is unbounded: missing records could give it a value.
 func inapplicable(certain bool) Value {
 	if certain {
 		return Value{State: NotApplicable}
@@ -65,7 +65,7 @@ func inapplicable(certain bool) Value {
 	return Value{State: NotApplicable, Low: math.Inf(-1), High: math.Inf(1)}
 }
 
-// strict makes an operation that has a value only if both operands have one.
+// strict wraps a binary operation so that an unknown or inapplicable operand makes the result unknown or inapplicable.
 func strict(op func(a, b Value) Value) func(a, b Value) Value {
 	return func(a, b Value) Value {
 		switch {

@@ -5,8 +5,8 @@ import "slices"
 // A change is written as varints and texts: the scope and the register, and then each span that goes or comes, with
 // its measure. The list of spans ends in a zero.
 
-// AppendChange appends what [Table.Apply] would do with the rows to a table that keeps no sums by dimension. It has
-// moments and amounts, and nothing that names a record or a person.
+// AppendChange appends to b an encoding of how one record's change affects the sums, for [Table.Replay] on a table that
+// keeps no sums by dimension. It has only times and amounts, and nothing that names a record or a person.
 func AppendChange(b []byte, before, after *Row) []byte {
 	w := writer{out: b}
 	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope {
@@ -46,7 +46,7 @@ func (w *writer) move(of, before, after *Row) {
 	w.numbers(0)
 }
 
-// Replay takes in changes that [AppendChange] wrote with the same registers. After an error the table is useless.
+// Replay applies changes that [AppendChange] encoded with the same registers. After an error the table is unusable.
 func (t *Table) Replay(changes []byte, registers []*Register) error {
 	r := reader{rest: changes, into: t}
 	for len(r.rest) > 0 && !r.bad {

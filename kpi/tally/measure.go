@@ -32,7 +32,7 @@ type Measure struct {
 	Places int
 }
 
-// Number returns what an amount, or a sum of amounts, stands for.
+// Number converts a fixed-point amount, or a sum of amounts, to its real value by the measure's decimal places.
 func (m *Measure) Number(amount int64) float64 { return float64(amount) / math.Pow10(m.Places) }
 
 // Row is a record reduced to the keys and values that measures need.

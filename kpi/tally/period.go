@@ -55,7 +55,7 @@ func ParseRange(text string) (Range, error) {
 	return r, nil
 }
 
-// period returns the zero Range for what it can't read.
+// period parses one day, ISO week, month, quarter, half year or year. It returns the zero Range if text is invalid.
 func period(text string) Range {
 	if t, err := time.Parse(time.DateOnly, text); err == nil {
 		return Range{DayOf(t), DayOf(t)}

@@ -39,7 +39,7 @@ func (w *writer) group(group []series) {
 	}
 }
 
-// State returns what Resume needs to continue the table.
+// State encodes the table's clock, sums and future steps as a snapshot that Resume can load.
 func (t *Table) State() []byte {
 	w := writer{waiting: map[*series][]int64{}}
 	for _, steps := range t.waiting {

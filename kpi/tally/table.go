@@ -25,7 +25,7 @@ type Table struct {
 
 type bookKey struct{ scope, register string }
 
-// book is one register in one scope. Each []series has a series for each measure.
+// book holds the daily sums of one register in one scope. Each []series has a series for each measure.
 type book struct {
 	Total []series
 	By    [len(Dimensions)]map[string][]series // records without a key are in Total only
@@ -70,7 +70,7 @@ func (t *Table) Apply(before, after *Row) {
 	}
 }
 
-// move replaces the steps of before by those of after, in the sums that a row belongs to.
+// move subtracts what before added to each measure and adds what after does, in the sums of row of's scope and keys.
 func (t *Table) move(of, before, after *Row) {
 	b := t.book(of)
 	groups := append(make([][]series, 0, 1+len(Dimensions)), b.Total)
@@ -113,7 +113,7 @@ func (b *book) group(dimension int, key string) []series {
 // lengthBits is how many bits of a key in Places hold the bit length of a span's duration in days.
 const lengthBits = 5
 
-// placed reports whether the measure needs Places, because its sums don't show on which days its records are.
+// placed reports whether the measure needs the book.Places index, because its sums don't show its records' days.
 func (m *Measure) placed() bool { return m.Stock || m.Sum != nil }
 
 func (t *Table) add(b *book, groups [][]series, m *Measure, s span, sign int64) {
@@ -187,7 +187,7 @@ func (m *Measure) read(r Range) Range {
 	return r
 }
 
-// Sum returns a measure for a range, over some scopes.
+// Sum returns a measure's value for a range of days, added up over the given scopes.
 func (t *Table) Sum(m *Measure, r Range, scopes []string) (sum int64) {
 	for _, scope := range scopes {
 		if b := t.books[bookKey{scope, m.Register.ID}]; b != nil {
@@ -197,7 +197,7 @@ func (t *Table) Sum(m *Measure, r Range, scopes []string) (sum int64) {
 	return sum
 }
 
-// SumBy is Sum for each key of a dimension. Records without a key are under the empty one.
+// SumBy returns a measure's value for each key of a dimension, such as each hamlet. Records without one are under "".
 func (t *Table) SumBy(m *Measure, r Range, scopes []string, dimension int) map[string]int64 {
 	sums := map[string]int64{"": t.Sum(m, r, scopes)}
 	for _, scope := range scopes {
