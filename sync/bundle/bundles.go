@@ -30,7 +30,7 @@ type Exchange interface {
 	Take(context.Context, replica.Carrying) (replica.Took, error)
 }
 
-// Config is what Bundles needs.
+// Config holds the device's certificate, its keys and the replica with which Bundles reads and writes USB drives.
 type Config struct {
 	Certificate []byte
 	Key         *ecdh.PrivateKey    // decrypts bundles; nil if the certificate has no such key

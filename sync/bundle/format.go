@@ -49,7 +49,7 @@ var (
 	ErrAltered = errors.New("damaged, or altered on the way")
 )
 
-// Content is what a bundle holds.
+// Content is a bundle's plaintext: its author, its place in a series of parts, and the sync messages that it carries.
 type Content struct {
 	By          crdt.Device
 	Certificate []byte // of By; empty if the readers are known to have it
@@ -110,7 +110,7 @@ func sealBody(b []byte, readers []*ecdh.PublicKey, sign func([]byte) []byte) ([]
 	return key.Seal(head, make([]byte, key.NonceSize()), plain, head), nil
 }
 
-// notNil makes an empty byte string of nil.
+// notNil returns a copy of b that is never nil, so that it is encoded as a byte string even if it is empty.
 func notNil(b []byte) []byte { return append([]byte{}, b...) }
 
 func flag(b bool) uint8 {

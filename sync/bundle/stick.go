@@ -32,7 +32,7 @@ const (
 	answerRoom = 64 << 10
 )
 
-// File names fit FAT's 8.3 format, are in capitals, and reveal nothing.
+// Patterns for the file names of finished and unfinished bundles: they fit FAT's 8.3 format and reveal nothing.
 var (
 	isWhole   = regexp.MustCompile(`^(?i)VX[A-Z2-7]{6}\.VXB$`)
 	isPartial = regexp.MustCompile(`^(?i)VX[A-Z2-7]{6}\.TMP$`)
@@ -196,8 +196,7 @@ func (s *Stick) Write(name string, b []byte) (err error) {
 	return nil
 }
 
-// syncRenamed is for FAT, on which Linux gives a file's new name no content until the file is
-// synced again.
+// syncRenamed syncs a file again after a rename, because on FAT Linux gives the new name no content until then.
 func (s *Stick) syncRenamed(name string) error {
 	f, err := s.root.OpenFile(name, os.O_WRONLY|noFollow, 0)
 	if err != nil {

@@ -38,7 +38,7 @@ func (b *Bundles) Import(ctx context.Context, s *Stick) (Imported, error) {
 	return b.imports(ctx, s)
 }
 
-// source is a file and the directory it is in.
+// source is a bundle file to import, with the directory that holds it: the USB drive, or the one for waiting parts.
 type source struct {
 	*File
 	on *Stick

@@ -108,7 +108,7 @@ func (b *Bundles) room(s *Stick, o Order, readers int) int {
 	return max(0, int(most)-Overhead(readers)-len(b.cfg.Certificate)-identity.MaxScopes)
 }
 
-// readers sorts the readers, and returns their keys.
+// readers sorts and deduplicates the recipients in o.To, and returns the public keys to encrypt the bundle to.
 func (b *Bundles) readers(o *Order) (keys []*ecdh.PublicKey, err error) {
 	o.To = order.Sorted(slices.Values(o.To), func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
 	o.To = slices.Compact(o.To)

@@ -37,7 +37,7 @@ const VersionMax = 16
 // Keys is the way in which a machine's store is unlocked, from the weakest to the strongest.
 type Keys uint64
 
-// The classes of protection. A later program may know more.
+// The ways of unlocking a store that a heartbeat can report. A later program may know more.
 const (
 	KeysUnknown Keys = iota
 	KeysNone
@@ -53,7 +53,7 @@ const (
 
 const protectedOffset = KeysProtectedEnvironment - KeysEnvironment
 
-// Protect returns what a protected machine reports for a class. A key beside the data protects nothing.
+// Protect returns the variant of unlock method k that a protected machine reports. KeysNone and KeysUnknown have none.
 func (k Keys) Protect() Keys {
 	if k < KeysEnvironment || k > KeysPassword {
 		return k
@@ -141,7 +141,7 @@ func (w written) since(before written) written {
 	return out
 }
 
-// onto is the inverse of since.
+// onto rebuilds a heartbeat's full set of fields by applying the differences in w, from since, to the previous one.
 func (w written) onto(before written) written {
 	out := written{}
 	for n, value := range before {

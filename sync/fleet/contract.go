@@ -28,8 +28,9 @@ func (c Contract) on(t time.Time) bool {
 	return c.Days>>((int(t.Weekday())+6)%7)&1 == 1
 }
 
-// A proposal needs two weeks of history, and uses up to ten. A weekday is expected if the office connected on it in
-// ofTen out of ten weeks. What happens only once in twenty times is ignored.
+// Parameters with which Propose derives an office's connection schedule. It needs two weeks of history, and uses up to
+// ten. A weekday is expected if the office connected on it in ofTen out of ten weeks. What happens only once in twenty
+// times is ignored.
 const (
 	proposeDays  = 14
 	proposeWeeks = 10 * 7

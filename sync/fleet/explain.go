@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 )
 
-// Cause is a reason for silence.
+// Cause is the kind of explanation for an office not connecting to the province, such as a power or network outage.
 type Cause string
 
 // The causes, in the order in which they are tried.
@@ -23,7 +23,7 @@ const (
 	CauseBye      Cause = "bye"      // switched off on purpose
 )
 
-// Sureness is the confidence in a Reason.
+// Sureness is how confident Explain is in the reason that it gives for an office's silence.
 type Sureness string
 
 // The levels of confidence.
@@ -75,7 +75,7 @@ func (w Witness) failedBy() time.Time {
 	return w.Missed
 }
 
-// inquiry is one run of Explain.
+// inquiry holds the state while Explain looks for shared causes of offices' silences: the evidence and the results.
 type inquiry struct {
 	now     time.Time
 	all     []Witness
@@ -113,7 +113,7 @@ func groupBy(all []Witness, name func(Witness) string) map[string][]Witness {
 	return groups
 }
 
-// open returns the silences that are unexplained and recent enough to guess about.
+// open returns those of the offices whose silence is still unexplained, and recent enough to guess about.
 func (q inquiry) open(among []Witness) []Witness {
 	return filter(among, func(w Witness) bool {
 		return !w.failedBy().IsZero() && q.reasons[w.Code] == Reason{} && q.now.Sub(w.failedBy()) < guessLasts
@@ -126,7 +126,8 @@ func (q inquiry) give(r Reason, to []Witness) {
 	}
 }
 
-// byNotices passes over offices that were missed long before: a storm must not hide a broken box.
+// byNotices explains offices' silences by the announced outages that are in force. It skips offices that fell silent
+// long before the outage: a storm must not hide a broken box.
 func (q inquiry) byNotices(notices []Notice) {
 	for _, n := range notices {
 		if q.now.Before(n.From) || q.now.After(n.Until) {
@@ -186,7 +187,7 @@ func (q inquiry) byProvince() {
 	}
 }
 
-// bySupply blames feeders and lines, the best fit first.
+// bySupply attributes offices' silences to a failed power feeder or network link that they share, the best fit first.
 func (q inquiry) bySupply() {
 	found := append(q.outagesBy(CausePower, feederOf), q.outagesBy(CauseLine, lineOf)...)
 	order.Stable(found, func(a, b outage) int { return cmp.Compare(len(b.hit)-b.against, len(a.hit)-a.against) })
@@ -204,7 +205,8 @@ func (q inquiry) bySupply() {
 	}
 }
 
-// outagesBy tolerates a few offices that are still heard: they may have a generator or use a USB drive.
+// outagesBy groups offices by their feeder or link (name), and returns the groups in which most fell silent together.
+// It tolerates a few offices that are still heard: they may have a generator or use a USB drive.
 func (q inquiry) outagesBy(cause Cause, name func(Witness) string) (found []outage) {
 	groups := groupBy(q.all, name)
 	for _, key := range slices.Sorted(maps.Keys(groups)) {

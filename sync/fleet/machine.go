@@ -27,7 +27,7 @@ type Machine struct {
 	Checkpoints map[crdt.Scope]crdt.Cite `json:"checkpoints,omitempty"`
 }
 
-// powerCuts outages within powerDays days raise TroublePower.
+// A machine gets TroublePower if it has powerCuts power cuts within powerDays days.
 const (
 	powerCuts = 3
 	powerDays = 7
@@ -61,7 +61,7 @@ func (m Machine) Take(r *Run, now time.Time, direct bool) (Machine, []Heard) {
 	return m, news
 }
 
-// follow makes a heartbeat the newest.
+// follow updates the machine's summary (power cuts, version, shutdowns, clock error) with its newest heartbeat.
 func (m *Machine) follow(h Heard) {
 	if m.Last.Number > 0 && h.Cuts > m.Last.Cuts {
 		m.CutsMin = keepLast(m.CutsMin, h.GotMin, powerCuts)
@@ -82,7 +82,7 @@ func keepLast(all []uint64, next uint64, most int) []uint64 {
 	return append(slices.Clone(all[max(0, len(all)+1-most):]), next)
 }
 
-// A goodbye is routine if so many of those that are kept came at about the same time of day.
+// A shutdown is routine if over byesRoutine of the last byesKept were within byesNearMin minutes of its time of day.
 const (
 	byesKept    = 10
 	byesRoutine = 3

@@ -39,7 +39,8 @@ func Merge(a, b Machine, runs []Received) Machine {
 	return a.WithContacts(b)
 }
 
-// compareHistory is a total order, so that all members prefer the same version.
+// compareHistory orders two hub members' summaries of one machine, so that Merge can prefer the longer history. It is a
+// total order, so that all members prefer the same one.
 func compareHistory(a, b Machine) int {
 	order := cmp.Or(
 		cmp.Compare(cmp.Or(b.FirstMS, math.MaxInt64), cmp.Or(a.FirstMS, math.MaxInt64)),
@@ -64,7 +65,7 @@ func Earlier(a, b Heard) int {
 	return -1
 }
 
-// history encodes all but the contacts.
+// history returns the machine's summary as JSON without its contact times and checkpoints, to break ties in Merge.
 func (m Machine) history() []byte {
 	m.Touched, m.TouchMS, m.FirstMS, m.Checkpoints = Hours{}, 0, 0, nil
 	b, _ := json.Marshal(m) // it is plain data

@@ -85,7 +85,7 @@ func (c Contract) excused(k Known, day, now time.Time) bool {
 	return k.DaysOff[day.Format(time.DateOnly)] || to <= hourOf(now) && hoursOn(k.Ran, from-1, to-1) == 0
 }
 
-// nextChance is Next without the excused days.
+// nextChance returns the next hours in which the office is expected to connect, skipping holidays and server downtime.
 func (c Contract) nextChance(k Known, last, now time.Time) (from, to time.Time, ok bool) {
 	from, to, ok = c.Next(last)
 	for ok && c.excused(k, dateOf(from), now) {

@@ -26,8 +26,9 @@ type sealedLog struct {
 	sealer Sealer
 }
 
-// GetLog refuses an index before the log's first. raft-wal would serve it if it is still in the last file, and a new
-// member would then be filled from the log and miss what only the snapshot has.
+// GetLog reads and decrypts an entry of Raft's log. It refuses an index before the log's first: raft-wal would serve it
+// if it is still in the last file, and a new member would then be filled from the log and miss what only the snapshot
+// has.
 func (s sealedLog) GetLog(index uint64, l *raft.Log) error {
 	first, err := s.FirstIndex()
 	if err != nil {
@@ -101,7 +102,7 @@ func (s *sealingSink) Cancel() error {
 	return s.SnapshotSink.Cancel()
 }
 
-// Open reads the snapshot twice, because Raft announces its decrypted size before sending it.
+// Open returns a stored snapshot, decrypted. It reads it twice, because Raft announces the size before sending it.
 func (s sealedSnapshots) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	var size counter
 	meta, source, err := s.SnapshotStore.Open(id)

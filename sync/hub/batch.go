@@ -12,10 +12,10 @@ import (
 // transaction. So the leader has one batch of small commands under way at a time, and those that are proposed meanwhile
 // are joined into the next. Nothing waits for a timer, and a lone save goes at once.
 
-// batchBytes bounds the segments of a batch. It is what one append carries.
+// batchBytes is the most bytes of segments that are merged into one Raft command: what one append carries.
 const batchBytes = appendBytes
 
-// batcher holds the batches that wait for the one under way.
+// batcher queues small proposals while an earlier batch is being committed, so that they can share one Raft command.
 type batcher struct {
 	mu      sync.Mutex // guards all below
 	waiting []*batch

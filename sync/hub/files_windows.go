@@ -17,7 +17,7 @@ type files struct{ *fs.FS }
 
 func newFiles() types.VFS { return files{fs.New()} }
 
-// Create implements types.VFS.
+// Create creates a file for Raft's log, and syncs the directory so that its name is durable.
 func (f files) Create(dir, name string, size uint64) (types.WritableFile, error) {
 	made, err := f.FS.Create(dir, name, size)
 	if err != nil {
@@ -29,7 +29,7 @@ func (f files) Create(dir, name string, size uint64) (types.WritableFile, error)
 	return &made.(*fs.File).File, nil
 }
 
-// Delete implements types.VFS.
+// Delete removes a file of Raft's log, and syncs the directory so that the removal is durable.
 func (files) Delete(dir, name string) error {
 	if err := osfile.Remove(filepath.Join(dir, name)); err != nil {
 		return err

@@ -14,7 +14,8 @@ import (
 // dirFilling holds the full snapshots that are being sent. What a crash leaves there is removed at the next start.
 const dirFilling = "filling"
 
-// filler turns a marker into the full snapshot that fills a member.
+// filler builds the full snapshot that brings another member up to date, from a marker: a snapshot that has an index
+// and the shared items, but no log segments.
 //
 // The shared items come from the marker, so they are those of its index. The segments come from the store as it is now.
 // They may be ahead of the marker, which is harmless, because commands skip the entries that are held.
@@ -36,8 +37,8 @@ func (f *filler) peekHeader(data io.Reader) (snapshotHeader, io.Reader, error) {
 	return header, io.MultiReader(&read, data), err
 }
 
-// expand calls send with the full snapshot for a marker, unsealed. Raft announces a snapshot's size before it sends
-// it, so the snapshot is written to a file first.
+// expand turns a marker (a snapshot without log segments) into a full snapshot, and passes it to send unencrypted. Raft
+// announces a snapshot's size before it sends it, so the snapshot is written to a file first.
 func (f *filler) expand(marker io.Reader, send func(size int64, full io.Reader) error) (err error) {
 	f.active.Add(1)
 	defer f.active.Add(-1)
@@ -73,7 +74,7 @@ func (f *filler) expand(marker io.Reader, send func(size int64, full io.Reader) 
 	return err
 }
 
-// write writes the full snapshot for a marker, sealed.
+// write writes an encrypted full snapshot to file: the marker snapshot's shared items, and the store's log segments.
 func (f *filler) write(file io.Writer, marker io.Reader) error {
 	header, err := f.fsm.readHeader(marker)
 	if err != nil {

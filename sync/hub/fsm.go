@@ -51,7 +51,7 @@ func newFSM(store Store, sealer Sealer) (*fsm, error) {
 	return f, nil
 }
 
-// Apply is ApplyBatch for one command.
+// Apply applies one committed Raft command to the store, and returns nil or an error, as ApplyBatch does.
 func (f *fsm) Apply(l *raft.Log) any { return f.ApplyBatch([]*raft.Log{l})[0] }
 
 // ApplyBatch hands committed commands to the store. Consecutive commands with segments go in one call, so that they

@@ -104,7 +104,8 @@ func fitting(entries []*raft.Log) int {
 	return len(entries)
 }
 
-// InstallSnapshot sends a full snapshot in the place of a marker. It doesn't read the store for a member that is down.
+// InstallSnapshot sends a snapshot to a member that is behind. A marker, which has no log segments, is first expanded
+// to a full snapshot from the store, unless that member is down.
 func (g *gate) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse, data io.Reader) error {
 	if g.silent() {
 		return errAbstains

@@ -62,7 +62,7 @@ func (g *group) end() error {
 	return g.Calls.Close()
 }
 
-// fill lets this member vote again once it has everything that was committed before it asked.
+// fill waits until a new or wiped member has all that the leader had committed when asked, and then lets it vote.
 func (g *group) fill() {
 	for g.h.fsm.filling.Load() && g.ctx.Err() == nil {
 		asking, stop := context.WithTimeout(g.ctx, patience)
@@ -187,7 +187,7 @@ func (g *group) once(ctx context.Context, o *order) (d done, err error) {
 	return d, err
 }
 
-// lead executes an order on the leader.
+// lead runs on the leader. It commits a member's command or, without one, returns the log position to catch up to.
 func (g *group) lead(ctx context.Context, o *order) (d done, err error) {
 	h := g.h
 	if !h.Leads() {

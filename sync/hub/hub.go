@@ -96,7 +96,7 @@ type Config struct {
 	vfs types.VFS // file system for Raft's log, set by tests
 }
 
-// Hub is a member of a raft group.
+// Hub is one member of a province's server. It commits log segments through Raft, and applies them to its store.
 type Hub struct {
 	raft      *raft.Raft
 	wal       *wal.WAL
@@ -274,10 +274,9 @@ func (h *Hub) Ready(ctx context.Context) error {
 	return h.fsm.failure()
 }
 
-// Propose has segments committed and applied, in as many commands as they need,
-// and gives the index of the last. It returns when their effect is durable here.
-// After an error, that of ctx included, they may be committed or not; proposing
-// them again does no harm. ErrAway: there is no majority.
+// Propose commits segments through Raft, in as many commands as they need, and returns the index of the last once their
+// effect is durable here. After an error, including that of ctx, they may or may not be committed; proposing them again
+// does no harm. ErrAway means that there is no majority.
 func (h *Hub) Propose(ctx context.Context, segments []*wire.Segment) (uint64, error) {
 	return h.propose(ctx, segments, false)
 }
@@ -296,7 +295,7 @@ func (h *Hub) propose(ctx context.Context, segments []*wire.Segment, offered boo
 	return h.commit(ctx, commands, offered)
 }
 
-// commit has commands committed, wherever the leader is.
+// commit commits encoded commands through Raft, forwarding them to the leader if needed, and returns the last index.
 func (h *Hub) commit(ctx context.Context, commands [][]byte, offered bool) (index uint64, err error) {
 	if err := h.fsm.failure(); err != nil {
 		return 0, err

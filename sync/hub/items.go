@@ -51,10 +51,10 @@ func decodeChange(b []byte) *change {
 	return c
 }
 
-// Share writes an item on every member. It returns as Propose does.
+// Share sets a shared item's value on every member through Raft. It returns once that is durable here, like Propose.
 func (h *Hub) Share(ctx context.Context, i Item) error { return h.change(ctx, i, []byte{}) }
 
-// Swap is like Share, but only if the item's value still equals read. Otherwise its error wraps ErrChanged.
+// Swap sets a shared item on every member only if its value still equals read. Otherwise its error wraps ErrChanged.
 func (h *Hub) Swap(ctx context.Context, i Item, read []byte) error {
 	sum := sha256.Sum256(read)
 	return h.change(ctx, i, sum[:])
@@ -82,7 +82,7 @@ func (f *fsm) knows(i Item) error {
 	return nil
 }
 
-// write applies a change. One that is repeated counts as written.
+// write stores a shared item unless its compare-and-swap condition fails. A repeated change counts as written.
 func (f *fsm) write(c *change) (written bool, err error) {
 	if len(c.Over) > 0 {
 		held, err := f.items.Item(c.Item.Kind, c.Item.Name)

@@ -20,8 +20,8 @@ type patient struct {
 	fsm *fsm // nil while the log is being opened, when errors are returned at once
 }
 
-// Create implements types.VFS. Appends block until it succeeds. Close aborts it and, since raft-wal can't be trusted
-// after that, nothing more is applied.
+// Create creates the next file of Raft's log, retrying until the disk allows it. Appends block meanwhile. Close aborts
+// it and, since raft-wal can't be trusted after that, nothing more is applied.
 func (p *patient) Create(dir, name string, size uint64) (types.WritableFile, error) {
 	for first := true; ; first = false {
 		f, err := p.VFS.Create(dir, name, size)
@@ -51,8 +51,8 @@ type filer struct {
 	vfs types.VFS
 }
 
-// RecoverTail implements types.SegmentFiler. It rewrites a full last file as one that accepts another append, after
-// which raft-wal creates the next file.
+// RecoverTail reopens the last file of Raft's log at start-up. It rewrites a full one so that it accepts another
+// append, after which raft-wal creates the next file.
 func (f filer) RecoverTail(info types.SegmentInfo) (types.SegmentWriter, error) {
 	w, err := f.Filer.RecoverTail(info)
 	if err != nil {

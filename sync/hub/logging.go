@@ -24,7 +24,7 @@ var unreachable = []string{
 	"failed to heartbeat", "failed to appendEntries", "failed to make requestVote", "failed to decode incoming command", "failed to flush response", "failed to contact",
 }
 
-// notable is what an administrator wants to know among raft's routine messages.
+// notable lists those of Raft's routine log messages that are passed on, because an administrator wants to see them.
 var notable = []string{"entering leader state", "updating configuration", "Installed remote snapshot"}
 
 type slogSink struct{ to *slog.Logger }

@@ -56,7 +56,8 @@ type snapshot struct {
 	items  func(yield func([]byte) error) error // gives the shared items, encoded
 }
 
-// Snapshot records the store's index. It refuses after a failure, when Raft would drop commands that the store lacks.
+// Snapshot begins a Raft snapshot at the store's current index, for Persist to write. It refuses after a failure, when
+// Raft would drop commands that the store lacks.
 func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	if err := f.failure(); err != nil {
 		return nil, err
@@ -137,7 +138,8 @@ func (f *fsm) eachItem(yield func([]byte) error) error {
 	})
 }
 
-// restored stores a part of a snapshot.
+// restored runs put, one write to the store while a snapshot is being restored. In a group it retries while the store
+// is read-only. An error stops the state machine for good.
 func (f *fsm) restored(put func() error) (err error) {
 	if f.waits {
 		err = f.patiently(put)

@@ -199,7 +199,8 @@ func (d *Directory) signer(id []byte) ed25519.PublicKey {
 	return nil
 }
 
-// vouches returns a certificate of key that passes the check may. It returns nil for the root, which needs none.
+// vouches returns a stored certificate that authorises key to sign something, as judged by may, or else may's error. It
+// returns nil for the root key, which needs none.
 func (d *Directory) vouches(key ed25519.PublicKey, may func(*Authority) error) (cert []byte, err error) {
 	if key.Equal(d.root) {
 		return nil, nil
@@ -278,7 +279,7 @@ func (d *Directory) Above(role AuthorityRole) (all []Authority) {
 	return all
 }
 
-// Check verifies a certificate as Learn does, without adding it.
+// Check verifies the certificate of a device, an authority or a hub's group, without adding it to the directory.
 func (d *Directory) Check(cert []byte) (err error) {
 	switch typeOf(cert) {
 	case authorityType:

@@ -94,7 +94,7 @@ func (d *Directory) IsBlocked(device crdt.Device) bool {
 	return blocked != nil && blocked(device)
 }
 
-// RevokedByNoiseKey is like [Directory.RevokedPeer], for the key of the thin link.
+// RevokedByNoiseKey returns the claims of the device that has this Noise key (the thin link's), if it is revoked.
 func (d *Directory) RevokedByNoiseKey(key []byte) (Claims, bool) {
 	if len(key) != 32 {
 		return Claims{}, false

@@ -46,7 +46,7 @@ type confirmation struct {
 	Key coseKey `cbor:"1,keyasint"`
 }
 
-// wireClaims are the CWT claims. Private ones have labels below -65536.
+// wireClaims is the encoding of a device certificate's Claims as CWT claims. Private ones have labels below -65536.
 type wireClaims struct {
 	Issuer  string       `cbor:"1,keyasint"`
 	Subject string       `cbor:"2,keyasint"`

@@ -106,8 +106,8 @@ func (c *Chain) Encode() ([]byte, error) {
 	return b, err
 }
 
-// DecodeChain accepts exactly what Encode writes. The caller must still call VerifyChain. Its errors wrap
-// ErrCheckpoint.
+// DecodeChain decodes a signed chain of checkpoints, accepting only what Encode writes. The caller must still call
+// VerifyChain. Its errors wrap ErrCheckpoint.
 func DecodeChain(b []byte) (*Chain, error) {
 	var w wireChain
 	if err := wire.Unmarshal(b, MaxChain, &w); err != nil {

@@ -56,7 +56,7 @@ func (d *Directory) Verify(cert []byte) (Claims, error) {
 	return c, err
 }
 
-// verify also returns the certificate of the signing authority, or nil for the root.
+// verify checks a device's certificate, and returns its claims and its signer's certificate, or nil for the root.
 func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 	payload, key, err := deviceStatement.open(d.signer, cert)
 	if err == nil {

@@ -146,7 +146,7 @@ func (d *Directory) VerifyGroup(cert []byte) (Group, error) {
 	return g, err
 }
 
-// verifyGroup also returns the certificate of the signing authority, or nil for the root.
+// verifyGroup checks a hub group's certificate, and returns the group and its signer's certificate (nil for the root).
 func (d *Directory) verifyGroup(cert []byte) (g Group, above []byte, err error) {
 	payload, key, err := groupStatement.open(d.signer, cert)
 	if err == nil {

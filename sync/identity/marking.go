@@ -15,8 +15,9 @@ func IssueMarking(key ed25519.PrivateKey, list []byte) ([]byte, error) {
 	return markingStatement.sign(key, list)
 }
 
-// VerifyMarking returns the list of a marking whose key certifies for the scope. That key may have been revoked since,
-// because a new machine must still learn which machines were marked before.
+// VerifyMarking checks that a list of machines marked for restricted records was signed by an authority for the scope,
+// and returns the list. The signing key may have been revoked since, because a new machine must still learn which
+// machines were marked before.
 func (d *Directory) VerifyMarking(signed []byte, scope crdt.Scope) ([]byte, error) {
 	list, key, err := markingStatement.open(d.signer, signed)
 	if err == nil {

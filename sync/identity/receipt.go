@@ -126,7 +126,7 @@ func (r *Receipt) Encode() ([]byte, error) {
 	})
 }
 
-// DecodeReceipt accepts exactly what Encode writes. The caller must still call Verify.
+// DecodeReceipt decodes a receipt, accepting only what Encode writes. The caller must still call Verify.
 func DecodeReceipt(b []byte) (*Receipt, error) {
 	var w wireReceipt
 	if err := wire.Unmarshal(b, MaxReceipt, &w); err != nil {

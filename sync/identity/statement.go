@@ -14,7 +14,7 @@ import (
 // that a signature on one can't be passed off as another.
 type statement struct{ name, typ, aad string }
 
-// sign makes a statement of a payload.
+// sign signs a payload with an authority's key, and returns the encoded COSE_Sign1 message of this kind.
 func (st statement) sign(root ed25519.PrivateKey, payload []byte) ([]byte, error) {
 	signer, err := cose.NewSigner(cose.AlgorithmEdDSA, root)
 	if err != nil {

@@ -11,7 +11,7 @@ import (
 	"unicode"
 )
 
-// Lengths of codes, in letters.
+// The lengths of invitation codes, in letters.
 const (
 	Short = 8  // 39 bits, typed by hand; people compare the words
 	Long  = 20 // 99 bits, printed; enough by itself

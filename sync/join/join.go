@@ -53,7 +53,7 @@ const (
 	noRoom = 100 * time.Millisecond // pause after a failed Accept
 )
 
-// host is the state of one call to Serve.
+// host is the inviting side of pairing, run by Serve. It checks callers' codes, and counts wrong attempts at each.
 type host struct {
 	invited func(id [4]byte) (secret []byte, ok bool)
 	tries   int
@@ -101,7 +101,7 @@ func Serve(ctx context.Context, l net.Listener, invited func(id [4]byte) (secret
 	}
 }
 
-// answer handles one caller.
+// answer runs the pairing handshake with one caller, and passes the connection to meet, or sends a refusal.
 func (h *host) answer(ctx context.Context, line net.Conn) {
 	defer line.Close()
 	defer context.AfterFunc(ctx, func() { line.Close() })()
@@ -125,7 +125,7 @@ func refuse(line net.Conn, why error) {
 	}
 }
 
-// unread is more bytes than a caller sends before it reads the reply.
+// unread is how many bytes to drain from a refused caller: more than it sends before it reads the reply.
 const unread = 1 << 10
 
 // secretOf returns the secret of an invitation that may still be tried, and counts the attempt.
@@ -160,7 +160,7 @@ func Dial(ctx context.Context, address string, code Code) (*Conn, error) {
 	return Call(ctx, line, code)
 }
 
-// Call is like [Dial], over a connection that is already open. It closes the connection if it fails.
+// Call pairs with the machine that issued the code, like [Dial], over an open connection, which it closes on failure.
 func Call(ctx context.Context, line net.Conn, code Code) (*Conn, error) {
 	stop := context.AfterFunc(ctx, func() { line.Close() })
 	c, err := call(line, code)

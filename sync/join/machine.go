@@ -13,8 +13,8 @@ import (
 // MachineFormat is the version of the messages with which a machine joins an office.
 const MachineFormat = 1
 
-// ProtectedFormat takes its place in the [Office] of a protected office. A program that can't protect a machine then
-// refuses to join over the network.
+// ProtectedFormat replaces MachineFormat in the [Office] message of an office whose machines are protected. A program
+// that can't protect a machine then refuses to join over the network.
 const ProtectedFormat = 2
 
 // MachineRequest asks an office to certify a machine: its name and its public keys, signed with

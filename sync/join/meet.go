@@ -160,7 +160,7 @@ func wordsOf(binding, caller, host []byte) (words [4]string) {
 	return wordsAt(binary.BigEndian.Uint64(sum.Sum(nil)))
 }
 
-// wordsAt reads four numbers of ten bits, the highest first.
+// wordsAt returns the four comparison words that the top 40 bits select from wordList, ten bits each, highest first.
 func wordsAt(bits uint64) (words [4]string) {
 	all := strings.Split(wordList, "\n")
 	for i := range words {

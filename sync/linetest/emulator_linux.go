@@ -130,7 +130,7 @@ func (d *direction) quiet() time.Duration {
 	return d.now().Sub(d.last)
 }
 
-// take reads what programs send until the device is closed.
+// take reads packets from the sending TUN device until it is closed, and queues for delivery those that aren't lost.
 func (d *direction) take() {
 	const largest = 65535 // of an IP packet
 	buffer := make([]byte, largest)
@@ -189,7 +189,7 @@ func (d *direction) deliver() {
 	}
 }
 
-// arrivals are packets, the next one first (container/heap).
+// arrivals is a heap (container/heap) of the packets in flight, ordered by arrival time.
 type arrivals []packet
 
 func (a arrivals) Len() int           { return len(a) }

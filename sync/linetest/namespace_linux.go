@@ -27,7 +27,7 @@ const (
 	deviceName         = "line0"
 )
 
-// newEnd is an end with a TUN device.
+// newEnd creates a network namespace with a TUN device, which has the given address and other as its peer.
 func newEnd(address, other string) (*End, error) {
 	e := &End{Address: address}
 	if err := e.unshare(); err != nil {

@@ -63,8 +63,8 @@ var (
 	ErrPortTaken  = errors.New("the port is taken: another program, or another copy of this one, listens there; stop it or choose another port")
 )
 
-// Conn is an authenticated connection. One goroutine may read and another write.
-// Any error of ReadFrame or WriteFrames is final: close the Conn.
+// Conn is an authenticated connection to a peer, which carries the frames of a sync session. One goroutine may read and
+// another write. Any error of ReadFrame or WriteFrames is final: close the Conn.
 type Conn interface {
 	// PeerKey returns the key with which the other side authenticated.
 	PeerKey() ed25519.PublicKey

@@ -19,7 +19,7 @@ const (
 	maxNotice                  = 2 << 20
 )
 
-// Notices are the messages for peers that [Config.Allow] refuses. The methods are called from any goroutine.
+// Notices supplies the messages that tell peers why [Config.Allow] refuses them. Its methods may run concurrently.
 type Notices interface {
 	// Has reports whether a peer may ask for a notice. It is called at each connection, so it has to be quick.
 	Has(peer ed25519.PublicKey) bool

@@ -40,7 +40,7 @@ const (
 	unprovedConnsMax = 256     // unauthenticated connections; also at most half of all
 )
 
-// parts are what a libp2p host is assembled from here.
+// parts holds the libp2p components behind a Host: swarm, peer store, resource limits, connection gate and transports.
 type parts struct {
 	swarm  *swarm.Swarm
 	peers  peerstore.Peerstore
@@ -199,7 +199,7 @@ func (g *gate) allows(id peer.ID) bool {
 	return err == nil && g.config.Allow(key)
 }
 
-// admits also lets a peer in that may only ask for its notice.
+// admits reports whether a peer may connect: it is allowed, or it is refused but may fetch a notice that says why.
 func (g *gate) admits(id peer.ID) bool {
 	key, err := keyOf(id)
 	return err == nil && (g.config.Allow(key) || g.config.Notices != nil && g.config.Notices.Has(key))

@@ -22,7 +22,7 @@ func (h *Host) RaftLayer(member func(peer ed25519.PublicKey) (addr string, ok bo
 	return h.layer(protocolRaft, member)
 }
 
-// CallLayer is like RaftLayer, for the members' other calls to each other.
+// CallLayer returns a transport like RaftLayer's, for hub members' calls to each other outside Raft.
 func (h *Host) CallLayer(member func(peer ed25519.PublicKey) (addr string, ok bool)) raft.StreamLayer {
 	return h.layer(protocolCall, member)
 }

@@ -23,7 +23,8 @@ type strangers struct {
 	from map[netip.Prefix]int
 }
 
-// OpenConnection implements network.ResourceManager.
+// OpenConnection reserves resources for a new connection. It refuses an incoming one if its address already has its
+// share of the unauthenticated connections.
 func (s *strangers) OpenConnection(dir network.Direction, usefd bool, at ma.Multiaddr) (network.ConnManagementScope, error) {
 	ip, err := manet.ToIP(at)
 	if dir == network.DirOutbound || err != nil {
@@ -61,7 +62,7 @@ func (s *strangers) leave(sender netip.Prefix) {
 	}
 }
 
-// stranger is a connection that counts until its key is known, or it ends.
+// stranger is an incoming connection's resource scope. It counts against its address until it authenticates or ends.
 type stranger struct {
 	network.ConnManagementScope
 	known func()

@@ -59,7 +59,7 @@ func newMuxer(stall time.Duration) muxer {
 	return muxer{dialler: newYamux(stall, keepAliveDialler), listener: newYamux(stall, keepAliveListener)}
 }
 
-// NewConn implements network.Multiplexer.
+// NewConn starts yamux on a connection, with the listener's or the dialler's keep-alive settings.
 func (m muxer) NewConn(c net.Conn, isServer bool, scope network.PeerScope) (network.MuxedConn, error) {
 	if isServer {
 		return m.listener.NewConn(c, isServer, scope)

@@ -30,7 +30,8 @@ func (o *sending) coming(lane int) *item {
 	return o.current[lane]
 }
 
-// ackDue reports whether an acknowledgement is due: at alone bytes if no frame is waiting, and otherwise at busy bytes.
+// ackDue reports whether enough bytes have been received to send an acknowledgement. The threshold is alone if no
+// incoming frame is waiting to be read, and otherwise busy.
 func (s *Session) ackDue(alone, busy int) bool {
 	if !s.first || s.stale && !s.busy || s.in.taking || !s.in.other && len(s.in.owed) == 0 {
 		return false
@@ -87,7 +88,8 @@ func (s *Session) drop() bool {
 	return false
 }
 
-// counted records that the peer was sent the count of completed items. Partial ones still need an acknowledgement.
+// counted treats a message that told the peer how many items were completed as an acknowledgement, unless an item is
+// partly received and still needs one.
 func (s *Session) counted() {
 	for _, in := range s.in.lanes {
 		if in.open {

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// Config holds the inputs of a session.
+// Config holds what a sync session starts with: certificates, scopes, the peer's key and what is remembered of it.
 type Config struct {
 	// Root is the key of the root authority that this node trusts.
 	Root ed25519.PublicKey
@@ -92,7 +92,8 @@ var Gone = crdt.Hash(bytes.Repeat([]byte{0xff}, len(crdt.Hash{})))
 // agrees reports whether a stored hash equals hash or is Gone.
 func agrees(held, hash crdt.Hash) bool { return held == hash || held == Gone }
 
-// Base asks for the entry that precedes a segment, and its span's salt. The driver answers with Based.
+// Base asks the driver for the stored entry before an incoming segment, and its span's salt, which are needed to decode
+// the segment. The driver answers with Based.
 type Base struct{ At crdt.Pos }
 
 // Ingest asks the driver to store a verified segment, after its author's Certificate if that isn't nil. With Instead,

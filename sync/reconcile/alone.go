@@ -67,7 +67,7 @@ func (s *Session) usable(r Reader) bool {
 	return r.Memory != nil && r.Memory.Known && r.Memory.Peer == hashOf(r.Certificate) && r.Memory.Own == s.self()
 }
 
-// believeMemory loads a memory, and assumes that unacknowledged items didn't arrive.
+// believeMemory loads what is remembered of a bundle's peer, and assumes that unacknowledged items didn't reach it.
 func (s *Session) believeMemory(m *Memory) {
 	if m == nil {
 		return

@@ -46,7 +46,8 @@ func (s *Session) Wonder(hashes [][sha256.Size]byte) {
 	}
 }
 
-// wonder sends queued questions once the records are in sync. It reports whether it did anything.
+// wonder asks the peer whether queued attachments have reached the province, once the records are in sync. It reports
+// whether it sent anything.
 func (s *Session) wonder() bool {
 	a := &s.arrivals
 	if len(a.open) == 0 || !s.inStep() || s.busy || s.stale || s.overBudget() {
@@ -96,7 +97,8 @@ func (s *Session) takeArrived(m *arrived) {
 	s.question(Tell{Scopes: s.scopes, Hashes: m.Hashes}, nil)
 }
 
-// readArrived handles these messages in a bundle, where a question is answered by the next bundle written.
+// readArrived handles a bundle's message about which attachments have reached the province. A question is saved, for
+// the next bundle written to answer.
 func (s *Session) readArrived(m *arrived) {
 	if m.Kind == kindArrived {
 		s.takeArrived(m)
@@ -106,7 +108,7 @@ func (s *Session) readArrived(m *arrived) {
 	a.Unsure = append(a.Unsure, m.Hashes[:min(len(m.Hashes), maxAsked-min(maxAsked, len(a.Unsure)))]...)
 }
 
-// writeArrived writes these messages to a bundle.
+// writeArrived writes to a bundle which attachments have reached the province or, with kindWonder, asks about them.
 func (s *Session) writeArrived(kind uint8, hashes [][sha256.Size]byte) {
 	for some := range slices.Chunk(hashes, maxTold) {
 		s.wordOf(arrived{Kind: kind, Hashes: some})

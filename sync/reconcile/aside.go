@@ -10,7 +10,7 @@ type Aside struct{ Word []byte }
 
 func (Aside) action() {}
 
-// maxAside is the longest aside, which with its envelope fits a frame.
+// maxAside is the size limit in bytes of an opaque message such as a heartbeat, so that it fits a frame when wrapped.
 const maxAside = MaxFrame - 8
 
 type aside struct {

@@ -56,7 +56,7 @@ func (s *Session) decided(scope crdt.Scope) Decided {
 	return d
 }
 
-// state returns the form used in heads and digests.
+// state converts a scope's newest checkpoint and hub group to their wire form, for heads messages and digests.
 func (d Decided) state() named {
 	n := named{Epoch: d.At.Epoch, Index: d.At.Index, Hash: d.Hash}
 	if d.Group != (Hash{}) {
@@ -117,7 +117,7 @@ func (s *Session) askChain(scope crdt.Scope) {
 	s.question(Chained{Scope: scope, After: s.out.decided[scope].Named, Max: most}, nil)
 }
 
-// Chain answers Chained. c is nil if there is no chain that the peer would accept.
+// Chain is the driver's answer to Chained: the signed checkpoints to send, or nil if the peer would accept none.
 func (s *Session) Chain(c *identity.Chain) {
 	a, ok := s.ask.(Chained)
 	s.ask, s.asked = nil, false
@@ -145,7 +145,7 @@ func (s *Session) Chain(c *identity.Chain) {
 	s.put(laneControl, &item{bytes: b, decided: map[crdt.Scope]Decided{a.Scope: {Named: last}}})
 }
 
-// onto updates a peer's checkpoint state with what the item brings.
+// onto updates all, the checkpoint and hub group that the peer has for each scope, with those that the item carries.
 func (it *item) onto(all map[crdt.Scope]Decided) {
 	for scope, d := range it.decided {
 		has := all[scope]

@@ -36,7 +36,7 @@ func (s *Session) Enclosed() []Content { return s.alone.enclosed }
 // Enclosures returns how many attachments were written to their end.
 func (s *Session) Enclosures() int { return s.alone.whole }
 
-// enclose writes the next piece, and reports whether there was one.
+// enclose asks the driver for the next piece of an attachment to put in the bundle, and reports whether any is left.
 func (a *alone) enclose() bool {
 	if len(a.enclosed) == 0 {
 		return false

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// probePlaces is the most positions in one probe.
+// probePlaces is the most log positions whose hashes one message compares in the search for a fork point.
 const probePlaces = 24
 
 // parting searches for the point at which a log forks from the peer's copy, one log at a time.
@@ -68,7 +68,7 @@ func (s *Session) probe(log crdt.LogID, high uint64) {
 	s.probeOn()
 }
 
-// searched ends a search, and begins the next.
+// searched ends the search for one log's fork point, and begins that for the next queued log.
 func (s *Session) searched() {
 	p := &s.parting
 	p.active = false
@@ -79,7 +79,8 @@ func (s *Session) searched() {
 	}
 }
 
-// places returns the seqs to compare next: at doubling distances below high, or all if they are few.
+// places returns the seqs to compare next in the search for a fork point: at doubling distances below high, or all if
+// they are few.
 func (p *parting) places() (at []uint64) {
 	if p.high-p.low <= probePlaces {
 		for seq := p.low + 1; seq < p.high; seq++ {
@@ -123,7 +124,7 @@ func (s *Session) probeOn() {
 	})
 }
 
-// takeProbe compares positions of the peer's history with the stored log.
+// takeProbe answers the peer's search for a fork point with the last listed position whose hash matches the stored log.
 func (s *Session) takeProbe(m *probe) {
 	log, ok := s.resolve(m.Log)
 	if !ok {
@@ -183,7 +184,7 @@ func (s *Session) holdBack(log crdt.LogID, r *Refusal, upTo uint64) {
 	s.out.plan = nil
 }
 
-// basis fingerprints what was refused of a log: its device's certificate and its head.
+// basis hashes a log's head and its device's certificate, to detect later that a log the peer refused has changed.
 func (s *Session) basis(log crdt.LogID) Hash {
 	cert, head := s.certificate(log.Device), s.head(log).Hash
 	return hashOf(append(cert[:], head[:]...))

@@ -225,8 +225,9 @@ func (s *Session) takeLevel(m *level) {
 	s.answering = true // it doesn't know yet that both hold the same
 }
 
-// speak sends a level message when there is nothing more to send and the state has changed since the last one. It
-// compares the peer's digest to find out whether both are in sync, and reports whether it did anything.
+// speak sends this side's digest, in a level message, when there is nothing more to send and its state has changed
+// since the last one. It compares the peer's digest to find out whether both are in sync, and reports whether it did
+// anything.
 func (s *Session) speak() bool {
 	if s.met && !s.answering || !s.first || !s.informed || s.busy || s.stale || s.in.taking || s.unsettled() {
 		return false

@@ -13,8 +13,9 @@ import (
 // A receipt can then arrive before the entries that it names, so it waits for them. For the same reason it is sent
 // whole: a delta could be read only once both its base and its entries are there.
 
-// leaveToRaft counts as sent the entries that have arrived since an earlier view, where the peer had all before them.
-// They don't count as given, so if the peer states its heads or asks for entries, what it lacks is sent after all.
+// leaveToRaft avoids sending another hub member entries that Raft brings it anyway. It marks as sent those that arrived
+// since the view before, in logs where the peer had all earlier ones. They don't count as confirmed, so if the peer
+// states its heads or asks for entries, what it lacks is sent after all.
 func (s *Session) leaveToRaft(before View) {
 	if !s.config.SharesRaft || !s.informed {
 		return
@@ -43,8 +44,8 @@ func (s *Session) holdsAllGiven() bool {
 	return true
 }
 
-// inStep reports whether the entries are dealt with, so that it is the turn of attachments and asides. While offices
-// keep saving, two members may never hold the same at one moment, so they needn't have met.
+// inStep reports whether the logs are synced far enough for attachments and heartbeats to be sent. Two hub members need
+// only have caught up: while offices keep saving, they may never hold the same entries at one moment.
 func (s *Session) inStep() bool { return s.met || s.caughtUp }
 
 // aheadReceipts are receipts that name entries which Raft has yet to bring. They aren't verified yet.

@@ -33,8 +33,8 @@ type Memory struct {
 	CounterBack, Forgotten bool
 }
 
-// Beside returns this memory, learnt from a bundle, with the counters of line, which network sessions may have advanced
-// meanwhile.
+// Beside returns a copy of m, the memory of a peer learnt from a bundle, with the session counters of line, the stored
+// memory, which network sessions may have advanced meanwhile.
 func (m Memory) Beside(line *Memory) *Memory {
 	m.Mine, m.Its, m.Took, m.Count, m.Acked = line.Mine, line.Its, line.Took, line.Count, line.Acked
 	m.Doubt, m.Unfinished, m.Live = line.Doubt, line.Unfinished, line.Live
@@ -89,7 +89,7 @@ func (s *Session) self() Hash {
 	return hashOf(fmt.Appendf(slices.Clone(s.config.Own), "%q", s.config.Scopes))
 }
 
-// recall loads the memory, if it is still valid.
+// recall loads what earlier sessions remembered of the peer, unless either side's certificate has changed since.
 func (s *Session) recall() {
 	m := s.config.Memory
 	if m == nil {
@@ -117,7 +117,7 @@ func (s *Session) recall() {
 	s.remember(m)
 }
 
-// refusedOften is in how many sessions a log is refused before it is tried no more.
+// refusedOften is the number of sessions in which a peer may refuse a log before it is no longer offered.
 const refusedOften = 3
 
 func (s *Session) remember(m *Memory) {
@@ -149,8 +149,8 @@ func (s *Session) remember(m *Memory) {
 	s.out.doubt = m.Doubt
 }
 
-// settleDoubts resolves the items in doubt by the peer's count of those it received. It reports whether the count fits
-// this side's memory.
+// settleDoubts decides which of the last session's unacknowledged items arrived, from took, the peer's count of those
+// it received. It reports whether the count fits this side's memory.
 func (s *Session) settleDoubts(took uint64) bool {
 	m := &s.memory
 	remembered := took >= m.Acked && took <= m.Count
@@ -218,8 +218,8 @@ func (s *Session) Memory() *Memory {
 // violated reports whether the session ended in a protocol violation, which the memory may have caused.
 func (s *Session) violated() bool { return s.refusal != nil && s.refusal.violates() }
 
-// violates reports whether a refusal discards the memory. Limit doesn't: refused logs count towards it, and forgetting
-// them would reach it again in every session.
+// violates reports whether a refusal is a protocol violation, after which the memory of the peer is discarded. Limit
+// isn't: refused logs count towards it, and forgetting them would reach it again in every session.
 func (r *Refusal) violates() bool {
 	return r.Code != Cut && r.Code != Unavailable && r.Code != Budget && r.Code != Limit
 }

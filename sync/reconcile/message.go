@@ -15,7 +15,7 @@ import (
 // Version is the format of the protocol that this package speaks.
 const Version = 1
 
-// Limits. Sizes are in bytes, the others count.
+// Limits of the sync protocol. Sizes are in bytes; the others are counts.
 const (
 	MaxFrame        = 1200
 	MaxItem         = 1 << 20                 // a whole message on lane 0, before it is split
@@ -88,7 +88,7 @@ func hashOf(b []byte) Hash {
 	return Hash(h[:16])
 }
 
-// Every message is an array that begins with its kind.
+// hello opens a session with the sender's certificate and scopes. Every message is an array that begins with its kind.
 type hello struct {
 	_           struct{} `cbor:",toarray"`
 	Kind        uint8
@@ -282,7 +282,7 @@ type delta struct {
 	Signature [64]byte
 }
 
-// heads states all that its sender holds of what is shared.
+// heads is the message that lists what its sender holds in each shared scope, so that the peer can send what it lacks.
 type heads struct {
 	_      struct{} `cbor:",toarray"`
 	Kind   uint8

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
-// tagOf is the short name of a log.
+// tagOf returns the 4-byte hash that messages use in place of a log's full name.
 func tagOf(log crdt.LogID) (tag [4]byte) {
 	h := sha256.New()
 	h.Write([]byte("vungxa log 1\x00"))
@@ -62,7 +62,7 @@ func (s *Session) fullName(log crdt.LogID) cbor.RawMessage {
 	})
 }
 
-// resolve is the inverse of name. It returns false for a malformed name or an unknown tag.
+// resolve returns the log that a message names by tag or in full, or false for a malformed name or an unknown tag.
 func (s *Session) resolve(name cbor.RawMessage) (crdt.LogID, bool) {
 	if len(name) == 0 {
 		return crdt.LogID{}, false

@@ -122,7 +122,7 @@ func (s *Session) Take(b []byte) {
 // partly reports whether the writer serves scopes that this side doesn't.
 func (a *alone) partly() bool { return len(a.s.listed) > len(a.s.scopes) }
 
-// concerns reports whether a message is for a scope served here. It removes other scopes from heads.
+// concerns reports whether a bundle's message is for a scope served here. It strips other scopes from a heads message.
 func (a *alone) concerns(m message) bool {
 	served := func(scope crdt.Scope) bool { return a.s.lanes[scope] != nil }
 	log := func(name cbor.RawMessage) bool {
@@ -171,7 +171,7 @@ func (m *carrier) scope() (crdt.Scope, bool) {
 	return "", false
 }
 
-// note collects a reply that a connected session would have sent.
+// note saves a reply that a connected session would have sent, so that it can go back in the next bundle.
 func (a *alone) note(m any) {
 	switch m := m.(type) {
 	case want:

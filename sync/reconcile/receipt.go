@@ -138,8 +138,8 @@ func (s *Session) takeable(r *identity.Receipt) *identity.Receipt {
 	return less
 }
 
-// shown returns the peer's head of a log according to receipts: its own, and the last of this device's that it has,
-// which the next must cover. Neither needs a hash that was compacted away here.
+// shown returns how far receipts show the peer to hold a log: its own receipt, and the last of this device's that it
+// has, which the next must cover. Neither needs a hash that was compacted away here.
 func (s *Session) shown(log crdt.LogID) (head crdt.Head) {
 	for _, r := range []*identity.Receipt{s.view[log.Scope].receipt(s.peer.Device), s.lanes[log.Scope].sure} {
 		if r == nil {
@@ -238,7 +238,7 @@ func (s *Session) takeReceipt(item []byte) {
 	}
 }
 
-// weighWhole weighs a receipt that didn't come as a delta, so that a bad signature can only be a forgery.
+// weighWhole verifies and stores a receipt that came in full, not as a delta. A bad signature is refused as a forgery.
 func (s *Session) weighWhole(r *identity.Receipt) {
 	s.weigh(r, func() {
 		s.declineReceipt(r.Signer, Refuse(Receipt, "receipt of device %s", r.Signer))

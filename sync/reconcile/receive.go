@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// receiving is the half of a session that comes from the peer.
+// receiving is a session's inbound state: partly received items, and what has yet to be acknowledged to the peer.
 type receiving struct {
 	lanes   [Lanes]incoming
 	hello   incoming // a hello that arrives in parts
@@ -27,7 +27,7 @@ type receiving struct {
 	asked   map[crdt.LogID]uint64 // where logs were asked for, from a seq on
 }
 
-// incoming is what has come of the item on a lane.
+// incoming holds the bytes received so far of an item that arrives in several frames on one lane.
 type incoming struct {
 	Staged
 	kept int  // how much of it is durable
@@ -127,7 +127,7 @@ func (s *Session) take(m message, kind uint8, size int) {
 	}
 }
 
-// came handles a complete item.
+// came dispatches a completely received item, such as a segment, receipt or certificate, to its handler.
 func (s *Session) came(m message, size int) {
 	if !s.informed && s.said == kindHello && !isHeads(m) {
 		s.Refuse(Refuse(Order, "an item before the heads"))
@@ -175,7 +175,7 @@ func isHeads(m message) bool {
 	return ok
 }
 
-// taken counts an item when all that it led to is done.
+// taken counts the current incoming item as processed, once the driver has answered every action that it caused.
 func (s *Session) taken() {
 	if s.in.taking && s.ask == nil && s.then == nil {
 		s.in.taking = false
@@ -183,7 +183,7 @@ func (s *Session) taken() {
 	}
 }
 
-// greeted handles a hello, after adding the authorities that it carries.
+// greeted handles the peer's opening hello message, after adding any authority certificates that it carries.
 func (s *Session) greeted(m message) {
 	v, is := m.(*vouched)
 	if !is {
@@ -320,7 +320,7 @@ func (s *Session) takeCertificate(cert []byte) {
 	}
 }
 
-// counts reports whether this node lacks a certificate that is its device's newest in any of its scopes.
+// counts reports whether to store a received certificate: this node lacks it, and it is its device's newest in a scope.
 func (s *Session) counts(c identity.Claims, cert []byte) bool {
 	return slices.ContainsFunc(c.Scopes, func(scope crdt.Scope) bool {
 		_, newest, _ := s.dir.Writer(c.Device, scope)
@@ -378,7 +378,7 @@ func (s *Session) decline(r *Refusal, of cbor.RawMessage, seq uint64) {
 	s.say(refused{Kind: kindRefused, Code: uint(r.Code), VI: r.Reason.VI, EN: r.Reason.EN, Where: r.Where, Of: of, Seq: seq})
 }
 
-// takeRefused holds back what the peer has refused.
+// takeRefused handles the peer's refusal of an item: it stops sending that log, or waiting for that attachment.
 func (s *Session) takeRefused(m *refused) {
 	r := m.refusal()
 	switch {

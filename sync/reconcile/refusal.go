@@ -8,7 +8,7 @@ import (
 // Code is the reason for refusing a session or an item. Codes are part of the protocol.
 type Code uint
 
-// The codes.
+// The reasons for refusing a session or an item.
 const (
 	Format      Code = 1  // a version of the protocol that is too old
 	Malformed   Code = 2  // not the canonical encoding of a message
@@ -99,7 +99,7 @@ func (m *refused) refusal() *Refusal {
 	return (&refuse{Code: m.Code, VI: m.VI, EN: m.EN, Where: m.Where}).refusal()
 }
 
-// refusal converts the peer's message. For a known code it uses this program's own text.
+// refusal converts the peer's refuse message to a Refusal error. For a known code it uses this program's own text.
 func (m *refuse) refusal() *Refusal {
 	reason, known := texts[Code(m.Code)]
 	if !known {

@@ -56,8 +56,8 @@ func (s *Session) sealed(seg *wire.Segment) bool {
 	return ok && seg.Seal.Verify(seg.Log, c.SealKey)
 }
 
-// takeSegment checks a segment, and stores what is new of it. Anything wrong with
-// it is told, and blocks nothing else. The caller has verified the seal, with the given result.
+// takeSegment checks a received segment, and stores its new entries. A fault is reported to the peer, and blocks
+// nothing else. sealed is whether the caller found the seal's signature valid.
 func (s *Session) takeSegment(decoded wire.Decoded, sealed bool) {
 	seg := decoded.Segment
 	if r := s.vouched(seg, sealed); r != nil {
@@ -177,7 +177,7 @@ func (s *Session) known(seg *wire.Segment) {
 	s.peerHolds(seg.Log, Known{seg.Last(), short(seg.Seal.Hash)})
 }
 
-// declineLog refuses a segment. upTo is how far the log is taken.
+// declineLog tells the peer that a segment is refused, and that its log is accepted only up to seq upTo.
 func (s *Session) declineLog(seg *wire.Segment, r *Refusal, upTo uint64) {
 	if at, cut := s.cutAt(seg.Log); cut && r.Code == Ended {
 		upTo = at

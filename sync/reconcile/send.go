@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// sending is the half of a session that goes to the peer.
+// sending is a session's outbound state: what the peer has confirmed, what is in flight, and what is still to be sent.
 type sending struct {
 	given map[crdt.LogID]Known // what the peer has confirmed
 	sent  map[crdt.LogID]Known // given, plus what is in flight
@@ -190,7 +190,7 @@ func (s *Session) overBudget() bool {
 	return s.late || s.config.Budget.Bytes > 0 && s.used > s.config.Budget.Bytes
 }
 
-// cautious reports whether to wait for the peer to say what it received, or staged, of the last session's items.
+// cautious reports whether to hold items back until the peer says how much of the last session's items it received.
 func (s *Session) cautious() bool {
 	return len(s.out.doubt)+len(s.out.unfinished) > 0 || s.config.Memory.Live
 }
@@ -216,7 +216,7 @@ func (s *Session) lacks(log crdt.LogID) bool {
 	return !s.parting.busy(log) && s.upTo(log) > s.out.sent[log].Seq
 }
 
-// upTo is how far the peer is to have a log.
+// upTo returns the seq up to which a log is to be sent to the peer: its head, or less if the peer refuses the rest.
 func (s *Session) upTo(log crdt.LogID) uint64 {
 	head := s.head(log).Seq
 	if h, ok := s.held[log]; ok {
@@ -225,7 +225,7 @@ func (s *Session) upTo(log crdt.LogID) uint64 {
 	return head
 }
 
-// begin makes the next item of a lane.
+// begin starts sending a lane's next item: heads, a certificate, checkpoints, a segment, a receipt or an attachment.
 func (s *Session) begin(lane int) {
 	if lane == laneControl && s.out.heads > 0 {
 		s.state()
@@ -250,7 +250,7 @@ func (s *Session) begin(lane int) {
 	}
 }
 
-// put makes an item, and those that rest on it, the next of a lane.
+// put makes an item, followed by the items chained to it, the next to be sent on a lane.
 func (s *Session) put(lane int, it *item) {
 	if it == nil || s.refusal != nil {
 		return

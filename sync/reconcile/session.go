@@ -81,7 +81,7 @@ type word struct {
 	more   bool   // items of its own follow
 }
 
-// lane is one shared scope.
+// lane tracks, for one shared scope, which receipts the peer has and which are to be sent next.
 type lane struct {
 	scope crdt.Scope
 	// given is the weight of the newest receipt that the peer has or was sent, per
@@ -279,10 +279,10 @@ func (s *Session) Spent() bool { return s.overBudget() }
 // Stored answers Ingest, Keep and Believe, once the data is durable.
 func (s *Session) Stored() { s.answered() }
 
-// Kept answers Stage, Append, Note and Aside.
+// Kept is how the driver reports that it has carried out a Stage, Append, Note or Aside action.
 func (s *Session) Kept() { s.answered() }
 
-// Declined answers an action whose data the node refuses to store.
+// Declined is how the driver reports that the node refuses to store the data of the current action, and why.
 func (s *Session) Declined(r *Refusal) {
 	s.no = r
 	s.answered()

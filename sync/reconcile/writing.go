@@ -117,7 +117,7 @@ func (s *Session) shareListed(scopes []crdt.Scope, m *Memory) {
 	s.listed = listed
 }
 
-// kindUnder is in the range of kinds that older versions ignore.
+// kindUnder is the kind of the message that opens a bundle with its writer's incarnation. Older versions ignore it.
 const kindUnder uint8 = 64
 
 // under begins a bundle with its writer's incarnation. Bundles are numbered within an incarnation, because a restored
@@ -147,7 +147,7 @@ func (s *Session) least(readers []Reader) *Memory {
 	return m
 }
 
-// lesser is what two memories have in common.
+// lesser returns a memory of only what both of two readers are known to have, for a bundle that goes to both.
 func lesser(a, b *Memory) *Memory {
 	m := &Memory{Known: true, Given: map[crdt.LogID]Known{}, Receipts: map[crdt.Scope]map[crdt.Device]uint64{}, Certificates: map[crdt.Device]Hash{}}
 	for log, k := range a.Given {
@@ -180,7 +180,7 @@ func lesser(a, b *Memory) *Memory {
 	return m
 }
 
-// words writes the replies to a bundle that was read.
+// words writes into the new bundle the replies to one that was read, such as requests for entries and refusals.
 func (s *Session) words(a Answer) {
 	for _, w := range a.Wants {
 		if s.lanes[w.Log.Scope] != nil {
@@ -240,7 +240,8 @@ func (s *Session) write() {
 	}
 }
 
-// beside returns the room needed by the items that depend on a lane's certificate, which isn't written without them.
+// beside returns how many bytes of a bundle the items chained after a lane's current item need. That item, a
+// certificate, isn't written without them.
 func (s *Session) beside(lane int) (room int) {
 	for next := s.out.current[lane].next; next != nil; next = next.next {
 		room += len(next.bytes) + MessageFrame

@@ -46,7 +46,7 @@ type Written struct {
 	Unfinished bool
 }
 
-// Write returns the messages with what the readers lack, as a session would send them. It records nothing; Carry does.
+// Write builds the messages of one bundle part, with what its readers lack. It records nothing as sent; Carry does.
 func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 	seen, err := r.look(ctx)
 	if err != nil {
@@ -340,7 +340,7 @@ func (r *Replica) counts(d crdt.Device) counts {
 	return c
 }
 
-// decodeCounts also reads what an older program kept, with fewer elements.
+// decodeCounts decodes a device's stored bundle counters, including the shorter form that an older program wrote.
 func decodeCounts(b []byte) (c counts, err error) {
 	var kept []cbor.RawMessage
 	if err := wire.Unmarshal(b, maxCounts, &kept); err != nil {

@@ -27,8 +27,7 @@ func (d *drive) shared() []crdt.Scope {
 	return slices.DeleteFunc(slices.Clone(d.r.cfg.Scopes), func(s crdt.Scope) bool { return !known || !peer.Covers(s) })
 }
 
-// wonder has the session ask where attachments are, and report which ones have reached
-// the province.
+// wonder has the session ask the peer which attachments have reached the province, and report those in came that have.
 func (d *drive) wonder(came [][32]byte) error {
 	files, knows := d.r.cfg.Files.(Arrivals)
 	scopes := d.shared()
@@ -45,7 +44,8 @@ func (d *drive) wonder(came [][32]byte) error {
 	return err
 }
 
-// whereabouts does the same in a bundle for one reader, once in each bundle.
+// whereabouts adds questions and answers about which attachments have reached the province to a bundle. It does so only
+// in the first part of a bundle for a single reader.
 func (r *Replica) whereabouts(o Order, w *reconcile.Writing) (err error) {
 	files, knows := r.cfg.Files.(Arrivals)
 	if !knows || o.From != nil || len(o.To) != 1 {
@@ -59,7 +59,7 @@ func (r *Replica) whereabouts(o Order, w *reconcile.Writing) (err error) {
 	return err
 }
 
-// arrived handles what a session wants to know or says about where attachments are.
+// arrived carries out a session's requests to look up, or to record, which attachments have reached the province.
 func (d *drive) arrived(a reconcile.Action) {
 	files, knows := d.r.cfg.Files.(Arrivals)
 	switch a := a.(type) {
@@ -81,7 +81,7 @@ func (d *drive) arrived(a reconcile.Action) {
 	}
 }
 
-// tell gives every session the news about attachments.
+// tell queues attachments that have reached the province for every running session, and wakes the sessions.
 func (f *fetching) tell(hashes [][32]byte) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

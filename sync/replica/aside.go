@@ -26,17 +26,17 @@ type Talk interface {
 	Close(met bool)
 }
 
-// Speak wakes every session, so that it calls Talk.Next again.
+// Speak wakes every sync session, so that it asks its Talk for new messages to send, such as a heartbeat.
 func (r *Replica) Speak() {
 	r.fetching.mu.Lock()
 	defer r.fetching.mu.Unlock()
 	r.fetching.wake(nil)
 }
 
-// mostWritten is how many asides a bundle has room for.
+// mostWritten is the most side messages (Asides), such as heartbeats, that one bundle carries.
 const mostWritten = 16
 
-// say sends the next aside, and reports whether there was one.
+// say sends the peer the next side message from Talk, such as a heartbeat, and reports whether there was one.
 func (d *drive) say() bool {
 	if d.talk == nil || d.own != nil {
 		return false
@@ -52,7 +52,7 @@ func (d *drive) say() bool {
 	return true
 }
 
-// aside handles an aside from a session or a bundle.
+// aside passes a peer's side message, such as a heartbeat, from a session or a bundle to the node's Asides.
 func (d *drive) aside(word []byte) {
 	var err error
 	switch {
@@ -64,7 +64,7 @@ func (d *drive) aside(word []byte) {
 	d.answer(err, d.s.Kept)
 }
 
-// asides returns the asides for the first part of a bundle with a single reader.
+// asides returns the side messages, such as heartbeats, for the first part of a bundle with a single reader.
 func (r *Replica) asides(o Order) ([][]byte, error) {
 	if r.cfg.Asides == nil || o.From != nil || len(o.To) != 1 {
 		return nil, nil

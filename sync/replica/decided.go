@@ -23,7 +23,7 @@ type Checkpoints interface {
 	StoreGroup(cert []byte) error
 }
 
-// decide handles what a session wants of checkpoints.
+// decide carries out a session's requests to read checkpoints for the peer, or to store those that the peer sent.
 func (d *drive) decide(ctx context.Context, a reconcile.Action) {
 	from := d.r.cfg.Checkpoints
 	if from == nil {
@@ -50,7 +50,7 @@ func (d *drive) keepGroup(cert []byte) error {
 	return d.r.cfg.Checkpoints.StoreGroup(cert)
 }
 
-// decided adds what the hub has decided to a holding.
+// decided fills in h with the scope's newest checkpoint and its hub group's certificate.
 func (r *Replica) decided(scope crdt.Scope, h *reconcile.Holding) (err error) {
 	if r.cfg.Checkpoints == nil {
 		return nil

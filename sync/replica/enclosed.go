@@ -107,7 +107,7 @@ func (d *drive) enclose(seg *wire.Segment) error {
 	return err
 }
 
-// keepEnclosed keeps a piece from a bundle, as far as it isn't here yet.
+// keepEnclosed stores a piece of an attachment that came in a bundle, skipping the bytes that are already here.
 func (d *drive) keepEnclosed(a reconcile.Append) error {
 	files, carries := d.r.cfg.Files.(Parcels)
 	if !carries {
@@ -155,7 +155,7 @@ func (f *fetching) release(d *drive) {
 	f.drop(d)
 }
 
-// carriedOwed returns what is still owed once w is in transit.
+// carriedOwed returns the attachments that must still be sent to a device once the bundle part w is on a USB drive.
 func carriedOwed(before []owed, w *Written) (now []owed) {
 	left := map[[32]byte]uint64{}
 	for _, c := range w.Enclosed {
@@ -179,8 +179,8 @@ func carriedOwed(before []owed, w *Written) (now []owed) {
 	return now
 }
 
-// askedOwed returns what is owed after a device's newest bundle: what it asks for, and what was never written out. With
-// again, the earlier requests came from another part of the same bundle, and are kept.
+// askedOwed returns the attachments to send to a device after reading its newest bundle: those it asks for, and those
+// never written out. With again, the earlier requests came from another part of the same bundle, and are kept.
 func askedOwed(before []owed, asked []reconcile.Content, again bool) (now []owed) {
 	for _, c := range asked {
 		now = append(now, owed{Hash: c.Hash, Has: c.Have, Sent: c.Have, Asked: true})

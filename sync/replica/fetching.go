@@ -41,8 +41,8 @@ type fetching struct {
 	drives  map[*drive][][32]byte
 }
 
-// claim is a session and when it last got a piece. Without a session, nobody fetches the
-// attachment for a while, because this node couldn't store a piece.
+// claim records which session is fetching an attachment, and when it last got a piece. A claim without a session pauses
+// the attachment for a while, because this node couldn't store a piece.
 type claim struct {
 	by *drive
 	at time.Time
@@ -71,7 +71,7 @@ func (f *fetching) leave(d *drive) {
 	f.drop(d)
 }
 
-// drop ends a session's claim. The caller holds mu.
+// drop releases the attachment that a session has claimed, so that others may fetch it. The caller holds mu.
 func (f *fetching) drop(d *drive) {
 	for hash, c := range f.by {
 		if c.by == d {
@@ -81,7 +81,7 @@ func (f *fetching) drop(d *drive) {
 	}
 }
 
-// wake has the other sessions look again. The caller holds mu.
+// wake signals every session except but to check again for attachments to fetch or announce. The caller holds mu.
 func (f *fetching) wake(but *drive) {
 	for d := range f.drives {
 		if d == but {
@@ -122,7 +122,7 @@ func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Co
 	return wanted, err
 }
 
-// append keeps a piece, and notes the result.
+// append stores a piece of an attachment that the session has claimed, and updates the claim by the result.
 func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	f.mu.Lock()
 	mine := f.by[a.Hash].by == d
@@ -177,7 +177,7 @@ func (f *fetching) came(d *drive) [][32]byte {
 	return all
 }
 
-// content handles what a session wants of attachments.
+// content carries out a session's requests about attachments: choosing one to fetch, and reading or storing a piece.
 func (d *drive) content(a reconcile.Action) {
 	files := d.r.cfg.Files
 	if files == nil {
@@ -209,7 +209,7 @@ func (d *drive) content(a reconcile.Action) {
 	}
 }
 
-// moreContent tells the session what has arrived since, here or at the province.
+// moreContent tells the session which attachments have newly arrived, here or at the province, and to look for more.
 func (d *drive) moreContent() {
 	came := d.r.fetching.came(d)
 	for _, hash := range came {

@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// The names of notes of a peer.
+// noteMemory is the name under which Notes stores what is remembered of a peer (a reconcile.Memory).
 const noteMemory = "memory"
 
 func noteStaged(lane uint8) string { return fmt.Sprint("staged/", lane) }
@@ -110,7 +110,7 @@ func (d *drive) rememberLater(m *reconcile.Memory) error {
 	return d.putNote(noteMemory, b)
 }
 
-// encodeMemory returns the memory as it is stored, and shows people what it says of refusals.
+// encodeMemory encodes the memory of the peer for storing, and copies the logs that the peer refuses into its State.
 func (d *drive) encodeMemory(m *reconcile.Memory) []byte {
 	d.r.noteHeld(d.p, m)
 	b, err := m.Encode()
@@ -152,7 +152,7 @@ func (d *drive) end() error {
 	return err
 }
 
-// noteHeld shows people what the peer refuses.
+// noteHeld copies the logs that a peer refuses from m into the State that Peers reports, and announces any change.
 func (r *Replica) noteHeld(p *peer, m *reconcile.Memory) {
 	p.mu.Lock()
 	same := p.state.CounterBack == m.CounterBack && len(p.state.Held) == len(m.Held)

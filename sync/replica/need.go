@@ -86,7 +86,7 @@ type Notes interface {
 	PutNote(peer crdt.Device, name string, value []byte) error
 }
 
-// DeferredNotes are Notes that can spare a note the syncs of its own transaction.
+// DeferredNotes are Notes that can write a note along with the next transaction, which saves a disk sync of its own.
 type DeferredNotes interface {
 	// DeferNote keeps a note for the next transaction, or returns false if PutNote has to be used. Until it is written,
 	// Note returns the former one. A later PutNote or DeferNote replaces it.

@@ -11,7 +11,7 @@ type Host[C Conn] interface {
 	Accept(ctx context.Context) (C, error)
 }
 
-// Over makes a Carrier of a Host.
+// Over adapts a Host, whose methods return its own connection type, to the Carrier interface.
 func Over[C Conn](h Host[C]) Carrier { return over[C]{h} }
 
 type over[C Conn] struct{ host Host[C] }

@@ -106,7 +106,7 @@ func (p *peer) nudge() {
 	}
 }
 
-// tend runs one session after the other until ctx ends.
+// tend is a peer's goroutine: it dials or accepts connections, and runs one sync session after another until ctx ends.
 func (r *Replica) tend(ctx context.Context, p *peer) {
 	defer func() {
 		p.mu.Lock()
@@ -149,7 +149,7 @@ func (r *Replica) wait(p *peer) time.Duration {
 	return max(p.notBefore.Sub(now), p.Terms.opens(now))
 }
 
-// pause waits until it is time to call, or something happens.
+// pause waits until it is time to dial the peer again, its state changes, or ctx ends.
 func (r *Replica) pause(ctx context.Context, p *peer, cut bool) {
 	var due <-chan time.Time
 	if !cut && p.place() != "" {
@@ -221,8 +221,8 @@ func (r *Replica) spent(p *peer, why reconcile.Text) {
 	r.note(p, false, why, "")
 }
 
-// delay doubles from RetryMin to RetryMax. Half of it is random, so that a thousand
-// communes don't call in the same second after the province was away.
+// delay returns the backoff before the next dial, which doubles with each failure from RetryMin to RetryMax. Half of it
+// is random, so that a thousand communes don't call in the same second after the province was away.
 func (r *Replica) delay(failures int) time.Duration {
 	d := r.cfg.RetryMin << min(failures-1, 16)
 	if d <= 0 || d > r.cfg.RetryMax {
@@ -251,7 +251,7 @@ func (r *Replica) note(p *peer, connected bool, why reconcile.Text, detail strin
 	}
 }
 
-// heard notes that the peer spoke.
+// heard records the present time as the peer's last contact, and reports it to Config.Hear.
 func (r *Replica) heard(p *peer) {
 	now := r.nowMS()
 	p.mu.Lock()

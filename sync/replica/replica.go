@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// Config is what a Replica works with. Fields must be set unless their comment says
+// Config holds a Replica's identity, peers, storage and transport. Fields must be set unless their comment says
 // otherwise.
 type Config struct {
 	Root        ed25519.PublicKey // the root authority that this node trusts
@@ -213,7 +213,7 @@ func (r *Replica) accept(ctx context.Context) error {
 	}
 }
 
-// ignore is for errors of closing what has ended.
+// ignore discards an error on purpose, such as one from closing a connection that has already ended.
 func ignore(error) error { return nil }
 
 // SetCut switches the connection to a peer off, or on again. It doesn't revoke the peer. Switching off tells the peer,

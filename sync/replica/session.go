@@ -33,7 +33,7 @@ var (
 // errLocal is wrapped by errors of this node's own store.
 var errLocal = errors.New("this node")
 
-// drive is one session on one connection.
+// drive is the driver of one reconcile.Session: it feeds it the peer's frames, and carries out the actions it returns.
 type drive struct {
 	r       *Replica
 	p       *peer
@@ -184,7 +184,7 @@ func (d *drive) write(ctx context.Context) {
 	}
 }
 
-// loop gives the session what happens and does what it says, until it is over.
+// loop feeds the session incoming frames, store changes and timeouts, and carries out its actions, until it is over.
 func (d *drive) loop(ctx context.Context) error {
 	late := errSilent // the error to return when limit fires
 	limit := time.NewTimer(helloWait)
@@ -261,7 +261,7 @@ func (d *drive) loop(ctx context.Context) error {
 	}
 }
 
-// noteAnswers follows up on what the peer has refused or confirmed.
+// noteAnswers publishes changes in the logs the peer refuses, and has the memory stored when it confirms checkpoints.
 func (d *drive) noteAnswers() {
 	if n := d.s.HeldCount(); n != d.held {
 		d.held = n
@@ -272,7 +272,7 @@ func (d *drive) noteAnswers() {
 	}
 }
 
-// act does all that the session wants done now.
+// act carries out the session's pending actions, such as sending frames or reading and storing segments.
 func (d *drive) act(ctx context.Context) error {
 	for a := d.s.Next(); a != nil; a = d.s.Next() {
 		switch a := a.(type) {
@@ -471,7 +471,8 @@ func (d *drive) timer() <-chan time.Time {
 	return time.After(limit)
 }
 
-// late restricts the session to urgent items for as long again. After that, or outside the allowed hours, it ends it.
+// late runs when a session's time limit expires. The first time, it restricts the session to urgent items and returns a
+// timer for as long again. The second time, or outside the allowed hours, it ends the session.
 func (d *drive) late() <-chan time.Time {
 	if d.overtime || d.p.Terms.opens(d.r.cfg.Now()) > 0 {
 		d.s.Refuse(reconcile.Refuse(reconcile.Budget, "time"))

@@ -122,7 +122,7 @@ func (r *Replica) ended(ctx context.Context, p *peer, begun time.Time) {
 	r.keepLine(p)
 }
 
-// noteLine is the name of the note that holds a line.
+// noteLine is the name under which Notes stores a peer's backoff and last contact across restarts.
 const noteLine = "line"
 
 // line is the connection state that survives restarts, so that a restarted program keeps its backoff and knows when it

@@ -31,7 +31,7 @@ func (r *Replica) changedIn(scopes ...crdt.Scope) <-chan struct{} {
 	return r.cfg.Log.Changed()
 }
 
-// look is lookAt for all of this node's scopes.
+// look returns the heads and receipts held in all of this node's scopes, after signing any receipts that it owes.
 func (r *Replica) look(ctx context.Context) (snapshot, error) { return r.lookAt(ctx, r.cfg.Scopes) }
 
 // lookAt returns what is held of some scopes. It first signs the receipts that this node owes for them.
@@ -85,7 +85,8 @@ func (r *Replica) readView(scopes []crdt.Scope) (snapshot, owing, error) {
 	return s, owed, nil
 }
 
-// isCurrent reports whether a cached scope still holds. The log doesn't announce a new incarnation or group.
+// isCurrent reports whether a scope's cached heads and receipts are still up to date. It also compares the incarnation
+// and the hub group, whose changes the log doesn't announce.
 func (r *Replica) isCurrent(scope crdt.Scope, c *cachedScope, writes crdt.Incarnation) bool {
 	if c == nil {
 		return false

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
-// foreign is a scope that nobody of a history is certified for.
+// foreign is a scope for which no simulated device is certified, so that any entry in it must be refused.
 const foreign crdt.Scope = "c/99999"
 
 // thief is a simulated attacker with a certified laptop. It runs a real session, but alters, repeats, drops and adds

@@ -15,7 +15,7 @@ func (w *World) inspectAll() {
 	}
 }
 
-// inspect checks one machine against everything seen so far.
+// inspect checks the simulation's invariants on one machine's logs and receipts, against everything seen so far.
 func (w *World) inspect(m *Machine) {
 	if w.err != nil || m.evil {
 		return

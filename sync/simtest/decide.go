@@ -24,7 +24,7 @@ func (m *Machine) decider() Decider {
 	return d
 }
 
-// ended is where a log ends, as far as the machine knows.
+// ended returns the seq at which a revocation ends a log, and whether the machine knows its device to be revoked.
 func (m *Machine) ended(log crdt.LogID) (uint64, bool) {
 	if d := m.decider(); d != nil {
 		return d.Ended(log)
@@ -32,7 +32,7 @@ func (m *Machine) ended(log crdt.LogID) (uint64, bool) {
 	return 0, false
 }
 
-// decided adds to a holding what the hub has decided.
+// decided fills in h with the machine's newest checkpoint of a scope and its hub group's certificate.
 func (m *Machine) decided(scope crdt.Scope, h *reconcile.Holding) (err error) {
 	d := m.decider()
 	if d == nil {
@@ -81,7 +81,7 @@ func (w *World) announce(p *memlog.Province) {
 	}
 }
 
-// decide has most of the group sign the next checkpoint.
+// decide has a majority of the hub group sign c as the next checkpoint, and stores it on the simulated hub.
 func (w *World) decide(c crdt.Checkpoint) {
 	if w.hub.down {
 		return
@@ -96,7 +96,7 @@ func (w *World) decide(c crdt.Checkpoint) {
 	}
 }
 
-// revoke ends all logs of the thief where the province holds them.
+// revoke issues a checkpoint that revokes the simulated attacker's device, ending its logs at the hub's heads.
 func (w *World) revoke() {
 	if w.hub.down || w.Cuts > 0 {
 		return

@@ -84,7 +84,8 @@ func (e *end) recall(c *reconcile.Config) error {
 	return nil
 }
 
-// noteMemory and noteStaged must match the note names of package replica, which handles the bundles.
+// noteMemory is the name of the stored memory of a peer. It and noteStaged must match the names in package replica,
+// which handles the bundles.
 const noteMemory = "memory"
 
 func noteStaged(lane uint8) string { return fmt.Sprint("staged/", lane) }
@@ -116,7 +117,7 @@ func (e *end) stage(p reconcile.Staged) error {
 	return e.m.store.PutNote(e.peer(), noteStaged(p.Lane), b)
 }
 
-// arrive takes a frame from the line.
+// arrive delivers a frame from the simulated connection to this side's session, unless the connection has ended.
 func (e *end) arrive(frame []byte) {
 	if e.closed || e.lost {
 		return
@@ -126,7 +127,7 @@ func (e *end) arrive(frame []byte) {
 	e.run()
 }
 
-// run does all that the session wants and can have now.
+// run steps the session until it has nothing to do, is closed, or waits for a simulated disk write.
 func (e *end) run() {
 	for !e.closed && e.op == nil {
 		if !e.next() {
@@ -135,7 +136,7 @@ func (e *end) run() {
 	}
 }
 
-// next does one step, and reports whether there was one.
+// next carries out one action of the session, or gives it one frame or a new view. It reports whether it did anything.
 func (e *end) next() bool {
 	if a := e.s.Next(); a != nil {
 		e.act(a)
@@ -173,7 +174,7 @@ func (e *end) refresh() {
 	e.s.MoreContent()
 }
 
-// soon has the memory written a while after something was heard.
+// soon schedules storing the memory of the peer after memoryEvery, unless that is already scheduled.
 func (e *end) soon() {
 	if e.keeping {
 		return
@@ -188,7 +189,7 @@ func (e *end) soon() {
 	})
 }
 
-// act does what the session wants, or begins it.
+// act carries out one action of the session on the simulated machine. A disk write is only begun, and finishes later.
 func (e *end) act(a reconcile.Action) {
 	switch a := a.(type) {
 	case reconcile.Send:
@@ -261,7 +262,7 @@ func (e *end) complete() {
 	answer()
 }
 
-// store makes durable what an action holds, and gives the answer to the session.
+// store writes an action's data to the machine's store, and returns a function that reports the result to the session.
 func (e *end) store(a reconcile.Action) func() {
 	var err error
 	switch a := a.(type) {
@@ -354,7 +355,7 @@ func (e *end) send(frames [][]byte) {
 	})
 }
 
-// finish ends this side in order: what is remembered is written.
+// finish closes this side cleanly: it completes any disk write, and stores the memory of the peer and partial items.
 func (e *end) finish() {
 	if e.closed {
 		return

@@ -168,7 +168,7 @@ func (w *World) received(m *Machine) {
 	}
 }
 
-// table shows who holds what.
+// table formats every machine's heads and receipts as text, for the message of a failed check.
 func (w *World) table() (text string) {
 	for _, m := range w.machines {
 		if m.evil {

@@ -17,9 +17,8 @@ const flood = 40
 // largest is the largest size that an item may announce on each lane.
 var largest = [reconcile.Lanes]int{reconcile.MaxItem, reconcile.MaxSegmentItem, reconcile.MaxSegmentItem, reconcile.MaxSegmentItem, 16512}
 
-// flood makes frames that the peer has to look at: parts of items that never end, each
-// taking the place of one before; parts that go on; questions about everything; words
-// of a later format.
+// flood returns junk frames with which the simulated attacker tries to exhaust its peer: items that are begun and never
+// finished, further parts, requests for everything, and messages of a later format.
 func (t *thief) flood() (frames [][]byte) {
 	for range flood {
 		lane := t.draw.IntN(len(largest))
@@ -58,8 +57,8 @@ func (w *World) inspectStaged(m *Machine, of crdt.Device) {
 // logsAtOnce is how many logs a thief begins in one go.
 const logsAtOnce = 12
 
-// overwrite signs, as a certified device may, entries that supersede what others have
-// written and what they have not written yet, each in a log of its own.
+// overwrite has the simulated attacker write validly signed entries, each in a new log, that claim to supersede others'
+// writes, including some that haven't been made yet.
 func (t *thief) overwrite(ear *memory) {
 	heads, err := ear.Heads(communes[0])
 	if !t.w.must(t.Machine, err) {
@@ -92,8 +91,8 @@ func (t *thief) overwrite(ear *memory) {
 	}
 }
 
-// signed is an entry of a new log of the thief's. What is not written yet is pinned by a
-// hash that it won't have.
+// signed returns a sealed segment that begins a new log of the attacker's with one entry for op. A position that hasn't
+// been written yet is pinned by a hash that it won't have.
 func (t *thief) signed(ear *memory, op crdt.Op) *wire.Segment {
 	log := crdt.LogID{Device: t.id, Scope: communes[0], Class: crdt.ClassRecords}
 	for i := range log.Incarnation {

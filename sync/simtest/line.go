@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
 
-// kind is a type of connection.
+// kind describes a type of simulated connection: its bandwidth, delay and loss, and the window of its transport.
 type kind struct {
 	line.Shape
 	window int // the carrier's hint, in bytes

@@ -27,7 +27,7 @@ type memory struct {
 	at    <-chan struct{} // closed when that has changed
 }
 
-// Make implements Maker.
+// Make returns an in-memory store: a new one, or a copy of image. With copied, the copy begins a new incarnation.
 func (Memory) Make(spec Spec, image any, copied bool) (Store, error) {
 	if old, ok := image.(*memory); ok {
 		s, err := old.clone()
@@ -68,8 +68,8 @@ func (s *memory) PutNote(peer crdt.Device, name string, value []byte) error {
 	return nil
 }
 
-// Ingest implements Store. Receiving more of its own log than it has means that an old disk was restored, so it begins
-// a new incarnation.
+// Ingest verifies and stores segments. Receiving more of its own log than it has means that an old disk was restored,
+// so it begins a new incarnation.
 func (s *memory) Ingest(ctx context.Context, segments []*wire.Segment) error {
 	for _, seg := range segments {
 		heads, err := s.Heads(seg.Log.Scope)
@@ -91,8 +91,7 @@ func (s *memory) renew() {
 	s.Renew(i)
 }
 
-// lengths of what is saved: mostly a field's edit, now and then a text, which is
-// long once in a hundred times.
+// lengths are the usual sizes of simulated saves, from which one is drawn: mostly a short edit, now and then a text.
 var lengths = []int{3, 3, 3, 20, 20, 60}
 
 func length(draw *rand.Rand) int {
@@ -161,7 +160,7 @@ func (s *memory) learn(scope crdt.Scope) error {
 	return err
 }
 
-// Aside implements Store.
+// Aside reports whether the save that proof identifies lost a fork, and is kept aside here for a person.
 func (s *memory) Aside(proof string) (bool, error) {
 	for _, raw := range s.Node.Aside {
 		if is, err := proofOf(raw); err != nil || is == proof {
@@ -176,7 +175,7 @@ func (s *memory) logs(scope crdt.Scope) []crdt.LogID {
 	return order.Sorted(maps.Keys(heads), crdt.LogID.Compare)
 }
 
-// Sound implements Store. A memlog derives nothing from its logs, so there is nothing to check.
+// Sound checks derived data against the logs. A memlog derives nothing, so it always returns nil.
 func (s *memory) Sound() error { return nil }
 
 func (s *memory) State() (crdt.Hash, error) {

@@ -88,7 +88,7 @@ type path struct {
 	budget      reconcile.Allowance
 }
 
-// scopes of the histories: two communes of one province.
+// communes are the scopes that a simulation uses: two communes of one province.
 var communes = []crdt.Scope{"c/01290", "c/03646"}
 
 // Run simulates the history of a seed. Its error says which invariant failed, and when.
@@ -145,7 +145,7 @@ func (w *World) note(format string, args ...any) {
 	}
 }
 
-// trace takes a frame into the hash of the history.
+// trace adds a frame, with its time, sender and receiver, to the hash that fingerprints the simulation run.
 func (w *World) trace(from, to string, frame []byte) {
 	var at [8]byte
 	binary.BigEndian.PutUint64(at[:], uint64(w.now))
@@ -197,7 +197,7 @@ func (w *World) machine(name string, role identity.Role, scopes ...crdt.Scope) *
 	return m
 }
 
-// plan draws what happens on each day.
+// plan schedules each simulated day's random events, such as saves, sync sessions, crashes and restores.
 func (w *World) plan() {
 	for d := range w.o.Days {
 		for _, m := range w.machines {

@@ -122,7 +122,7 @@ func New(c Config) (*Visits, error) {
 	return v, nil
 }
 
-// Accept implements net.Listener.
+// Accept waits for the next tunnel that another device opens to this device's web page.
 func (v *Visits) Accept() (net.Conn, error) {
 	select {
 	case c := <-v.callers:
@@ -132,13 +132,13 @@ func (v *Visits) Accept() (net.Conn, error) {
 	}
 }
 
-// Close implements net.Listener.
+// Close stops accepting and relaying tunnels. It leaves the host open.
 func (v *Visits) Close() error {
 	v.cancel()
 	return nil
 }
 
-// Addr implements net.Listener.
+// Addr returns this device's id as the listener's address.
 func (v *Visits) Addr() net.Addr { return name(v.own.Device.String()) }
 
 // name is a device as a net.Addr.
@@ -181,7 +181,7 @@ func (v *Visits) means(to string, c identity.Claims) bool {
 	return strings.EqualFold(to, c.Device.String()) || v.Named(to, c)
 }
 
-// ask makes the call through one neighbour.
+// ask tries to open a tunnel to the web page of the device named to, through the neighbour l.
 func (v *Visits) ask(ctx context.Context, l Line, to string) (net.Conn, []Found, error) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
@@ -308,7 +308,7 @@ func (v *Visits) receive(c net.Conn) error {
 	return nil
 }
 
-// pass relays a call and its traffic.
+// pass forwards a request for a tunnel to the neighbour to, and then relays its traffic in both directions.
 func (v *Visits) pass(c net.Conn, to Line, q call) error {
 	if q.Passes == 0 {
 		return write(c, answer{Format: format})

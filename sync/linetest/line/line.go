@@ -29,7 +29,7 @@ type Shape struct {
 // Fate is what happened to a packet.
 type Fate uint8
 
-// Fates.
+// What can happen to a packet that is sent over a simulated link.
 const (
 	Delivered Fate = iota
 	Lost           // lost in transit, after using up bandwidth
@@ -47,7 +47,7 @@ type Line struct {
 	arrived  time.Duration // the latest arrival so far
 }
 
-// packet is one that waits, and when its last bit is sent.
+// packet is an entry of the link's send queue: its size, and the time at which its last bit is sent.
 type packet struct {
 	bytes int
 	sent  time.Duration
@@ -96,7 +96,7 @@ func (l *Line) Queued(now time.Duration) int {
 	return l.queued
 }
 
-// advance forgets what has been sent.
+// advance removes from the link's queue the packets that have been completely sent by now.
 func (l *Line) advance(now time.Duration) {
 	n := 0
 	for n < len(l.queue) && l.queue[n].sent <= now {
@@ -106,7 +106,7 @@ func (l *Line) advance(now time.Duration) {
 	l.queue = l.queue[n:]
 }
 
-// rate is bits a second; 0 has no limit.
+// rate is a constant link capacity in bits per second; 0 means no limit.
 type rate int64
 
 func (r rate) serve(from time.Duration, bytes int) time.Duration {

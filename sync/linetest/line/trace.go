@@ -102,7 +102,7 @@ type player struct {
 	left  float64       // of the slot's bytes
 }
 
-// serve lets time pass from slot to slot until the bytes are sent.
+// serve returns when the last of the bytes is sent, if sending starts at from and follows the recorded capacity.
 func (p *player) serve(from time.Duration, bytes int) time.Duration {
 	if rounds := (from-p.round)/p.trace.period - 1; rounds > 0 { // skip the rounds in which the link was idle
 		p.slot, p.round, p.left = 0, p.round+rounds*p.trace.period, p.trace.slots[0].bytes
@@ -130,7 +130,7 @@ func (p *player) serve(from time.Duration, bytes int) time.Duration {
 	}
 }
 
-// next is when the slot ends.
+// next returns the time at which the trace's current slot ends and the next one begins.
 func (p *player) next() time.Duration {
 	if p.slot+1 < len(p.trace.slots) {
 		return p.round + p.trace.slots[p.slot+1].at

@@ -82,7 +82,7 @@ func nameOf(nonce []byte, key ed25519.PublicKey) string {
 	return hex.EncodeToString(nonce) + hex.EncodeToString(sum[:nameBytes-nonceBytes])
 }
 
-// service is the state of one call to Run.
+// service holds the state while Run announces this device and discovers others: its name, socket and rate limit.
 type service struct {
 	Config
 	name  string

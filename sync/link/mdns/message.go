@@ -101,7 +101,8 @@ func asks(p *dnsmessage.Parser) bool {
 	return false
 }
 
-// A note is split over the strings of a TXT record. Each has a one-letter key of its own, as DNS-SD wants: a=…, b=….
+// notePiece is how many bytes of an announcement's note fit in one string of a TXT record, after the one-letter key
+// that DNS-SD wants for each: a=…, b=….
 const notePiece = 255 - len("a=")
 
 func noteStrings(note []byte) (all []string) {

@@ -16,7 +16,7 @@ const (
 	hops      = 255 // as RFC 6762 has it
 )
 
-// port is a socket on the group, on one or more interfaces.
+// port is a UDP socket that has joined the mDNS multicast group on one or more network interfaces.
 type port struct {
 	conn   *net.UDPConn
 	packet *ipv4.PacketConn

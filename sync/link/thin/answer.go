@@ -57,8 +57,8 @@ func (l *Line) receive(now time.Time, from netip.AddrPort, idx uint32, b []byte)
 	l.hurry(now, repeated)
 }
 
-// hurry stops waiting patiently for packets that an active peer hasn't acknowledged. They are lost if the peer repeated
-// its frames, and otherwise get the normal timeout.
+// hurry ends the long wait for packets whose acknowledgement the peer was allowed to delay, now that it is active
+// again. They count as lost if the peer repeated its frames, and otherwise get the normal timeout.
 func (l *Line) hurry(now time.Time, repeated bool) {
 	for i := range l.sent {
 		s := &l.sent[i]
@@ -119,7 +119,7 @@ func (l *Line) confirm(from netip.AddrPort) {
 	l.e.replaced(l)
 }
 
-// follow moves the path to the address of the newest packet. A caller keeps the address that it dialled.
+// follow switches the connection to the source address of the newest packet. A caller keeps the address it dialled.
 func (l *Line) follow(now time.Time, from netip.AddrPort, size int, newest bool) {
 	if l.path.name < l.rx && (l.caller || from == l.path.to) {
 		l.path.name = l.rx // a new path gets new connection ids in both directions
@@ -190,7 +190,7 @@ func (l *Line) Rebind(now time.Time) {
 	l.e.touch(l, now)
 }
 
-// acknowledged handles an acknowledgement.
+// acknowledged processes an ack from the peer: it releases the packets it covers, and updates round trips and losses.
 func (l *Line) acknowledged(now time.Time, a *ack) {
 	largest := nearest(l.pn, a.largest)
 	if largest >= l.pn {

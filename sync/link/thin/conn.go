@@ -19,7 +19,7 @@ type Conn struct {
 	closeOnce sync.Once
 }
 
-// newConn is called with host.mu held.
+// newConn wraps a Line in a blocking Conn, whose reader and writer the Line wakes. The caller holds host.mu.
 func newConn(h *Host, l *Line) *Conn {
 	c := &Conn{host: h, line: l, toRead: make(chan struct{}, 1), toWrite: make(chan struct{}, 1), closed: make(chan struct{})}
 	l.woken = func() {

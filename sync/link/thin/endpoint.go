@@ -52,7 +52,7 @@ type Endpoint struct {
 	from     map[netip.Prefix]int // of these, by address
 }
 
-// name is what a connection id stands for.
+// name is what an incoming packet's connection id resolves to: the connection, and the number of its network path.
 type name struct {
 	line *Line
 	path uint32

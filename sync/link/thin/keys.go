@@ -23,7 +23,7 @@ func derive(key []byte, label string, more ...byte) []byte {
 	return h.Sum(nil)
 }
 
-// static is one of this device's keys.
+// static is one of this device's long-term Noise key pairs, with the MAC key derived from it.
 type static struct {
 	pair noise.DHKey
 	mac  []byte // MAC key for handshakes addressed to it
@@ -37,7 +37,8 @@ func newStatic(k *ecdh.PrivateKey) static {
 // macKey derives the handshake's MAC key from the responder's public key.
 func macKey(public []byte) []byte { return derive(public, "vungxa thin mac") }
 
-// callMAC lets a responder discard handshakes that aren't for it before doing any public-key operation.
+// callMAC returns the short MAC on a first handshake message, by which a responder discards those that aren't for it
+// before doing any public-key operation.
 func callMAC(key, message []byte) [macBytes]byte {
 	return [macBytes]byte(derive(key, "call", message...))
 }

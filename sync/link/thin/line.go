@@ -149,7 +149,7 @@ func (l *Line) fail(err error) {
 	l.woken()
 }
 
-// work does all that is to be done now, and sets due.
+// work runs the connection's state machine: it sends what is due now, handles timeouts, and sets the next timer, l.due.
 func (l *Line) work(now time.Time) {
 	switch l.state {
 	case calling:
@@ -267,7 +267,7 @@ func (l *Line) addControl(c control) {
 	}
 }
 
-// transmit sends packets as long as one may go.
+// transmit builds and sends packets until nothing is due, or congestion control or the amplification limit stops it.
 func (l *Line) transmit(now time.Time) {
 	for l.state == open {
 		p := l.compose(now)
@@ -328,13 +328,13 @@ func (l *Line) compose(now time.Time) *payload {
 	return p
 }
 
-// answers reports whether a packet is the complete reply to what it acknowledges, and so can be patient. If it is lost,
-// the peer times out and repeats its request. The peer can thus delay its acknowledgement until it sends anyway.
+// answers reports whether a packet is the complete reply to what it acknowledges, so that the peer may delay its own
+// acknowledgement until it sends anyway. If the packet is lost, the peer times out and repeats its request.
 func (l *Line) answers(p *payload) bool {
 	return !l.probe && l.closed.IsZero() && l.congestion.inFlight == 0 && len(p.frames) == 1 && len(p.controls) == 0 && l.outbox.unsent == 1
 }
 
-// first64 sets the frames.
+// first64 sets the payload's frames, and the number of the first one truncated to the 16 bits that are sent.
 func (p *payload) first64(first uint64, frames [][]byte) {
 	p.first, p.frames = uint16(first), frames
 }

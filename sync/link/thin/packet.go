@@ -24,7 +24,7 @@ const (
 	flagControl = 0x01
 )
 
-// Lengths, in bytes.
+// The sizes of packet fields and of whole packets without payload, in bytes.
 const (
 	macBytes    = 3
 	idBytes     = 3
@@ -49,7 +49,7 @@ const (
 	formConfirm = 0x80 // in a response: the caller must confirm that it is live
 )
 
-// Controls. One that isn't the last of a packet has the high bit.
+// The kinds of control message in a data packet. One that isn't the packet's last has the high bit set.
 const (
 	controlPing      = 0
 	controlChallenge = 1 // and 8 bytes
@@ -68,7 +68,7 @@ type ack struct {
 	got     uint64
 }
 
-// control is one control of a packet.
+// control is a control message in a data packet: a ping, an address challenge, its proof, or a reset.
 type control struct {
 	kind  byte
 	proof [proofBytes]byte
@@ -169,7 +169,7 @@ func framedBytes(n int) int {
 
 func hasProof(kind byte) bool { return kind == controlChallenge || kind == controlProof }
 
-// decode accepts exactly what encode writes. The result aliases b.
+// decode parses a data packet's decrypted payload, accepting only what encode writes. The result aliases b.
 func decode(flags byte, b []byte) (p payload, err error) {
 	p.patient = flags&(flagSingle|flagList) == flagSingle|flagList
 	if (p.patient || flags&flagMissing != 0) && flags&flagAck == 0 {
@@ -289,7 +289,7 @@ func decodeLength(b []byte) (n int, rest []byte, err error) {
 	return n, b[2:], nil
 }
 
-// nearest returns the number closest to about whose lowest 16 bits are low.
+// nearest expands a truncated packet or frame number: it returns the one closest to about whose lowest 16 bits are low.
 func nearest(about uint64, low uint16) uint64 {
 	n := about&^0xffff | uint64(low)
 	switch {

@@ -82,7 +82,7 @@ func (w *window) told(now time.Time) *ack {
 	return a
 }
 
-// inbox puts frames in order.
+// inbox reorders the frames that a connection has received, and buffers them until they are read.
 type inbox struct {
 	next    uint64            // number of the next frame in order
 	early   map[uint64][]byte // above it

@@ -19,7 +19,7 @@ type sentPacket struct {
 	deliveredAt time.Time
 }
 
-// outFrame is a frame until it is acknowledged.
+// outFrame is an outgoing frame, which is kept for retransmission until the peer acknowledges it.
 type outFrame struct {
 	b     []byte // empty: the end
 	acked bool
@@ -100,7 +100,7 @@ func (o *outbox) fit(i, room int, wanted func(*outFrame) bool) (frames [][]byte)
 	return frames
 }
 
-// carried notes the packet that carries frames.
+// carried marks count frames from number first as sent in packet pn.
 func (o *outbox) carried(first uint64, count int, pn uint64) {
 	for n := range count {
 		f := &o.frames[first-o.base+uint64(n)]

@@ -31,7 +31,7 @@ func (n *Node) deciding(scope crdt.Scope) *decisions {
 	return n.decisions[scope]
 }
 
-// Newest implements replica.Checkpoints.
+// Newest returns the position and hash of a scope's newest stored checkpoint, or the zero value if there is none.
 func (n *Node) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -43,7 +43,7 @@ func (n *Node) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	return c, nil
 }
 
-// Chain implements replica.Checkpoints.
+// Chain returns a scope's signed checkpoints that follow after, in at most most bytes, or nil if there are none.
 func (n *Node) Chain(scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
 	g, ok := n.Directory.Group(scope)
 	if !ok {
@@ -63,7 +63,7 @@ func (n *Node) Chain(scope crdt.Scope, after reconcile.Named, most int) (*identi
 	return identity.ChainTo(&g, scope, d.said.Hash(), after.Hash, most, func(h crdt.Hash) *identity.Signed { return d.all[h] }, find), nil
 }
 
-// Believe implements replica.Checkpoints.
+// Believe applies and stores a verified chain of checkpoints. It refuses one that doesn't fit those already stored.
 func (n *Node) Believe(_ context.Context, b reconcile.Believe) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -95,7 +95,7 @@ func refusal(err error) error {
 	return err
 }
 
-// StoreGroup implements replica.Checkpoints.
+// StoreGroup verifies a hub group's certificate and adds it to n.Directory.
 func (n *Node) StoreGroup(cert []byte) error {
 	_, err := n.Directory.AddGroup(cert)
 	n.mu.Lock()

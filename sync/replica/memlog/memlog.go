@@ -189,7 +189,7 @@ func (n *Node) Forget(scope crdt.Scope) {
 	delete(n.receipts, scope)
 }
 
-// Heads implements replica.Log.
+// Heads returns the last sealed entry of each log in a scope. It first seals the node's own logs.
 func (n *Node) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -224,7 +224,7 @@ func (n *Node) seal(id crdt.LogID, l *log) error {
 
 func (n *Node) sign(m []byte) []byte { return ed25519.Sign(n.Keys.Seal, m) }
 
-// Segment implements replica.Log.
+// Segment returns a log's entries that follow seq after, up to a seal at or below upTo (0 for no limit), or nil.
 func (n *Node) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -249,7 +249,7 @@ func (n *Node) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error)
 	return s, nil
 }
 
-// Entry implements replica.Log.
+// Entry returns the encoded entry of a log at seq, or nil if it isn't stored.
 func (n *Node) Entry(id crdt.LogID, seq uint64) ([]byte, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -260,7 +260,7 @@ func (n *Node) Entry(id crdt.LogID, seq uint64) ([]byte, error) {
 	return l.entries[seq-1], nil
 }
 
-// Salt implements replica.Log.
+// Salt returns the salt from which the commitment keys of one span of a log derive, or nil if it isn't stored.
 func (n *Node) Salt(id crdt.LogID, span uint64) (*wire.Salt, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -270,7 +270,7 @@ func (n *Node) Salt(id crdt.LogID, span uint64) (*wire.Salt, error) {
 	return nil, nil
 }
 
-// HashAt implements replica.Log.
+// HashAt returns a log's chain hash at seq, and whether that entry is stored.
 func (n *Node) HashAt(id crdt.LogID, seq uint64) (crdt.Hash, bool, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -292,7 +292,7 @@ func (n *Node) Ingest(_ context.Context, segments []*wire.Segment) error {
 	return nil
 }
 
-// IngestOne is Ingest of one segment.
+// IngestOne verifies and stores a single segment.
 func (n *Node) IngestOne(seg *wire.Segment) error {
 	return n.Ingest(context.Background(), []*wire.Segment{seg})
 }
@@ -333,7 +333,7 @@ func hashIn(seg *wire.Segment, seq uint64) crdt.Hash {
 	return first.Prev
 }
 
-// GiveWay implements replica.Log. Other devices' losing entries go to n.Aside.
+// GiveWay resolves a fork in favour of seg, dropping the stored entries that differ. Other devices' go to n.Aside.
 func (n *Node) GiveWay(seg *wire.Segment) error {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -380,7 +380,7 @@ func (n *Node) again(raw []byte) error {
 	return err
 }
 
-// Receipts implements replica.Log.
+// Receipts returns the stored receipts of a scope, one for each signer, sorted by signer.
 func (n *Node) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
@@ -389,7 +389,7 @@ func (n *Node) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	return all, nil
 }
 
-// StoreReceipt implements replica.Log. It refuses a receipt for entries that aren't stored.
+// StoreReceipt verifies and stores a receipt. It refuses one for entries that aren't stored.
 func (n *Node) StoreReceipt(r *identity.Receipt) error {
 	if err := r.Verify(n.Directory); err != nil {
 		return err
@@ -414,7 +414,7 @@ func (n *Node) StoreReceipt(r *identity.Receipt) error {
 	return nil
 }
 
-// StoreCertificate implements replica.Log, by adding the certificate to n.Directory.
+// StoreCertificate verifies a certificate and adds it to n.Directory.
 func (n *Node) StoreCertificate(cert []byte) error {
 	err := n.Directory.Learn(cert)
 	n.mu.Lock()
@@ -434,7 +434,7 @@ func (n *Node) Sign(_ context.Context, scope crdt.Scope, heads []identity.LogHea
 	return r, r.Sign(n.sign)
 }
 
-// Changed implements replica.Log.
+// Changed returns a channel that is closed at the next change to what the node stores.
 func (n *Node) Changed() <-chan struct{} {
 	n.mu.Lock()
 	defer n.mu.Unlock()
