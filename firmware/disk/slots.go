@@ -55,13 +55,13 @@ func (s Slot) Name() string {
 	return fmt.Sprintf("%04d.efi", s.Number)
 }
 
-// Slots is the directory of the slots, EFI/Linux.
+// Slots is the path of the directory (EFI/Linux) that holds a box's A/B system images, one file for each slot.
 type Slots string
 
 // Path returns the path of a slot's file.
 func (d Slots) Path(s Slot) string { return filepath.Join(string(d), s.Name()) }
 
-// Read finds the slot with a number, and the others.
+// Read lists the system images in the directory, and returns the slot with the given number and all the others.
 func (d Slots) Read(number int) (found Slot, others []Slot, err error) {
 	files, err := os.ReadDir(string(d))
 	if err != nil {
@@ -126,8 +126,8 @@ func (d Slots) Put(running Slot, file, version string) error {
 // First writes the first system of a new disk.
 func (d Slots) First(file string) error { return d.write(Slot{Number: 1}, file) }
 
-// write names a file as a slot only after reading it back intact, because the firmware hangs at an image that it can't
-// load.
+// write copies a system image into a slot. The copy gets the slot's name only after it has been read back intact,
+// because the firmware hangs at an image that it can't load.
 func (d Slots) write(s Slot, file string) error {
 	next := filepath.Join(string(d), "NEXT.TMP")
 	if err := Copy(next, file); err != nil {
@@ -136,7 +136,8 @@ func (d Slots) write(s Slot, file string) error {
 	return d.rename(next, s)
 }
 
-// rename syncs the file before the directory: on FAT, Linux gives the new name an empty file until then.
+// rename durably gives a file a slot's name. It syncs the file before the directory: on FAT, Linux gives the new name
+// an empty file until then.
 func (d Slots) rename(from string, to Slot) error {
 	if err := os.Rename(from, d.Path(to)); err != nil {
 		return err
@@ -152,7 +153,7 @@ func flush(path string) error {
 	return errors.Join(f.Sync(), f.Close())
 }
 
-// Copy copies a file, and reads the copy back from the disk itself.
+// Copy copies a file, syncs it, and verifies the copy's checksum by reading it back from the disk, past the cache.
 func Copy(to, from string) error {
 	in, err := os.Open(from)
 	if err != nil {

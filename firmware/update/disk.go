@@ -10,8 +10,8 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// disk is one directory. A file's content is durable after its Sync, and names after the disk's. Tests substitute one
-// that simulates power cuts.
+// disk abstracts the directory in which a Shelf keeps its files, so that tests can simulate power cuts. A file's
+// content is durable after its Sync, and names after the disk's.
 type disk interface {
 	Open(name string) (file, error)
 	Create(name string) (file, error) // or open to write; it keeps what is in the file

@@ -88,7 +88,7 @@ func (l *Launcher) Run(ctx context.Context) (err error) {
 	return nil
 }
 
-// reserve makes this the only launcher, once there is something to launch.
+// reserve takes the lock file that keeps a second launcher out, once there is a downloaded version to launch.
 func (l *Launcher) reserve() error {
 	if state, _ := l.Shelf.State(); l.lock != nil || state.Running == nil && !state.Trial {
 		return nil
@@ -226,7 +226,7 @@ func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
 	return often && err == nil, err
 }
 
-// Greet checks that a program on the shelf starts and has its version.
+// Greet smoke-tests a downloaded program: it must start and print the version that p states.
 func (s *Shelf) Greet(ctx context.Context, p *Program) error { return Greet(ctx, s.Path(p), p.Version) }
 
 // Greet smoke-tests a program by running its harmless `version` command. It fails unless that prints the given version.

@@ -7,7 +7,7 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// mine is true: the directory lies in the officer's own profile.
+// mine reports whether a directory belongs to this user. On Windows it always does: it is in the officer's own profile.
 func mine(string) bool { return true }
 
 // unseen keeps a program from opening a console.

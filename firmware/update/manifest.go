@@ -29,10 +29,10 @@ type Hash [32]byte
 
 func (h Hash) String() string { return hex.EncodeToString(h[:]) }
 
-// MarshalText implements encoding.TextMarshaler.
+// MarshalText encodes the hash as 64 hexadecimal digits.
 func (h Hash) MarshalText() ([]byte, error) { return []byte(h.String()), nil }
 
-// UnmarshalText implements encoding.TextUnmarshaler.
+// UnmarshalText decodes a hash from 64 hexadecimal digits.
 func (h *Hash) UnmarshalText(text []byte) error {
 	b, err := hex.DecodeString(string(text))
 	if err != nil || len(b) != len(h) {
@@ -88,7 +88,7 @@ func (m *Manifest) Parts() (all []Part) {
 	return all
 }
 
-// For returns the parts from which a machine that has the file has can build this one, smallest first.
+// For returns the downloads from which f can be built on a machine whose current file has the hash has, smallest first.
 func (f File) For(has Hash) []Part {
 	fit := slices.DeleteFunc(slices.Clone(f.Parts), func(p Part) bool { return !p.Whole() && p.From != has })
 	order.Sort(fit, func(a, b Part) int { return int(a.Size - b.Size) })

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// Shelf is the directory in which a machine keeps parts and programs. It is safe for concurrent
-// use. Of a launcher and its program, only one writes at a time.
+// Shelf is the directory in which a machine keeps downloaded updates and the programs built from them. It is safe for
+// concurrent use. Of a launcher and its program, only one writes at a time.
 type Shelf struct {
 	dir  directory
 	disk disk
@@ -72,11 +72,11 @@ func (s *Shelf) Get(name string) ([]byte, error) {
 	return b, errors.Join(err, f.Close())
 }
 
-// Names lists the files.
+// Names returns the names of all files in the shelf's directory.
 func (s *Shelf) Names() ([]string, error) { return s.disk.Names() }
 
-// coming names a partly downloaded part after its durable length. Anything that a power cut left beyond that is
-// overwritten.
+// coming returns the file name of an unfinished download, which includes its durable length. Anything that a power cut
+// left beyond that length is overwritten.
 func coming(p Part, have int64) string { return fmt.Sprintf("%v.%d", p.Hash, have) }
 
 // Have returns how many bytes of a part are stored.

@@ -45,21 +45,21 @@ type Ordering struct {
 	Failed  string // FailedVariable
 }
 
-// Image implements Slots.
+// Image returns the path of the running system image, which is the base for deltas.
 func (o Ordering) Image() string { return o.Running }
 
-// Install implements Slots.
+// Install asks the init process to put a verified image into the spare slot, so that the next boot tries it.
 func (o Ordering) Install(file, version string) error {
 	return o.leave(Order{"install", file, version})
 }
 
-// Good implements Slots.
+// Good tells the init process that the running image works and is to be kept.
 func (o Ordering) Good() error { return o.leave(Order{Do: "good", Version: o.Version}) }
 
-// Back implements Slots.
+// Back asks the init process to boot the previous image next time.
 func (o Ordering) Back() error { return o.leave(Order{Do: "back"}) }
 
-// Why implements Slots. If no fault was recorded, a power cut is assumed.
+// Why returns why the new image isn't the one running, as init recorded it. Without a record, a power cut is assumed.
 func (o Ordering) Why() (Reason, string) {
 	why, detail, _ := strings.Cut(o.Failed, " ")
 	return cmp.Or(Reason(why), Interrupted), detail
@@ -73,7 +73,7 @@ func (o Ordering) leave(order Order) error {
 	return o.Shelf.Put(orderFile, b)
 }
 
-// TakeOrder reads and removes the order on a shelf. It returns nil if there is none.
+// TakeOrder reads and removes the request that the node left in dir for the init process, or returns nil if none.
 func TakeOrder(dir string) (o *Order, err error) {
 	const taken = orderFile + ".taken" // so that an order which comes meanwhile isn't removed
 	s := OpenShelf(dir, nil)

@@ -139,7 +139,7 @@ func (s *Shelf) Stage(next Program, f File, p Part, running io.ReaderAt) error {
 	})
 }
 
-// Unstage gives up the next program.
+// Unstage cancels the pending update: it forgets the program that Stage prepared, and ends any trial of it.
 func (s *Shelf) Unstage() error {
 	return s.change(func(state *State) error {
 		state.Next, state.Trial = nil, false
@@ -164,7 +164,7 @@ func (s *Shelf) Begin(running Program, meet, image bool) error {
 	})
 }
 
-// Prove makes the program on trial the running one.
+// Prove completes an update: the program on trial becomes the running one, and the old one is kept for a rollback.
 func (s *Shelf) Prove() error {
 	return s.change(func(state *State) error {
 		if !state.Trial {
@@ -200,8 +200,8 @@ func (s *Shelf) Forgive() error {
 	})
 }
 
-// CloseWayBack notes that the programs before the running one may no longer be able to open the node, so that neither
-// [Shelf.Back] nor an older launcher returns to them. The next update opens a way back to the running one.
+// CloseWayBack forbids a rollback, by [Shelf.Back] or by an older launcher, to the programs before the running one,
+// which may no longer be able to open the node. After the next update, a rollback to the running one is possible.
 func (s *Shelf) CloseWayBack() error {
 	if state, _ := s.State(); state.Running == nil { // An unreadable state selects the installed program.
 		return nil
@@ -215,7 +215,7 @@ func (s *Shelf) CloseWayBack() error {
 	})
 }
 
-// Before returns the program that would run after Back.
+// Before returns the program that a rollback would return to: the previous version, or else the installed one.
 func (state State) Before() Program {
 	if state.Former != nil {
 		return *state.Former

@@ -38,7 +38,7 @@ func (b *box) found() {
 	}
 }
 
-// admission returns the input that admits one of the node's guarded commands.
+// admission returns the administrator's password line for a command's standard input, or "" if the box isn't protected.
 func (b *box) admission() string {
 	if isProtected() {
 		return b.password
@@ -183,7 +183,8 @@ func (b *box) startRestored() {
 	b.startNode()
 }
 
-// restoreProtected restores a protected machine. The new box is locked until it has a key of its own.
+// restoreProtected asks for the old machine's recovery code or password, and restores its protected backup onto this
+// box. The box is locked until it has a key of its own.
 func (b *box) restoreProtected(from string) {
 	fmt.Fprintln(b, dated(from))
 	typed := b.askSecret("Mã trên tờ khôi phục của máy cũ, hoặc mật khẩu đã mở được máy đó:",

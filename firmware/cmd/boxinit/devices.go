@@ -81,7 +81,7 @@ func (d *devices) look() {
 	d.changed = make(chan struct{})
 }
 
-// loadDrivers reports whether there were new devices, whose drivers may have revealed more.
+// loadDrivers loads kernel modules for new devices, and reports whether there were any: their drivers may reveal more.
 func (d *devices) loadDrivers() bool {
 	var fresh []string
 	for _, file := range glob("/sys/bus/*/devices/*/modalias") {

@@ -35,7 +35,7 @@ func (b *box) install(stick table) error {
 	return nil
 }
 
-// choose waits until there is a disk that may be erased.
+// choose returns the disk to install on: the only one if it is blank, or else the one that the user agrees to erase.
 func (b *box) choose(stick string) disk.Target {
 	for {
 		for quiet := false; !quiet; {
@@ -100,7 +100,8 @@ func targets(stick string) (all []disk.Target) {
 	return all
 }
 
-// installOn writes the boot loader last, so that a half-installed disk doesn't boot and the installer runs again.
+// installOn partitions a drive and installs the system on it. It writes the boot loader last, so that a half-installed
+// disk doesn't boot and the installer runs again.
 func (b *box) installOn(drive string) error {
 	if err := tool(disk.Layout, "sfdisk", "--wipe", "always", "--wipe-partitions", "always", "/dev/"+drive); err != nil {
 		return err

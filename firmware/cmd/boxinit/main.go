@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 )
 
-// version is set when an image is built.
+// version is the version of the box's system image. It is set when the image is built.
 var version = "dev"
 
 // officer is the user and group that run the node.
@@ -45,7 +45,7 @@ var (
 	chown = os.Chown
 )
 
-// box is the running machine.
+// box holds the init process's state: the console, the devices, the watchdog, the node process and the booted slot.
 type box struct {
 	*screen
 	devices  *devices
@@ -83,7 +83,7 @@ func main() {
 	b.down(unix.LINUX_REBOOT_CMD_RESTART)
 }
 
-// run returns only if the box can't work.
+// run boots the box, then runs the installer, or the node and the console menu. It returns only if the box can't work.
 func (b *box) run() (err error) {
 	b.watchdog = &watchdog{}
 	if b.devices, err = watchDevices(b.screen); err != nil {
@@ -118,7 +118,7 @@ func (b *box) run() (err error) {
 	return nil
 }
 
-// hangs runs just before the watchdog resets the machine.
+// hangs announces that the watchdog is about to reset the machine, and records the fault if the system is on trial.
 func (b *box) hangs() {
 	if b.onTrial() {
 		b.noteFault(update.Silent, "")

@@ -229,7 +229,7 @@ func (b *box) awaitOpen(out io.Reader, locked func()) string {
 	}
 }
 
-// watchPage feeds the watchdog with the answers of the node's page.
+// watchPage polls the node's web page and feeds the watchdog whenever it answers. It calls up at the first answer.
 func (b *box) watchPage(ctx context.Context, url string, up func()) {
 	first := sync.OnceFunc(func() {
 		b.fail(os.RemoveAll(faultFile))
@@ -271,7 +271,7 @@ func answers(ctx context.Context, url string, within time.Duration) bool {
 // lastWords keeps the end of a program's output, as much as fits on the screen.
 type lastWords struct{ kept []byte }
 
-// Write implements io.Writer.
+// Write appends p to the kept output, and discards all but the last 1000 bytes.
 func (l *lastWords) Write(p []byte) (int, error) {
 	l.kept = append(l.kept, p...)
 	l.kept = l.kept[max(0, len(l.kept)-1000):]

@@ -83,7 +83,8 @@ func (b *box) keyPlace() string {
 	return "--key-drive=" + drive
 }
 
-// protect protects the box or, if it is protected already, gives it another key.
+// protect is the menu choice that protects the box, keeping its key in the TPM or on a USB drive, away from the data. A
+// box that is already protected gets another key.
 func (b *box) protect() {
 	place := b.keyPlace()
 	if place == "" {

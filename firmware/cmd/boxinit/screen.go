@@ -46,7 +46,7 @@ func (s *screen) read(terminal *os.File) {
 	}
 }
 
-// Write implements io.Writer. It ignores a terminal that is missing.
+// Write shows p on both the monitor and the serial console. It ignores a terminal that is missing.
 func (s *screen) Write(p []byte) (int, error) {
 	for _, t := range s.terminals {
 		_, _ = t.Write(p)

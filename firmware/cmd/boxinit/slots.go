@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// The slots are writable only for the moment of a change.
+// Mount flags for the boot partition that holds the system images, which is writable only for the moment of a change.
 const (
 	slotsOpen   = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_NOATIME
 	slotsClosed = slotsOpen | unix.MS_RDONLY
@@ -169,7 +169,7 @@ func (b *box) restart() {
 	b.halt(unix.LINUX_REBOOT_CMD_RESTART)
 }
 
-// tellOther shows the version in the other slot, if that was given up.
+// tellOther shows a notice on the console if the system image in the other boot slot was given up as failed.
 func (b *box) tellOther() {
 	b.mu.Lock()
 	defer b.mu.Unlock()

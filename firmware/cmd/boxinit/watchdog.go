@@ -11,7 +11,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// watchdogSeconds is how long the board waits to be fed.
+// watchdogSeconds is the hardware watchdog's timeout: the board resets the machine if it isn't fed for this long.
 const watchdogSeconds = 30
 
 // started is the base for monotonic time, which setting the clock doesn't affect.
@@ -24,7 +24,7 @@ type watchdog struct {
 	name string
 }
 
-// expect sets a deadline by which expect or rest must be called again.
+// expect arms the watchdog: the machine is reset unless expect or rest is called again within the given time.
 func (w *watchdog) expect(within time.Duration) { w.due.Store(int64(time.Since(started) + within)) }
 
 func (w *watchdog) rest() { w.due.Store(0) }

@@ -97,14 +97,15 @@ func (m *maker) reach(i, end, direction, shift int) (best int) {
 	return best
 }
 
-// move ends the present copy, and begins one with another shift at or before i.
+// move emits the delta step for the current match, and starts a new match at or before byte i of the new file. shift is
+// the new match's offset in the older file, relative to the new one.
 func (m *maker) move(i, shift int) {
 	copied := m.reach(m.done, i, 1, m.shift)
 	m.step(copied, i-m.reach(i-1, m.done+copied-1, -1, shift))
 	m.shift = shift
 }
 
-// step copies so many bytes, and takes those from there up to end as new.
+// step appends one instruction to the delta: copy copied bytes from the older file, then add literal bytes up to end.
 func (m *maker) step(copied, end int) {
 	at := m.read
 	if copied > 0 {
