@@ -12,7 +12,7 @@ import (
 // Code says what kind of failure an Error is.
 type Code string
 
-// The codes. They are part of the HTTP interface ("code" in a problem).
+// The kinds of failure that an Error can have. They are part of the HTTP interface ("code" in a problem).
 const (
 	Invalid         Code = "invalid"         // the input is malformed; the user can correct it
 	NotFound        Code = "not_found"       // there is no such thing

@@ -17,7 +17,7 @@ var tickNames = [...]string{"here", "office", "province", "covered"}
 
 func (t Tick) String() string { return tickNames[t] }
 
-// ParseTick reads what Tick.String writes.
+// ParseTick returns the delivery status with the name that Tick.String gives it, or false if there is none.
 func ParseTick(s string) (Tick, bool) {
 	i := slices.Index(tickNames[:], s)
 	return Tick(i), i >= 0

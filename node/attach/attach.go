@@ -169,7 +169,7 @@ func (s *Store) receive(ctx context.Context, r io.Reader, accept func(Hash) erro
 	return h, size, s.install(f.Name(), n)
 }
 
-// write seals r into f, durably.
+// write encrypts the content of r into f, syncs it, and returns the content's hash and size.
 func (s *Store) write(ctx context.Context, f *os.File, r io.Reader) (h Hash, size int64, err error) {
 	w, err := sealed.NewWriter(f, s.keys, purposeFile)
 	if err != nil {
@@ -190,7 +190,7 @@ func (s *Store) write(ctx context.Context, f *os.File, r io.Reader) (h Hash, siz
 	return Hash(sum.Sum(nil)), size, nil
 }
 
-// reader ends when its context does.
+// reader is an io.Reader that fails once its context is done.
 type reader struct {
 	ctx context.Context
 	r   io.Reader
@@ -203,7 +203,7 @@ func (r reader) Read(p []byte) (int, error) {
 	return r.r.Read(p)
 }
 
-// install gives a finished file its name.
+// install moves a completely written temporary file to its attachment's path.
 func (s *Store) install(from string, n name) error {
 	to := s.path(n)
 	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
@@ -232,7 +232,7 @@ type File struct {
 	file *os.File
 }
 
-// Close ends the reading.
+// Close closes the attachment's file.
 func (f *File) Close() error { return f.file.Close() }
 
 // Open returns a reader for an attachment, after verifying all of it against its hash, so that no damaged bytes are
@@ -355,7 +355,7 @@ func References(value []byte) []Hash {
 	}
 }
 
-// ParseHash reads what Hash.String writes.
+// ParseHash parses an attachment's hash from hexadecimal, as Hash.String writes it.
 func ParseHash(s string) (h Hash, ok bool) {
 	n, err := hex.Decode(h[:], []byte(s[:min(len(s), 2*len(h))]))
 	return h, err == nil && n == len(h) && len(s) == 2*len(h)

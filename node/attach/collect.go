@@ -13,7 +13,7 @@ import (
 // Kind classifies a problem with an attachment's file.
 type Kind string
 
-// The kinds.
+// The problems that an attachment's file can have.
 const (
 	Damaged Kind = "damaged" // it can't be read, or isn't what its name says
 	Missing Kind = "missing" // something points to it, and it isn't here
@@ -154,7 +154,7 @@ func (s *Store) walk(ctx context.Context, f func(path string, n name, size int64
 	return nil
 }
 
-// parse reads a file's name, and says whether it lies where it belongs.
+// parse returns the attachment name in a path, and reports whether the file is in the right directory for it.
 func (s *Store) parse(path string) (n name, ok bool) {
 	b, err := hex.DecodeString(filepath.Base(path))
 	if err != nil || len(b) != len(n) {

@@ -172,8 +172,7 @@ func (s *Store) gather(to *os.File, n name) (h Hash, err error) {
 	return h, errors.Join(err, from.Close())
 }
 
-// pieces reads the pieces of a content one after the other. It ends before the first
-// that isn't whole.
+// pieces reads the stored pieces of a partially received attachment in order. It stops before an incomplete one.
 type pieces struct {
 	store *Store
 	name  name

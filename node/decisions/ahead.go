@@ -39,7 +39,7 @@ func (a Authorities) NoteClaims(tx *store.Tx, r *crdt.Record) error {
 	return tx.PutLocal(localAhead, aheadName(r.Scope, ahead, store.Place(r.Collection, r.Ref.ID())), []byte{})
 }
 
-// aheadUntil adds the places of the records whose claim lies at or before a moment.
+// aheadUntil adds to places the keys of the records that NoteClaims has marked with a timestamp at or before ms.
 func aheadUntil(tx *store.Tx, scope crdt.Scope, ms int64, places map[string]bool) error {
 	return tx.Locals(localAhead, func(name string, _ []byte) error {
 		rest, ok := strings.CutPrefix(name, string(scope)+"/")

@@ -87,7 +87,7 @@ func (d *Book) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named,
 	return identity.ChainTo(g, scope, last, after.Hash, most, get, none), nil
 }
 
-// signed is a checkpoint as it travels.
+// signed returns a checkpoint's encoding with its stored signatures, as it is sent to peers.
 func signed(tx *store.Tx, c *crdt.Checkpoint) (*identity.Signed, error) {
 	body, err := wire.EncodeCheckpoint(c)
 	if err != nil {
@@ -97,7 +97,7 @@ func signed(tx *store.Tx, c *crdt.Checkpoint) (*identity.Signed, error) {
 	return &identity.Signed{Bytes: body, Prev: c.Prev, Epoch: by.Epoch, Signatures: by.Signatures}, err
 }
 
-// signedBy is who has signed a checkpoint that is held.
+// signedBy returns the stored signatures of a checkpoint.
 func signedBy(tx *store.Tx, c *crdt.Checkpoint) (by storedSignatures, err error) {
 	raw, err := tx.Local(KindSigned, Name(c))
 	if err == nil && raw != nil {

@@ -103,7 +103,7 @@ func (b *batch) log(id crdt.LogID) (*store.Log, error) {
 	return &l, nil
 }
 
-// record is a record as the transaction sees it; ref names it if it is new.
+// record loads a record into the batch for changing, or creates an empty one named ref if none is stored.
 func (b *batch) record(scope crdt.Scope, collection string, ref crdt.Ref) (*touched, error) {
 	name := ledger.RecordName{Collection: collection, ID: ref.ID()}
 	if t := b.lookup[name]; t != nil {

@@ -70,7 +70,7 @@ func (b *batch) refuted(r *crdt.Record, log crdt.LogID) (refuted bool) {
 	return refuted
 }
 
-// waitsOf is what a record waits for, sorted.
+// waitsOf returns the log entries, not yet arrived, that a record's writes refer to, sorted.
 func waitsOf(r *crdt.Record) []store.Wait {
 	var waits []store.Wait
 	place := string(store.Place(r.Collection, r.Ref.ID()))

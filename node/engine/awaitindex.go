@@ -27,5 +27,5 @@ func (e *Engine) AwaitIndex(ctx context.Context) error {
 	}
 }
 
-// searchView is the name in the index's [ViewState].
+// searchView is the name under which [Engine.Views] reports the search index.
 const searchView = "search"

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// dropKeys is how many keys one transaction removes at most: officers' saves wait for it.
+// dropKeys limits the keys of an old generation that one transaction removes, because officers' saves wait for it.
 const dropKeys = 2000
 
 // rebuild is the background worker that builds new generations and removes old ones. It runs only while there is work.
@@ -27,7 +27,7 @@ type rebuild struct {
 	dropped []byte // the last key that was removed of an old generation; the engine's write lock guards it
 }
 
-// start begins a run unless one is under way, which then does it all.
+// start starts the background worker or, if it is running, makes it run once more.
 func (r *rebuild) start(e *Engine) {
 	e.owe(jobGenerations)
 	r.mu.Lock()
@@ -68,7 +68,7 @@ func (e *Engine) Resume() {
 	}
 }
 
-// idle waits until nothing is left to do, or it failed.
+// idle waits until the background worker has finished or failed.
 func (r *rebuild) idle() {
 	r.mu.Lock()
 	running := r.running
@@ -116,7 +116,7 @@ func (e *Engine) behind() error {
 	return e.run(jobGenerations)
 }
 
-// tendGenerations fills the generation that was begun, and removes those no longer read.
+// tendGenerations builds the new generation of the index, if one was begun, and removes those no longer read.
 func (e *Engine) tendGenerations() error {
 	for {
 		done, err := e.behindStep(e.rebuild.ctx)

@@ -63,7 +63,7 @@ func refusedCheckpoint(err error) error {
 	return fmt.Errorf("take in a checkpoint: %w", err)
 }
 
-// loadCheckpoints reads what the province has decided.
+// loadCheckpoints loads the stored checkpoints, and notes whether any is still to be put into effect.
 func (e *Engine) loadCheckpoints() (err error) {
 	e.halfRead, err = e.decided.Load()
 	return err

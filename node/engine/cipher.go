@@ -165,7 +165,7 @@ var errImportEncrypted = node.Errorf(node.Invalid,
 	"Hồ sơ này đã được mã hóa nên không sửa được bằng cách nhập tệp. Hãy sửa ở trang của hồ sơ.",
 	"this record is encrypted, so an import can't change it; edit it on its page")
 
-// secrecy says how one change is written.
+// secrecy holds the cipher with which one change is encrypted, if any, and a reader of the stored record.
 type secrecy struct {
 	cipher Cipher // nil unless the change is encrypted
 	stored *reader
@@ -232,7 +232,7 @@ func onlyAddsFiles(c *schema.Collection, before, values map[string]any) bool {
 	return !slices.ContainsFunc(had, func(item string) bool { return !slices.Contains(has, item) })
 }
 
-// writeEncrypted is write for a value that is encrypted.
+// writeEncrypted adds to the save an operation that sets a field of a restricted record to an encrypted value.
 func (w *writer) writeEncrypted(s secrecy, t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {
 	plain, writes := f.Encode(value), t.record.Cells[f.ID].Writes
 	stands := len(writes) == 1 && bytes.Equal(s.stored.plain(f.ID, writes[0].Value), plain)

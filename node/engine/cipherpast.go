@@ -24,10 +24,10 @@ const FieldPast = crdt.FieldReserved + 2
 // CopyAuthor is the officer's name in the saves that make encrypted copies.
 const CopyAuthor = "vungxa"
 
-// pastBytes is how much of the past goes into one save, which holds at most crdt.MaxEntry.
+// pastBytes limits how much encrypted history goes into one save, which holds at most crdt.MaxEntry.
 const pastBytes = 40 << 10
 
-// pastOp is the payload of an operation, as FieldPast keeps it.
+// pastOp is an earlier operation's payload, as it is kept in a restricted record's encrypted history (FieldPast).
 type pastOp struct {
 	_      struct{} `cbor:",toarray"`
 	Origin []byte
@@ -35,7 +35,7 @@ type pastOp struct {
 	Value  []byte
 }
 
-// originOfDot names a write in 16 bytes.
+// originOfDot returns a 16-byte hash that identifies a write, to link its encrypted copy to it.
 func originOfDot(d crdt.Dot) []byte {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%x %x %s %d %d %d",
 		d.Log.Device[:], d.Log.Incarnation[:], string(d.Log.Scope), uint8(d.Log.Class), d.Seq, d.Index))
@@ -64,7 +64,7 @@ func isExposed(c *schema.Collection, field uint32, elem, value []byte) bool {
 	return known && (c.Encrypts(f) || f.Type == schema.Files) && schema.IsReadable(elem, value)
 }
 
-// exposed returns the record's operations that are exposed, whether current or superseded.
+// exposed returns a restricted record's operations, current or superseded, whose payloads are still unencrypted.
 func (x *reader) exposed(c *schema.Collection) (all []written) {
 	for _, entry := range x.entries() {
 		for i, op := range entry.Ops {
@@ -264,7 +264,7 @@ func (x *reader) keepsPast() bool {
 	return !slices.Contains(x.engine.rules.Closed(x.record), FieldPast)
 }
 
-// copyPast adds to FieldPast the exposed operations that it lacks.
+// copyPast saves the record's unencrypted operations into its encrypted history (FieldPast), unless they are there.
 func (k copier) copyPast() error {
 	var batches [][]pastOp
 	err := k.read(func(x *reader) {

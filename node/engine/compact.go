@@ -17,7 +17,7 @@ import (
 // Retention is the default time for which entries are kept although every device has acknowledged them.
 const Retention = 90 * 24 * time.Hour
 
-// compactEntries is how many entries one transaction drops.
+// compactEntries is how many log entries one transaction of Compact drops at most.
 const compactEntries = 64
 
 // Compact drops the entries at or below the floor that are older than retention, by both this device's clock and the
@@ -147,7 +147,7 @@ func (e *Engine) compactLog(ctx context.Context, a *crdt.Authority, floor crdt.P
 	return dropped, nil
 }
 
-// compactSome drops the next entries of a log.
+// compactSome drops a batch of a log's oldest entries, up to the floor, and reports whether the log is done.
 func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n int, done bool, err error) {
 	l, err := b.log(floor.Log)
 	if err != nil {
@@ -250,7 +250,7 @@ func entryTime(a *crdt.Authority, entry *crdt.Entry) int64 {
 	return entry.Stamp.Millis()
 }
 
-// touchAll reads the records of an entry as they are before it goes.
+// touchAll loads the records that an entry writes into the batch, before compaction drops the entry.
 func (b *batch) touchAll(entry *crdt.Entry) error {
 	for _, name := range ledger.RecordsOf(entry) {
 		if _, err := b.at(name.Place()); err != nil {

@@ -80,7 +80,7 @@ func (w *writer) within(s Save) error {
 	return nil
 }
 
-// sealed is the entry as a segment of its own.
+// sealed encodes and signs the entry being built, and returns it as a one-entry segment without storing it.
 func (w *writer) sealed() (*wire.Segment, error) {
 	raw, err := w.encode()
 	if err != nil {

@@ -21,7 +21,7 @@ const (
 // Deprecated: it is never returned, because one history stands. Test for [ErrFork].
 var ErrBranch = fmt.Errorf("%w, and is kept beside it", ErrFork)
 
-// ParseTick reads what Tick.String writes.
+// ParseTick returns the delivery status with the name that Tick.String gives it.
 //
 // Deprecated: use [node.ParseTick].
 func ParseTick(s string) (Tick, bool) { return node.ParseTick(s) }

@@ -141,7 +141,7 @@ func Open(cfg Config) (*Engine, error) {
 	return e, nil
 }
 
-// connect wires up the lower-level packages.
+// connect creates the engine's components: ledger, checkpoints, delivery tracker, inbox and attachment index.
 func (e *Engine) connect() {
 	cfg := e.cfg
 	e.ledger = &ledger.Ledger{Store: cfg.Store, Device: cfg.Device, Sign: cfg.Sign, Rand: cfg.Rand, NowMS: e.nowMS, Write: &e.write, Tell: e.announce}

@@ -170,7 +170,7 @@ func (a entryName) compare(b entryName) int {
 	return cmp.Or(a.Log.Compare(b.Log), cmp.Compare(a.Seq, b.Seq), slices.Compare(a.hash[:], b.hash[:]))
 }
 
-// eraseInRecord takes a payload out of a record.
+// eraseInRecord removes the value that an erased operation wrote from its stored record.
 func (b *batch) eraseInRecord(o ErasedOp) error {
 	held, err := erasure.Holds(b.tx, o)
 	if err != nil || !held {
@@ -185,8 +185,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 	return refs.NoteErased(b.tx, payload)
 }
 
-// eraseInLog takes payloads of one entry out of its log, and what its keys could be
-// derived from.
+// eraseInLog removes the erased payloads from one stored entry, and the salt from which its keys could be derived.
 func (b *batch) eraseInLog(ops []ErasedOp) error {
 	o := ops[0]
 	if err := b.engine.erased.ObeyAside(b.tx, o); err != nil {

@@ -73,7 +73,7 @@ func (b *batch) putRecords() error {
 	return nil
 }
 
-// put writes a record, or takes it away.
+// put stores a changed record, or deletes one that is gone, and updates the list of entries that it waits for.
 func (b *batch) put(t *touched) error {
 	if t.gone {
 		if err := b.tx.DeleteRecord(t.record); err != nil {

@@ -41,7 +41,7 @@ type Saved struct {
 	Wrote       []Wrote
 }
 
-// Wrote is one operation of a Save.
+// Wrote is one field's change within a save in a record's history, with what became of it.
 type Wrote struct {
 	Said
 	Why      crdt.Why // why it is hidden, or crdt.Visible
@@ -88,7 +88,7 @@ func (e *Engine) History(_ context.Context, collection string, id crdt.RecordID,
 	return out, err
 }
 
-// history reads what was saved of one record.
+// history holds the state while Engine.History reads one page of a record's saves.
 type history struct {
 	engine     *Engine
 	tx         *store.Tx
@@ -217,7 +217,7 @@ func (h *history) page(limit int) (History, error) {
 	return out, err
 }
 
-// take is the newest of the entries that are left, over all logs; nil at the end.
+// take consumes and returns the newest remaining entry that wrote the record, across all logs, or nil at the end.
 func (h *history) take() (*crdt.Entry, error) {
 	var newest *track
 	for _, t := range h.logs {
@@ -247,7 +247,7 @@ func later(a, b *crdt.Entry) bool {
 	return cmp.Or(cmp.Compare(a.Stamp, b.Stamp), a.Log.Compare(b.Log)) > 0
 }
 
-// read is an entry; nil where it is damaged or about to be swept.
+// read returns a log's entry at seq, or nil if it is damaged or has been dropped.
 func (h *history) read(t *track, seq uint64) (*crdt.Entry, error) {
 	entry, err := ledger.Read(h.tx, t.log, seq)
 	if node.CodeOf(err) == node.Damaged || errors.Is(err, store.ErrDropped) {
@@ -322,8 +322,8 @@ func (h *history) judge(w written) (crdt.Time, crdt.Why) {
 	return a.Effective(write), crdt.Visible
 }
 
-// replaced finds what an operation replaced: of each log that it names the newest
-// write of the cell so far, without those that another of them had replaced before.
+// replaced fills in the earlier values that an operation replaced: in each log that it names, the field's newest write
+// up to that position, unless another of these writes had already replaced it.
 func (h *history) replaced(out *Wrote, op *crdt.Op) error {
 	if op.Field == crdt.FieldExistence {
 		return nil
@@ -356,7 +356,7 @@ func (h *history) replaced(out *Wrote, op *crdt.Op) error {
 // Usually the write is at that very position.
 const back = 32
 
-// newestOf is the newest write of an operation's cell at or below a place.
+// newestOf finds the newest write to the same field and set element as op, at or before position p of a log.
 func (h *history) newestOf(op *crdt.Op, p crdt.Pos) (written, bool, error) {
 	i := slices.IndexFunc(h.logs, func(t *track) bool { return t.log.ID == p.Log })
 	if i < 0 {
@@ -379,7 +379,7 @@ func (h *history) newestOf(op *crdt.Op, p crdt.Pos) (written, bool, error) {
 	return written{}, false, nil
 }
 
-// written is one operation with its entry.
+// written identifies one operation by its log entry and its index in it.
 type written struct {
 	entry *crdt.Entry
 	index int

@@ -5,7 +5,7 @@ package engine
 // without one, so beginning it, resuming after a crash and resuming after a full disk are the
 // same thing. An engine that opens owes every job.
 
-// jobs is a set of jobs.
+// jobs is a bit set of the engine's resumable tasks, such as finishing an erasure or building an index.
 type jobs uint32
 
 const (
@@ -29,7 +29,7 @@ type job struct {
 	run func() error
 }
 
-// jobTable lists the jobs in the order in which they run, each with its marks.
+// jobTable lists the resumable tasks in running order, each with the stored items that mark it as pending.
 func (e *Engine) jobTable() []job {
 	return []job{
 		{jobForks, e.joinForks},             // "fork": histories that an older program kept side by side
@@ -43,12 +43,12 @@ func (e *Engine) jobTable() []job {
 	}
 }
 
-// owe notes that jobs may have marks in the store.
+// owe flags resumable tasks as possibly pending, so that run looks for their unfinished work in the store.
 func (e *Engine) owe(some jobs) { e.owed.Or(uint32(some)) }
 
 func (e *Engine) owes(some jobs) bool { return jobs(e.owed.Load())&some != 0 }
 
-// run does those of some jobs that are owed. One that fails stays owed, and so do those after it.
+// run runs those of the given tasks that are pending. One that fails stays pending, and so do those after it.
 func (e *Engine) run(some jobs) error {
 	if !e.owes(some) {
 		return nil
@@ -69,8 +69,8 @@ func (e *Engine) run(some jobs) error {
 // payOwed runs the pending jobs that must precede any other write. The caller holds e.write.
 func (e *Engine) payOwed() error { return e.run(urgentJobs) }
 
-// catchUp does the jobs that change what records say. Where the store can't be written they
-// stay owed, and records are shown all the same.
+// catchUp runs the pending tasks that affect records' values. If the store is read-only they stay pending, and records
+// are shown all the same.
 func (e *Engine) catchUp() error {
 	e.write.Lock()
 	err := e.payOwed()

@@ -18,7 +18,7 @@ func peerNote(peer crdt.Device, name string, piece int) string {
 	return fmt.Sprintf("%v/%s/%d", peer, name, piece)
 }
 
-// notePiece is how much of a note one value holds: less than the store's largest.
+// notePiece is the size of the pieces in which a peer's sync state is stored: less than the store's largest value.
 const notePiece = 384 << 10
 
 // Note returns the sync state stored for a peer under a name, or nil.
@@ -50,7 +50,7 @@ func (e *Engine) PutNote(peer crdt.Device, name string, value []byte) error {
 	}
 }
 
-// putPiece writes a piece. What is empty and was never written stays so.
+// putPiece stores one piece of a peer's sync state. It skips the write if the piece is empty and already was.
 func (e *Engine) putPiece(name string, b []byte) error {
 	e.write.Lock()
 	defer e.write.Unlock()
@@ -69,11 +69,11 @@ func (e *Engine) putPiece(name string, b []byte) error {
 	})
 }
 
-// The notes that wait take at most a fifth of a transaction. An office's is about 1 KB.
+// Limits on the number and size of deferred sync notes: a fifth of a transaction in all. An office's is about 1 KB.
 const maxDeferredNotes, maxDeferredNote = 32, 4 << 10
 
-// DeferNote implements replica.DeferredNotes on a server, where another office's save is never far off. Otherwise the
-// note that follows each save would cost as many syncs as the save.
+// DeferNote queues a peer's sync state to be written with the next transaction, and reports whether it did. Only a hub
+// defers: its next save is never far off, and the note after each save would otherwise double the disk syncs.
 func (e *Engine) DeferNote(peer crdt.Device, name string, value []byte) bool {
 	if e.cfg.Role != identity.RoleHub || len(value) == 0 || len(value) > maxDeferredNote {
 		return false

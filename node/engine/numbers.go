@@ -20,7 +20,7 @@ type Series struct {
 	Digit   int // 1 to 9; 0: it has none, and gives temporary codes
 }
 
-// localNumber is the kind of the items that say how far each run of numbers is given.
+// localNumber is the kind of the local items that hold the last record number issued in each sequence.
 const localNumber = "number"
 
 // run is a sequence of numbers that this machine issues: daily, as in BL-261223-1007, or yearly per register, as in
@@ -43,7 +43,7 @@ func (r run) number(count uint32) string {
 	return fmt.Sprintf("%s%0*d%s", r.before, r.digits, count, r.after)
 }
 
-// count is the inverse of number. It returns 0 for a number of another run.
+// count extracts the counter from a formatted record number. It returns 0 for a number of another sequence.
 func (r run) count(number string) uint32 {
 	rest, ours := strings.CutPrefix(number, r.before)
 	count, also := strings.CutSuffix(rest, r.after)
@@ -87,7 +87,7 @@ func (w *writer) number(c *schema.Collection, f *schema.Field, values map[string
 	return r.number(next), w.tx.PutLocal(localNumber, name, binary.BigEndian.AppendUint32(nil, next))
 }
 
-// nextOf passes over numbers that records have already: those that a person has typed.
+// nextOf returns the next counter in a sequence of record numbers, skipping numbers that a person has already typed.
 func (e *Engine) nextOf(tx *store.Tx, c *schema.Collection, f *schema.Field, r run, name string) (uint32, error) {
 	next, err := e.lastNumber(tx, c, f, r, name)
 	for err == nil {
@@ -179,7 +179,7 @@ func (e *Engine) numberedBy(collection string) (*schema.Collection, *schema.Fiel
 	return c, numbered(c), nil
 }
 
-// keepNumbers remembers numbers that were given in a transaction that stored nothing.
+// keepNumbers stores the counters of record numbers that were issued in a transaction that stored nothing.
 func (e *Engine) keepNumbers(all []givenNumber) error {
 	if len(all) == 0 {
 		return nil

@@ -36,7 +36,7 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 	return x
 }
 
-// prior is the writes of a cell whose entries are held.
+// prior returns the writes to a field or set element, including superseded ones, from the entries still stored.
 func (x *reader) prior(field uint32, elem string) []crdt.Write {
 	return x.Authority.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
 }
@@ -86,7 +86,7 @@ func (x *reader) existence() (crdt.Existence, []crdt.Write) {
 	return x.Existence(x.record, x.prior)
 }
 
-// cell reads a field of kind assign.
+// cell resolves the concurrent writes of a single-valued field by the field's policy.
 func (x *reader) cell(f *schema.Field) crdt.Reading {
 	rd := x.Reader
 	rd.Compare = f.Compare
@@ -94,7 +94,7 @@ func (x *reader) cell(f *schema.Field) crdt.Reading {
 	return rd.Cell(x.record.Cells[f.ID], f.Reading())
 }
 
-// set reads a field of kind set; nil where nothing is in it.
+// set returns the current items of a set-valued field, or nil if it is empty.
 func (x *reader) set(f *schema.Field) []string {
 	var items []string
 	elems := x.Set(x.record.Sets[f.ID], func(elem string) []crdt.Write { return x.prior(f.ID, elem) })

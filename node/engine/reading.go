@@ -44,7 +44,7 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 	return v, x.err
 }
 
-// reading is what the record says.
+// reading interprets the record: whether it exists and, if so, the values of its fields.
 func (x *reader) reading(c *schema.Collection) reading {
 	v := reading{Collection: c, Scope: x.record.Scope, Ref: x.record.Ref, Values: map[string]any{}}
 	v.Existence, _ = x.existence()
@@ -61,7 +61,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	return v
 }
 
-// readField reads one field.
+// readField decodes a field's current value into v, and notes a conflict on it.
 func readField(v *reading, x *reader, f *schema.Field) {
 	if f.IsSet() {
 		if items := x.set(f); len(items) > 0 {

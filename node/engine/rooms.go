@@ -36,7 +36,7 @@ func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error
 	return ledger.StagedSegment(value, sign)
 }
 
-// ReadableLate calls [ledger.ReadableLate].
+// ReadableLate prepares a salvaged item of KindLate for storing in a repaired store; see [ledger.ReadableLate].
 func ReadableLate(name string, value []byte) []byte { return ledger.ReadableLate(name, value) }
 
 // Entry returns the encoded entry at a position of a log; see [ledger.Ledger.Entry].
@@ -97,7 +97,7 @@ func (e *Engine) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Name
 	return e.decided.Chain(g, scope, after, most)
 }
 
-// VoidChain calls [decisions.Book.VoidChain].
+// VoidChain returns proof that the province once signed a checkpoint that is now void; see [decisions.Book.VoidChain].
 func (e *Engine) VoidChain(scope crdt.Scope, first crdt.Hash) (*identity.Chain, error) {
 	return e.decided.VoidChain(scope, first)
 }
@@ -118,7 +118,7 @@ type (
 // KindErasure is the kind of the local items that are orders to erase.
 const KindErasure = erasure.Kind
 
-// Reorder calls [erasure.Reorder].
+// Reorder marks a stored erasure order as not yet carried out, after a restore or repair; see [erasure.Reorder].
 func Reorder(value []byte) []byte { return erasure.Reorder(value) }
 
 // Unsent counts the saves that haven't reached the province; see [ticks.Tracker.Unsent].
@@ -137,7 +137,7 @@ func (e *Engine) Carry(name string, upTo map[crdt.LogID]uint64) error {
 	return e.arrival.Carry(name, upTo)
 }
 
-// Loads lists the carriers of unsent saves; see [ticks.Tracker.Loads].
+// Loads lists the laptops and USB drives that carry saves not yet known at the province; see [ticks.Tracker.Loads].
 func (e *Engine) Loads() (loads []Load, err error) { return e.arrival.Loads() }
 
 // Heard records when a device was last in contact; see [ticks.Tracker.Heard].
@@ -173,7 +173,7 @@ func (e *Engine) CollectAttachments(ctx context.Context, s *attach.Store) (attac
 	return e.files.Collect(ctx, s)
 }
 
-// CollectUnclaimed is a server's CollectAttachments, and looks only at what was recently put.
+// CollectUnclaimed removes the attachments recently put on a server that no entry of the scopes refers to.
 func (e *Engine) CollectUnclaimed(ctx context.Context, s *attach.Store, scopes []crdt.Scope) (attach.Collected, error) {
 	return e.files.CollectUnclaimed(ctx, s, scopes)
 }
@@ -217,7 +217,7 @@ func (e *Engine) Arrived(all ...attach.Hash) error { return e.files.Arrived(all.
 // Lost records that an attachment must be fetched again; see [refs.Index.Lost].
 func (e *Engine) Lost(h attach.Hash) error { return e.files.Lost(h) }
 
-// LostIn is Lost for the given scopes; see [refs.Index.LostIn].
+// LostIn records that an attachment of the given scopes must be fetched again; see [refs.Index.LostIn].
 func (e *Engine) LostIn(scopes []crdt.Scope, h attach.Hash) error { return e.files.LostIn(scopes, h) }
 
 // Named returns the attachments that an entry refers to; see [refs.Named].

@@ -111,7 +111,7 @@ func (e *Engine) writable() error {
 	return nil
 }
 
-// mayWrite refuses what only another part of the program writes.
+// mayWrite refuses a write to a collection that a part of the program other than keeper maintains.
 func (e *Engine) mayWrite(collection, keeper string) error {
 	c, ok := e.cfg.Pack.Collection(collection)
 	if !ok || c.KeptBy == "" || c.KeptBy == keeper {
@@ -234,8 +234,7 @@ func (w *writer) recordsFit() error {
 	return nil
 }
 
-// finish appends the entry, unless it says nothing new, and seals the log when
-// much of it is unsealed.
+// finish applies the entry that was built, unless it is empty, and seals the log if much of it is unsealed.
 func (w *writer) finish() error {
 	if len(w.entry.Ops) == 0 {
 		return nil
@@ -255,7 +254,7 @@ func (w *writer) finish() error {
 	return w.engine.ledger.SealIfLong(w.tx, w.log)
 }
 
-// encode gives the entry its pins and its key, and its bytes.
+// encode returns the entry's wire encoding, after setting its key and the hashes that pin the entries it refers to.
 func (w *writer) encode() ([]byte, error) {
 	w.entry.Pins = w.entry.PinsOf(w.held)
 	if w.failed != nil {
@@ -359,8 +358,7 @@ func (w *writer) write(t *touched, f *schema.Field, value any, seen []crdt.Pos, 
 	return nil
 }
 
-// put adds the items that a set lacks, and takes out those that aren't named, as
-// far as they were seen.
+// put adds the operations that give a set field the items in value. It removes only items that the officer has seen.
 func (w *writer) put(t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {
 	want, _ := value.([]string)
 	have, _ := t.before.Values[f.Name].([]string)
@@ -430,7 +428,7 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 	return *c.Record, nil
 }
 
-// target is the record that a change is about, and whether the change makes it.
+// target loads or creates the record that a change applies to, and reports whether the change creates it.
 func (w *writer) target(c Change) (*touched, bool, error) {
 	scope := w.log.ID.Scope
 	switch {
@@ -473,7 +471,7 @@ func unknownField(name string) error {
 		Fields: []node.FieldError{{Field: name, Message: node.Text{VI: "Mẫu không có trường này.", EN: "the pack has no such field"}}}}
 }
 
-// temporaryPrefix begins a code that stands in until the record has its number.
+// temporaryPrefix begins the temporary code that a record has until it gets its number.
 const temporaryPrefix = "TẠM-"
 
 // generate fills in generated fields with an office number or a temporary code. The code is random, because two copies

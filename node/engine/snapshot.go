@@ -63,7 +63,7 @@ type snapshot struct {
 	lates   []written             // what comes too late for its records
 }
 
-// begin checks that the snapshot fits, and begins its generation.
+// begin checks that the snapshot is compatible with the stored logs, and starts the generation to load it into.
 func (s *snapshot) begin() error {
 	e := s.engine
 	e.write.Lock()
@@ -180,7 +180,7 @@ func (s *snapshot) put(ctx context.Context, records []*crdt.Record) error {
 	})
 }
 
-// transaction changes the generation that is loaded, between officers' saves.
+// transaction runs f as one step of installing the snapshot, under the write lock, between officers' saves.
 func (s *snapshot) transaction(ctx context.Context, step string, f func(*store.Tx) error) error {
 	e := s.engine
 	if err := e.step(ctx, step); err != nil {
@@ -298,8 +298,8 @@ func (s *snapshot) mergeNext(p piece, in func(func(*store.Tx) error) error) (nex
 	return p.from + 1, nil
 }
 
-// merge merges entries from the beginning of a piece, on at most so many records,
-// or just one entry; or of that only what it says of one record.
+// merge merges the first entries of p into the snapshot's records, and returns the next seq. It takes at least one
+// entry, and stops before exceeding the given number of records. If only is set, it changes just that record.
 func (s *snapshot) merge(tx *store.Tx, p piece, records int, only *ledger.RecordName) (next uint64, err error) {
 	l, err := tx.Log(p.log)
 	if err != nil {
@@ -333,7 +333,7 @@ type piece struct {
 	from, to uint64
 }
 
-// left returns the entries that are still to be merged.
+// left returns the stored entries above the snapshot's floor that are still to be merged into its records.
 func (s *snapshot) left() (pieces []piece, entries uint64, err error) {
 	err = s.engine.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Logs(func(l store.Log) error {

@@ -62,7 +62,7 @@ func snapshotFloor(tx *store.Tx) ([]crdt.Pos, error) {
 	return all, nil
 }
 
-// finish merges the last entries and switches, while officers wait.
+// finish merges the last entries and makes the snapshot's records the current ones. Saves are blocked meanwhile.
 func (s *snapshot) finish(ctx context.Context) error {
 	e := s.engine
 	if err := e.step(ctx, "finish"); err != nil {
@@ -105,8 +105,7 @@ func (s *snapshot) finish(ctx context.Context) error {
 	return nil
 }
 
-// arrivals looks again at the records that waited for entries, now that all are
-// known that are held, and notes what they still wait for.
+// arrivals rechecks the snapshot's records that waited for entries, and stores which entries they still lack.
 func (s *snapshot) arrivals() error {
 	order.Sort(s.waiting, func(a, b ledger.RecordName) int { return slices.Compare(a.ID[:], b.ID[:]) })
 	s.waiting = slices.Compact(s.waiting)

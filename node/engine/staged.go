@@ -95,7 +95,7 @@ func (t *taking) entry(i int) (*crdt.Entry, error) {
 	return wire.DecodeEntry(t.Entries[i])
 }
 
-// hash is the chain hash of an entry: of those that were opened, the next or the seal has it.
+// hash returns the chain hash of entry i. If the entries are decoded, it takes it from the next one or from the seal.
 func (t *taking) hash(i int) crdt.Hash {
 	switch {
 	case t.decoded == nil:
@@ -119,7 +119,7 @@ func (t *taking) begin(tx *store.Tx, more bool) error {
 	return t.Put(tx)
 }
 
-// end writes what comes with the last entry.
+// end finishes applying a run of entries: it stores their seals, removes the staged copy and calls t.last.
 func (b *batch) end(t *taking) error {
 	if err := b.engine.meetOwn(b.tx, t.Staged); err != nil {
 		return err

@@ -54,7 +54,7 @@ type Outcome struct {
 	Deleted  bool      // the row is as it was exported, and its record has been deleted since
 }
 
-// errDry ends a transaction that was only tried.
+// errDry rolls back the transaction of an import's dry run.
 var errDry = errors.New("dry run")
 
 // Upsert imports rows as one bulk save, creating or updating a record for each. With dry it only reports what it would

@@ -6,8 +6,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// withFirstDeadline treats a later deadline in a row as the form does. A row that only supplies the first deadline
-// tells of an earlier extension, whose time is unknown.
+// withFirstDeadline adds the first deadline and the time of extension to an imported row that postpones a deadline, as
+// the form does. A row that only supplies the first deadline reports an earlier extension, whose time is unknown.
 func (w *writer) withFirstDeadline(c *schema.Collection, stored, given map[string]any) map[string]any {
 	if c.KPI == nil {
 		return given

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Concern is a way in which a row might undo newer work.
+// Concern is a warning that an imported row might undo newer work on its record.
 type Concern = rowmark.Concern
 
 // originOf returns the log in which a record was created, from which the marks of its exports take their key.
@@ -23,7 +23,7 @@ func originOf(r *crdt.Record) crdt.LogID {
 	return r.Ref.Dot.Log
 }
 
-// export is what a row's mark says about where the row came from.
+// export is the record that a re-imported spreadsheet row was exported from, according to the row's mark.
 type export struct {
 	record *crdt.Record  // nil if the row has no mark, or its record is not here
 	mark   *rowmark.Mark // nil unless the mark is readable and belongs to this row
@@ -83,7 +83,7 @@ func (w *writer) comparison(c *schema.Collection, stored, given map[string]any) 
 	return rowmark.Comparison{Pack: w.engine.cfg.Pack, Collection: c, Stored: stored, Given: given}
 }
 
-// concerns lists what a row without a usable mark might undo.
+// concerns lists the newer work that an imported row without a usable export mark might undo.
 func (w *writer) concerns(
 	c *schema.Collection, row Row, from export, t *touched, given map[string]any,
 ) ([]Concern, error) {

@@ -56,7 +56,7 @@ func (w *writer) hasKey(c *schema.Collection, key string) (bool, error) {
 	return w.tx.HasRecord(c.ID, w.idOfKey(c, key))
 }
 
-// byNumber looks a spelling of the change's key up in the field that holds the key.
+// byNumber looks for an existing record whose key field has the given spelling of an imported row's key.
 func (w *writer) byNumber(c *schema.Collection, change Change, spelling string) (Change, bool, error) {
 	for _, name := range slices.Compact([]string{c.KeyField, c.CodeField, c.TitleField}) {
 		f, ok := c.Field(name)
@@ -92,7 +92,7 @@ func (w *writer) isFormerKey(c *schema.Collection, change Change, key string) (b
 	return !renumbered, err
 }
 
-// shownValues is nil for a record that is unknown or deleted.
+// shownValues returns a record's current values, or nil if it is unknown, deleted or of another scope.
 func (w *writer) shownValues(c *schema.Collection, id crdt.RecordID) (map[string]any, error) {
 	stored, err := w.tx.Record(c.ID, id)
 	if err != nil || stored == nil || stored.Scope != w.log.ID.Scope {
@@ -105,7 +105,7 @@ func (w *writer) shownValues(c *schema.Collection, id crdt.RecordID) (map[string
 	return t.before.Values, nil
 }
 
-// redirect aims a change at a record, which keeps its numbers as they are written.
+// redirect turns an imported row's change into an edit of an existing record, which keeps its numbers as written.
 func redirect(c *schema.Collection, change Change, id crdt.RecordID, foundBy string) Change {
 	change.Record, change.Key, change.Values = &id, "", maps.Clone(change.Values)
 	maps.DeleteFunc(change.Values, func(name string, value any) bool { return name == foundBy || name == c.CodeField && value == nil })

@@ -9,13 +9,13 @@ import (
 	"github.com/vungxa/vungxa/node/verify"
 )
 
-// What Verify reports.
+// Aliases of package verify's types for the inconsistencies that Verify finds in the store.
 type (
 	Finding     = verify.Finding
 	FindingKind = verify.FindingKind
 )
 
-// The kinds of findings.
+// The kinds of inconsistency that Verify reports.
 const (
 	EntryMissing   = verify.EntryMissing
 	EntryWrong     = verify.EntryWrong

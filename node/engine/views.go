@@ -33,7 +33,7 @@ func (e *Engine) openSearch() (err error) {
 	return e.planIndex()
 }
 
-// openViews opens the others once records can be read.
+// openViews opens the figures and the views of Config.Views, once records can be read.
 func (e *Engine) openViews() (err error) {
 	e.write.Lock()
 	defer e.write.Unlock()

@@ -156,7 +156,7 @@ func IsThere(dir, name string) bool {
 	return err == nil
 }
 
-// nodesIn are the nodes' directories that lie in one.
+// nodesIn returns the subdirectories of dir that are nodes' data directories.
 func nodesIn(dir string) (nodes []string) {
 	names, err := osfile.Match(dir, "*")
 	if err != nil {

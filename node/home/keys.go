@@ -43,7 +43,7 @@ func KeyFiles(k Keys) map[string]any {
 	return files
 }
 
-// readKeys reads the keys that the certificate names.
+// readKeys reads and decrypts the device's private keys that its certificate calls for.
 func readKeys(dir string, claims *identity.Claims, store keyring.Keys) (k Keys, err error) {
 	if k.Seal, err = readKey[ed25519.PrivateKey](dir, FileSealKey, store); err != nil {
 		return k, err
@@ -125,12 +125,12 @@ func ParseKey[K any](der []byte) (key K, err error) {
 // RaftSealer encrypts what raft stores, with the member's own data key.
 type RaftSealer struct{ Keys keyring.Keys }
 
-// Seal implements hub.Sealer.
+// Seal encrypts an item that raft stores, bound to the label about. It implements hub.Sealer.
 func (s RaftSealer) Seal(about string, plain []byte) ([]byte, error) {
 	return sealed.Seal(s.Keys, "raft: "+about, plain)
 }
 
-// Open implements hub.Sealer.
+// Open decrypts an item that Seal encrypted with the same label. It implements hub.Sealer.
 func (s RaftSealer) Open(about string, item []byte) ([]byte, error) {
 	return sealed.Open(s.Keys, "raft: "+about, item)
 }

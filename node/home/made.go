@@ -49,7 +49,7 @@ func MayMake(dir string) error {
 		"the store %s has disappeared, or has lost both CURRENT and heads; perhaps its disk isn't mounted: mount it and try again. If it is lost, run `vungxa repair --from BACKUP`, or `vungxa restore` to another directory", at)
 }
 
-// HasStored refuses a node without a store, for commands that only read and must not create one.
+// HasStored returns an error if the node has no store, for commands that only read and must not create one.
 func HasStored(dir string) error {
 	at := filepath.Join(dir, DirStore)
 	if err := MayMake(dir); err != nil || store.There(at) {

@@ -12,8 +12,8 @@ import (
 // unnumbered are the file systems whose inode numbers change with each mount.
 var unnumbered = []int64{unix.MSDOS_SUPER_MAGIC, unix.EXFAT_SUPER_MAGIC, unix.FUSE_SUPER_MAGIC}
 
-// placeOf identifies the file by its creation time if the file system has one, and otherwise by its inode. Only root
-// can read a PC's UUID.
+// placeOf fingerprints a store's location, to detect copies. It identifies the marker file by its creation time if the
+// file system has one, and otherwise by its inode. Only root can read a PC's UUID.
 func placeOf(mark string) (p place) {
 	var x unix.Statx_t
 	if unix.Statx(unix.AT_FDCWD, mark, 0, unix.STATX_BTIME|unix.STATX_INO, &x) == nil {

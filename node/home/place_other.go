@@ -2,5 +2,5 @@
 
 package home
 
-// placeOf knows nothing here.
+// placeOf returns an empty fingerprint: on this platform a copied store can't be recognized by its location.
 func placeOf(string) place { return place{} }

@@ -6,8 +6,8 @@ import (
 	"golang.org/x/sys/windows"
 )
 
-// placeOf identifies the file by both its number and its creation time, since some programs copy the latter. Windows
-// offers no machine id that a copied disk wouldn't bring along.
+// placeOf fingerprints a store's location by its marker file's number and creation time, since some programs copy the
+// latter. Windows offers no machine id that a copied disk wouldn't bring along.
 func placeOf(mark string) (p place) {
 	name, err := windows.UTF16PtrFromString(mark)
 	if err != nil {

@@ -47,7 +47,7 @@ type Inbox struct {
 // Kind is why a person has to look at a record.
 type Kind string
 
-// The kinds.
+// The reasons for which an item can be in the inbox.
 const (
 	Edited  Kind = "edited"  // by someone who didn't know of its deletion: restore it, or delete it again
 	Late    Kind = "late"    // written after it was deleted everywhere: it is not created again

@@ -44,7 +44,7 @@ func (in *Inbox) NoteNumbers(tx *store.Tx, changes []views.Change) error {
 	return nil
 }
 
-// numberOf is a number of a collection's records.
+// numberOf identifies a record number within its collection, for finding duplicates.
 type numberOf struct{ collection, number string }
 
 // hands counts the records that lose and gain a number in a transaction.
@@ -95,8 +95,7 @@ func (in *Inbox) noteNumber(tx *store.Tx, of numberOf, h *hands) error {
 	return tx.DeleteLocal(localEqual, name)
 }
 
-// equalNumbers calls f with the numbers that several records have, and these: the first ones, up
-// to a limit.
+// equalNumbers calls f with each duplicated record number and the records that have it, up to limit records in all.
 func (in *Inbox) equalNumbers(tx *store.Tx, limit int, f func(collection, number string, ids []crdt.RecordID) error) error {
 	return tx.Locals(localEqual, func(name string, _ []byte) error {
 		collection, number, _ := strings.Cut(name, "/")

@@ -27,10 +27,10 @@ type Stuck struct {
 	UpTo uint64 // the last entry that the peer accepts
 }
 
-// localRefused is the kind of the items that name what a person has taken off the list.
+// localRefused is the kind of the local items that record which inbox items a person has dismissed.
 const localRefused = "refused"
 
-// eachRefused calls f with what is stuck after a cursor.
+// eachRefused visits the inbox items, after a cursor, for the saves that a peer refuses to accept.
 func (in *Inbox) eachRefused(tx *store.Tx, stuck []Stuck, after string, f visit) error {
 	stuck = slices.Clone(stuck)
 	order.Sort(stuck, func(a, b Stuck) int { return strings.Compare(a.Log.String(), b.Log.String()) })
@@ -67,7 +67,7 @@ func behind(log crdt.LogID, from uint64, after string) uint64 {
 	return max(from, seq)
 }
 
-// stuckLog is a log that is stuck from a seq on.
+// stuckLog is a log whose entries a peer refuses from a seq on.
 type stuckLog struct {
 	store.Log
 	from uint64

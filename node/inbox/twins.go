@@ -75,8 +75,8 @@ func incarnations(tx *store.Tx) (map[crdt.Device]map[crdt.Incarnation][]store.Lo
 // span is from when until when a machine was in use under one incarnation, in ms.
 type span struct{ first, last int64 }
 
-// spans are those of a device's incarnations that were in use lately. One that is dated years
-// ahead, or whose ends can't be read, says nothing of today.
+// spans returns the periods of use of a device's recent incarnations. It skips one that is dated far ahead, or whose
+// first or last entry can't be read.
 func (in *Inbox) spans(tx *store.Tx, incarnations map[crdt.Incarnation][]store.Log) (spans []span, err error) {
 	if len(incarnations) < 2 {
 		return nil, nil

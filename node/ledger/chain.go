@@ -182,7 +182,7 @@ func hashDropped(tx *store.Tx, l store.Log, seq uint64) (crdt.Hash, error) {
 	return seal.Hash, err
 }
 
-// sealedHash is KnownHash; of what compaction took away nothing is known.
+// sealedHash returns a log's chain hash at seq like KnownHash, but treats that of a compacted entry as unknown.
 func sealedHash(tx *store.Tx, l store.Log, seq uint64) (hash crdt.Hash, known bool, err error) {
 	if seq <= l.Dropped.Seq {
 		return hash, false, nil

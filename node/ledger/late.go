@@ -27,7 +27,7 @@ type Late struct {
 // operation is still skipped when the entry is merged again.
 var dismissed = []byte{0} // no item begins so
 
-// lateName is what the item of an operation is called: by its entry's place.
+// lateName returns the name of the local item that marks an entry's operation i as late.
 func lateName(entry *crdt.Entry, i int) string {
 	return fmt.Sprintf("%v/%016x/%04x", entry.Log, entry.Seq, i)
 }

@@ -26,7 +26,7 @@ type Ledger struct {
 	Tell  func() // wakes whoever waits for a change
 }
 
-// storedLog is a log's name in local items, which keep the scope beside it.
+// storedLog is a crdt.LogID as local items encode it, without the scope, which they store separately.
 type storedLog struct {
 	_           struct{} `cbor:",toarray"`
 	Device      crdt.Device

@@ -81,7 +81,7 @@ func (led *Ledger) Leaves(s *wire.Segment) (p *Parting, err error) {
 	return p, err
 }
 
-// OffEntries is how many entries one transaction takes off a log.
+// OffEntries is how many entries one transaction removes when a forked log is rolled back.
 const OffEntries = 16
 
 // TakeOff removes a log's entries past the fork point, newest first, and sets them aside. It marks the records that

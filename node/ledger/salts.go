@@ -15,7 +15,7 @@ import (
 // each entry. An erasure replaces its span's salt with an empty value, so that it isn't stored again.
 const KindSalt = "salt"
 
-// SaltName names the item with the salt of a span.
+// SaltName returns the name of the local item that holds the salt for one span of a log's entries.
 func SaltName(log crdt.LogID, span uint64) string { return fmt.Sprintf("%v/%d", log, span) }
 
 // DrawSalt makes sure that the span of the next entry of this device's log has a durable salt. If an erasure removed

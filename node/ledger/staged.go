@@ -25,7 +25,7 @@ type Staged struct {
 // KindStaged is the kind of the items that hold Staged entries, by log.
 const KindStaged = "staged"
 
-// maxStaged bounds what is read back: a segment, with all that stands around it.
+// maxStaged is the largest encoded Staged that is decoded, in bytes: a segment with its metadata.
 const maxStaged = store.MaxValue
 
 // Stage returns a Staged for consecutive entries of a log that begin at seq first.
@@ -36,10 +36,10 @@ func Stage(log crdt.LogID, first uint64, raw [][]byte, seals ...wire.Seal) *Stag
 	}
 }
 
-// LogID is the log that the entries belong to.
+// LogID returns the log that the staged entries belong to.
 func (s *Staged) LogID() crdt.LogID { return s.Log.in(s.Scope) }
 
-// Last is the seq of the last entry.
+// Last returns the seq of the last staged entry.
 func (s *Staged) Last() uint64 { return s.First + uint64(len(s.Entries)) - 1 }
 
 // StagedSegment converts a stored item of KindStaged into a segment. Other devices' entries already have a seal; this

@@ -9,7 +9,7 @@ import (
 
 // This file translates between answers and the lines "question: answer", which are all that older programs know.
 
-// later stands in a line for a required answer that is still open.
+// later ("leave for later") is the text that stands in a line of answers for a required answer not yet given.
 const later = "để sau"
 
 // IsNone reports whether an answer says that there is no such thing, or that nobody knows it. That is an answer too.
@@ -40,7 +40,7 @@ func (c *Collection) labelled(values map[string]any) []Question {
 	return all
 }
 
-// answerLine is a line as it was understood.
+// answerLine is a parsed "question: answer" line, the form in which older programs store a citizen's answers.
 type answerLine struct {
 	question string // the field of the question that it answers; empty if it names none
 	field    string // the same, or the year beside it
@@ -158,7 +158,7 @@ func (c *Collection) WriteLines(values map[string]any, old []string) []string {
 	return lines
 }
 
-// sameLines ignores the order.
+// sameLines reports whether two lists have the same lines, in any order.
 func sameLines(a, b []string) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }

@@ -145,8 +145,8 @@ func (c *Collection) holds(k *Check, values map[string]any) bool {
 	return !k.When.met(values) || k.Then.met(values)
 }
 
-// inOrder compares by the office's days: a date without an hour is after a
-// moment only if all of its day is. A year alone stands for its first day.
+// inOrder reports whether field a plus some years is not after field b. It compares by the office's days: a date
+// without an hour is after a moment only if all of its day is. A year alone stands for its first day.
 func (c *Collection) inOrder(a, b string, years int, values map[string]any) bool {
 	if from, clock := values[a].(string); clock && c.isClock(a) {
 		to, given := values[b].(string)

@@ -44,7 +44,7 @@ func (n Fixed) String() string { return strings.Replace(n.Plain(), ".", ",", 1) 
 // Float returns the nearest float64, whose shortest form has the same digits.
 func (n Fixed) Float() float64 { return float64(n) / float64(FixedOne) }
 
-// MarshalJSON writes the number that it stands for.
+// MarshalJSON writes the decimal as a JSON number, such as 1500.25.
 func (n Fixed) MarshalJSON() ([]byte, error) { return []byte(n.Plain()), nil }
 
 // IsNumber reports whether the type is integer, decimal or money.

@@ -56,7 +56,7 @@ func (f *Field) EncodeElem(item string) (b []byte, err error) {
 	return b, nil
 }
 
-// DecodeElem reads what EncodeElem wrote.
+// DecodeElem decodes one item of a set field from its canonical CBOR.
 func (f *Field) DecodeElem(b []byte) (item string, err error) {
 	if f.Type == Files {
 		item, err = decodeFile(b)
@@ -69,7 +69,7 @@ func (f *Field) DecodeElem(b []byte) (item string, err error) {
 	return item, nil
 }
 
-// goForm turns what a CBOR decoder gives into the Go form, where there is one.
+// goForm converts a value from the CBOR decoder to the Go type that field values use, where there is one.
 func goForm(raw any) any {
 	switch v := raw.(type) {
 	case uint64:

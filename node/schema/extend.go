@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
 
-// What a province adds never collides with a later release, because no built-in pack uses these names and numbers.
+// The names and field ids reserved for a province's additions. No built-in pack uses them, so no release collides.
 const (
 	// ProvincePrefix begins the name of each collection, field, code list and added code of a province.
 	ProvincePrefix = "tinh_"

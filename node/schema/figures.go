@@ -38,10 +38,10 @@ type FigureDefinition struct {
 	Max    *float64  `yaml:"max"`   // the most points there are
 }
 
-// AllRegisters, last in a figure's Of, defines it for the collections before it together.
+// AllRegisters, as the last item of a figure's Of, also defines the figure as a total over the collections before it.
 const AllRegisters = "all"
 
-// FillFigures fills a code list with the figures for which higher or lower is better.
+// FillFigures marks a code list that the program fills with the figures for which higher or lower is better.
 const FillFigures = "figures"
 
 // Figure is a FigureDefinition compiled for one collection. Its ID and Label include the collection.
@@ -100,12 +100,12 @@ func (f *Figure) appendParts(parts []*Figure) []*Figure {
 	return append(parts, f)
 }
 
-// Counts returns the parts that count records.
+// Counts returns those of the figure's Parts that count records directly, rather than being computed from others.
 func (f *Figure) Counts() []*Figure {
 	return slices.DeleteFunc(f.Parts(), func(part *Figure) bool { return part.Counted == nil })
 }
 
-// Band returns "good", "fair" or "poor", or nothing for a figure without bands.
+// Band rates a value of the figure as "good", "fair" or "poor". It returns "" if the figure defines no bands.
 func (f *Figure) Band(n float64) string {
 	switch high := f.Better == "high"; {
 	case len(f.Bands) == 0:

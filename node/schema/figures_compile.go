@@ -18,7 +18,7 @@ var (
 	figureUnits = []string{"count", "percent", "points", "days", "minutes", "dong", "decimal"}
 )
 
-// MaxFigures bounds the work that a pack can add to every save.
+// MaxFigures is the most figures that a pack may define, which bounds the work that it adds to every save.
 const MaxFigures = 1000
 
 // compileFigures adds the figures to a pack whose collections are sound. A figure may use only
@@ -119,7 +119,7 @@ func (f *Figure) summedField() (*Field, bool) {
 	return f.Counted.Collection.Field(f.Sum)
 }
 
-// figureID has no hyphen, which a formula would read as a minus.
+// figureID returns the id of a collection's figure, "collection.name", without hyphens: formulas read them as minus.
 func figureID(of, name string) string { return strings.ReplaceAll(of, "-", "_") + "." + name }
 
 // addUp makes the figure the sum of what its definition counts in each collection.
@@ -134,7 +134,7 @@ func (f *Figure) addUp(d FigureDefinition) {
 	f.Value, f.Where, f.At, f.After, f.Until, f.Sum = strings.Join(parts, " + "), "", "", "", "", ""
 }
 
-// earlier finds a figure, first among those of the same collection.
+// earlier resolves a name in a formula to a figure defined before, preferring one of the same collection.
 func (v *verifier) earlier(of, name string) (*Figure, error) {
 	for _, id := range []string{figureID(of, name), name} {
 		if f, ok := v.pack.Figure(id); ok {

@@ -60,7 +60,7 @@ func (c *Counted) FieldFor(name string) (*Field, bool) {
 	return c.Collection.Field(cmp.Or(parts[name], name))
 }
 
-// name gives a name its slot in the collection's rows.
+// name resolves a name in a formula to its slot in the collection's rows, and allocates the slot on first use.
 func (c *Counted) name(name string) (formula.Name, error) {
 	n, read := c.reader(name)
 	if read == nil {

@@ -23,7 +23,7 @@ func (f File) Item() string {
 	return strings.Join([]string{hex.EncodeToString(f.Hash[:]), strconv.FormatInt(f.Size, 10), f.Type, f.Name}, " ")
 }
 
-// ParseFile reads what Item writes.
+// ParseFile parses an attachment's description from the line of text that [File.Item] returns.
 func ParseFile(item string) (f File, err error) {
 	parts := strings.SplitN(item, " ", 4)
 	if len(parts) != 4 || len(parts[0]) != 2*len(f.Hash) {

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// The sides that may write a collection or a field.
+// The values that say whether the office, the province or both may write a collection or a field.
 const (
 	FromOffice   = "office"
 	FromProvince = "province"

@@ -43,7 +43,7 @@ func (c *Collection) IsPrepared(values map[string]any) bool {
 	})
 }
 
-// Move finds a move by its id.
+// Move returns the collection's workflow transition with an id.
 func (c *Collection) Move(id string) (*Move, bool) {
 	if i := slices.IndexFunc(c.Moves, func(m *Move) bool { return m.ID == id }); i >= 0 {
 		return c.Moves[i], true

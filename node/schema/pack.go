@@ -36,7 +36,7 @@ type Pack struct {
 // Right is a permission that a role grants. Each route of the API requires one.
 type Right string
 
-// The rights.
+// The permissions that a role can grant.
 const (
 	Read    Right = "read"    // see records
 	Write   Right = "write"   // save records; use the inbox, imports and USB drives
@@ -201,7 +201,7 @@ type Sort struct {
 	Desc  bool   `yaml:"desc"`
 }
 
-// Section is a part of a form.
+// Section is a group of fields under one heading in a record's form.
 type Section struct {
 	Label  node.Text `yaml:"label"`
 	Fields []string  `yaml:"fields"`
@@ -286,7 +286,7 @@ type Move struct {
 	Holds map[string]string `yaml:"holds"`
 }
 
-// What a move does to the due date.
+// The effects that a workflow move can have on a record's due date.
 const (
 	ClockStart  = "start" // for a record that the office prepared before the citizen handed it in
 	ClockPause  = "pause"
@@ -325,7 +325,7 @@ func (c *Collection) FieldByID(id uint32) (*Field, bool) {
 // Type is a field's data type.
 type Type string
 
-// The types; the comment gives the Go form of a value that is not missing.
+// The data types of fields. Each comment gives the Go type of a value that is not missing.
 const (
 	Text      Type = "text"      // string, one line
 	Multiline Type = "multiline" // string
@@ -505,8 +505,7 @@ type CodeList struct {
 	Also map[string][]string `yaml:"also" json:"-"`
 }
 
-// What fills a code list: ids and labels of all open lists, of a commune's roles, or of the
-// registers that have terms.
+// The sources from which the program can fill a code list: all open lists, a commune's roles, or registers with terms.
 const (
 	FillOpenLists = "open_lists"
 	FillRoles     = "roles"

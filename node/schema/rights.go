@@ -57,8 +57,8 @@ func (c *Collection) ProcedureField() string {
 	return c.Working().Procedure
 }
 
-// Within returns the tags of which a record needs one for the viewer to see it. It returns false if she has no limit in
-// the collection.
+// Within returns the tags of the viewer's fields of work, one of which a record needs for her to see it. It returns
+// false if she has no such limit in the collection.
 func (v *Viewer) Within(c *Collection) ([]Tag, bool) {
 	if v == nil || v.Limit == nil || c.Working().Field == "" {
 		return nil, false

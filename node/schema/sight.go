@@ -50,7 +50,7 @@ func (kind Tag) of(value any) (tags []Tag) {
 	return tags
 }
 
-// Tags returns a record's tags.
+// Tags returns the tags that decide who may see a record and on whose work lists it appears.
 func (c *Collection) Tags(values map[string]any) []Tag {
 	w := c.Working()
 	tags := slices.Concat(tagHolder.of(values[c.AssignedField]), tagNamed.of(values[w.By]), tagNamed.of(values[w.With]),

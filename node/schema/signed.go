@@ -127,7 +127,7 @@ func (c *Collection) signedFields() (fields []*Field) {
 	return fields
 }
 
-// hashOf returns "" for an empty field. Capitals and spelling conventions don't change it.
+// hashOf returns a short hash of a signed field, or "" if it is empty. It ignores case and spelling conventions.
 func (c *Collection) hashOf(f *Field, values map[string]any) string {
 	value := values[f.Name]
 	if c.Answers != nil && f.Name == c.Answers.Lines && value != nil { // Most lines only repeat an answer.

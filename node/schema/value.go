@@ -83,8 +83,8 @@ func (f *Field) parseText(s string) (string, *node.FieldError) {
 	return s, nil
 }
 
-// badRune finds ASCII control characters. Tabs may stand in any text, line
-// breaks in a multiline one.
+// badRune reports whether r is an ASCII control character that the field refuses. Tabs are always allowed, and line
+// breaks in a multiline field.
 func (f *Field) badRune(r rune) bool {
 	switch r {
 	case '\t':
@@ -95,7 +95,7 @@ func (f *Field) badRune(r rune) bool {
 	return r < ' ' || r == 0x7f
 }
 
-// parseString judges a clean text that is not empty.
+// parseString validates a normalized, non-empty text against the field's type, and returns the value to store.
 func (f *Field) parseString(s string) (any, *node.FieldError) {
 	switch f.Type {
 	case Text:
@@ -223,7 +223,7 @@ func (f *Field) parseList(v any) (any, *node.FieldError) {
 	return out, nil
 }
 
-// texts reads a list of strings, however it came.
+// texts converts a []string, or a []any of strings, to a new []string.
 func texts(v any) ([]string, bool) {
 	switch items := v.(type) {
 	case []string:

@@ -18,7 +18,7 @@ var (
 	checkForm = regexp.MustCompile(`^[a-z][a-z0-9-]{0,47}$`)
 )
 
-// verifier collects the mistakes of one file.
+// verifier validates one YAML file of a pack and collects its mistakes.
 type verifier struct {
 	pack     *Pack
 	src      *source

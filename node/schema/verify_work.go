@@ -5,14 +5,14 @@ import (
 	"slices"
 )
 
-// optional is named for a key that may be left out.
+// optional checks, as named does, that name is a field of one of the types, but accepts an empty name.
 func (v *verifier) optional(fields map[string]*Field, name, key string, types ...Type) {
 	if name != "" {
 		v.named(fields, name, key, types...)
 	}
 }
 
-// find is Pack.Collection for a pack that may still have empty entries.
+// find returns the collection that key refers to and its fields by name, or notes a problem. It tolerates nil entries.
 func (v *verifier) find(id, key string) (*Collection, map[string]*Field) {
 	i := slices.IndexFunc(v.pack.Collections, func(c *Collection) bool { return c != nil && c.ID == id })
 	v.want(i >= 0, key, "no collection is called %q", id)

@@ -40,7 +40,7 @@ type Link struct {
 	Marks  string            `yaml:"marks"`   // the status that an untouched origin moves to
 }
 
-// Printed is a register as the office prints it.
+// Printed is the title and columns of a register as the office prints it on paper.
 type Printed struct {
 	Title   node.Text       `yaml:"title"`
 	Columns []PrintedColumn `yaml:"columns"`
@@ -127,5 +127,5 @@ func (p *Pack) LinksTo(id string) (links []Backlink) {
 	return links
 }
 
-// Triggered reports whether saving these values takes the move by itself.
+// Triggered reports whether saving these values makes the move happen automatically.
 func (m *Move) Triggered(said map[string]any) bool { return m.When != nil && m.When.met(said) }

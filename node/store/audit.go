@@ -58,7 +58,7 @@ func (t *Tx) HasRecord(collection string, id crdt.RecordID) (bool, error) {
 	return t.has(k)
 }
 
-// HasHistory reports whether a history row is stored.
+// HasHistory reports whether the store has the history row which says that an entry of a log wrote a record.
 func (t *Tx) HasHistory(id crdt.RecordID, l Log, seq uint64) (bool, error) {
 	return t.has(historyKey(id, l.number, seq))
 }
@@ -93,7 +93,7 @@ func (t *Tx) Histories(f func(id crdt.RecordID, l Log, seq uint64) error) error 
 	})
 }
 
-// CountHistories is how many history rows there are.
+// CountHistories counts the history rows, each of which links a record to an entry that wrote it.
 func (t *Tx) CountHistories() (n uint64, err error) {
 	err = t.Scan(Scan{Prefix: []byte{keyHistory}}, func([]byte, []byte) (bool, error) {
 		n++
@@ -102,7 +102,7 @@ func (t *Tx) CountHistories() (n uint64, err error) {
 	return n, err
 }
 
-// Strays lists the log numbers that entries, seals or names use although no log has them.
+// Strays lists the log numbers that appear in stored entries, seals or log names but belong to no stored log.
 func (t *Tx) Strays() ([]uint32, error) {
 	known := map[uint32]bool{}
 	err := t.Logs(func(l Log) error {

@@ -20,10 +20,10 @@ type ballast struct {
 	size int64 // bytes, when it is whole; 0: none is kept
 }
 
-// make makes the file whole. Its blocks are there when it returns.
+// make grows the ballast file to its full size, with its disk blocks allocated.
 func (b ballast) make() error { return b.take(b.size) }
 
-// take makes the file at least so large.
+// take grows the ballast file to at least size bytes, to reserve that much of the disk.
 func (b ballast) take(size int64) (err error) {
 	if size <= b.held() {
 		return nil
@@ -42,7 +42,7 @@ func (b ballast) take(size int64) (err error) {
 	return nil
 }
 
-// held is how large the file is.
+// held returns how many bytes of the disk the ballast file currently reserves.
 func (b ballast) held() int64 {
 	info, err := os.Stat(b.name)
 	if err != nil {
@@ -51,7 +51,7 @@ func (b ballast) held() int64 {
 	return info.Size()
 }
 
-// release gives the blocks back.
+// release deletes the ballast file, which frees the disk space that it reserved.
 func (b ballast) release() error {
 	if err := osfile.Remove(b.name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("release the ballast: %w", err)
@@ -80,11 +80,10 @@ func replaceFile(name string, b []byte) error {
 	return nil // restock takes it when there is room
 }
 
-// replaceSlack is what a new file takes beside its bytes: the rest of its last block,
-// and of the directory's.
+// replaceSlack is the disk space that a new file needs beyond its bytes, to fill its own and its directory's block.
 const replaceSlack = 64 << 10
 
-// DiskFull reports whether an error means that the disk has no block left.
+// DiskFull reports whether an error means that the disk is full.
 func DiskFull(err error) bool { return oserr.Is(err, syscall.ENOSPC) }
 
 // noBlock is DiskFull that also recognizes the errors that Badger passes on only as text.

@@ -90,19 +90,19 @@ func parseCurrent(dir string, b []byte) (c Current, err error) {
 	return c, nil
 }
 
-// generation reports whether a name is g and a number: never a path.
+// generation reports whether name is valid for a generation's directory: "g" and a number, never a path.
 func generation(name string) bool {
 	n, err := strconv.ParseUint(strings.TrimPrefix(name, "g"), 10, 32)
 	return err == nil && name == fmt.Sprintf("g%d", n)
 }
 
-// authentic reports whether the holder of the keys wrote it.
+// authentic reports whether the CURRENT file's MAC is valid under the store's keys.
 func (c Current) authentic(keys keyring.Keys) bool {
 	return newDigester(keys, purposeRoot).is(c.mac, c.body)
 }
 
-// writeCurrent makes CURRENT name a generation, durably: a crash leaves the old
-// one or the new one. On a full disk the ballast has the room for it.
+// writeCurrent atomically and durably points the CURRENT file at a generation's directory. On a full disk it takes the
+// space from the ballast file.
 func writeCurrent(dir, generation string, opts Options) error {
 	keys := opts.Keys
 	body := fmt.Sprintf("vungxa store\nformat %d\nid %x\ndirectory %s\n", opts.layout(), keys.StoreID, generation)

@@ -47,7 +47,7 @@ func (s *Store) Damage() []Damage {
 	return slices.Clone(s.damage)
 }
 
-// Wants lists the entries that are gone, to be asked for from peers.
+// Wants lists the log entries that the store has lost, so that they can be requested from peers.
 func (s *Store) Wants() []Want {
 	var wants []Want
 	for _, d := range s.Damage() {
@@ -119,7 +119,7 @@ func (s *Store) uncertain(from, to []byte) error {
 	return nil
 }
 
-// immutable are the kinds of keys whose values never change.
+// immutable reports whether a key is that of a log entry or a seal, whose values never change.
 func immutable(key []byte) bool {
 	return len(key) > 0 && (key[0] == keyEntry || key[0] == keySeal)
 }
@@ -135,8 +135,8 @@ func (s *Store) noteValue(key []byte) {
 	s.found(Damage{Kind: DamagedValue, Place: place(key), first: bytes.Clone(key), last: bytes.Clone(key)})
 }
 
-// place names the kind of a key and its number, and nothing that could be
-// personal: of an index row the kind alone, of a local item its kind.
+// place describes a key for a damage report by its kind and number, with nothing that could be personal. For an index
+// row or a local item it gives only the kind.
 func place(key []byte) string {
 	if len(key) == 0 {
 		return "?"

@@ -22,7 +22,7 @@ var notExported = append([][]byte{
 	append([]byte{keyLocal}, localSecret...),
 }, localsNotBackedUp()...)
 
-// exportedGeneration is the generation of records in a backup, whichever is read.
+// exportedGeneration is the generation number that records get in a backup, whichever one the store is using.
 const exportedGeneration = 1
 
 func exported(key []byte) bool {
@@ -75,7 +75,7 @@ func (s *Store) Export(f func(key, value []byte) error) error {
 	})
 }
 
-// exportLooks is the number of items between two checks of the free space.
+// exportLooks is how many items an export reads between two checks of the free disk space.
 const exportLooks = 1024
 
 var errMakesWay = node.Errorf(node.Unavailable,
@@ -131,7 +131,7 @@ func (s *Store) Forget() error {
 	})
 }
 
-// own reports whether each store makes an item for itself.
+// own reports whether a key is one that stores never copy: an index row, the commit counter or the generations' state.
 func own(key []byte) bool {
 	return key[0] == keyIndex || bytes.Equal(key, metaKey(metaCommit)) || bytes.Equal(key, metaKey(metaGenerations))
 }
@@ -153,7 +153,7 @@ func (l *loader) add(key, value []byte) error {
 	return nil
 }
 
-// fill is Load of anything.
+// fill writes the items that a source yields into the store, in batches.
 func (s *Store) fill(items func(put func(key, value []byte) error) error) error {
 	l := loader{store: s}
 	if err := items(l.add); err != nil {

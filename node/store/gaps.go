@@ -58,7 +58,7 @@ func entryOf(d Damage) (number uint32, seq uint64, ok bool) {
 	return binary.BigEndian.Uint32(d.first[1:]), binary.BigEndian.Uint64(d.first[5:]), true
 }
 
-// soundAt reports whether an entry can be read, and its seal if that is the newest.
+// soundAt reports whether a log's entry at seq is readable, and also its seal if that is the log's newest.
 func (t *Tx) soundAt(l Log, seq uint64) (bool, error) {
 	_, err := t.Stored(l, seq)
 	if err == nil && seq == l.Sealed.Seq {
@@ -70,10 +70,10 @@ func (t *Tx) soundAt(l Log, seq uint64) (bool, error) {
 	return err == nil, err
 }
 
-// ErrNoSeal says that there is no seal at a seq.
+// ErrNoSeal is returned by SealAt when the log has no seal at that seq.
 var ErrNoSeal = errors.New("no seal is stored there")
 
-// SealAt is the seal of a log at a seq.
+// SealAt returns the seal (the device's signature) stored at a seq of a log, or ErrNoSeal.
 func (t *Tx) SealAt(l Log, seq uint64) (seal wire.Seal, err error) {
 	key := seqKey(keySeal, l.number, seq)
 	b, err := t.Get(key)
@@ -189,7 +189,7 @@ func (t *Tx) mended(d Damage) (bool, error) {
 	return true, nil
 }
 
-// reads reports whether a value can be read, and a record understood.
+// reads reports whether a key's value is undamaged and, for a record or a seal, can be decoded.
 func (t *Tx) reads(key []byte) (bool, error) {
 	b, err := t.Get(key)
 	if err == nil && b != nil && key[0] == keyRecord {

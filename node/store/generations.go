@@ -23,7 +23,7 @@ type Generations struct {
 	Drop    []uint32 // no longer read, and not yet removed
 }
 
-// Build is the generation that is being written. Number 0: none is.
+// Build is the progress of a new generation of the index, and perhaps the records, being written. Number 0 means none.
 type Build struct {
 	_      struct{} `cbor:",toarray"`
 	Number uint32
@@ -83,7 +83,7 @@ func (t *Tx) PutGenerations(g Generations) error {
 	return t.PutMeta(metaGenerations, b)
 }
 
-// pair is the generations that a transaction reads and writes.
+// pair holds the generation numbers of the records and of the index that a transaction uses.
 type pair struct{ records, index uint32 }
 
 // In returns the same transaction, but reading and writing other generations of the records and the index.
@@ -115,12 +115,10 @@ func (t *Tx) rowKey(rest []byte) ([]byte, error) {
 	return append(binary.BigEndian.AppendUint32(k, p.index), rest...), err
 }
 
-// generationKey is how many bytes of a key come before what is the same in every
-// generation.
+// generationKey is the length of the prefix, kind and generation number, of a record's or an index row's key.
 const generationKey = 5
 
-// Row is the key of an index row, without its generation. The engine puts the id of the
-// record that the row points to at its end.
+// Row builds the key of an index row, without its generation. The engine appends the id of the record it points to.
 func Row(collection string, parts ...[]byte) []byte {
 	k := append([]byte(collection), 0)
 	for _, p := range parts {
@@ -197,7 +195,7 @@ func (t *Tx) IndexItem(name string) ([]byte, error) {
 	return t.Get(k)
 }
 
-// PutIndexItem writes a single item of the index; nil removes it.
+// PutIndexItem stores a named value with the index (see IndexItem); nil removes it.
 func (t *Tx) PutIndexItem(name string, value []byte) error {
 	k, err := t.rowKey(itemRow(name))
 	if err != nil {
@@ -221,10 +219,10 @@ func (t *Tx) IndexItems(prefix string, f func(name, value []byte) error) error {
 	})
 }
 
-// itemRow lies before all rows: no collection's name is empty.
+// itemRow returns the key of a named value of the index. It sorts before all rows: no collection's name is empty.
 func itemRow(name string) []byte { return append([]byte{0}, name...) }
 
-// IsItem reports whether a row that ScanRows gives is a single item (IndexItem).
+// IsItem reports whether a key from ScanRows is that of a named value (see IndexItem) rather than an index row.
 func IsItem(row []byte) bool { return len(row) > 0 && row[0] == 0 }
 
 // DropSome removes up to n keys of an unused generation, starting after the key that the previous call returned. It
@@ -276,7 +274,7 @@ func (t *Tx) keys(scan Scan, n int) (keys [][]byte, err error) {
 	return keys, err
 }
 
-// Held lists the numbers of all generations that have keys.
+// Held lists the generations of records and index rows that still have keys in the store.
 func (t *Tx) Held() ([]uint32, error) {
 	var held []uint32
 	for _, kind := range []byte{keyRecord, keyIndex} {
@@ -319,7 +317,7 @@ func (t *Tx) GoOn(l *Log, head crdt.Head, cite crdt.Cite) error {
 	return t.putLog(l)
 }
 
-// Sweep removes an entry that is left over below what its log has dropped.
+// Sweep deletes a leftover entry from the part of its log that compaction or a snapshot has dropped.
 func (t *Tx) Sweep(l Log, seq uint64) error {
 	if seq > l.Dropped.Seq {
 		return fmt.Errorf("entry %d of log %v is not dropped", seq, l.ID)

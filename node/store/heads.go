@@ -32,7 +32,7 @@ const (
 	headsSpace = 256 << 10 // at least, for frames after the first
 )
 
-// frame is a frame's body.
+// frame is one record of the heads file: the state of Badger's files and the logs' heads after a commit.
 type frame struct {
 	_        struct{} `cbor:",toarray"`
 	Commit   uint64   // Badger's commit number
@@ -138,7 +138,7 @@ func frameHead(nonce []byte, at int) []byte {
 
 func aligned(n int) int { return (n + headsAlign - 1) / headsAlign * headsAlign }
 
-// headsFile is an open heads file.
+// headsFile writes the heads file, which records each commit outside Badger so that lost commits can be detected.
 type headsFile struct {
 	name  string
 	keys  keyring.Keys

@@ -19,7 +19,7 @@ func historyKey(id crdt.RecordID, number uint32, seq uint64) []byte {
 	return binary.BigEndian.AppendUint64(k, seq)
 }
 
-// PutHistory records that a stored entry writes a record.
+// PutHistory adds a history row, which says that a log's entry at seq writes the record with this id.
 func (t *Tx) PutHistory(id crdt.RecordID, l Log, seq uint64) error {
 	return t.Put(historyKey(id, l.number, seq), []byte{})
 }
@@ -58,5 +58,5 @@ func (t *Tx) History(id crdt.RecordID, f func(l Log, seq uint64) (more bool, err
 	return nil
 }
 
-// DeleteLocal removes a local item.
+// DeleteLocal removes an item that is stored only on this device; see Local.
 func (t *Tx) DeleteLocal(kind, name string) error { return t.Delete(localKey(kind, name)) }

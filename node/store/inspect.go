@@ -105,7 +105,7 @@ func (i *inspection) readHeads() error {
 	return nil
 }
 
-// empty says that nothing was ever committed, as far as Badger's files tell.
+// empty reports whether Badger's files show that nothing was ever committed.
 func (i *inspection) empty() bool {
 	m, _, err := readManifest(i.gen, 0)
 	if len(m.live) > 0 || errors.Is(err, errManifest) {
@@ -177,8 +177,7 @@ func (i *inspection) checkManifest() error {
 	return errors.Join(i.aside(manifestName(i.gen)), durable.WriteFile(manifestName(i.gen), whole))
 }
 
-// keepTables refuses where there are tables and no MANIFEST: Badger would take the
-// store for a new one, and delete them.
+// keepTables fails if there are tables but no MANIFEST: Badger would take the store for a new one, and delete them.
 func (i *inspection) keepTables() error {
 	if exists(manifestName(i.gen)) {
 		return nil
@@ -405,10 +404,10 @@ func (r Recovered) OwnAhead(device crdt.Device) bool {
 	return r.Unknown || slices.ContainsFunc(r.Behind, func(b Behind) bool { return b.Log.Device == device })
 }
 
-// aside moves a damaged file to lost/.
+// aside moves a damaged file into the store's lost/ directory.
 func (s *Store) aside(name string) error { return s.putAside(name, osfile.Rename) }
 
-// copyAside keeps a copy there of a file that Badger still needs.
+// copyAside copies a damaged file that Badger still needs into the store's lost/ directory.
 func (s *Store) copyAside(name string) error {
 	return s.putAside(name, func(from, to string) error {
 		b, err := os.ReadFile(from)

@@ -45,12 +45,12 @@ func LocalOf(key []byte) (kind, name string, ok bool) {
 // officers, receipts and the time of a device's last contact.
 func (t *Tx) Local(kind, name string) ([]byte, error) { return t.Get(localKey(kind, name)) }
 
-// PutLocal writes a local item. Its kind belongs in the table in locals.go.
+// PutLocal stores an item that stays on this device; see Local. Its kind belongs in the table in locals.go.
 func (t *Tx) PutLocal(kind, name string, value []byte) error {
 	return t.Put(localKey(kind, name), value)
 }
 
-// Locals calls f with every local item of a kind, by name.
+// Locals calls f with every item of a kind that is stored only on this device, in the order of their names.
 func (t *Tx) Locals(kind string, f func(name string, value []byte) error) error {
 	prefix := localKey(kind, "")
 	return t.Scan(Scan{Prefix: prefix, Values: true}, func(k, v []byte) (bool, error) {

@@ -12,7 +12,7 @@ type LocalKind struct {
 // OnRepair is what a repair of a damaged store does with the local items of a kind.
 type OnRepair int
 
-// What a repair does.
+// What the repair of a damaged store can do with the local items of a kind.
 const (
 	Dropped OnRepair = iota // the logs or the peers give them again
 	Kept                    // nothing else has them

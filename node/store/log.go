@@ -42,7 +42,7 @@ type storedLog struct {
 	CiteIndex   uint64
 }
 
-// Log is the state of a log; an empty one where nothing of it is stored.
+// Log returns the stored state of a log, which is empty if nothing of it is stored.
 func (t *Tx) Log(id crdt.LogID) (Log, error) {
 	b, err := t.Get(logNameKey(id))
 	if err != nil || b == nil {
@@ -74,7 +74,7 @@ func decodeLog(number uint32, b []byte) (Log, error) {
 	}, nil
 }
 
-// Logs calls f with every log.
+// Logs calls f with the stored state of every device's log in every scope.
 func (t *Tx) Logs(f func(Log) error) error {
 	return t.Scan(Scan{Prefix: []byte{keyLog}, Values: true}, func(k, v []byte) (bool, error) {
 		l, err := decodeLog(binary.BigEndian.Uint32(k[1:]), v)
@@ -180,7 +180,7 @@ func (t *Tx) PutEntry(l Log, seq uint64, e Stored) error {
 	return t.Put(seqKey(keyEntry, l.number, seq), e.encode())
 }
 
-// DropNext removes the entry after the last dropped one, and keeps its chain hash.
+// DropNext removes a log's oldest stored entry for compaction, and keeps its chain hash.
 func (t *Tx) DropNext(l *Log) error {
 	seq := l.Dropped.Seq + 1
 	e, err := t.Stored(*l, seq)

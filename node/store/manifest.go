@@ -23,7 +23,7 @@ import (
 
 const manifestHeader = 8
 
-// manifest is what a MANIFEST says.
+// manifest is the parsed content of Badger's MANIFEST file, which lists the live tables.
 type manifest struct {
 	live map[uint64]manifestTable
 	// deleted are the tables that it removes. It matters only where the beginning was left out.
@@ -85,8 +85,8 @@ func (m *manifest) readChanges(head []byte, past int64) error {
 	return nil
 }
 
-// flush reports whether a change is a memory table becoming a table. A compaction
-// within level 0 makes tables there too, and deletes some.
+// flush reports whether a MANIFEST change records the flush of a memory table. A compaction within level 0 also creates
+// tables there, but deletes some too.
 func flush(changes []*pb.ManifestChange) bool {
 	return len(changes) == 1 && changes[0].Op == pb.ManifestChange_CREATE && changes[0].Level == 0
 }

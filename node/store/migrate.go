@@ -108,8 +108,7 @@ func OpenAs(dir string, opts Options, format uint32) (*Store, error) {
 	return openAs(dir, opts)
 }
 
-// walkAll calls f with every item but index rows, and those that each store makes
-// for itself.
+// walkAll calls f with every item of the store except index rows, the commit counter and the generations' state.
 func (s *Store) walkAll(f func(key, value []byte) error) error {
 	return s.View(func(tx *Tx) error {
 		return tx.Scan(Scan{Values: true}, func(key, value []byte) (bool, error) {

@@ -100,8 +100,7 @@ func (s *Store) followManifest() error {
 	return errors.New("it changes faster than it is read")
 }
 
-// readOn reads what is new in the MANIFEST, and writes the tables file. gone reports that Badger has changed the
-// MANIFEST meanwhile.
+// readOn updates the tables file from the MANIFEST's new changes. gone means Badger changed the MANIFEST meanwhile.
 func (s *Store) readOn(info os.FileInfo) (gone bool, err error) {
 	wals := s.goneWALs() // a log that is gone by now is a table in what is read next
 	replaced := s.manifest.info != nil && !os.SameFile(info, s.manifest.info)
@@ -149,7 +148,7 @@ func (s *Store) readOn(info os.FileInfo) (gone bool, err error) {
 	return false, s.writeTables(change)
 }
 
-// noteSize remembers the most that the tables have taken, which decides the store's sizes.
+// noteSize records the largest total size that the tables have had, from which Badger's settings are chosen.
 func (s *Store) noteSize() {
 	var total int64
 	for i := range s.tables.Tables {

@@ -25,7 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// Options of Open.
+// Options configures how Open opens a store.
 type Options struct {
 	Log  *slog.Logger
 	Keys keyring.Keys
@@ -216,7 +216,7 @@ func (s *Store) ours() bool {
 	return (err == nil || errors.Is(err, errHeads)) && k.Commit > 0
 }
 
-// restoreCurrent names the only generation there is.
+// restoreCurrent rewrites a damaged CURRENT file to name the store's generation. It fails unless there is just one.
 func (s *Store) restoreCurrent() error {
 	gens, err := osfile.Match(s.dir, "g*")
 	if err != nil {
@@ -386,7 +386,7 @@ func (s *Store) readCommit(i *inspection) error {
 	})
 }
 
-// takeUp initializes the journal that note maintains.
+// takeUp starts tracking Badger's files after Badger has opened, so that note can record their state at each commit.
 func (s *Store) takeUp(i *inspection) error {
 	ids, err := walIDs(s.gen)
 	if err != nil {

@@ -21,7 +21,7 @@ import (
 // pipe, never in an argument or the environment. The pipe stays open meanwhile: if it closes the parent is gone, and
 // the child must exit so as not to keep the store locked.
 
-// probeAsked is set in the environment of the copy.
+// probeAsked is the environment variable that tells a child process to test-open a suspect store.
 const probeAsked = "VUNGXA_STORE_PROBE"
 
 // hooked is set once this program has called Probe. Otherwise a child process would run the normal program.
@@ -62,8 +62,7 @@ func tryFor(asker io.Reader) error {
 	}
 }
 
-// order is what the child process gets on its standard input, after its length (four
-// bytes, big endian).
+// order is the request to test-open a store. The child process reads it from stdin, after a 4-byte big-endian length.
 type order struct {
 	_         struct{} `cbor:",toarray"`
 	Directory string   // Badger's
@@ -83,7 +82,7 @@ func readOrder(r io.Reader) ([]byte, error) {
 	return b, err
 }
 
-// try opens Badger and touches everything in it.
+// try opens the store that an encoded request names and reads all of it, to see whether Badger survives that.
 func try(b []byte) error {
 	var o order
 	if err := wire.Unmarshal(b, 1<<16, &o); err != nil {

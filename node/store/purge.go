@@ -147,8 +147,8 @@ func (s *Store) flatten() error {
 	return s.noteWithRoom(nil)
 }
 
-// mergeRounds is far more than any store needs: a round takes what level 0 holds of one
-// range of keys, or rewriteMost keys.
+// mergeRounds limits a purge's rounds of merging tables, far above what any store needs. A round handles what level 0
+// holds of one range of keys, or rewriteMost keys.
 const mergeRounds = 1000
 
 // mergeOnce opens Badger, merges its tables, and reports whether the merge is complete. Every round but the last

@@ -47,7 +47,7 @@ func (s *Store) purgeOnline(ctx context.Context) error {
 	return fmt.Errorf("clear older copies: badger keeps older versions after %d merges", purgeRounds)
 }
 
-// await polls a condition.
+// await polls done until it returns true or an error, or ctx ends.
 func (s *Store) await(ctx context.Context, done func() (bool, error)) error {
 	for ctx.Err() == nil {
 		if ok, err := done(); ok || err != nil {
@@ -218,7 +218,8 @@ func (s *Store) rewriteLeftovers(ctx context.Context, version uint64) (found boo
 	return found, nil
 }
 
-// leftovers looks at a piece of the keys, and returns where the next piece begins, or nil at the end.
+// leftovers returns the keys in one batch that still have an overwritten value or a tombstone at or below version. next
+// is where the next batch begins, or nil at the end.
 func leftovers(txn *badger.Txn, from []byte, version uint64) (keys [][]byte, next []byte) {
 	it := txn.NewIterator(badger.IteratorOptions{AllVersions: true})
 	defer it.Close()
@@ -244,7 +245,7 @@ func leftovers(txn *badger.Txn, from []byte, version uint64) (keys [][]byte, nex
 	return keys, nil
 }
 
-// writeAgain gives a key a new version that changes nothing.
+// writeAgain rewrites a key's current value or deletion, so that the next merge discards its older versions.
 func (t *Tx) writeAgain(key []byte) error {
 	item, err := t.txn.Get(key)
 	if errors.Is(err, badger.ErrKeyNotFound) {

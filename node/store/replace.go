@@ -107,7 +107,7 @@ func unready(dir string) error {
 	return durable.SyncDir(dir)
 }
 
-// free is the first name with a number that nothing has yet.
+// free returns the first path, made of prefix and a number, that doesn't exist yet.
 func free(prefix string) string {
 	for n := 1; ; n++ {
 		if name := fmt.Sprint(prefix, n); !exists(name) {

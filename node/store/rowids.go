@@ -100,7 +100,7 @@ type idReader struct {
 	rows   int        // in all of missed
 }
 
-// read is called before the transaction begins, and end after it.
+// read registers a reader of the cache. Call it before the read transaction begins, and the reader's end after it.
 func (r *rowIDs) read() *idReader {
 	r.lock.Lock()
 	defer r.lock.Unlock()
@@ -217,8 +217,8 @@ func (r *rowIDs) drop(which func(*rowPiece) bool) {
 	})
 }
 
-// write is called before rows that were written can be seen, and written when they are there.
-// If it isn't known whether they are, they count as being written from then on.
+// write invalidates the cached ids of index rows that are being committed. Call it before they become visible, and call
+// written afterwards. If the commit's outcome is unknown, they count as being written from then on.
 func (r *rowIDs) write(rows [][]byte) {
 	slices.SortFunc(rows, bytes.Compare)
 	r.lock.Lock()

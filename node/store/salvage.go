@@ -75,7 +75,7 @@ var (
 	recordKinds = []byte{keyRecord}
 )
 
-// pass reads all files for items of some kinds.
+// pass reads all of the damaged store's files, and salvages the items whose keys are of the given kinds.
 func (s *Salvaged) pass(ctx context.Context, kinds []byte) error {
 	s.kinds, s.Tables, s.TablesBad, s.batch = kinds, 0, 0, s.db.NewManagedWriteBatch()
 	gens, err := osfile.Match(s.dir, "g*")
@@ -230,7 +230,7 @@ func (s *Salvaged) keyIn(dir string, badgerKey []byte) (key *pb.DataKey, err err
 	return key, err
 }
 
-// take keeps an item whose MAC is good, under its version.
+// take copies a salvaged item into the scratch database under its version, if its MAC is good.
 func (s *Salvaged) take(versioned []byte, meta byte, value []byte) error {
 	if len(versioned) <= 8 {
 		s.ValuesBad++

@@ -52,8 +52,8 @@ func (s *Salvaged) Compacted() (map[crdt.LogID]Compacted, error) {
 	return logs, err
 }
 
-// citeAfter is what the first entry that is left cites or inherits, which is not older
-// than what the one before it did; the log's own where no entry is left.
+// citeAfter returns the checkpoint that a compacted log's first remaining entry cites or inherits, which is no older
+// than that of the entry before. If no entry remains it returns the log's own.
 func citeAfter(txn *badger.Txn, l Log) (crdt.Cite, error) {
 	item, err := txn.Get(seqKey(keyEntry, l.number, l.Dropped.Seq+1))
 	if errors.Is(err, badger.ErrKeyNotFound) {

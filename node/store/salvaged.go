@@ -19,7 +19,7 @@ type Piece struct {
 	Seals   []wire.Seal // over entries of it, in order
 }
 
-// Last is the seq of its last entry.
+// Last returns the seq of the piece's last entry.
 func (p *Piece) Last() uint64 { return p.First + uint64(len(p.Entries)) - 1 }
 
 // pieceBytes bounds a piece, in bytes of entries. It ends at a seal if one is near.
@@ -115,8 +115,7 @@ func (s *Salvaged) Meta(name string) (value []byte, err error) {
 	return value, err
 }
 
-// Heads are the heads that the logs had, according to the heads file and to what was
-// found.
+// Heads returns the head that each log of the damaged store had, according to the heads file and the salvaged data.
 func (s *Salvaged) Heads() (map[crdt.LogID]crdt.Head, error) {
 	heads := map[crdt.LogID]crdt.Head{}
 	for id, h := range s.known.heads {

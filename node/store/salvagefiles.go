@@ -75,7 +75,7 @@ func (r fileReader) table(b []byte) error {
 	return nil
 }
 
-// lastPart splits off what ends with its length in four bytes.
+// lastPart splits off the last section of b, which is followed by its length in four bytes.
 func lastPart(b []byte) (part, before []byte, ok bool) {
 	if len(b) < 4 {
 		return nil, nil, false
@@ -87,7 +87,7 @@ func lastPart(b []byte) (part, before []byte, ok bool) {
 	return b[len(b)-int(n):], b[:len(b)-int(n)], true
 }
 
-// decrypted is what Badger encrypted by AES-CTR, with the IV at its end.
+// decrypted decrypts a block that Badger has encrypted with AES-CTR and that ends with its IV.
 func decrypted(b []byte, key *pb.DataKey) ([]byte, error) {
 	if key == nil {
 		return b, nil

@@ -23,7 +23,7 @@ func (t *Tx) MarkBackup(set [16]byte, madeMS int64) error {
 // Age compares a salvaged item with its copy in a backup.
 type Age int
 
-// The ages.
+// Whether a salvaged item is newer or older than its copy in a backup.
 const (
 	Unknown Age = iota // the order can't be determined
 	Newer

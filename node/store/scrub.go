@@ -52,7 +52,7 @@ func (s *Store) Scrub(ctx context.Context, progress func(keys uint64)) (Scrubbed
 	return w.done, nil
 }
 
-// walk is one pass of Scrub.
+// walk holds the progress and findings of one Scrub as it reads all keys of the store.
 type walk struct {
 	store  *Store
 	at     []byte // after this key comes the next piece; nil at the end
@@ -125,7 +125,7 @@ func (t *Tx) scanAll(s Scan, f func(key, value []byte) (bool, error)) error {
 	}
 }
 
-// entry follows a log by one entry.
+// entry checks that a stored entry decodes and continues its log's hash chain, and notes any hole before it.
 func (w *walk) entry(key, value []byte) {
 	number, seq := binary.BigEndian.Uint32(key[1:]), binary.BigEndian.Uint64(key[5:])
 	c := w.chains[number]
@@ -196,7 +196,7 @@ func (t *Tx) whole(key []byte) bool {
 	return err == nil && b != nil
 }
 
-// gap adds an entry to the damage, or to the gap that it continues.
+// gap records a log's entry as missing, extending the previous finding if it is adjacent.
 func (w *walk) gap(id crdt.LogID, seq uint64) {
 	if n := len(w.found) - 1; n >= 0 && w.found[n].Kind == DamagedLog && w.found[n].Log == id && w.found[n].To == seq-1 {
 		w.found[n].To = seq

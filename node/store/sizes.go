@@ -23,8 +23,9 @@ const (
 	levelZeroTables = 2 // this many start a compaction
 )
 
-// From grownStore bytes of tables on, an office gathers more before each compaction, and has one level fewer. That
-// halves the compactions of a long import. Each needs more room, which the low water of a grownDisk has.
+// Badger's settings for an office with at least grownStore bytes of tables: it gathers more before each compaction, and
+// has one level fewer. That halves the compactions of a long import. Each needs more free space, which the low-water
+// mark of a disk of grownDisk bytes leaves.
 const (
 	grownStore     = 16 << 20
 	grownDisk      = 8 * lowWaterMax

@@ -28,7 +28,7 @@ const (
 	defaultBallast = 24 << 20
 )
 
-// A large store needs more room for the same reasons.
+// The free space, in bytes, that a large store needs to keep writing and to open, and the size of its ballast file.
 const (
 	largeLowWater = 1 << 30
 	largeOpenRoom = 48 << 20
@@ -44,7 +44,7 @@ func RoomAt(dir string) (Room, error) { return roomOf(dir) }
 // TooLow reports whether a store would take no writes with so little room.
 func (r Room) TooLow() bool { return r.Free < r.low() }
 
-// low is what must be free for anything to be written.
+// low returns the free space, in bytes, below which a store on this disk refuses writes.
 func (r Room) low() uint64 { return min(max(r.Total/8, lowWaterMin), lowWaterMax) }
 
 // space is what the store knows of the room on its disk. Guarded by Store.write.
@@ -122,12 +122,12 @@ func (s *space) find(dir string) (room Room, err error) {
 	return room, nil
 }
 
-// enough is how much must be free for writing to go on.
+// enough returns how many bytes must be free before a store that found the disk full resumes writing.
 func (s *space) enough(r Room) uint64 {
 	return s.low(r) + highWater + uint64(s.ballast.size-min(s.ballast.size, s.ballast.held()))
 }
 
-// reserve gives the ballast up where there is no room for Badger to open or close.
+// reserve releases the ballast file if the disk has no room for Badger to open or close.
 func (s *space) reserve(dir string) (room Room, err error) {
 	room, err = s.ask(dir)
 	if err == nil && room.Free < s.toOpen() {
@@ -138,8 +138,7 @@ func (s *space) reserve(dir string) (room Room, err error) {
 	return room, err
 }
 
-// restock takes back of the ballast what there is room for, and leaves some for
-// small files.
+// restock regrows the ballast file as far as the free space allows, leaving some for small files.
 func (s *space) restock(dir string) error {
 	room, err := s.ask(dir)
 	if err != nil || room.Free < 2*spare {
@@ -160,7 +159,7 @@ func (s *space) refusal(room Room) error {
 		room.Free>>20, s.enough(room)>>20)
 }
 
-// prepareRoom is called before Badger is opened, which writes.
+// prepareRoom checks the free disk space and creates or releases the ballast before Badger is opened, which writes.
 func (s *Store) prepareRoom() error {
 	s.space = newSpace(s.dir, s.opts)
 	if room, err := s.space.ask(s.dir); err == nil { // find reports an error.

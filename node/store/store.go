@@ -86,7 +86,7 @@ func refusal(err error) error {
 	return err
 }
 
-// Close waits for what is under way and closes the store.
+// Close waits for running transactions and closes the store.
 func (s *Store) Close() error {
 	s.merge.closing.Store(true)
 	s.stopReading()
@@ -173,7 +173,7 @@ func (s *Store) First(f func(*Tx) error) {
 	s.first = f
 }
 
-// metaCommit counts the transactions.
+// metaCommit is the name of the metadata value that counts the committed transactions.
 const metaCommit = "commit"
 
 // MaxKeys is how many keys one transaction may write: Badger takes 15 % of a
@@ -185,7 +185,7 @@ const (
 	keyOverhead = 12 // that Badger adds to each
 )
 
-// change is what an Update does, as far as the heads file needs it.
+// change tracks what one Update has written, for the size limits, the cache of row ids and the heads file.
 type change struct {
 	wrote bool
 	keys  int                      // that were written
@@ -195,7 +195,8 @@ type change struct {
 	room  error                    // why nothing can be written now
 }
 
-// fits refuses what Badger would refuse with an office's sizes. A server must not write what an office can't apply.
+// fits returns an error if the transaction would be too large for Badger with an office's settings. A server must not
+// write what an office can't apply.
 func (t *Tx) fits() error {
 	if t.store.Large() && (t.does.size > maxWritten || t.does.keys > maxWritten/skl.MaxNodeSize) {
 		return fmt.Errorf("write the store: %w", refusal(badger.ErrTxnTooBig))
@@ -374,7 +375,7 @@ func (t *Tx) Scan(s Scan, f func(key, value []byte) (bool, error)) error {
 	}
 }
 
-// bounds are the first and the last key that a scan can meet.
+// bounds returns the lowest and the highest key that a scan can reach.
 func (s Scan) bounds() (from, to []byte) {
 	from, to = s.start(), append(bytes.Clone(s.Prefix), bytes.Repeat([]byte{0xff}, 40)...)
 	if s.Reverse {
@@ -444,7 +445,7 @@ func (s Scan) start() []byte {
 	return s.Prefix
 }
 
-// badgerLog passes Badger's warnings and errors on; they name files and sizes.
+// badgerLog forwards Badger's warnings and errors to the node's log. They name only files and sizes.
 type badgerLog struct{ log *slog.Logger }
 
 func (l badgerLog) Errorf(f string, a ...any) { l.say(slog.LevelError, f, a) }

@@ -64,7 +64,7 @@ func (s *Store) markTables(m manifest, before map[uint64]tableMark) (marks []tab
 	return marks, false, nil
 }
 
-// errGone is a table that Badger has taken away while it was read.
+// errGone reports that Badger removed a table's file while it was being read.
 var errGone = errors.New("the table is gone")
 
 // markTable digests a table of a Badger that runs. A compaction may end the table
@@ -106,7 +106,7 @@ func (d *digester) finishedTable(name string, key *pb.DataKey, buffer []byte) (m
 	return mark, err
 }
 
-// dataKey is a key of Badger's.
+// dataKey returns the key that Badger encrypts files with, by its id in Badger's key registry.
 func (s *Store) dataKey(id uint64) (*pb.DataKey, error) {
 	registry, err := badger.OpenKeyRegistry(badger.KeyRegistryOptions{Dir: s.gen, ReadOnly: true, EncryptionKey: s.badgerKey()})
 	if err != nil {

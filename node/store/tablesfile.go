@@ -43,7 +43,7 @@ type tablesFile struct {
 	Damage   []storedDamage
 }
 
-// tablesChange is an item of the log.
+// tablesChange is an incremental update of the tables file, appended to its log: the tables removed and added.
 type tablesChange struct {
 	_        struct{} `cbor:",toarray"`
 	Number   uint64

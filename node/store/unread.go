@@ -31,8 +31,7 @@ type unreadTable struct {
 	once sync.Once
 }
 
-// newUnread takes tables that lie below level 0, in levels as Badger keeps them: no
-// two of a level overlap.
+// newUnread sets up the lazy verification of tables below level 0. No two tables of a level may overlap.
 func newUnread(marks []tableMark, hold func(tableMark)) *unread {
 	u := &unread{hold: hold}
 	levels := map[uint32][]*unreadTable{}
@@ -94,8 +93,7 @@ func (u *unread) backwards(from, to []byte) (until []byte, more bool) {
 	return until, more
 }
 
-// way is how far the tables on a scan's way along the keys are checked; nil if nothing is
-// left to check.
+// way verifies unchecked tables just ahead of a scan, and tracks how far it has got. It is nil if all are checked.
 type way struct {
 	*unread
 	tx    *Tx
@@ -130,7 +128,7 @@ func (w *way) to(key []byte) error {
 	return w.tx.believable(w.scan.bounds())
 }
 
-// toEnd is to for the end of all keys that the scan can meet.
+// toEnd verifies all remaining tables that the scan can consult.
 func (w *way) toEnd() error {
 	if w == nil {
 		return nil
@@ -145,7 +143,7 @@ func (w *way) toEnd() error {
 // unreadNow are the tables that are still to be checked; nil where there are none.
 func (s *Store) unreadNow() *unread { return s.unread.Load() }
 
-// leaveUnread takes note of tables that are checked as they are needed.
+// leaveUnread registers tables whose digests are verified later, when they are first needed.
 func (s *Store) leaveUnread(marks []tableMark) {
 	s.unread.Store(newUnread(marks, s.holdTable))
 }

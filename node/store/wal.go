@@ -33,7 +33,7 @@ const (
 
 var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
-// wal is a write-ahead log up to the end of a commit.
+// wal tracks one of Badger's write-ahead logs: its length and digest up to the end of its last commit.
 type wal struct {
 	ID  uint64
 	Len int64
@@ -83,8 +83,8 @@ func (w *wal) advance(dir string, buffer []byte) error {
 	}
 }
 
-// commits are the bytes of the next whole transactions from at, as many as are read
-// at once, and whether more may follow. They lie in the buffer, if that is long enough.
+// commits reads the next complete transactions of a write-ahead log from offset at, and reports whether more may
+// follow. The result uses buffer if that is long enough.
 func commits(r io.ReaderAt, at int64, buffer []byte) (b []byte, more bool, err error) {
 	for size := 32 << 10; ; size *= 4 {
 		if size > len(buffer) {
@@ -122,8 +122,8 @@ func wholeCommits(b []byte, first bool) (end int, cut bool) {
 	return end, true
 }
 
-// walEntry is the size of the entry that b begins with; 0 where b is too short
-// for it, false where no entry is.
+// walEntry returns the size of the write-ahead log entry at the start of b, and whether it ends a transaction. The size
+// is 0 if b is too short for it; ok is false if b starts with no valid entry.
 func walEntry(b []byte) (size int, last, ok bool) {
 	at := 2
 	var lengths [3]uint64

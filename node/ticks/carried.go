@@ -26,7 +26,7 @@ type Load struct {
 	SinceMS int64       // when the courier was given something last
 }
 
-// localCarried is the kind of the items of what couriers were given.
+// localCarried is the kind of the local items that record which entries each USB drive or courier was given.
 const localCarried = "carried"
 
 type storedLoad struct {
@@ -106,8 +106,7 @@ type carrier struct {
 	upTo map[crdt.LogID]uint64
 }
 
-// carriersLocked are the laptops that have signed, by device, and the couriers, by name.
-// The caller holds t.state.
+// carriersLocked returns the other laptops that sent receipts, and the couriers, sorted. The caller holds t.state.
 func (t *Tracker) carriersLocked() (all []carrier) {
 	for name, r := range t.receipts {
 		if role, _ := t.RoleOf(name.signer); role != identity.RoleLaptop || name.signer == t.Device {

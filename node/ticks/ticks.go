@@ -176,7 +176,8 @@ func (t *Tracker) Holders(r *crdt.Record) (holders []crdt.Device) {
 	return holders
 }
 
-// atOffice is true also for a write that isn't this side's to deliver. The caller holds t.state.
+// atOffice reports whether an office machine's receipt covers the entry at p. It is also true for an entry that isn't
+// this side's to deliver. The caller holds t.state.
 func (t *Tracker) atOffice(p crdt.Pos) bool {
 	own := p.Log.Device == t.Device
 	if t.Role != identity.RoleHub {

@@ -27,7 +27,7 @@ func (v *verifier) logs() error {
 	return err
 }
 
-// log reads a log from its first entry to its head.
+// log verifies a log's entries, hash chain and seals, from its first stored entry to its head.
 func (v *verifier) log(l store.Log) error {
 	c := &chain{verifier: v, l: l, last: l.Dropped.Seq, hash: l.Dropped.Hash, known: true, upTo: l.Dropped.Seq}
 	for {
@@ -65,7 +65,7 @@ func (v *verifier) log(l store.Log) error {
 	return nil
 }
 
-// chain goes along one log.
+// chain holds the state while the verifier checks one log's hash chain, entry by entry.
 type chain struct {
 	*verifier
 	l     store.Log
@@ -218,8 +218,7 @@ func (c *chain) first(name ledger.RecordName, seq uint64) (first bool, err error
 	return first, err
 }
 
-// wanted reports whether a record that isn't there should be: not if all that writes it
-// came too late.
+// wanted reports whether a missing record ought to exist. It needn't if all operations on it were marked as late.
 func (c *chain) wanted(name ledger.RecordName, first bool) (wanted bool, err error) {
 	if !first {
 		return false, nil

@@ -57,7 +57,7 @@ func Run(ctx context.Context, of Source, report func(Finding)) error {
 	return nil
 }
 
-// verifier reads one state of the store and compares all of it.
+// verifier holds the state while Run checks one snapshot of the store for inconsistencies.
 type verifier struct {
 	Source
 	ctx    context.Context

@@ -43,7 +43,7 @@ func (x *Index) logState() (state logState, err error) {
 	return state, err
 }
 
-// run searches from the beginning.
+// run scans the entries, and the records if necessary, for remaining references to the erased attachments.
 func (s *orphanSearch) run(ctx context.Context) (err error) {
 	if s.began, err = s.index.logState(); err != nil {
 		return err
@@ -80,7 +80,7 @@ func (s *orphanSearch) run(ctx context.Context) (err error) {
 	return s.look.entries()
 }
 
-// readIndex fills s.indexed, and returns all of its scopes.
+// readIndex notes in s.indexed which scopes the index lists for each erased attachment, and returns all those scopes.
 func (s *orphanSearch) readIndex() (affected map[crdt.Scope]bool, err error) {
 	scopes := map[crdt.Scope]bool{}
 	for _, l := range s.began.logs {

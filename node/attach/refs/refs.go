@@ -38,7 +38,7 @@ const (
 	lackedDamaged byte = 2
 )
 
-// file is an attachment to which a scope points.
+// file is one scope's reference to an attachment.
 type file struct {
 	scope crdt.Scope
 	hash  attach.Hash
@@ -46,7 +46,7 @@ type file struct {
 
 func (f file) name() string { return string(f.scope) + "/" + f.hash.String() }
 
-// fileNamed is the inverse of file.name.
+// fileNamed parses the name of an index item, "scope/hash", as file.name writes it.
 func fileNamed(name string) (file, bool) {
 	i := strings.LastIndexByte(name, '/')
 	if i < 0 {
@@ -134,7 +134,7 @@ func (x *Index) ArrivedAtProvince(all []attach.Hash) error {
 	return x.settle(KindUnsure, all)
 }
 
-// settle takes attachments off the list of one kind, and wakes those who follow the scopes that it named them in.
+// settle removes attachments from the index's list of one kind, and wakes the watchers of their scopes.
 func (x *Index) settle(kind string, all []attach.Hash) error {
 	x.Write.Lock()
 	defer x.Write.Unlock()

@@ -98,7 +98,7 @@ func (p *pointing) record(r *crdt.Record) (err error) {
 	return err
 }
 
-// entries looks at all entries that it hasn't looked at.
+// entries scans the log entries that it hasn't seen yet for references to attachments.
 func (p *pointing) entries() error {
 	for more := true; more; {
 		more = false

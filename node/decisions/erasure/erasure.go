@@ -32,15 +32,15 @@ type Op struct {
 	Record      crdt.RecordID
 }
 
-// Log is the log of the operation.
+// Log returns the log that contains the operation to erase.
 func (o Op) Log() crdt.LogID {
 	return crdt.LogID{Device: o.Device, Incarnation: o.Incarnation, Scope: o.Scope, Class: o.Class}
 }
 
-// Pos is the position of its entry.
+// Pos returns the log position of the entry that contains the operation to erase.
 func (o Op) Pos() crdt.Pos { return crdt.Pos{Log: o.Log(), Seq: o.Seq} }
 
-// Dot names its write.
+// Dot returns the CRDT identifier of the write that the operation made: its log, seq and index.
 func (o Op) Dot() crdt.Dot { return crdt.Dot{Log: o.Log(), Seq: o.Seq, Index: o.Index} }
 
 func (o Op) record() ledger.RecordName {

@@ -61,7 +61,7 @@ func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(ui
 	return damaged, nil
 }
 
-// opAt is an operation of an entry as it was written.
+// opAt returns the Op that identifies operation index of the entry with the given position and hash.
 func opAt(p crdt.Pos, index uint16, entry crdt.Hash) Op {
 	return Op{
 		Device: p.Log.Device, Incarnation: p.Log.Incarnation, Scope: p.Log.Scope, Class: p.Log.Class,
@@ -69,7 +69,7 @@ func opAt(p crdt.Pos, index uint16, entry crdt.Hash) Op {
 	}
 }
 
-// operation is one that is held, with its entry's hash.
+// operation is a stored operation that may have to be erased, with its entry and that entry's hash.
 type operation struct {
 	entry *crdt.Entry
 	index int
@@ -84,8 +84,7 @@ func (o operation) erased(name ledger.RecordName) Op {
 	return out
 }
 
-// operations are those of all entries held that write a record; damaged says that some
-// can't be read.
+// operations returns the operations on a record in all stored entries. damaged reports that some can't be read.
 func operations(tx *store.Tx, name ledger.RecordName) (ops []operation, damaged bool, err error) {
 	err = tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
 		entry, err := ledger.Read(tx, l, seq)

@@ -15,7 +15,7 @@ import (
 // for concurrent use.
 type Ops map[crdt.Pos][]Op
 
-// Add adds an order's operations.
+// Add adds the operations that an erasure order names to the index.
 func (ops Ops) Add(er Order) {
 	for _, o := range er.Ops {
 		if p := o.Pos(); !slices.Contains(ops[p], o) {
@@ -24,7 +24,7 @@ func (ops Ops) Add(er Order) {
 	}
 }
 
-// Size is how many operations are named.
+// Size returns the number of erased operations in the index.
 func (ops Ops) Size() (n int) {
 	for _, at := range ops {
 		n += len(at)

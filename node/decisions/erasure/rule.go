@@ -47,7 +47,7 @@ func (r Rule) reaches(at crdt.Pos) bool {
 	return at.Log.Scope == r.Scope && (r.Permanent() || crdt.Covers(r.Through, at))
 }
 
-// spares reports whether a payload stays although the rule reaches it.
+// spares reports whether a rule that isn't permanent leaves a payload alone because it reveals nothing without a key.
 func (r Rule) spares(elem, value []byte) bool {
 	return !r.Permanent() && !schema.IsReadable(elem, value)
 }
@@ -199,7 +199,7 @@ func (r Rule) encode() (name string, encoded []byte, err error) {
 	return hex.EncodeToString(sum[:]), encoded, err
 }
 
-// Note stores the rule and how far it has got.
+// Note stores the erasure rule with its state, [Ordered] or [Done].
 func (r Rule) Note(s *store.Store, state byte) error {
 	name, encoded, err := r.encode()
 	if err == nil {
@@ -227,7 +227,7 @@ func (r Rule) IsDone(s *store.Store) (done bool, err error) {
 	return done, err
 }
 
-// EachRule calls f with every stored rule and how far it has got.
+// EachRule calls f with every stored erasure rule and its state, [Ordered] or [Done].
 func EachRule(s *store.Store, f func(r Rule, state byte)) error {
 	return s.View(func(tx *store.Tx) error {
 		return tx.Locals(RuleKind, func(name string, b []byte) error {

@@ -23,7 +23,7 @@ const (
 	Obeyed  byte = 2 // applied to records and logs, but other copies aren't purged yet
 )
 
-// Note stores an order and how far it has got.
+// Note stores an erasure order with its state: [Ordered], [Obeyed] or [Done].
 func Note(s *store.Store, er Order, state byte) error {
 	if err := s.Update(func(tx *store.Tx) error { return NoteIn(tx, er, state) }); err != nil {
 		return fmt.Errorf("keep an order to erase: %w", err)
@@ -41,7 +41,7 @@ func NoteIn(tx *store.Tx, er Order, state byte) error {
 	return tx.PutLocal(Kind, hex.EncodeToString(sum[:]), append([]byte{state}, b...))
 }
 
-// Each calls f with every stored order and how far it has got.
+// Each calls f with every stored erasure order and its state: [Ordered], [Obeyed] or [Done].
 func Each(s *store.Store, f func(er Order, state byte)) error {
 	return s.View(func(tx *store.Tx) error {
 		return tx.Locals(Kind, func(name string, b []byte) error {
@@ -65,7 +65,7 @@ func Reorder(value []byte) []byte {
 	return again
 }
 
-// storedErasure is the form in which orders are kept, number 2.
+// storedErasure is format 2 of a stored erasure order.
 type storedErasure struct {
 	_      struct{} `cbor:",toarray"`
 	Form   uint8
@@ -80,7 +80,7 @@ type storedErasedOp struct {
 	Entry crdt.Hash
 }
 
-// plainErasure is form 1: of orders none of which names an entry by its hash.
+// plainErasure is format 1 of a stored erasure order, for orders that name no entry by its hash.
 type plainErasure struct {
 	_      struct{} `cbor:",toarray"`
 	Number string

@@ -69,7 +69,7 @@ func Read(name string, b []byte, v any) (*File, error) {
 	return f, nil
 }
 
-// plain refuses what Strict doesn't: nothing at all, several documents, anchors.
+// plain rejects what strict decoding would let through: an empty file, several documents, and anchors.
 func (f *File) plain() error {
 	switch {
 	case len(f.root.Docs) == 0 || f.root.Docs[0].Body == nil:
@@ -85,7 +85,7 @@ func (f *File) plain() error {
 	return nil
 }
 
-// refuser finds the first node of a kind that isn't read.
+// refuser is an AST visitor that finds the first use of an unsupported YAML feature, such as an anchor.
 type refuser struct {
 	file  string
 	found *Problem
@@ -119,7 +119,7 @@ func plainInteger(s string) bool {
 	return err == nil && strconv.FormatInt(i, 10) == s
 }
 
-// problem takes line and sentence out of the decoder's error.
+// problem converts an error of the YAML decoder to a Problem with its line and message.
 func problem(name string, err error) error {
 	p := &Problem{File: name, What: err.Error()}
 	var yerr yaml.Error

@@ -44,7 +44,7 @@ import (
 // Format is the version of the backup format.
 const Format = 1
 
-// Files of a set.
+// Names of the files in a directory of backups.
 const (
 	fileKey     = "set.key"
 	fileLock    = "lock"
@@ -53,10 +53,10 @@ const (
 	endManifest = ".backup"
 )
 
-// purposeSet is what the set's key is wrapped for.
+// purposeSet is the key-derivation label under which a store encrypts the key of its backups.
 const purposeSet = "backup"
 
-// maxKeyFile bounds set.key, in bytes: a recipient takes 200.
+// maxKeyFile is the largest set.key that is read, in bytes. Each recipient takes 200.
 const maxKeyFile = 64 << 10
 
 // Digest is a BLAKE3 hash.
@@ -72,7 +72,7 @@ type Set struct {
 	pack       packer
 }
 
-// setKey is what set.key holds, encrypted.
+// setKey is the decrypted content of set.key: the ID, key and recovery recipients of a directory of backups.
 type setKey struct {
 	_          struct{} `cbor:",toarray"`
 	Format     uint64
@@ -181,8 +181,7 @@ func (s *Set) draw(random io.Reader) error {
 	return nil
 }
 
-// read reads the set's key from its file, or else from the newest manifest that has
-// a copy which opens.
+// read decrypts the set's key from set.key, or else from the newest manifest that has a copy which opens.
 func (s *Set) read(who ...age.Identity) error {
 	b, err := os.ReadFile(filepath.Join(s.dir, fileKey))
 	if err == nil {
@@ -246,8 +245,7 @@ func wrongKey(err error) error {
 	}}
 }
 
-// wrapFor writes set.key for the store's key and all recipients, unless it is so
-// already.
+// wrapFor encrypts set.key to the store's key and to all recovery recipients, unless it already is.
 func (s *Set) wrapFor(keys keyring.Keys, more []string) error {
 	all := slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(s.recipients), more...))))
 	current, err := os.ReadFile(filepath.Join(s.dir, fileKey))
@@ -280,7 +278,7 @@ func (s *Set) wrapFor(keys keyring.Keys, more []string) error {
 	return explainWrite(durable.WriteFile(filepath.Join(s.dir, fileKey), s.keyFile))
 }
 
-// derive is a key of the set's for a purpose of this package.
+// derive derives a subkey from the backup set's key for one purpose, such as naming parts.
 func (s *Set) derive(purpose string) [32]byte { return s.keys.Derive("backup 1 " + purpose) }
 
 func keyed(key [32]byte, b []byte) Digest {

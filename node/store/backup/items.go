@@ -14,13 +14,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// The first byte of an item's key says what it is.
+// The first byte of a backup item's key says whether it is a piece of a file or an item of the store.
 const (
 	itemFile  = 'f' // f name 0 offset -> bytes of the file from there
 	itemStore = 's' // s key           -> value
 )
 
-// filePiece is how much of a file makes one item, in bytes.
+// filePiece is the size in bytes of the pieces into which a backup splits a file.
 const filePiece = 256 << 10
 
 // File is a file that goes into a backup. Its name has no zero byte.

@@ -71,7 +71,7 @@ type storedManifest struct {
 	Signature   []byte // over all of the above; empty where nobody signed
 }
 
-// message is what a device signs of a manifest.
+// message returns the bytes that a device signs to vouch for a manifest.
 func (m storedManifest) message() ([]byte, error) {
 	m.Signature = nil
 	b, err := wire.Marshal(m)
@@ -98,7 +98,7 @@ func (s *Set) manifestFile(number uint64) string {
 
 func manifestPurpose(number uint64) string { return fmt.Sprintf("backup 1 manifest %d", number) }
 
-// numbers are those of the manifests that are there, ascending.
+// numbers returns the numbers of the backups whose manifests are in the directory, ascending.
 func (s *Set) numbers() ([]uint64, error) {
 	entries, err := os.ReadDir(s.dir)
 	if err != nil {
@@ -191,7 +191,7 @@ func (s *Set) openManifest(number uint64, b []byte) (*Manifest, error) {
 	}, nil
 }
 
-// splitManifest gives the copy of set.key and the sealed body.
+// splitManifest splits a manifest file into its copy of set.key and its encrypted body.
 func splitManifest(b []byte) (key, body []byte, err error) {
 	rest, ok := strings.CutPrefix(string(b), magic)
 	if !ok || len(rest) < 4 {
@@ -213,7 +213,7 @@ func (s *Set) keyCopy(number uint64) ([]byte, error) {
 	return key, err
 }
 
-// writeManifest makes a backup of the parts that were written.
+// writeManifest completes a backup by writing the manifest that lists its parts.
 func (s *Set) writeManifest(about About, w *writer, latest *Manifest) error {
 	m := storedManifest{
 		Format: Format, Set: s.keys.StoreID, Number: 1, MadeMS: about.MadeMS, Program: about.Program, Device: about.Device,

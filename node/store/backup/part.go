@@ -19,7 +19,7 @@ const (
 	maxPart      = 2 << 20 // mostPart and one item more
 )
 
-// part is a row of a manifest's table.
+// part is a manifest's reference to one compressed, encrypted file of a backup's items.
 type part struct {
 	name   Digest
 	plain  uint32 // bytes of items
@@ -46,7 +46,7 @@ func (s *Set) partFile(name Digest) string {
 
 func partPurpose(name Digest) string { return "backup 1 part " + hex.EncodeToString(name[:]) }
 
-// packer compresses. It is slow and small: backups run beside an office's work.
+// packer compresses and decompresses a backup's parts. It is slow and small: backups run beside an office's work.
 type packer struct {
 	enc *zstd.Encoder
 	dec *zstd.Decoder
@@ -73,7 +73,7 @@ func (s *Set) sealPart(name Digest, plain []byte) ([]byte, error) {
 
 var errPart = node.Errorf(node.Damaged, "nội dung không đúng với tên", "it does not hold what its name says")
 
-// openPart gives a part's items. A part that is not what its name says is an error.
+// openPart decrypts and decompresses a part's file. Content that doesn't hash to the part's name is an error.
 func (s *Set) openPart(p part, b []byte) ([]byte, error) {
 	packed, err := sealed.Open(s.keys, partPurpose(p.name), b)
 	if err != nil {

@@ -21,7 +21,7 @@ import (
 // yield retains neither slice.
 type Items func(yield func(key, value []byte) error) error
 
-// Report says what a backup did.
+// Report holds the statistics of a backup that was just written.
 type Report struct {
 	Number    uint64 `json:"number"`
 	MadeMS    int64  `json:"made_ms"`
@@ -54,8 +54,9 @@ func (s *Set) Add(ctx context.Context, about About, items Items) (Report, error)
 	return w.report, nil
 }
 
-// A part ends, once it has leastPart bytes, where a key's hash is small relative to its item's size, which adds about
-// meanPart on average. It always ends at mostPart. Readers don't depend on these values.
+// The sizes, in bytes, at which a backup is split into parts. Past leastPart, a part ends where a key's hash is small
+// relative to its item's size, which adds about meanPart on average. It always ends at mostPart. Readers don't depend
+// on these values.
 const (
 	leastPart = 32 << 10
 	meanPart  = 128 << 10
@@ -95,7 +96,7 @@ func (w *writer) item(key, value []byte) error {
 	return nil
 }
 
-// cut reports whether a part ends after a key.
+// cut reports whether the current part of the backup should end after the item with this key and size.
 func (w *writer) cut(key []byte, size int) bool {
 	if len(w.plain) < leastPart {
 		return false
@@ -144,7 +145,7 @@ func (w *writer) ensure(name Digest) (size uint32, err error) {
 	return uint32(len(b)), durable.Put(file, b)
 }
 
-// end makes the last part, and all names durable.
+// end writes the backup's last part and syncs the directories, so that all its files survive a crash.
 func (w *writer) end() error {
 	if len(w.plain) > 0 {
 		if err := w.flush(); err != nil {

@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// Names in a node's directory.
+// The names of the key file, its copy and its lock in a node's data directory.
 const (
 	FileName = "keys"
 	CopyName = "keys.copy"
@@ -65,7 +65,7 @@ func missing(dir string) error {
 		"there is no key file (%[2]s and %[3]s) in %[1]s, so no store there can be opened; put back a kept copy of that file, or restore a backup to a new directory: vungxa restore --from BACKUPS --identity RECOVERY_KEY --dir NEW", dir, FileName, CopyName)
 }
 
-// decodeAll gives the blocks that are whole.
+// decodeAll decodes the slots of a key file, and skips the damaged ones.
 func decodeAll(b []byte) (blocks []*block) {
 	for raw := range slices.Chunk(b[:min(len(b), SlotsMax*blockSize)], blockSize) {
 		if d, err := decode(raw); err == nil {
@@ -138,8 +138,7 @@ func Copy(from, to string) error {
 	return write(to, f.revision, f.slots)
 }
 
-// heal makes the copies whole and equal again, where every slot is still readable
-// in one of them.
+// heal rewrites both copies of the key file if they differ or are damaged, provided that every slot is readable in one.
 func (f *file) heal(dir string) error {
 	if f.sound || len(f.slots) != bits.OnesCount16(f.mask) {
 		return nil
@@ -149,7 +148,7 @@ func (f *file) heal(dir string) error {
 	return err
 }
 
-// lock keeps other processes from changing the file meanwhile.
+// lock takes the file lock that keeps other processes from changing the key file.
 func lock(dir string) (unlock func() error, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, fmt.Errorf("make the directory: %w", err)

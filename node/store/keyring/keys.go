@@ -32,7 +32,7 @@ type Keys struct {
 // ErrNoKey reports the use of uninitialized Keys.
 var ErrNoKey = errors.New("the data key is all zero: keys were not read")
 
-// Check is ErrNoKey for the zero value, which must never encrypt anything.
+// Check returns ErrNoKey for the zero Keys, which must never encrypt anything.
 func (k Keys) Check() error {
 	if k.Data == [KeySize]byte{} {
 		return ErrNoKey
@@ -55,8 +55,8 @@ func (k Keys) Derive(purpose string) [KeySize]byte {
 	return [KeySize]byte(b)
 }
 
-// String keeps keys out of logs.
+// String returns a placeholder, so that keys never appear in logs.
 func (Keys) String() string { return "keyring.Keys{...}" }
 
-// GoString keeps keys out of %#v.
+// GoString returns a placeholder, so that %#v never prints keys.
 func (Keys) GoString() string { return "keyring.Keys{...}" }

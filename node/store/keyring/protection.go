@@ -80,7 +80,7 @@ func Read(dir string) (Protection, error) {
 // Protection describes the ring's slots and the protection that they give.
 func (r *Ring) Protection() Protection { return r.file.protection() }
 
-// Has reports whether there is a slot of a kind.
+// Has reports whether the store has a key slot of a kind, such as a password or a recovery sheet.
 func (p Protection) Has(kind Kind) bool {
 	return slices.ContainsFunc(p.Slots, func(s Slot) bool { return s.Is(kind) })
 }

@@ -34,7 +34,7 @@ const (
 // Subject names the machine that a province's slot belongs to. An answer is valid only for the subject in its request.
 type Subject [subjectSize]byte
 
-// recipientSlot is what params.Key holds in a slot for a recipient.
+// recipientSlot holds the public-key parameters (params.Key) of a slot that a recovery sheet or the province opens.
 type recipientSlot struct {
 	recipient, ephemeral [pointSize]byte
 	subject              Subject
@@ -49,7 +49,7 @@ func (s recipientSlot) head() []byte {
 	return slices.Concat(s.recipient[:], s.ephemeral[:], s.subject[:])
 }
 
-// recipientOf decodes params that have been checked.
+// recipientOf decodes the public-key parameters of a recovery slot. p must have passed its check.
 func recipientOf(p params) recipientSlot {
 	return recipientSlot{
 		recipient: [pointSize]byte(p.Key), ephemeral: [pointSize]byte(p.Key[pointSize:]),
@@ -64,7 +64,7 @@ func (s recipientSlot) tag(keys Keys) []byte {
 	return mac.Sum(nil)[:tagSize]
 }
 
-// answer derives what opens the slot from one side's private key and the other side's public key.
+// answer derives the secret that opens a recovery slot, by X25519 from one side's private and the other's public key.
 func (s recipientSlot) answer(private *ecdh.PrivateKey, other [pointSize]byte) ([]byte, error) {
 	public, err := ecdh.X25519().NewPublicKey(other[:])
 	if err != nil {

@@ -198,7 +198,7 @@ func (r *Ring) numbers() (n []uint64) {
 	return n
 }
 
-// Add adds a slot and gives its number.
+// Add adds a key slot that the secret opens, and returns the slot's number.
 func (r *Ring) Add(s Secret, label string) (int, error) {
 	var added *block
 	err := r.change(func(slots []*block) ([]*block, error) {
@@ -242,7 +242,7 @@ func (r *Ring) Swap(s Secret, label string, replaces func(Slot) bool) error {
 var errFull = node.Errorf(node.Conflict, "Tệp khóa đã đủ %d cách mở; hãy bỏ bớt một cách.",
 	"the key file has all its %d slots; remove one", SlotsMax)
 
-// free is the lowest number without a slot, or 0. A damaged slot has its number.
+// free returns the lowest unused slot number, or 0 if there is none. A damaged slot's number counts as used.
 func (r *Ring) free() uint8 {
 	for n := uint8(1); n <= SlotsMax; n++ {
 		if r.file.mask&(1<<(n-1)) == 0 {
@@ -336,9 +336,8 @@ func (r *Ring) newSlot(n uint8, s Secret, label string) (*block, error) {
 	return b, nil
 }
 
-// change replaces the slots, if nobody else has meanwhile. to gets the readable slots
-// and may keep them, but must not alter one; those that are damaged in both copies
-// open nothing and are forgotten.
+// change replaces the key file's slots with those that to returns, unless another process has changed the file. to may
+// keep slots but must not alter one. It isn't given those damaged in both copies, which are dropped.
 func (r *Ring) change(to func([]*block) ([]*block, error)) error {
 	if r.file.rotating() && len(r.keys) < 2 {
 		return node.Errorf(node.Conflict,
@@ -349,7 +348,7 @@ func (r *Ring) change(to func([]*block) ([]*block, error)) error {
 	return r.rewrite(to)
 }
 
-// rewrite is change, for a caller that needs no wrap of a data key which the ring lacks.
+// rewrite is like change, but also works during a key rotation in which the ring lacks one of the two data keys.
 func (r *Ring) rewrite(to func([]*block) ([]*block, error)) (err error) {
 	unlock, err := lock(r.dir)
 	if err != nil {

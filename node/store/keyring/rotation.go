@@ -130,7 +130,7 @@ func (r *Ring) rewrap(b *block, number uint64, next Keys, secrets []Secret) (*bl
 	return &both, both.seal(wrapping, number, next.Data, r.rand)
 }
 
-// lacking are the slots that hold the old key alone.
+// lacking returns the numbers of the slots that hold only the old data key during a rotation.
 func (r *Ring) lacking() (slots []int) {
 	for _, b := range r.file.slots {
 		if len(b.Wraps) < 2 {

@@ -19,8 +19,7 @@ import (
 // Kind is the type of secret that opens a key slot. The numbers are those of FORMAT.md.
 type Kind uint8
 
-// The kinds. A number that this program doesn't know is a slot of a later one: it
-// is kept and shown, and opens nothing here.
+// The kinds of key slot. A slot of an unknown kind is from a later release: it is kept and shown, but opens nothing.
 const (
 	Password    Kind = 1 // what an officer types, through argon2id
 	KeyFile     Kind = 2 // a file kept elsewhere, such as on a token or USB drive
@@ -46,7 +45,7 @@ func (k Kind) String() string {
 	return fmt.Sprintf("unknown-%d", uint8(k))
 }
 
-// Secret opens slots of its kind. A Beside secret is empty.
+// Secret is a password or key that opens key slots of its kind. One of kind Beside is empty.
 type Secret struct {
 	Kind     Kind
 	password string
@@ -59,7 +58,7 @@ type Secret struct {
 	number uint64   // of an Opened key
 }
 
-// Limits of a password: characters at least, bytes at most.
+// The minimum length of a password in characters, and its maximum length in bytes.
 const (
 	MinPassword = 8
 	MaxPassword = 256
@@ -112,10 +111,10 @@ func KeySecret(kind Kind, text string) (Secret, error) {
 	return s, nil
 }
 
-// String keeps secrets out of logs.
+// String returns only the secret's kind, so that secrets never appear in logs.
 func (s Secret) String() string { return "keyring.Secret{" + s.Kind.String() + "}" }
 
-// GoString keeps secrets out of %#v.
+// GoString returns only the secret's kind, so that %#v never prints secrets.
 func (s Secret) GoString() string { return s.String() }
 
 // params are a slot's parameters for deriving its wrapping key from the secret.
@@ -128,8 +127,8 @@ type params struct {
 	Key       []byte // of a Beside slot the secret itself, of a Sheet or Escrow slot a recipientSlot; else empty
 }
 
-// The cost of a new password slot, and what a file may ask for at most: more is
-// refused before a byte is allocated, since anyone may have written the file.
+// The password-hashing cost of a new slot, and the highest cost that a key file may ask for. More is refused before any
+// memory is allocated, since anyone may have written the file.
 const (
 	memoryKiB    = 64 << 10
 	passes       = 3
@@ -173,8 +172,7 @@ func newParams(s Secret, rand io.Reader) (p params, err error) {
 	return p, nil
 }
 
-// wrappingKey is the key under which the slot of params wraps the data key. params
-// have been checked.
+// wrappingKey derives from the secret the key that encrypts the data key in a slot. p must have passed its check.
 func (s Secret) wrappingKey(p params) ([]byte, error) {
 	secret := s.key[:]
 	switch s.Kind {

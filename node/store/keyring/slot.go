@@ -30,7 +30,7 @@ const (
 	revisionMax = 1 << 62
 )
 
-// block is a slot as the file holds it, with what all slots of a file agree on.
+// block is one key slot as it is stored in the key file, with its own copy of the file's header fields.
 type block struct {
 	_        struct{} `cbor:",toarray"`
 	Format   uint
@@ -44,7 +44,7 @@ type block struct {
 	Wraps    []wrap // by rising number: the data key, and while it is changed the next
 }
 
-// wrap is a data key in a slot.
+// wrap is a data key, encrypted under a slot's wrapping key.
 type wrap struct {
 	_      struct{} `cbor:",toarray"`
 	Number uint64   // of the data key: 1, and one more with every rotation
@@ -52,7 +52,7 @@ type wrap struct {
 	Box    [KeySize + chacha20poly1305.Overhead]byte
 }
 
-// about is a wrap's additional authenticated data.
+// about is the additional authenticated data that binds an encrypted data key to its store and slot.
 type about struct {
 	_       struct{} `cbor:",toarray"`
 	Domain  string
@@ -68,7 +68,7 @@ func (b *block) about(number uint64) ([]byte, error) {
 	return wire.Marshal(about{Domain: wrapDomain, StoreID: b.StoreID, Slot: b.Slot, Kind: b.Kind, Label: b.Label, Params: b.Params, Number: number})
 }
 
-// seal adds a data key to a slot.
+// seal encrypts a data key under the wrapping key and adds it to the slot.
 func (b *block) seal(wrapping []byte, number uint64, key [KeySize]byte, rand io.Reader) error {
 	aead, err := chacha20poly1305.NewX(wrapping)
 	if err != nil {
@@ -90,7 +90,7 @@ func (b *block) seal(wrapping []byte, number uint64, key [KeySize]byte, rand io.
 // errSecret says that a secret doesn't open a slot.
 var errSecret = errors.New("the secret doesn't open the slot")
 
-// open gives the data keys of a slot by their numbers.
+// open decrypts a slot's data keys with a secret, and returns them by number.
 func (b *block) open(s Secret) (map[uint64][KeySize]byte, error) {
 	wrapping, err := s.wrappingKey(b.Params)
 	if err != nil {
@@ -115,7 +115,7 @@ func (b *block) open(s Secret) (map[uint64][KeySize]byte, error) {
 	return keys, nil
 }
 
-// encode fills a block of the file.
+// encode serializes a slot as a fixed-size block of the key file.
 func (b *block) encode() ([]byte, error) {
 	item, err := wire.Marshal(b)
 	if err != nil {
@@ -137,7 +137,7 @@ func check(b []byte) []byte {
 
 var errBlock = errors.New("damaged slot")
 
-// decode reads what encode writes, and nothing else.
+// decode parses one block of the key file into a slot, and rejects anything that encode wouldn't write.
 func decode(raw []byte) (*block, error) {
 	if len(raw) != blockSize || string(raw[:len(magic)]) != magic {
 		return nil, errBlock

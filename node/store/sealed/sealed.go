@@ -124,7 +124,7 @@ func (o OwnKey) args() []string {
 	return []string{hex.EncodeToString(o.keys.StoreID[:]), hex.EncodeToString(check[:8])}
 }
 
-// Wrap makes the stanza of a file key.
+// Wrap encrypts an age file key under the store's data key. It implements age.Recipient.
 func (o OwnKey) Wrap(fileKey []byte) ([]*age.Stanza, error) {
 	body, err := seal(o.keys, purposeAge, nil, o.purpose, fileKey)
 	if err != nil {
@@ -133,8 +133,8 @@ func (o OwnKey) Wrap(fileKey []byte) ([]*age.Stanza, error) {
 	return []*age.Stanza{{Type: stanzaType, Args: o.args(), Body: body}}, nil
 }
 
-// Unwrap finds the store's stanza. Stanzas of other stores and other data keys are
-// passed over; one of this key that doesn't open is an error.
+// Unwrap decrypts the age file key from the stanza for this store's data key, and skips other stanzas. It is an error
+// if that stanza doesn't open.
 func (o OwnKey) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
 	if err := o.keys.Check(); err != nil {
 		return nil, err
@@ -148,7 +148,7 @@ func (o OwnKey) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
 	return nil, fmt.Errorf("not sealed with this store's key: %w", age.ErrIncorrectIdentity)
 }
 
-// seal appends nonce and box to prefix.
+// seal encrypts plain with a key derived from the store's, and appends the nonce and ciphertext to prefix.
 func seal(keys keyring.Keys, derive string, prefix []byte, purpose string, plain []byte) ([]byte, error) {
 	if err := keys.Check(); err != nil {
 		return nil, err

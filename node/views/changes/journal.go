@@ -82,7 +82,7 @@ func (j Journal) mark(number uint64, more []byte) mark {
 	return mark(sum[:])
 }
 
-// slotOf is the slot of a transaction; nil where the journal doesn't have it.
+// slotOf returns the journal's entry for a transaction, or nil if it was overwritten, damaged or never written.
 func slotOf(tx *store.Tx, number uint64) (*slot, error) {
 	b, err := tx.Local(kind, slotName(number))
 	if node.CodeOf(err) == node.Damaged {
@@ -98,7 +98,7 @@ func slotOf(tx *store.Tx, number uint64) (*slot, error) {
 	return s, nil
 }
 
-// markOf is the mark of a transaction, also of one from before the journal.
+// markOf returns the mark that identifies a transaction in this store's history, even one from before the journal.
 func (j Journal) markOf(tx *store.Tx, number uint64) (mark, error) {
 	s, err := slotOf(tx, number)
 	return cmp.Or(s, &slot{Mark: j.mark(number, nil)}).Mark, err

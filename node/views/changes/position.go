@@ -35,7 +35,7 @@ func parse(text string) (p position, err error) {
 	return p, nil
 }
 
-// shapeOf digests all that decides what records of some collections say.
+// shapeOf returns a digest of the parts of the pack that decide how the collections' records are read.
 func shapeOf(p *schema.Pack, collections []*schema.Collection) (views.Digest, error) {
 	var all []any
 	for _, c := range collections {

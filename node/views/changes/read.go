@@ -39,10 +39,10 @@ type Change struct {
 	Values     map[string]any // nil: it is gone
 }
 
-// maxText ends a page of long texts early, in bytes.
+// maxText is how many bytes of text end a page of the change feed early.
 const maxText = 1 << 20
 
-// reading is a page that is being made.
+// reading holds the state while Read builds one page of the change feed.
 type reading struct {
 	Query
 	of   views.Source
@@ -52,7 +52,7 @@ type reading struct {
 	text int
 }
 
-// Read answers a query without waiting.
+// Read returns the page of the change feed that a query asks for, without waiting for new changes.
 func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
 	q.Collections = order.Sorted(slices.Values(q.Collections), func(a, b *schema.Collection) int {
 		return strings.Compare(a.ID, b.ID)

@@ -27,7 +27,7 @@ type counter interface {
 	Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crdt.RecordID, error)
 }
 
-// recordsOn returns the records of a day among which are all that a count has there.
+// recordsOn returns, from the index, a superset of the records that a figure counts on a day.
 func (f *Figures) recordsOn(tx *store.Tx, count *schema.Figure, day tally.Day) ([]crdt.RecordID, error) {
 	from, to := f.ends(day, count.Date)
 	if index, ok := f.index.(counter); ok {
@@ -39,7 +39,7 @@ func (f *Figures) recordsOn(tx *store.Tx, count *schema.Figure, day tally.Day) (
 // equalsCode matches a formula that only compares a field with a code.
 var equalsCode = regexp.MustCompile(`^(\w+) == "(\w+)"$`)
 
-// conditions returns what the index can tell of a query and of a count's formula, and whether there is anything.
+// conditions turns a query and a figure's formula into index conditions that narrow the records, if there are any.
 func (f *Figures) conditions(q Query, count *schema.Figure) (c search.Query, some bool) {
 	c.Flagged, c.Conflicted = count.Where == "flagged", count.Where == "conflicted"
 	if len(q.Scopes) == 1 && !f.splits() {
@@ -68,7 +68,8 @@ func setOf(ids []crdt.RecordID) map[crdt.RecordID]struct{} {
 	return set
 }
 
-// candidatesFor leaves out a condition whose part of the index is being rebuilt.
+// candidatesFor returns sets from the index that a record must be in for a figure to count it. It leaves out a
+// condition whose part of the index is being rebuilt.
 func (f *Figures) candidatesFor(tx *store.Tx, q Query, count *schema.Figure, today tally.Day) (candidates, error) {
 	var all candidates
 	add := func(ids []crdt.RecordID, known bool, err error) error {
@@ -96,7 +97,8 @@ func (f *Figures) candidatesFor(tx *store.Tx, q Query, count *schema.Figure, tod
 // lastDay is later than any date in a record that the figures count.
 const lastDay = tally.Day(3_652_058)
 
-// unended returns the records of a stock that hadn't ended before a day, if its end is a field with an index.
+// unended returns the records that were still open on a day, for a figure that counts records until an end date. known
+// is false unless that date is an indexed field.
 func (f *Figures) unended(
 	tx *store.Tx, count *schema.Figure, day tally.Day,
 ) (ids []crdt.RecordID, known bool, err error) {

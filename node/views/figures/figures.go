@@ -87,7 +87,7 @@ func Open(of views.Source) (*Figures, error) {
 // state that is read and the changes that follow.
 func (f *Figures) Renew() { f.countInto(f.newTable(), nil) }
 
-// countInto is Renew for a table that lacks only some collections, or all if only is nil.
+// countInto starts counting the records of some collections into a table in the background, or all if only is nil.
 func (f *Figures) countInto(fresh *tally.Table, only map[string]bool) {
 	done := make(chan struct{})
 	f.mu.Lock()
@@ -117,7 +117,7 @@ func (f *Figures) countInto(fresh *tally.Table, only map[string]bool) {
 	<-began
 }
 
-// notePosition takes the store's position, which a switch to a snapshot moves without telling of changes.
+// notePosition rereads the store's change counter, which installing a snapshot advances without publishing changes.
 func (f *Figures) notePosition(tx *store.Tx) error {
 	position, err := views.Position(tx)
 	f.mu.Lock()

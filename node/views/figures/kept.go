@@ -26,15 +26,14 @@ const (
 	keptMax   = 1 << 30
 )
 
-// The pieces are written under two names in turn, so that a crash leaves the former ones whole. The head's digest tells
-// which belong to it.
+// The two name prefixes under which the table's pieces are stored in turn, so that a crash leaves the former ones
+// whole. The head's digest tells which belong to it.
 const keptFirst, keptSecond = keptHead + "/", keptHead + "/second/"
 
 // keptLayout is part of the digest. A release that stores another layout therefore counts the records again.
 const keptLayout = "one table"
 
-// keptView is the head. It is written last, so that it never names pieces that
-// aren't there.
+// keptView is the header of the stored figures. It is written last, so that it never names pieces that aren't there.
 type keptView struct {
 	_        struct{} `cbor:",toarray"`
 	Position uint64   // of the store, at which the view was computed
@@ -148,7 +147,7 @@ func (f *Figures) keep() error {
 	return nil
 }
 
-// dropKept keeps the next start from taking up a table that is being replaced.
+// dropKept invalidates the stored table, so that the next start doesn't resume from figures that are being recounted.
 func (f *Figures) dropKept() {
 	f.keepMu.Lock()
 	defer f.keepMu.Unlock()

@@ -29,7 +29,7 @@ const (
 
 var errGap = errors.New("the log of the figures has a gap")
 
-// logs reports whether this node logs its changes. The centre has few records, and so has an office.
+// logs reports whether this node logs changes to its figures for crash recovery. Offices and the centre are too small.
 func (f *Figures) logs() bool { return !f.splits() && !f.Summed() }
 
 func logName(position uint64) string { return fmt.Sprintf("%016x", position) }

@@ -62,7 +62,7 @@ func monthlyMeasures() []*tally.Measure {
 	}
 }
 
-// monthlyRowOf returns nil for a record that has no monthly figures.
+// monthlyRowOf returns what a record contributes to the monthly figures, or nil if it has none.
 func (f *Figures) monthlyRowOf(r *views.Record) *tally.Row {
 	fact := factOf(r)
 	if fact == nil {
@@ -112,7 +112,7 @@ type Answer struct {
 	Sets     []Set
 }
 
-// Set is the figures of one collection.
+// Set holds the monthly figures of one collection.
 type Set struct {
 	Collection string
 	Figures    kpi.Figures

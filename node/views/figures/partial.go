@@ -49,7 +49,7 @@ func (f *Figures) layouts() (map[string]registerLayout, error) {
 	return all, nil
 }
 
-// counting is all that decides what the table holds of a collection. Labels, targets and arithmetic don't.
+// counting returns, for a digest, the definitions that decide a collection's counts: not labels, targets or arithmetic.
 func (f *Figures) counting(c *schema.Collection) (all []any) {
 	counted := f.of.Pack.Counted[c.ID]
 	if counted == nil {

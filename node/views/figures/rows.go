@@ -17,7 +17,7 @@ type Index interface {
 	Between(tx *store.Tx, c *schema.Collection, f *schema.Field, from, to any) ([]crdt.RecordID, error)
 }
 
-// UseIndex gives the figures what they need to list records. Call it before asking them anything.
+// UseIndex sets the search index through which Hits and Rows find records. Call it before any query.
 func (f *Figures) UseIndex(x Index) { f.index = x }
 
 // Hit is a record and what it adds to a figure that counts it.
@@ -28,7 +28,7 @@ type Hit struct {
 	keys   [len(tally.Dimensions)]string
 }
 
-// Rows is Hits for a caller that needs only the records.
+// Rows yields the records that a figure counts, like Hits but without their amounts.
 func (f *Figures) Rows(ctx context.Context, q Query, id string, yield func(*views.Record) (more bool)) error {
 	return f.Hits(ctx, q, id, func(hit Hit) bool { return yield(hit.Record) })
 }
@@ -105,7 +105,7 @@ func (f *Figures) ends(day tally.Day, field *schema.Field) (from, to any) {
 	}
 }
 
-// hit has no amount for a record that the query doesn't count, or that is damaged.
+// hit reads a record and what it adds to a figure. The amount is 0 if the query doesn't count it or it is damaged.
 func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Figure, id crdt.RecordID) (Hit, error) {
 	stored, err := tx.Record(count.Counted.ID, id)
 	if node.CodeOf(err) == node.Damaged {

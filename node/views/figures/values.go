@@ -75,7 +75,7 @@ func (f *Figures) splits() bool {
 	return communes <= 1
 }
 
-// rowOf returns nil for a record that no figure counts.
+// rowOf extracts the values that the figures need from a record. It returns nil if no figure counts the record.
 func (f *Figures) rowOf(r *views.Record) *tally.Row {
 	if !r.Shown() || f.of.Pack.Counted[r.Collection.ID] == nil {
 		return nil
@@ -165,7 +165,7 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 	return s, err
 }
 
-// value works a figure out from the sums of the keys that are taken.
+// value computes a figure from the sums of the groups whose keys takes accepts. done caches its inputs.
 func (s *sums) value(figure *schema.Figure, takes func(string) bool, done map[*schema.Figure]formula.Value) formula.Value {
 	v, ok := done[figure]
 	if ok || !s.begun {

@@ -30,7 +30,7 @@ func (s *search) exact(kind byte, parts ...[]byte) band {
 	return r
 }
 
-// sortRows are the rows that have the order of a field, and equalRows those with one value of it.
+// sortRows returns the range of index rows that sorts the collection by a field.
 func (s *search) sortRows(f *schema.Field) band {
 	r := s.band(indexSort, fieldBytes(f))
 	r.every = r.prefix
@@ -74,7 +74,7 @@ func (r band) bounded() bool {
 	return !bytes.Equal(r.from, r.prefix) || !bytes.Equal(r.to, after(r.prefix))
 }
 
-// count is how many rows an unpacked band has, of which no record has two.
+// count counts the index rows in an unpacked range, in which no record may have two.
 func (s *search) count(r band) (int, error) {
 	f := look(r)
 	for n := manyRows; !f.known(); n *= 2 {
@@ -113,7 +113,7 @@ func look(r band) *found {
 
 func (f *found) known() bool { return f.done || f.others != nil && f.others.done }
 
-// size is how many rows there are, as far as that is known.
+// size returns the number of rows if all have been read, and math.MaxInt until then.
 func (f *found) size() int {
 	if f.done {
 		return len(f.ids)
@@ -121,7 +121,7 @@ func (f *found) size() int {
 	return math.MaxInt
 }
 
-// readOn reads on until there are n ids at least, or all; of the others too.
+// readOn reads more index rows until f has at least n ids or all of them, and likewise for its complement.
 func (s *search) readOn(f *found, n int) (err error) {
 	if len(f.ids) < manyRows { // many rows are read from the first on, so that the store finds them again
 		f.ids, f.left = f.ids[:0], slices.Clone(f.rows)
@@ -221,7 +221,7 @@ func (s *search) both(ids []crdt.RecordID, f *found) (out []crdt.RecordID, err e
 	return out, nil
 }
 
-// those is the ids that are in a set, or those that aren't; both are sorted.
+// those intersects ids with set if in is true, and otherwise subtracts set from ids. Both must be sorted.
 func those(ids, set []crdt.RecordID, in bool) (out []crdt.RecordID) {
 	for _, id := range ids {
 		for len(set) > 0 && compareIDs(set[0], id) < 0 {

@@ -8,14 +8,13 @@ import (
 	"github.com/vungxa/vungxa/node/views"
 )
 
-// What one transaction of a build does at most: officers' saves wait for it.
+// Limits on one transaction of an index build, because officers' saves wait for it.
 const (
 	buildRecords = 64
 	buildRows    = 1200
 )
 
-// itemMade is the index's item that says what it was made of, itemCount how many
-// records of a collection are shown.
+// The names of the index's stored metadata: its definition, and the number of visible records of a collection.
 const (
 	itemMade  = "made"
 	itemCount = "count/"
@@ -75,7 +74,7 @@ func (x *Index) plan(tx *store.Tx) error {
 	return tx.PutGenerations(g.Switched()) // nothing to index: it is there
 }
 
-// begin gives up the build that is under way, if any, and begins another.
+// begin starts building a new generation of the index, and abandons any build under way.
 func (x *Index) begin(tx *store.Tx, records bool) error {
 	g, err := tx.Generations()
 	if err != nil {
@@ -161,8 +160,7 @@ func (x *Index) HasStaleRows(tx *store.Tx) (bool, error) {
 	return len(g.Drop) > 0 || made != nil && made != x.today, err
 }
 
-// build indexes the next records of a build, or ends it: from then on its
-// index is read.
+// build indexes the next batch of records for a new generation. When none are left, it switches reads to that index.
 func (x *Index) build(tx *store.Tx, g store.Generations) (switched bool, err error) {
 	places, err := tx.NextPlaces(g.Build.At, buildRecords)
 	if err != nil {

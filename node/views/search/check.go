@@ -16,7 +16,7 @@ import (
 // Fault is a kind of inconsistency between the index and the records.
 type Fault string
 
-// The faults.
+// The ways in which the search index can disagree with the records.
 const (
 	RowMissing Fault = "row_missing" // a record isn't found where it should be
 	RowExtra   Fault = "row_extra"   // a record is found where it shouldn't be
@@ -117,7 +117,7 @@ func (k *Check) eachRow(ctx context.Context, f func(row []byte) error) error {
 	return err
 }
 
-// eachPacked is eachRow for packed rows.
+// eachPacked calls f with every index row that is stored as a bit in a bitmap, as eachRow does for the others.
 func (k *Check) eachPacked(ctx context.Context, f func(row []byte) error) error {
 	return eachBlock(k.tx, nil, func(term []byte, first uint32, stored []byte) error {
 		m := make(bitmap, blockSlots/8)

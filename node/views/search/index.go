@@ -57,13 +57,13 @@ func New(cfg Config) (*Index, error) {
 	return &Index{cfg: cfg, today: today, rare: rareFigures(cfg.Pack)}, nil
 }
 
-// Publish has nothing to do: the rows are there with their records.
+// Publish implements [views.View] and does nothing, because Write stores the index rows together with their records.
 func (x *Index) Publish([]views.Change, uint64) {}
 
 // Renew does nothing: reloaded records get their rows through Load.
 func (x *Index) Renew() {}
 
-// Close has nothing to do.
+// Close implements [views.View] and does nothing, because the index has no state to save.
 func (x *Index) Close() error { return nil }
 
 // State reports whether the index is complete for the current pack, and the progress of a build.

@@ -46,8 +46,8 @@ func (o *ordered) page(rows [][]byte, found *Found) (ids []crdt.RecordID, err er
 	return ids, nil
 }
 
-// rows are the page's rows of the sort index, and one more if there is one. Where matches are
-// few, or lie far from the cursor, they are read and sorted themselves.
+// rows returns the sort index's rows for the page, plus the next if there is one. If matches are few, or far from the
+// cursor, it reads and sorts the records instead of walking the index.
 func (o *ordered) rows() ([][]byte, error) {
 	if !o.some {
 		rows, _, err := o.walk(math.MaxInt, o.has)
@@ -72,8 +72,7 @@ func (o *ordered) rows() ([][]byte, error) {
 	return rows, err
 }
 
-// walk goes along the sort index from the cursor until it has found all that is wanted; false
-// if that takes more than so many rows.
+// walk collects a page of wanted rows along the sort index, from the cursor. found is false if it gives up after most.
 func (o *ordered) walk(most int, wanted func(crdt.RecordID) (bool, error)) (rows [][]byte, found bool, err error) {
 	for _, part := range []byte{schema.SortPresent, schema.SortMissing} {
 		scan, ok := o.scan(part)
@@ -112,8 +111,8 @@ func (o *ordered) has(id crdt.RecordID) (bool, error) {
 	return !holds(o.without, id), nil
 }
 
-// scan is the walk over the records with a value, or over those without, from the cursor on;
-// false where none of them is wanted.
+// scan returns the index scan, from the cursor on, of the records with a sort value (SortPresent) or of those without
+// (SortMissing). It returns false if that part can be skipped.
 func (o *ordered) scan(part byte) (store.Scan, bool) {
 	scan := store.Scan{Prefix: append(bytes.Clone(o.within.prefix), part), Reverse: o.q.Desc}
 	if bytes.Compare(scan.Prefix, o.within.to) >= 0 {
@@ -144,7 +143,7 @@ func (o *ordered) compare(a, b []byte) int {
 	return bytes.Compare(b, a)
 }
 
-// sort is walk by way of the matches.
+// sort finds the page's rows by reading and sorting the matching records, instead of walking the sort index.
 func (o *ordered) sort() (rows [][]byte, err error) {
 	for _, id := range o.matches {
 		r, err := o.tx.Record(o.c.ID, id)

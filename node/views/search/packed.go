@@ -28,11 +28,11 @@ const (
 	idBytes    = len(crdt.RecordID{})
 )
 
-// packing is part of what packed parts are made of, so that an index without it is rebuilt.
+// packing is the version of the bitmap format. It goes into the digests of packed parts, so other indexes are rebuilt.
 const packing = "packed 1"
 
-// isPacked reports whether the rows that begin like this are packed. Words that begin with a
-// digit are not: most belong to one record.
+// isPacked reports whether index rows with this prefix are stored as bitmaps. Those of words that begin with a digit
+// are not: most belong to one record.
 func isPacked(row []byte) bool {
 	_, rest, _ := bytes.Cut(row, []byte{0})
 	return len(rest) > 1 && (rest[0] == indexEqual || rest[0] == indexScope || rest[0] == indexToken && rest[1] > '9')
@@ -52,7 +52,7 @@ func blockName(term []byte, slot uint32) string {
 	return itemBits + string(term) + string(number(slot/blockSlots))
 }
 
-// readNumber reads an item that holds a number; false where there is none.
+// readNumber reads a named 32-bit value of the index. It returns false if there is none.
 func readNumber(tx *store.Tx, name string) (uint32, bool, error) {
 	b, err := tx.IndexItem(name)
 	if err != nil || b == nil {
@@ -82,7 +82,7 @@ func (m bitmap) add(first uint32, stored []byte) error {
 	return nil
 }
 
-// stored is a block as it is stored; nil if no bit is set.
+// stored encodes a block of the bitmap for storing, without its leading and trailing zeros; nil if no bit is set.
 func (m bitmap) stored() []byte {
 	rest := bytes.TrimLeft(m, "\x00")
 	if len(rest) == 0 {
@@ -136,7 +136,7 @@ func eachBlock(tx *store.Tx, prefix []byte, f func(term []byte, first uint32, st
 	})
 }
 
-// idIn is the id that a page has in a slot; zero where it has none.
+// idIn returns the record id for a bitmap slot from a stored page of ids, or zero if the slot has none.
 func idIn(page []byte, slot uint32) (id crdt.RecordID) {
 	copy(id[:], page[min(len(page), int(slot%pageSlots)*idBytes):])
 	return id

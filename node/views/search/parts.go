@@ -25,7 +25,7 @@ type parts struct {
 // wordsVersion counts the changes to [schema.Words], so that an index with other words is rebuilt.
 const wordsVersion = 2
 
-// partsOf are the parts of a pack's index.
+// partsOf returns the parts of the index that a pack defines, each with the digest of its definition.
 func partsOf(p *schema.Pack, byScope bool) (*parts, error) {
 	out := &parts{digests: map[string]views.Digest{}}
 	for _, c := range p.Collections {
@@ -64,7 +64,7 @@ func decodeParts(b []byte) (*parts, error) {
 	return p, nil
 }
 
-// both is the parts that are the same in both.
+// both returns the parts of the index that p and today define identically.
 func (p *parts) both(today *parts) (*parts, error) {
 	out := &parts{digests: maps.Clone(p.digests)}
 	maps.DeleteFunc(out.digests, func(name string, d views.Digest) bool { return today.digests[name] != d })
@@ -150,7 +150,7 @@ func partOf(row []byte) string {
 	return string(row[:n])
 }
 
-// has reports whether the part that a row belongs to is the same in both.
+// has reports whether p and today define the part of the index that a row belongs to identically.
 func (p *parts) has(today *parts, row []byte) bool {
 	if p == today {
 		return true
@@ -160,7 +160,7 @@ func (p *parts) has(today *parts, row []byte) bool {
 	return ok && made == today.digests[part]
 }
 
-// shared is those of the rows whose part is the same in both.
+// shared returns the rows that belong to parts of the index which p and today define identically.
 func (p *parts) shared(today *parts, rows [][]byte) [][]byte {
 	if p == today {
 		return rows
@@ -174,7 +174,7 @@ func (p *parts) shared(today *parts, rows [][]byte) [][]byte {
 	return out
 }
 
-// knows reports whether the collection was in the pack.
+// knows reports whether the collection was in the pack that the index was built for.
 func (p *parts) knows(c *schema.Collection) bool {
 	_, ok := p.digests[string(store.Row(c.ID, []byte{indexToken}))]
 	return ok

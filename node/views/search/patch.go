@@ -18,11 +18,11 @@ import (
 // So such a change builds no second generation. The parts that differ are removed from the index that is read, and
 // written again from the records of their own collections. All other parts go on answering, as during a build.
 
-// itemPatch is the index's item for a patch that is under way.
+// itemPatch is the name under which the index stores the progress of an update in place; see patch.
 const itemPatch = "patch"
 
-// patch is the work that is left. The zero patch marks an index that has to be rebuilt instead: while a build is
-// under way, nobody keeps the counts and rows of the parts that it lacks in order.
+// patch is the remaining work of updating the index in place after a change of the pack. The zero patch marks an index
+// that must be rebuilt instead: during a build, the counts and rows of the parts that it lacks aren't maintained.
 type patch struct {
 	_           struct{} `cbor:",toarray"`
 	Of          []byte   // the digest of the parts that it leads to
@@ -98,7 +98,7 @@ func ofProvince(c *schema.Collection) bool {
 	return slices.ContainsFunc(c.Fields, func(f *schema.Field) bool { return f.ID >= schema.FirstProvinceField })
 }
 
-// counts reports whether the index has the slots and the number of a collection's records.
+// counts reports whether the index's bitmap slots and record count for a collection are valid under today's pack.
 func (p *parts) counts(today *parts, collection string) bool {
 	return p.has(today, store.Row(collection, []byte{indexScope}))
 }

@@ -29,7 +29,7 @@ const (
 // Mark is a kind of index row that lists records which may need a person's attention.
 type Mark byte
 
-// The marks.
+// The reasons for which the index marks a record as needing attention.
 const (
 	Conflict Mark = 'c' // a person has to settle something
 	Edited   Mark = 'e' // edited after the deletion
@@ -128,7 +128,7 @@ func wordKey(word string) []byte { return []byte(word[:min(len(word), maxKeyPart
 
 func fieldBytes(f *schema.Field) []byte { return binary.BigEndian.AppendUint32(nil, f.ID) }
 
-// openUntil is the due moment of a record that is open, as ordered bytes; 0xff... where it has none.
+// openUntil reports whether a record is open, and returns its deadline as a sort key: all 0xff if it has none.
 func openUntil(c *schema.Collection, values map[string]any) (due []byte, open bool) {
 	_, resolved, at := c.Fact(values)
 	if known(resolved) || c.Closed(values) || !c.EverOpen(values) {
@@ -140,7 +140,7 @@ func openUntil(c *schema.Collection, values map[string]any) (due []byte, open bo
 	return momentBytes(*at), true
 }
 
-// known reports whether a moment is there and one that the figures count too.
+// known reports whether a time is set and within the range that the figures count.
 func known(ms *int64) bool {
 	if ms == nil {
 		return false
@@ -149,7 +149,7 @@ func known(ms *int64) bool {
 	return ok
 }
 
-// momentBytes orders moments, before 1970 too.
+// momentBytes encodes Unix milliseconds as bytes that sort in time order, before 1970 too.
 func momentBytes(ms int64) []byte {
 	return binary.BigEndian.AppendUint64(nil, uint64(ms)^1<<63)
 }

@@ -38,7 +38,7 @@ type Query struct {
 // Op is a Filter's comparison operator.
 type Op string
 
-// The operations.
+// The comparisons that a Filter can make.
 const (
 	Equal   Op = "eq"
 	From    Op = "from" // at or after the value
@@ -113,7 +113,7 @@ func sortField(c *schema.Collection, q *Query) (*schema.Field, error) {
 	return f, nil
 }
 
-// search reads the rows of one collection.
+// search holds the state of one query against a collection's index rows.
 type search struct {
 	index *Index
 	tx    *store.Tx
@@ -304,7 +304,7 @@ func (s *search) bands() (within band, all []band, err error) {
 	return *ranges[s.by], all, nil
 }
 
-// words are the rows of the text's words, of the last as far as it goes.
+// words returns an index range for each word of the query's text. The last word matches as a prefix.
 func (s *search) words() (all []band) {
 	words := schema.Words(s.q.Text)
 	for i, w := range words {
@@ -317,7 +317,7 @@ func (s *search) words() (all []band) {
 	return all
 }
 
-// filter adds the rows that a filter asks for: what is asked of one field's order is one range.
+// filter adds the index range that a filter selects. From and To filters on one field narrow a single range.
 func (s *search) filter(f Filter, ranges map[*schema.Field]*band, all *[]band) error {
 	field, ok := s.c.Field(f.Field)
 	ranged := f.Op == From || f.Op == To

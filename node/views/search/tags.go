@@ -68,7 +68,7 @@ func (s *search) setsFor() (sets [][]crdt.RecordID, without []crdt.RecordID, err
 	return sets, sorted(slices.Concat(without, unseen)), err
 }
 
-// wanted returns a test for the records that a heap is narrowed to.
+// wanted returns a test for whether a record of a work queue has the query's tags and may be seen by its viewer.
 func (s *search) wanted(w Work) (func(crdt.RecordID) bool, error) {
 	unseen, err := s.unseen(w.Viewer)
 	if err != nil {

@@ -81,14 +81,14 @@ func (x *Index) Work(tx *store.Tx, w Work) (out Found, err error) {
 	return out, nil
 }
 
-// heapRow is a row of a heap.
+// heapRow is one record in a work queue, with the urgency and time by which it is sorted.
 type heapRow struct {
 	rank   int // 1 if it is urgent
 	moment []byte
 	Hit
 }
 
-// urgent returns the rank of the collection's urgent records, if they are to come first.
+// urgent returns the collection's urgent records, each with rank 1, if the query puts them first.
 func (s *search) urgent(w Work) (map[crdt.RecordID]int, error) {
 	if !w.UrgentFirst || s.c.Working().Urgent == "" {
 		return nil, nil
@@ -104,7 +104,7 @@ func (s *search) urgent(w Work) (map[crdt.RecordID]int, error) {
 	})
 }
 
-// parts are the index rows that hold what is asked for.
+// parts returns the index ranges of the work queue that w asks for.
 func (s *search) parts(w Work) (all []band) {
 	if w.Heap == HeapUrgent && s.c.Working().Urgent == "" {
 		return nil
@@ -126,7 +126,7 @@ func (s *search) parts(w Work) (all []band) {
 	return all
 }
 
-// first is a band's first rows and its urgent ones, and how many there are.
+// first returns the first limit wanted rows of a work queue's range, plus later urgent ones, and the total count.
 func (s *search) first(
 	of band, limit int, wanted func(crdt.RecordID) bool, urgent map[crdt.RecordID]int,
 ) (rows []heapRow, total int, err error) {
@@ -147,10 +147,10 @@ func (s *search) first(
 	return rows, total, err
 }
 
-// nameKey is a name as it is looked for, and its end.
+// nameKey returns an officer's name as the index stores it: folded, truncated and ended by a zero byte.
 func nameKey(name string) []byte { return append(wordKey(schema.Fold(name)), 0) }
 
-// addWork adds a record's rows in the heaps, but for HeapDue, whose rows lists read as well.
+// addWork adds a record's index rows for the work queues, except for HeapDue, whose rows lists use as well.
 func addWork(r *views.Record, open bool, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
 	last := int64(1<<63 - 2) // what has no moment lies behind all that have one

@@ -121,7 +121,7 @@ func (c *rowChange) addIfSkipped(tx *store.Tx) error {
 	return nil
 }
 
-// addCounts keeps how many records of each collection are shown.
+// addCounts adds the given differences to the stored number of visible records of each collection.
 func addCounts(tx *store.Tx, counts map[string]int) error {
 	for collection, n := range counts {
 		if n == 0 {
@@ -151,7 +151,7 @@ func count(tx *store.Tx, collection string) (int, error) {
 	return n, wire.Unmarshal(b, 16, &n)
 }
 
-// containsKey looks in keys, which are sorted.
+// containsKey reports whether the sorted keys contain k.
 func containsKey(keys [][]byte, k []byte) bool {
 	_, ok := slices.BinarySearchFunc(keys, k, bytes.Compare)
 	return ok
