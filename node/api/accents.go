@@ -14,7 +14,7 @@ func (s *server) registerAccents() {
 		"Accents for a text that has none. Nothing is saved."), s.suggestAccents))
 }
 
-// sureness marks something as the machine's suggestion.
+// sureness is the confidence score and the explanation that accompany an automatic suggestion.
 type sureness struct {
 	Score float64 `json:"score" doc:"How sure the machine is, from 0 to 1."`
 	Why   label   `json:"why"`

@@ -21,7 +21,7 @@ import (
 // right and the guarded engine leave their marks on it, and ServeHTTP turns it into events when the answer is written.
 // So a new route is logged unless it is added to impersonalOperations.
 
-// operationKinds are the operations whose kind of access doesn't follow from their path and their right.
+// operationKinds gives the access log's event kind for operations where it doesn't follow from the path and the right.
 var operationKinds = map[string]access.Kind{
 	"export-list": access.Export, "export-table": access.Export, "report-workbook": access.Export,
 	"word-record": access.Export, "word-list": access.Export,
@@ -31,7 +31,7 @@ var operationKinds = map[string]access.Kind{
 	"inbox": access.Search, // It needs the right to write, and quotes records that it reads from the logs.
 }
 
-// impersonalOperations need the right to read, but show no citizen's data.
+// impersonalOperations lists the operations that need the right to read, but show no citizen's data.
 var impersonalOperations = []string{
 	"procedures", "procedure", "due", "next", "suggest-accents", "reports", "preview", "record-encryption",
 	"resident-sources",

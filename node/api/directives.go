@@ -70,7 +70,7 @@ func getDirective(ctx context.Context, book *directives.Book, in *directiveInput
 
 type directiveDraftInput struct{ Body directives.Draft }
 
-// addressed names each of the communes that a province's draft goes to.
+// addressed checks the right to issue a directive, and at a province expands its recipients into commune codes.
 func (s *server) addressed(ctx context.Context, draft directives.Draft) (directives.Draft, error) {
 	if !s.directs(ctx) {
 		return draft, errNoRight

@@ -66,7 +66,7 @@ func (s *server) exportList(ctx context.Context, _ route.Caller, in *exportListI
 	}), s.noteExport(ctx, c.Label.VI, first.Total, l.Format)
 }
 
-// listQuery returns the query of a list that a request describes under the key "search".
+// listQuery converts the "search" part of an export request into a query for the records to export.
 func (s *server) listQuery(ctx context.Context, collection string, search searchBody) (q engine.Query, err error) {
 	c, err := s.collection(collection)
 	if err != nil {

@@ -62,7 +62,8 @@ func (s *server) contacts() (map[string]overview.Contact, error) {
 	return contacts, err
 }
 
-// question refuses a split by officer to whoever may see only figures, which name nobody.
+// question turns a request for a figure into a query, and returns the service that answers it. It refuses a split by
+// officer to a caller who may see only figures, which name nobody.
 func (s *server) question(ctx context.Context, ask overview.Question) (desk *overview.Desk, q figures.Query, err error) {
 	if ask.By == "officer" && (programOf(ctx) != nil || !slices.Contains(s.rightsOf(ctx), schema.Read)) {
 		return nil, q, errNoRight

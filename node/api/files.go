@@ -124,7 +124,7 @@ type attachInput struct {
 	length      int64
 }
 
-// Resolve implements huma.Resolver: the content is read as it comes, and never held whole.
+// Resolve keeps the raw request, so that the attachment can be streamed and is never held whole in memory.
 func (in *attachInput) Resolve(ctx huma.Context) []error {
 	r, _ := humago.Unwrap(ctx)
 	in.content, in.length = r.Body, r.ContentLength

@@ -17,19 +17,19 @@ type (
 	label           = payload.Label
 )
 
-// confidence is "V", "S", "?" or null.
+// confidence is a schema.Confidence in JSON: how well a definition is backed by its source ("V", "S", "?" or null).
 type confidence schema.Confidence
 
 func (c confidence) MarshalJSON() ([]byte, error) { return json.Marshal(orNull(string(c))) }
 
-// Schema implements huma.SchemaProvider.
+// Schema describes the type in the OpenAPI document as a nullable enumeration.
 func (confidence) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{Type: huma.TypeString, Nullable: true, Enum: []any{"V", "S", "?", nil}}
 }
 
 func labelOf(t node.Text) label { return label(t) }
 
-// orNull is nil for an empty string.
+// orNull returns a pointer to s, or nil if s is empty, so that JSON shows null.
 func orNull(s string) *string {
 	if s == "" {
 		return nil

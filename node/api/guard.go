@@ -148,7 +148,7 @@ func (w *recorder) Write(b []byte) (int, error) {
 // Unwrap lets http.ResponseController reach the underlying writer.
 func (w *recorder) Unwrap() http.ResponseWriter { return w.ResponseWriter }
 
-// Times and sizes of a connection. Event streams set their own deadlines.
+// The HTTP server's timeouts and size limits. Event streams set their own deadlines.
 const (
 	headerTimeout = 5 * time.Second
 	readTimeout   = 60 * time.Second

@@ -152,5 +152,5 @@ func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 	return "written", f.Present(v.Value)
 }
 
-// untoldKeepers keep the fields that a save's step explains better than their values would.
+// untoldKeepers selects the program-kept fields that a record's history omits, since the save's step explains them.
 var untoldKeepers = []string{schema.KeeperSteps, schema.KeeperRequests, schema.KeeperSignature}

@@ -25,7 +25,7 @@ var creates = []string{
 	"ask-offices", "send-rule", "issue-directive", "request-report", "begin-disaster", "announce-outage",
 }
 
-// idempotencyKey is the context's key for the header.
+// idempotencyKey is the context key under which a request's idempotency key is stored.
 type idempotencyKey struct{}
 
 // acceptIdempotencyKey documents the header for an operation that creates, and passes it on in the context.
@@ -89,8 +89,8 @@ type requestLog interface {
 	CreatedBy(engine.Request) (id *crdt.RecordID, same bool, err error)
 }
 
-// firstRecord answers a create that was refused. If its key has created a record, then that is the answer, whatever
-// the refusal was: a repeat also fails the checks for duplicates, before it reaches the engine.
+// firstRecord handles a refused request to create a record: if its idempotency key has already created one, it returns
+// that record, whatever the refusal was. A repeat also fails the checks for duplicates, before it reaches the engine.
 func (s *server) firstRecord(
 	ctx context.Context, collection string, r engine.Request, refusal error,
 ) (recordAnswer, error) {

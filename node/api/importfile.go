@@ -48,7 +48,7 @@ type uploadInput struct {
 	request   *http.Request
 }
 
-// Resolve implements huma.Resolver: the content is never held whole.
+// Resolve keeps the raw request, so that the uploaded file can be streamed and is never held whole in memory.
 func (in *uploadInput) Resolve(ctx huma.Context) []error {
 	in.request, _ = humago.Unwrap(ctx)
 	return nil
@@ -57,7 +57,7 @@ func (in *uploadInput) Resolve(ctx huma.Context) []error {
 // maxUploads is how many files are read at once, which bounds their memory and disk.
 const maxUploads = 3
 
-// receive keeps an upload until done is called.
+// receive stores an uploaded file temporarily, and returns the import job for it. Calling done discards the file.
 func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job, done func(), err error) {
 	job = imports.Job{CodeLists: s.Pack().CodeLists, Now: s.Now().In(s.Pack().Zone())}
 	if job.Collection, err = s.collection(in.C); err != nil {

@@ -79,7 +79,7 @@ func (s *server) answerInLines(w http.ResponseWriter, r *http.Request, work func
 	}
 }
 
-// jobLines writes lines to the command.
+// jobLines streams a job's output to the command line, one JSON line at a time.
 type jobLines struct {
 	control *http.ResponseController
 	mu      sync.Mutex // guards w

@@ -48,7 +48,7 @@ func withheldError(vi, en string) error {
 		"you have no right to %[2]s; ask the administrator", vi, en)
 }
 
-// callerLimits are worked out once for each request.
+// callerLimits holds the rights withheld from a request's caller, and her fields of work. It is computed once.
 type callerLimits struct {
 	withheld []schema.Right
 	fields   *schema.Limit // nil: all fields of work
@@ -56,7 +56,7 @@ type callerLimits struct {
 
 type limitsKey struct{}
 
-// limitsOf returns no limits for the command line.
+// limitsOf returns the caller's limits that withLimits put in the context. The command line has none.
 func limitsOf(ctx context.Context) callerLimits {
 	limits, _ := ctx.Value(limitsKey{}).(callerLimits)
 	return limits
@@ -192,7 +192,7 @@ func (s *server) workFields(context.Context, route.Caller, *struct{}) (list[work
 	return fields, err
 }
 
-// feeGuard returns nil unless the right to change fees is withheld from the caller.
+// feeGuard returns the check that refuses saves which change a fee, or nil if the caller may change fees.
 func (s *server) feeGuard(ctx context.Context) *saving.FeeGuard {
 	if !slices.Contains(limitsOf(ctx).withheld, schema.ChangeFee) {
 		return nil

@@ -27,5 +27,5 @@ func (s *server) registerLocked() {
 	s.registerParts()
 }
 
-// refuseLocked answers everything else, so that a page which was open before a restart asks for a password.
+// refuseLocked refuses an API request while the node is locked, so that a page left open asks for the password.
 func refuseLocked(w http.ResponseWriter, r *http.Request) { writeProblem(w, r, errLocked) }

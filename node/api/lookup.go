@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/slips"
 )
 
-// registerCode returns the change after which a slip's look-up code leads to its dossier, if one is needed.
+// registerCode returns the changes, if any, that link the look-up code on a citizen's slip to its dossier.
 func (s *server) registerCode(ctx context.Context, dossier *engine.View, slip slips.Slip) ([]engine.Change, error) {
 	if slip.LookupCode == "" || s.Node.Info().Role == "province" {
 		return nil, nil

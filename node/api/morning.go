@@ -144,7 +144,7 @@ func (s *server) approvals(ctx context.Context, _ route.Caller, in *leaderInput)
 	return out, nil
 }
 
-// approvalRow shows what was said when a record was submitted, and the steps that decide on it.
+// approvalRow returns a leader's list row for a record that awaits approval, with its notes and the deciding steps.
 func (s *server) approvalRow(
 	ctx context.Context, c *schema.Collection, v *engine.View, queue registers.ApprovalQueue,
 ) (leaderRow, error) {

@@ -31,7 +31,7 @@ type Info struct {
 	Checking   Checking
 }
 
-// Stuck is a log that a peer refuses, and why.
+// Stuck is a device's log that a peer refuses to accept in syncing, with the peer's name and its reason.
 type Stuck struct {
 	engine.Stuck
 	Peer string // its name
@@ -49,7 +49,7 @@ type Protection struct {
 	Rotating bool      // a change of the data key is unfinished
 }
 
-// Certified is a device with a certificate; Role as in Info.
+// Certified describes a device whose certificate this node knows. Role has the same values as in Info.
 type Certified struct {
 	Device, Name, Role string
 	Lost               *Lost // nil unless it is revoked or blocked
@@ -367,7 +367,7 @@ type statuses struct {
 // nextOf maps each status to those that may follow it. It is null if no source defines that.
 type nextOf map[string][]string
 
-// Schema implements huma.SchemaProvider.
+// Schema describes the type in the OpenAPI document as a nullable map of string lists.
 func (nextOf) Schema(huma.Registry) *huma.Schema {
 	return &huma.Schema{Type: huma.TypeObject, Nullable: true, AdditionalProperties: &huma.Schema{
 		Type: huma.TypeArray, Items: &huma.Schema{Type: huma.TypeString},

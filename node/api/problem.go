@@ -114,7 +114,7 @@ func (r *refusal) Error() string             { return r.err.Error() }
 func (r *refusal) GetStatus() int            { return kinds[node.CodeOf(r.err)].status }
 func (r *refusal) ContentType(string) string { return "application/problem+json" }
 
-// GetHeaders implements huma.HeadersError.
+// GetHeaders returns the HTTP headers that huma adds to the error response.
 func (r *refusal) GetHeaders() http.Header {
 	h := http.Header{}
 	retryAfter(h, r.err)

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// reading is one way to understand the words in the bar as a question.
+// reading is one interpretation of the text in the search bar as a question about a figure or a list of records.
 type reading struct {
 	Suggested sureness `json:"suggested" doc:"Its reason says how it was understood."`
 	Sure      bool     `json:"sure" doc:"It is the only reading, and uses every word."`
@@ -34,7 +34,8 @@ type reading struct {
 	Key    string `json:"key,omitempty"`
 }
 
-// readings leaves out a list that searches for words and is empty: those words weren't a question.
+// readings returns the interpretations of the search bar's text as a question. It omits a text search that finds
+// nothing, since those words weren't a question.
 func (s *server) readings(ctx context.Context, words string) (all list[reading], err error) {
 	if on, err := infer.Ask.On(s.Engine); !on || err != nil {
 		return nil, err
@@ -62,7 +63,7 @@ func (s *server) readings(ctx context.Context, words string) (all list[reading],
 	return all, nil
 }
 
-// countOf returns nil while an index is being made.
+// countOf counts the records that match an interpreted question. It returns nil while an index is being built.
 func (s *server) countOf(ctx context.Context, r ask.Reading) (_ *int, err error) {
 	c, _ := s.Pack().Collection(r.Collection)
 	q := engine.Query{Collection: c.ID, Text: r.Text, Open: r.Open, Overdue: r.Overdue, Limit: 1}

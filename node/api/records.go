@@ -310,7 +310,7 @@ func (s *server) change(ctx context.Context, _ route.Caller, in *changeInput) (r
 	return out, err
 }
 
-// saver returns what saves on behalf of a request's officer.
+// saver returns the service that saves records in the name of the request's officer, and within her limits.
 func (s *server) saver(ctx context.Context) saving.Saver {
 	return saving.Saver{
 		Office: s.registers(ctx), Store: s.sight.Engine.Save, Author: sessionOf(ctx).Officer.Name, Fees: s.feeGuard(ctx),

@@ -197,7 +197,7 @@ func (r reporting) report(ctx context.Context, in *reportInput) (*reports.Report
 	return r.desk().Open(ctx, in.ID, in.Commune, in.Sending)
 }
 
-// after answers a change with the report as it now stands.
+// after returns the updated report as the response to a change, or err if the change failed.
 func (r reporting) after(ctx context.Context, id string, err error) (*reports.ReportPage, error) {
 	if err != nil {
 		return nil, err

@@ -71,7 +71,7 @@ type ruleDraft struct {
 	Waves    bool           `json:"waves,omitempty" doc:"Send it in waves, which the roadmap follows."`
 }
 
-// ruleDraftOf reads a draft, and chooses the first of its communes as the example.
+// ruleDraftOf parses a request's draft of a rule, and picks its first commune as the example for trying it out.
 func (s *server) ruleDraftOf(in ruleDraft) (d rules.Draft, e trial.Example, err error) {
 	c, err := s.collection(in.Kind)
 	if err != nil {

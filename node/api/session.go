@@ -152,7 +152,7 @@ type SessionAnswer struct {
 	PrintedCodes *int   `json:"printed_codes,omitempty" doc:"How many are unused. Absent without a second factor."`
 }
 
-// as describes a session's officer as she is now.
+// as builds the response that describes a session's officer, with her current details and rights.
 func (s *server) as(session *auth.Session) SessionAnswer {
 	o := s.Auth.Officer(session)
 	policy, _ := s.Auth.Policy()

@@ -16,14 +16,15 @@ import (
 
 // This file has what a protected machine adds to sessions: steps that come before any work, and signs of activity.
 
-// operationsOfStep lists what a session may ask for while it owes a step, besides looking at itself and signing out.
+// operationsOfStep lists the operations allowed to a session whose sign-in has a step left, such as setting a password
+// or a second factor. Reading the session and signing out are always allowed.
 var operationsOfStep = map[auth.Step][]string{
 	auth.StepSecondFactor: {"verify-second-factor"},
 	auth.StepPassword:     {"set-password"},
 	auth.StepEnrol:        {"begin-second-factor", "finish-second-factor"},
 }
 
-// checkStep refuses an operation to a session that owes a step.
+// checkStep refuses an operation if the officer must first complete a sign-in step, such as the second factor.
 func (s *server) checkStep(session *auth.Session, operation string) error {
 	step := s.Auth.NextStep(session)
 	if step == "" || operation == "session" || operation == "sign-out" ||

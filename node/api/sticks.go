@@ -72,8 +72,7 @@ func unhurried(ctx huma.Context, next func(huma.Context)) {
 	next(huma.WithValue(ctx, unhurriedKey{}, control))
 }
 
-// bodyRead lifts the body's deadline of an unhurried operation, at which its context would
-// end too.
+// bodyRead lifts the read deadline once a slow USB operation has its request body, or its context would end with it.
 func bodyRead(ctx context.Context) error {
 	if control, ok := ctx.Value(unhurriedKey{}).(*http.ResponseController); ok {
 		return control.SetReadDeadline(time.Time{})

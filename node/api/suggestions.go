@@ -103,7 +103,7 @@ type delay struct {
 	Why    label   `json:"why"`
 }
 
-// delayModel learns from all records of the office, whoever asks first.
+// delayModel returns the model that predicts late dossiers. It learns from all records, whatever the caller may see.
 func (s *server) delayModel(ctx context.Context) (*late.Model, error) {
 	if err := infer.Late.Require(s.Engine); err != nil {
 		return nil, err

@@ -8,12 +8,12 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// A list of leaked passwords would be large, and would miss the Vietnamese ones. So a password counts as common if it
-// can be put together from fewer than minPieces predictable pieces: the words below, the officer's own name, runs on
-// the keyboard, repetitions, dates and short numbers. Any other character is a piece of its own.
+// minPieces is the least number of predictable pieces in a password that doesn't count as common. The pieces are the
+// words below, the officer's own name, runs on the keyboard, repetitions, dates and short numbers; any other character
+// is a piece of its own. A list of leaked passwords would be large, and would miss the Vietnamese ones.
 const minPieces = 5
 
-// commonWords are written without accents or spaces. They were chosen by judgement, and not from a measured list.
+// commonWords are frequent parts of passwords, without accents or spaces. They were chosen by judgement, not measured.
 var commonWords = strings.Fields(`
 	matkhau mat khau moi cuatoi dangnhap taikhoan quantri quantrivien canbo congchuc chutich phochutich bithu lanhdao
 	vanphong vanthu motcua tuphap hotich diachinh ketoan ubnd uyban nhandan xa phuong tinh hoso dichvucong vungxa

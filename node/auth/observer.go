@@ -34,7 +34,7 @@ func stampOf(hash string) string {
 	return hex.EncodeToString(sum[:6])
 }
 
-// observeEntered is called without a.mu.
+// observeEntered tells the Observer, if any, that a correct password was entered. a.mu must not be held.
 func (a *Auth) observeEntered(hash, password string) {
 	if a.Observer != nil {
 		a.Observer.PasswordEntered(stampOf(hash), password)

@@ -32,8 +32,8 @@ type step struct {
 	most time.Duration
 }
 
-// A source may be a whole office behind one address, or all users of one
-// machine; a user is one person.
+// steps sets the rate limit of sign-in attempts for each kind of key. A source may be a whole office behind one
+// address, or all users of one machine, so it gets more free attempts than a user, who is one person.
 var steps = map[string]step{
 	bySource: {free: 10, most: time.Minute},
 	byUser:   {free: 3, most: 5 * time.Minute},

@@ -92,7 +92,8 @@ func (a *Auth) VerifySecondFactor(s *Session, typed string) error {
 	return nil
 }
 
-// useSecondFactor is called with a.mu held. Its failures are counted apart, since a right password clears its own.
+// useSecondFactor checks a code from an officer's app or printed list, and uses it up. Its failures are counted apart
+// from the password's, since a right password clears those. a.mu is held.
 func (a *Auth) useSecondFactor(officer, typed string) error {
 	tries := mark{byFactor, officer}
 	if wait := a.pace.enter(a.now(), tries); wait > 0 {

@@ -59,7 +59,7 @@ type Span struct {
 	To   uint64 `json:"to"`
 }
 
-// Openers open what a repair needs beside the node's own files.
+// Openers are the callbacks with which a repair opens an engine on the new store, and another node to copy from.
 type Openers struct {
 	Engine func(*store.Store) (*engine.Engine, error) // this node's engine, on the new store
 	Other  func(dir string) (*Node, io.Closer, error) // another node that isn't running
@@ -96,7 +96,7 @@ func nothingLeft(at string) error {
 		"there is nothing to read in the store %s: perhaps its disk isn't mounted. Mount it and try again; if it is lost, run again with --from (a backup, or another node's directory). Without either, --empty starts an empty store, and only what other devices have received comes back", at)
 }
 
-// mender builds the new store.
+// mender holds the state while Repair builds a new store from the damaged one, a backup or another node.
 type mender struct {
 	*Node
 	ctx    context.Context
@@ -311,7 +311,7 @@ func (m *mender) takeRun(run *store.Piece, last bool) error {
 	return nil
 }
 
-// cut finds the run's last seal at which a segment isn't too long.
+// cut returns the index of the last seal at which a run of entries can be split without exceeding segmentBytes, or 0.
 func (m *mender) cut(run *store.Piece) (n int) {
 	size := 0
 	for i, seal := range run.Seals {

@@ -15,8 +15,8 @@ import (
 // afterAttachments sorts after the name of every attachment in a backup, and before those of the node's own files.
 const afterAttachments = backupAttach + "\xff"
 
-// verifyFiles returns a finding if a backup whose parts are sound lacks what makes a node of its data.
-// Every node has at least one file in certificates/: that of its office, its province or a peer.
+// verifyFiles returns a finding if an otherwise sound backup lacks files that a restored node needs. Every node has at
+// least one file in certificates/: that of its office, its province or a peer.
 func verifyFiles(ctx context.Context, set *backup.Set, number uint64) (*Finding, error) {
 	m, err := set.Manifest(number)
 	if err != nil {

@@ -57,7 +57,7 @@ type Post struct {
 	checked memo.Mark[uint64] // the revision at which nothing was left to withdraw
 }
 
-// statement is what a province says about its sums.
+// statement is the record in which a province tells the centre what its daily sums cover.
 type statement struct {
 	overview.Cover
 	Unsent      int    `json:"unsent"`

@@ -66,7 +66,7 @@ func (d *Daemon) eraseAttachments(erased []attach.Hash) error {
 	return nil
 }
 
-// purgeStore logs the copies of the store that it removes.
+// purgeStore removes old copies of erased data from the disk, and logs the copies of the store that it removes.
 func (d *Daemon) purgeStore(ctx context.Context) error {
 	removed, err := d.store.PurgeContext(ctx)
 	for _, name := range removed {

@@ -20,7 +20,7 @@ func (o Options) forCare(busy func() bool) care.Options {
 	return care.Options{Secrets: o.Secrets, Now: o.Now, Rand: o.Rand, Log: o.Log, Busy: busy, OnRotation: rotationStep}
 }
 
-// careNode returns what is open of this node, for package care.
+// careNode bundles what is open of this node for maintenance tasks such as backup, verification and repair.
 func (d *Daemon) careNode() *care.Node {
 	return &care.Node{
 		Options: d.opts.forCare(d.memoryBusy), Dir: d.dir, Ring: d.ring, Self: d.self,

@@ -159,7 +159,7 @@ type Daemon struct {
 	closers        []func() error // in the order of opening
 }
 
-// services are the parts that another part or a released method uses. Those that a node lacks are nil.
+// services holds the features that another feature or an exported method calls. Those that a node lacks are nil.
 type services struct {
 	// On every node.
 	signIn       *signin.Service

@@ -38,7 +38,7 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 	return list.Send(ctx, d.engine, tell)
 }
 
-// Desk answers the counter's questions, such as a dossier's due date, for a command. The node need not be running.
+// Desk returns the reception service, which works out due dates and the like, for a command. The node need not run.
 func (d *Daemon) Desk() *reception.Desk {
 	desk := &reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
 	if commune := d.self.Config.Commune; commune != nil {
@@ -47,13 +47,13 @@ func (d *Daemon) Desk() *reception.Desk {
 	return desk
 }
 
-// ImportWordsRequest has the words whose meanings an import has learned. It may be empty.
+// ImportWordsRequest lists words from imported files with their meanings, for the office to remember. It may be empty.
 type ImportWordsRequest struct {
 	Officer string
 	Words   []imports.Word
 }
 
-// ImportWords remembers the words of a request, and returns all that the office has remembered.
+// ImportWords stores the meanings of words from imported files for later imports, and returns all that are stored.
 func (d *Daemon) ImportWords(ctx context.Context, r ImportWordsRequest, _ func(any) error) ([]imports.Word, error) {
 	memory := imports.Memory{Engine: d.engine, Pack: d.Pack()}
 	if err := memory.Remember(ctx, r.Officer, r.Words); err != nil {

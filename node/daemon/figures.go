@@ -21,7 +21,7 @@ func OpenFigures(dir string, opts Options) (*Daemon, error) {
 	return d.open(d.openHealth)
 }
 
-// Figures answers `vungxa kpi`, once the records have been counted.
+// Figures computes the figures that `vungxa kpi` asks for. It waits until the records have been indexed and counted.
 func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) error) ([]overview.Answer, error) {
 	if err := d.engine.AwaitIndex(ctx); err != nil { // a figure's records are found by the index
 		return nil, err
@@ -73,7 +73,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	return all, err
 }
 
-// provinces returns the centre's Writers. A province whose uplink was revoked keeps what it had sent.
+// provinces is Writers at the centre: it lists the provinces. One whose uplink was revoked keeps what it had sent.
 func (d *Daemon) provinces() ([]overview.Machine, error) {
 	inTouch, connected := d.cluster.Connected(), map[string]bool{}
 	for _, c := range d.self.Directory.All() {

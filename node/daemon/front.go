@@ -76,7 +76,7 @@ func (f *front) drain(ctx context.Context) {
 	}
 }
 
-// ServeHTTP implements http.Handler.
+// ServeHTTP passes a request to the current handler, and waits while there is none.
 func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := f.enter(r.Context())
 	if h == nil {

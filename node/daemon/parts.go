@@ -42,7 +42,7 @@ import (
 // This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
 // and closed in reverse. A part that needs many dependencies gets them in a file wire_NAME.go.
 
-// commonParts are those of every node.
+// commonParts returns the features that every kind of node runs.
 func (d *Daemon) commonParts() []part.Part {
 	return []part.Part{
 		{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}},
@@ -74,7 +74,7 @@ func (d *Daemon) commonParts() []part.Part {
 	}
 }
 
-// officeParts are those of a commune's box or laptop.
+// officeParts returns the features that a commune's box or laptop runs.
 func (d *Daemon) officeParts() []part.Part {
 	return slices.Concat(d.commonParts(), d.withoutAuthority(), []part.Part{
 		d.cluster.OfficePart(addressOf),
@@ -102,7 +102,7 @@ func (d *Daemon) officeParts() []part.Part {
 	})
 }
 
-// provinceParts are those of each server of a province.
+// provinceParts returns the features that each server of a province runs.
 func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), d.publicParts(), []part.Part{
 		d.submissionsPart(),
@@ -115,7 +115,7 @@ func (d *Daemon) provinceParts() []part.Part {
 	})
 }
 
-// centreParts are those of each server of the centre.
+// centreParts returns the features that each server of the centre runs.
 func (d *Daemon) centreParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
@@ -124,7 +124,7 @@ func (d *Daemon) centreParts() []part.Part {
 	})
 }
 
-// plainHubParts are those of a hub whose node.json names no province. It only stores and orders what it is sent.
+// plainHubParts returns the features of a hub that belongs to no province, and only stores and orders what it is sent.
 func (d *Daemon) plainHubParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.withoutAuthority(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
@@ -133,7 +133,7 @@ func (d *Daemon) plainHubParts() []part.Part {
 	})
 }
 
-// serverParts are those of every node that runs Raft.
+// serverParts returns the features of every node that runs Raft.
 func (d *Daemon) serverParts() []part.Part {
 	return []part.Part{
 		{Name: "raft", Loops: []loop.Loop{loop.Service("raft", d.watchHub)}},
@@ -144,7 +144,7 @@ func (d *Daemon) serverParts() []part.Part {
 	}
 }
 
-// authorityParts are those with which a province leads its communes, and the centre its provinces.
+// authorityParts returns the features with which a province administers its communes, and the centre its provinces.
 func (d *Daemon) authorityParts() []part.Part {
 	return []part.Part{
 		d.clusterAdminPart(),

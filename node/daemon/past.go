@@ -45,7 +45,7 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 	return p, nil
 }
 
-// Close closes the province.
+// Close closes the province's node that OpenPast opened.
 func (p *Past) Close() error { return p.d.Close() }
 
 // Join invites and certifies an office. machines are its certificates, beginning with that of the requesting machine.
@@ -115,7 +115,7 @@ func (p *Past) Touch(device crdt.Device) {
 	p.d.health.Touch(device)
 }
 
-// Take ingests a machine's log segments.
+// Take stores a machine's log segments at the province, as if they had arrived in a sync session.
 func (p *Past) Take(ctx context.Context, segments []*wire.Segment) error {
 	return p.d.ingest(ctx, segments)
 }

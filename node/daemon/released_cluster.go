@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 )
 
-// MemberOrder asks for a change of a province's members.
+// MemberOrder is a request to add a server to a province's cluster, remove one, or recover with this one alone.
 type MemberOrder struct {
 	Passphrase string `json:"passphrase"` // of the province's key
 	Stick      string `json:"stick"`      // a USB drive or folder that may hold the key
@@ -16,7 +16,7 @@ type MemberOrder struct {
 	Member     string `json:"member"`     // to remove a member: its name or device ID
 }
 
-// MemberInvited is the code that a new member joins with.
+// MemberInvited holds the invitation code with which a new server joins a province's cluster.
 type MemberInvited struct {
 	Code    string `json:"code"`
 	UntilMS int64  `json:"until_ms"`

@@ -34,15 +34,15 @@ func (d *Daemon) Visit(ctx context.Context, to string) (api.Visited, error) {
 	return d.remotePages.Visit(ctx, to)
 }
 
-// Offices implements api.Offices.
+// Offices returns the status of all offices that have joined the province.
 func (d *Daemon) Offices() (api.ProvinceOffices, error) { return d.monitoring.Offices() }
 
-// Office implements api.Offices.
+// Office returns the status and history of one commune's office, as the province sees it.
 func (d *Daemon) Office(commune string) (api.OfficeHistory, error) {
 	return d.monitoring.Office(commune)
 }
 
-// Expect implements api.Offices.
+// Expect sets when a commune's office is expected to contact the province, on behalf of the officer by.
 func (d *Daemon) Expect(by, commune string, e api.Expected) error {
 	return d.monitoring.Expect(by, commune, e)
 }
@@ -63,13 +63,13 @@ func (d *Daemon) Audit(ctx context.Context, send func(Noted) error) (Audited, er
 	return d.auditor().Check(ctx, d.Pack(), send)
 }
 
-// KeySlots implements api.Care.
+// KeySlots lists the ways to open the encrypted store, such as passwords and the recovery sheet.
 func (d *Daemon) KeySlots() ([]api.KeySlot, error) { return d.backups().KeySlots() }
 
-// Backups implements api.Care.
+// Backups returns the latest backup and the possible destinations for the next.
 func (d *Daemon) Backups() (api.Backups, error) { return d.backups().Backups() }
 
-// BackUp implements api.Care.
+// BackUp makes a backup that was requested on the web page.
 func (d *Daemon) BackUp(ctx context.Context, o api.BackupOrder) (api.BackupMade, error) {
 	return d.backups().BackUp(ctx, o)
 }

@@ -20,25 +20,25 @@ func (d *Daemon) JoinBy(ctx context.Context, o JoinOrder) (api.JoiningState, err
 	return d.provinceJoiner().Do(ctx, o)
 }
 
-// Joining implements api.Joining.
+// Joining returns the office's progress in joining its province.
 func (d *Daemon) Joining() (api.JoiningState, error) { return d.provinceJoiner().Joining() }
 
-// Join implements api.Joining.
+// Join asks the province to admit this office, with the code from its invitation letter. See [api.Joining].
 func (d *Daemon) Join(ctx context.Context, typed string) (api.JoiningState, error) {
 	return d.provinceJoiner().Join(ctx, typed)
 }
 
-// JoinByStick implements api.Joining.
+// JoinByStick writes the office's request to join to a USB drive, or reads the province's answer from it.
 func (d *Daemon) JoinByStick(ctx context.Context, path string) (api.JoiningState, error) {
 	return d.provinceJoiner().JoinByStick(ctx, path)
 }
 
-// EnterProvince implements api.Joining.
+// EnterProvince joins the province that has answered. name is the province's name as a person confirmed it.
 func (d *Daemon) EnterProvince(name string) (api.JoiningState, error) {
 	return d.provinceJoiner().EnterProvince(name)
 }
 
-// StopJoining implements api.Joining.
+// StopJoining abandons the attempt to join a province, and forgets the invitation code.
 func (d *Daemon) StopJoining() error { return d.provinceJoiner().StopJoining() }
 
 // The types with which a machine joins an office.
@@ -59,41 +59,41 @@ func NewNewcomer(dir, http string, opts Options) (*Newcomer, error) {
 	})
 }
 
-// Invite implements api.Inviting.
+// Invite creates a code with which another machine can join this office, or returns the current invitation.
 func (d *Daemon) Invite(ctx context.Context, officer string) (api.Invitation, error) {
 	return d.inviter().Invite(ctx, officer)
 }
 
-// InviteByStick implements api.Inviting.
+// InviteByStick admits a new machine whose request is on a USB drive, and writes the answer and the records there.
 func (d *Daemon) InviteByStick(ctx context.Context, officer string, o api.StickInvite) (api.Invitation, error) {
 	return d.inviter().InviteByStick(ctx, officer, o)
 }
 
-// Invited implements api.Inviting.
+// Invited returns the state of the current invitation for a new machine.
 func (d *Daemon) Invited() api.Invitation { return d.inviter().Invited() }
 
-// AgreeWords implements api.Inviting.
+// AgreeWords records whether the user sees the same confirmation words on the machine that is being invited.
 func (d *Daemon) AgreeWords(same bool) error { return d.inviter().AgreeWords(same) }
 
-// Uninvite implements api.Inviting.
+// Uninvite ends the current invitation for a new machine.
 func (d *Daemon) Uninvite() { d.inviter().Uninvite() }
 
 // Arriving returns how many of its office's entries a new machine has received, or nil if it has all.
 func (d *Daemon) Arriving() *api.Arriving { return d.enrolment.firstSync.Progress() }
 
-// Enter implements api.Newcomer.
+// Enter starts joining this new machine to an existing office.
 func (s *Setup) Enter(o api.EnterOrder) error { return s.wizard.Enter(o) }
 
-// Entering implements api.Newcomer.
+// Entering returns this new machine's progress in joining an office.
 func (s *Setup) Entering() api.Entering { return s.wizard.Entering() }
 
-// SameWords implements api.Newcomer.
+// SameWords records whether the user sees the same confirmation words on the office's inviting machine.
 func (s *Setup) SameWords(same bool) error { return s.wizard.SameWords(same) }
 
-// Sticks implements api.Newcomer.
+// Sticks lists the USB drives that are plugged in.
 func (s *Setup) Sticks() []api.StickPlace { return s.wizard.Sticks() }
 
-// EnterByStick implements api.Newcomer.
+// EnterByStick writes this machine's request to join an office to a USB drive, or reads the office's answer from it.
 func (s *Setup) EnterByStick(ctx context.Context, o api.EnterByStick) (api.Entering, error) {
 	return s.wizard.EnterByStick(ctx, o)
 }

@@ -15,7 +15,7 @@ type (
 	TokenList integrations.TokenList
 )
 
-// Tokens does the work of `vungxa token`.
+// Tokens creates, revokes or lists API tokens for `vungxa token`.
 func (d *Daemon) Tokens(ctx context.Context, o TokenOrder, _ func(any) error) (TokenList, error) {
 	list, err := d.newIntegrations().ManageTokens(cmdguard.WithOperator(ctx, d.operator), integrations.TokenRequest(o))
 	return TokenList(list), err

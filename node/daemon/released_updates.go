@@ -12,7 +12,7 @@ type (
 	UpdateAnswer updater.Response
 )
 
-// ShelfOf returns the place where the node in a directory keeps programs.
+// ShelfOf returns the store of downloaded releases of the node in a directory.
 func ShelfOf(dir string, opts Options) *update.Shelf { return updater.OpenShelf(dir, opts.Now) }
 
 // StoreFormat returns the format of the store in a node's directory, even one that this program can't read.

@@ -26,12 +26,12 @@ func (d *Daemon) SwapStick(ctx context.Context, o api.StickOrder) (api.StickSwap
 	return d.usb.SwapStick(ctx, o)
 }
 
-// ExportStick does the work of `vungxa bundle export`.
+// ExportStick writes to a USB drive what the recipients lack, for `vungxa bundle export`.
 func (d *Daemon) ExportStick(ctx context.Context, o StickOrder) (api.StickSwapped, error) {
 	return d.usb.Export(ctx, usbdrive.Request(o))
 }
 
-// ImportStick does the work of `vungxa bundle import`.
+// ImportStick imports what a USB drive has for this node, for `vungxa bundle import`.
 func (d *Daemon) ImportStick(ctx context.Context, o StickOrder) (api.StickSwapped, error) {
 	return d.usb.Import(ctx, usbdrive.Request(o))
 }

@@ -178,7 +178,7 @@ type contactRecorder struct {
 	health *health.Keeper
 }
 
-// Heard implements replica.Hear.
+// Heard records the time of a contact with a peer.
 func (c contactRecorder) Heard(device crdt.Device, atMS int64) {
 	c.engine.Heard(device, atMS)
 	c.health.Touch(device)

@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 )
 
-// makeDesk constructs the desk of a province or of the centre, which several parts use.
+// makeDesk constructs the service by which a province admits its offices, or the centre its provinces.
 func (d *Daemon) makeDesk() (err error) {
 	if d.self.Config.Province == nil {
 		return nil

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// dailyBackups returns the scheduler. A running node makes it with its parts, and a command when it first needs it.
+// dailyBackups returns the scheduler of daily backups. A running node makes it with its parts, a command on first use.
 func (d *Daemon) dailyBackups() *backups.Scheduler {
 	if d.scheduler == nil {
 		service, halfSpeed := d.backups(), maintenance.HalfSpeed(d.opts.Now)
@@ -48,7 +48,7 @@ func (d *Daemon) colleaguesBackup() (newest time.Time) {
 	return newest
 }
 
-// ConfigureDailyBackups is [backups.Scheduler.Configure].
+// ConfigureDailyBackups adds a destination for the daily backups and makes its first backup, or removes one.
 func (d *Daemon) ConfigureDailyBackups(ctx context.Context, request backups.DailyRequest) (BackupReport, error) {
 	return d.dailyBackups().Configure(ctx, request)
 }

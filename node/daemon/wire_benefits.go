@@ -17,7 +17,7 @@ func (d *Daemon) benefitsPart() part.Part {
 	return benefits.New(cfg).Part()
 }
 
-// benefitCountsPart shows a province those counts.
+// benefitCountsPart shows a province its communes' counts of people who are owed the social pension.
 func (d *Daemon) benefitCountsPart() part.Part {
 	_, communes, _ := places.Members(d.self.Config.Province.Code)
 	return benefits.Province{Engine: d.engine, Pack: d.Pack, Communes: communes}.Part()

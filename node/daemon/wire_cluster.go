@@ -20,7 +20,7 @@ import (
 // topicMissingParts is the topic of a member's request for how much of a release another member lacks.
 const topicMissingParts = "parts"
 
-// These are for parts, which are constructed before Raft and the replica exist.
+// These getters give parts late access to Raft, the replica and the heartbeats, which are opened after the parts.
 func (d *Daemon) currentHub() *hub.Hub             { return d.hub }
 func (d *Daemon) currentReplica() *replica.Replica { return d.replica }
 func (d *Daemon) currentHealth() *health.Keeper    { return d.health }

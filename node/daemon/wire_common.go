@@ -28,7 +28,7 @@ import (
 
 // This file wires the parts that every kind of node has.
 
-// peerStates is for parts, which are constructed before the replica exists.
+// peerStates returns the sync state of each peer. Parts use it because they are constructed before the replica exists.
 func (d *Daemon) peerStates() []replica.State { return d.replica.Peers() }
 
 func (d *Daemon) newMaintenance() *maintenance.Service {

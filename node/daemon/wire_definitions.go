@@ -87,7 +87,8 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 	return err
 }
 
-// definitionsPart comes after rolloutPart in a list, because registers may go out in waves.
+// definitionsPart lets a province define its own registers and send them to its offices. It must be listed after
+// rolloutPart, because registers may go out in waves.
 func (d *Daemon) definitionsPart() part.Part {
 	book := &definitions.Book{
 		Describe: func(p *schema.Pack, c *schema.Collection) any { return api.SchemaOf(p, c) },

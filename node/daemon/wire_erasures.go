@@ -37,7 +37,7 @@ func (d *Daemon) erasures() *erasures.Service {
 	return d.eraser
 }
 
-// purgesAtNight reports whether a purge is too much work for the day. A command purges at once.
+// purgesAtNight reports whether purging erased data from disk is slow enough to wait for night. Commands never wait.
 func (d *Daemon) purgesAtNight() bool { return d.forRunning && d.store.Large() }
 
 // machinesHolding returns the machines that are certified for a scope, without servers that have left the province.

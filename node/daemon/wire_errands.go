@@ -49,7 +49,8 @@ func (d *Daemon) provinceErrandsPart() part.Part {
 	return d.provinceErrands.Part()
 }
 
-// rolloutPart comes after the parts for updates and errands, because the roadmap offers releases and rules.
+// rolloutPart runs the province's roadmap, which sends releases, rules and phases to the communes in waves. It must be
+// listed after the parts for updates and errands, which supply the releases and rules.
 func (d *Daemon) rolloutPart() part.Part {
 	if d.opts.Roadmap == nil {
 		return part.Part{Name: "rollout"}

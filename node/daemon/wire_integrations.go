@@ -29,7 +29,7 @@ func (d *Daemon) newIntegrations() *integrations.Service {
 	}
 }
 
-// tokenGroup implements tokens.Group.
+// tokenGroup replicates API tokens among a province's members. It adapts the cluster to tokens.Group.
 type tokenGroup struct{ *cluster.Cluster }
 
 func (g tokenGroup) Serves() error                   { return g.CheckServing() }

@@ -23,7 +23,7 @@ func (d *Daemon) checklist() []protection.Check {
 	return []protection.Check{d.checkBoxKey, d.signIn.Checklist, d.dailyBackups().Checklist, d.vault.Checklist}
 }
 
-// protectionPart must come after signInPart in a list.
+// protectionPart turns a node into a protected one, and serves the checklist for real data. List it after signInPart.
 func (d *Daemon) protectionPart() part.Part {
 	cfg := protection.Config{
 		Dir: d.dir, Self: d.self, Key: d.ring.Secret(), Pack: d.pack, Records: d.engine, Changed: d.engine.Changed,

@@ -27,7 +27,7 @@ func (d *Daemon) submissionsPart() part.Part {
 // authorityAdapters returns the authorities that this program can submit to.
 func authorityAdapters() submit.Adapters { return submit.Adapters{dvcqg.Adapter()} }
 
-// contactsElsewhere are the other members' last dealings with the authority.
+// contactsElsewhere returns the result of each other member's last request to the authority that accepts dossiers.
 func (d *Daemon) contactsElsewhere() (all []submit.Contact) {
 	for device, r := range d.cluster.Reports() {
 		if device != d.self.Claims.Device.String() {

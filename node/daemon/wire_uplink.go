@@ -24,7 +24,7 @@ func (d *Daemon) uplinkPart() part.Part {
 	return d.uplink.Part()
 }
 
-// isOtherMember falls back on node.json while Raft isn't open.
+// isOtherMember reports whether a device is another server of this cluster. Until Raft is open, node.json decides.
 func (d *Daemon) isOtherMember(device crdt.Device) bool {
 	return slices.ContainsFunc(d.cluster.Others(), func(p cluster.Peer) bool { return p.Device == device }) ||
 		d.hub == nil && d.cluster.Clustered() &&
@@ -44,7 +44,7 @@ func (d *Daemon) openUplinkNode(dir string, secret keyring.Secret) (uplink.Node,
 	return uplinkNode{n}, err
 }
 
-// uplinkNode is a node without a page. It implements uplink.Node.
+// uplinkNode is the node, without a web page, that syncs a province's data to the centre. It implements uplink.Node.
 type uplinkNode struct{ *Daemon }
 
 func (n uplinkNode) Joiner() uplink.Joiner { return n.provinceJoiner() }

@@ -17,14 +17,14 @@ import (
 
 // This file wires how a node reaches the server above it, and how a server tells where it is.
 
-// routing is what the router shares with the parts.
+// routing is the state that the router, which chooses how to reach the province or the centre, shares with the parts.
 type routing struct {
 	settings  ways.Settings          // an uplink is given those of its server, where they are entered
 	connected loop.Signal            // a server has been reached
 	uplink    atomic.Pointer[Daemon] // on a province's server: its uplink's node, once that is open
 }
 
-// makeRouter constructs what knows the ways to the servers above this node.
+// makeRouter constructs the router, which chooses the address and proxy by which to reach the province or the centre.
 func (d *Daemon) makeRouter() {
 	if !d.isUplink {
 		d.routing.settings = ways.Settings{Items: d.engine}
@@ -61,7 +61,7 @@ func (d *Daemon) waysService() *ways.Service {
 	}
 }
 
-// Connection changes this machine's proxy or the server's address, and returns the ways that result.
+// Connection changes this machine's proxy or the server's address, and returns the resulting routes to the server.
 func (d *Daemon) Connection(ctx context.Context, change ways.ConnectionChange) (ways.ConnectionSettings, error) {
 	return d.waysService().Do(ctx, change)
 }
@@ -94,5 +94,5 @@ func (d *Daemon) Addresses(ctx context.Context, r addresses.AddressRequest) (add
 	return d.addressServer().Do(ctx, r)
 }
 
-// acceptTunnel is for the desk, which is constructed before the host exists.
+// acceptTunnel hands a tunnelled sync connection to the host. The desk uses it, being constructed before the host.
 func (d *Daemon) acceptTunnel(conn net.Conn) error { return d.host.AcceptTunnel(conn) }

@@ -170,7 +170,7 @@ func (k *Keeper) Beat(b fleet.Beat) (bool, error) {
 
 func number(n uint64) string { return fmt.Sprintf("%012d", n) }
 
-// write is one step of storing.
+// write is one write to the store, which Keeper.store runs in a transaction.
 type write = func(*store.Tx) error
 
 // store writes what has changed, and more. On a full disk it stays in memory, so that the machine can still say that

@@ -23,7 +23,7 @@ import (
 // the record and the missing heartbeats of each machine that differs. Merging only adds, so a member that is
 // new, was away or was wiped catches up in the same way, and a round may be cut short at any point.
 
-// pullRequest asks for the summaries, or with a device for that machine.
+// pullRequest asks another member for its summaries of all machines or, if Device is set, for that one's heartbeats.
 type pullRequest struct {
 	Digest string `json:"digest,omitempty"` // of the asker's summaries; if they are the same, none are sent
 
@@ -40,14 +40,14 @@ type pullResponse struct {
 	Machine *fleet.Machine `json:"machine,omitempty"` // only on the last page
 }
 
-// summary has the last contact apart from the digest, since that changes all the time.
+// summary lets members compare their data on a machine. The last contact changes all the time, so Digest omits it.
 type summary struct {
 	Device  string `json:"device"`
 	TouchMS int64  `json:"touch_ms"`
 	Digest  string `json:"digest"`
 }
 
-// stamp names a stored run, and says when it came.
+// stamp identifies a stored run of heartbeats by its range of numbers, and says when it arrived.
 type stamp struct {
 	From   uint64 `json:"from"`
 	To     uint64 `json:"to"`
@@ -73,7 +73,7 @@ const (
 	maxFailures = 8
 )
 
-// Pull takes in what another member knows of machines. ask sends a request to that member's [Keeper.Answer].
+// Pull fetches the heartbeats and contact times that another member holds. ask calls that member's [Keeper.Answer].
 func (k *Keeper) Pull(ask func(request []byte) ([]byte, error)) error {
 	own := k.summaries()
 	got, err := call(ask, pullRequest{Digest: digest(own)})
@@ -126,7 +126,8 @@ func (k *Keeper) touchLast(d crdt.Device, atMS int64) {
 	}
 }
 
-// pullMachine stores the runs first: a record that names a heartbeat keeps it from being pulled again.
+// pullMachine fetches one machine's heartbeats and record from another member. It stores the heartbeats first, because
+// a record that names a heartbeat keeps it from being pulled again.
 func (k *Keeper) pullMachine(ask func([]byte) ([]byte, error), d crdt.Device) error {
 	held, err := k.storedRuns(d)
 	if err != nil {

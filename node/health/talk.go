@@ -22,7 +22,7 @@ type talk struct {
 	wanted  []fleet.Held           // gaps that the peer wants to have filled
 }
 
-// Talk implements replica.Asides.
+// Talk starts the exchange of heartbeats with a peer for one sync session.
 func (k *Keeper) Talk(peer crdt.Device) replica.Talk {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -34,8 +34,8 @@ func (k *Keeper) Talk(peer crdt.Device) replica.Talk {
 	return t
 }
 
-// Close implements replica.Talk. Sent heartbeats count as received, since an acknowledgement would cost its own
-// datagram. A lost one shows as a gap before the next heartbeat.
+// Close ends the exchange. If the peer sent anything (met), the heartbeats sent to it count as received, since an
+// acknowledgement would cost its own datagram. A lost one shows as a gap before the next heartbeat.
 func (t *talk) Close(met bool) {
 	k := t.k
 	k.mu.Lock()
@@ -58,7 +58,7 @@ func (k *Keeper) know(peer, of crdt.Device, to uint64) {
 	k.known[peer][of] = to
 }
 
-// Next implements replica.Talk.
+// Next returns the next message for the peer, or nil: a reply, the newest heartbeat, or, if idle, older ones it lacks.
 func (t *talk) Next(idle bool) ([]byte, error) {
 	k := t.k
 	k.mu.Lock()
@@ -144,7 +144,7 @@ func (k *Keeper) fill(gap fleet.Held) ([]byte, error) {
 	return r.Word(k.cfg.Own)
 }
 
-// mostLooked exceeds the number of heartbeats that a machine keeps.
+// mostLooked bounds a scan of heartbeats. It exceeds the number that a machine keeps.
 const mostLooked = fleet.KeepDays * 24
 
 // carried returns the first stored run of another machine that overlaps a range, or nil. The caller holds mu.
@@ -161,7 +161,7 @@ func (k *Keeper) carried(d crdt.Device, first, last uint64) (word []byte, err er
 	return nil, nil
 }
 
-// Heard implements replica.Talk.
+// Heard handles a message from the peer, and queues the reply and any gap that the peer wants filled.
 func (t *talk) Heard(word []byte) error {
 	k := t.k
 	k.mu.Lock()
@@ -254,7 +254,7 @@ func (k *Keeper) Said() <-chan struct{} {
 	return k.said
 }
 
-// Write implements replica.Asides.
+// Write returns the heartbeats and acknowledgements to put on a USB drive for a device, up to most messages.
 func (k *Keeper) Write(to crdt.Device, most int) (words [][]byte, err error) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
@@ -305,7 +305,7 @@ func (k *Keeper) Write(to crdt.Device, most int) (words [][]byte, err error) {
 	return slices.DeleteFunc(words, func(w []byte) bool { return len(w) == 0 }), nil
 }
 
-// Read implements replica.Asides.
+// Read handles a heartbeat message that a device has sent by USB drive.
 func (k *Keeper) Read(by crdt.Device, word []byte) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()

@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// A whole journal fits into one field of a record.
+// Limits that make a whole journal fit into one field of a record.
 const (
 	maxLines = 30
 	maxText  = 160
@@ -39,7 +39,7 @@ type Store interface {
 
 const localKind, localName = "journal", "lines"
 
-// Journal collects lines. Its zero value is ready to use.
+// Journal collects a node's logged warnings and errors, in redacted form. Its zero value is ready to use.
 type Journal struct {
 	storing sync.Mutex // apart from mu, since the store itself logs
 	mu      sync.Mutex

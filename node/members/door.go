@@ -39,7 +39,7 @@ func (d *Door) Open() bool {
 	return d.open
 }
 
-// Accept implements replica.Carrier.
+// Accept returns the next incoming connection. While the door is closed, it drops all but those of other members.
 func (d *Door) Accept(ctx context.Context) (replica.Conn, error) {
 	for {
 		conn, err := d.Carrier.Accept(ctx)

@@ -29,7 +29,7 @@ type Turns struct {
 	changed chan struct{}
 }
 
-// Dial implements replica.Carrier.
+// Dial connects to a peer. If that is a member of the province, it first waits until no other member is being used.
 func (t *Turns) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
 	is, several := t.Member(peer)
 	if !is {

@@ -9,7 +9,7 @@ import (
 // A database's administrator may limit what readers see of a table. Those limits belong to the table and
 // are dropped with it, so a table that has any is never dropped: its rows are replaced instead.
 
-// existing is what the catalog says about a table.
+// existing describes a table that may already be in the database: its columns, and whether access to it is restricted.
 type existing struct {
 	found      bool
 	restricted bool // a new table in its place could show somebody more than this one does

@@ -28,7 +28,7 @@ type Done struct {
 	Position string `json:"position"`
 }
 
-// state is the row of the table _vungxa.
+// state is the export's bookmark in the table _vungxa: the source node, the position reached and the tables written.
 type state struct {
 	source, position string
 	tables           []Table

@@ -86,7 +86,7 @@ func (s *session) copy(ctx context.Context, t Table, rows []Row) error {
 	return nil
 }
 
-// settle puts the new tables' rows in their place. It drops only tables that an export has made.
+// settle replaces or updates the exported tables from the freshly loaded ones. It drops only tables an export has made.
 func (s *session) settle(ctx context.Context, tables []Table) error {
 	if err := s.requireAllRows(ctx, tables); err != nil {
 		return err

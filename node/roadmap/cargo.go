@@ -34,7 +34,7 @@ func (p *Province) cargo(kind string) cargo {
 	return map[string]cargo{Release: releaseCargo{p}, Rule: ruleCargo{news{p}}, NextPhase: phaseCargo{news{p}}}[kind]
 }
 
-// news tells offices that something has come in a wave. They answer in the same record.
+// news announces a rollout to offices by writing a record for each. They report back in the same record.
 type news struct{ *Province }
 
 func (n news) announce(ctx context.Context, by string, r *rollout, communes []string, withdrawn bool) error {
@@ -110,7 +110,7 @@ func (c phaseCargo) takeBack(ctx context.Context, by string, r *rollout) error {
 	return c.move(ctx, by, r, r.Communes(r.Offered), true)
 }
 
-// move leaves alone the communes that somebody has put into another phase meanwhile.
+// move advances communes to a rollout's phase, or moves them back. It skips those put into another phase meanwhile.
 func (c phaseCargo) move(ctx context.Context, by string, r *rollout, communes []string, back bool) error {
 	m, err := c.Map()
 	if err != nil {

@@ -78,7 +78,7 @@ func (r *rollout) take(record engine.Placed) error {
 	return nil
 }
 
-// note commits events, and applies them.
+// note stores events in a rollout's history, and applies them to r.
 func (p *Province) note(ctx context.Context, r *rollout, events ...waves.RolloutEvent) error {
 	for some := range slices.Chunk(events, eventsInSave) {
 		changes, err := r.records(some)

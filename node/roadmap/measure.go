@@ -34,7 +34,7 @@ type observed struct {
 	suggestions, suggestionsOff, directives int
 }
 
-// measures return a value, and whether it is known.
+// measures maps the names that phase checks use to functions that return a commune's value, and whether it is known.
 var measures = map[string]func(*observed) (int, bool){
 	"machines":    func(o *observed) (int, bool) { return len(o.Machines), true },
 	"trained":     func(o *observed) (int, bool) { return int(phaseRecords.Trained.Get(o.record.Values)), true },

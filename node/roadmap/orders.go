@@ -68,7 +68,7 @@ func (o RoadmapOrder) set(c *CommunePhase) {
 	}
 }
 
-// choose measures the communes with some codes, or all that have joined.
+// choose returns the roadmap and the assessed phases of the communes with the given codes, or of all that have joined.
 func (p *Province) choose(ctx context.Context, codes []string) (*Map, []*CommunePhase, error) {
 	m, err := p.Map()
 	if err != nil {

@@ -21,7 +21,7 @@ type Records interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
-// phaseRecords has one record in each commune, with the key phaseKey.
+// phaseRecords declares the collection that stores a commune's phase: one record in each, with the key phaseKey.
 var phaseRecords = fields.Declare[struct {
 	fields.Collection
 	Phase      fields.Number `field:"Buoc"`

@@ -43,12 +43,13 @@ func (c registerCargo) offer(ctx context.Context, by string, r *rollout, commune
 	return c.announce(ctx, by, r, communes, false)
 }
 
-// takeBack only ends the rollout. A commune keeps a version that it has, because its records may depend on it.
+// takeBack tells the communes that a register's rollout is withdrawn. They keep the version, as records may need it.
 func (c registerCargo) takeBack(ctx context.Context, by string, r *rollout) error {
 	return c.announce(ctx, by, r, r.Communes(r.Offered), true)
 }
 
-// evidence counts a commune only once it uses the version: an older program confirms the news all the same.
+// evidence returns the communes' reports on a register's rollout. A commune counts as reached only once it uses the
+// version, because an older program confirms the announcement all the same.
 func (c registerCargo) evidence(r *rollout) (map[string]waves.Evidence, error) {
 	said, err := c.news.evidence(r)
 	if err != nil {

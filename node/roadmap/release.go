@@ -58,7 +58,7 @@ func (c releaseCargo) evidence(r *rollout) (map[string]waves.Evidence, error) {
 	return said, err
 }
 
-// traitsOf rounds memory up to GiB: a system reports somewhat less than is built in.
+// traitsOf returns a machine's memory and system as labels. Memory is rounded up to GiB, as systems report a bit less.
 func traitsOf(m updates.Report) (traits []string) {
 	if m.MemoryMiB > 0 {
 		traits = append(traits, fmt.Sprint("memory:", (m.MemoryMiB+1023)/1024))
@@ -69,7 +69,7 @@ func traitsOf(m updates.Report) (traits []string) {
 	return traits
 }
 
-// beginRelease leaves out the offices whose machines all run that version, or a later one.
+// beginRelease starts rolling out a version to the chosen communes that have a machine with an older one.
 func (p *Province) beginRelease(ctx context.Context, m *Map, by, version string, chosen []*CommunePhase) error {
 	versions, err := p.versions()
 	if err != nil {

@@ -57,7 +57,7 @@ func (e *errand) read(ctx context.Context, id crdt.RecordID) (err error) {
 	return err
 }
 
-// step always asks the authority before it sends anything.
+// step advances a dossier's submission by one step. It always looks the dossier up at the authority before sending it.
 func (e *errand) step(ctx context.Context) error {
 	if e.wish == 0 || e.v.Edited {
 		return nil

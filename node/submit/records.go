@@ -2,7 +2,7 @@ package submit
 
 import "github.com/vungxa/vungxa/node/internal/base/fields"
 
-// Names in the pack.
+// The IDs that the pack gives to what this package reads and writes.
 const (
 	Collection = "dossiers"
 	Offers     = "submission_offer"
@@ -23,7 +23,8 @@ var dossiers = fields.Declare[struct {
 	Reason   fields.Text   `field:"CongTraLoi"`
 }](Collection, "")
 
-// offers has one record in each commune, with the key offerKey. It names no adapter while submissions are off.
+// offers declares the collection by which the province tells each commune which adapter submits its dossiers. Each has
+// one record, with the key offerKey, which names no adapter while submissions are off.
 var offers = fields.Declare[struct {
 	fields.Collection
 	Adapter fields.Text `field:"BoChuyen"`

@@ -34,8 +34,8 @@ type offeredPart struct {
 	atOnce bool
 }
 
-// read brings offered and needed up to date. The caller holds mu. A province needs nothing, so
-// the reports of a thousand machines don't make it read again.
+// read reloads which parts of releases are offered and needed, if the records have changed. The caller holds mu. A
+// province needs nothing, so the reports of a thousand machines don't make it read again.
 func (c *Carrier) read() error {
 	revision := c.Records.Revision(Offers)
 	if c.Device != "" {

@@ -168,7 +168,7 @@ func (s *step) say(o offer, r Report) error {
 	return err
 }
 
-// unless saves a report only if this machine was fetching or waiting for the offer.
+// unless saves a report about an offered version, but only if this machine was fetching or waiting for it.
 func (s *step) unless(o offer, r Report) error {
 	if was := s.said[o.version].State; was != Fetching && was != Waiting {
 		return nil
@@ -321,7 +321,7 @@ func (s *step) approach(o offer, next update.Program, f update.File) (Report, er
 	return Report{}, s.giveWay(err)
 }
 
-// choose returns a part that is already here, or else the smallest.
+// choose picks the download, full or delta, for a new program file: one that is already here, or else the smallest.
 func (s *step) choose(f update.File) (p update.Part, here bool, err error) {
 	if s.hash == (update.Hash{}) {
 		if s.hash, err = update.HashFile(s.File); err != nil {

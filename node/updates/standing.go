@@ -56,7 +56,7 @@ func (m *Machine) Standing() (out Standing, err error) {
 	return out, err
 }
 
-// unhelped are the reasons that a request to update now doesn't override.
+// unhelped lists the reasons against an update that an administrator's request to update now doesn't override.
 var unhelped = []Reason{update.Signature, update.System, update.Minimum, update.Format, update.Locked, update.Trying}
 
 // Ask makes the machine update now, even if the office is open, the connection is metered, or it has failed before.

@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// Office implements api.Offices. It surveys all, since an office's reason depends on the others.
+// Office returns one office's status and history. It assesses all, since the reason for a silence depends on others.
 func (w *Watch) Office(commune string) (out officestatus.OfficeHistory, err error) {
 	s, err := w.survey()
 	if err != nil {

@@ -16,7 +16,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// OpenMetrics implements api.Watch. Only the token's hash is kept.
+// OpenMetrics creates the token for /metrics, which replaces the previous one. Only its hash is kept.
 func (w *Watch) OpenMetrics() (string, error) {
 	secret := make([]byte, 24)
 	if _, err := io.ReadFull(w.cfg.Rand, secret); err != nil {
@@ -27,10 +27,10 @@ func (w *Watch) OpenMetrics() (string, error) {
 	return token, w.save(kindWatch, nameToken, hash[:])
 }
 
-// CloseMetrics implements api.Watch.
+// CloseMetrics revokes the token for /metrics.
 func (w *Watch) CloseMetrics() error { return w.save(kindWatch, nameToken, nil) }
 
-// MetricsOpen implements api.Watch.
+// MetricsOpen reports whether a token for /metrics exists.
 func (w *Watch) MetricsOpen() (bool, error) {
 	var hash []byte
 	err := w.load(kindWatch, nameToken, &hash)
@@ -48,7 +48,7 @@ func (w *Watch) admit(token string) error {
 	return nil
 }
 
-// Metrics implements api.Watch. The process's own come from the library's default registry.
+// Metrics returns the province's, the offices' and the process's metrics in Prometheus's format, if the token is right.
 func (w *Watch) Metrics(token string) ([]byte, error) {
 	if err := w.admit(token); err != nil {
 		return nil, err
@@ -74,7 +74,7 @@ func (w *Watch) Metrics(token string) ([]byte, error) {
 	return out.Bytes(), err
 }
 
-// gauges are made anew for each scrape, so nothing stale remains.
+// gauges is the Prometheus registry for one scrape. Each scrape builds a new one, so nothing stale remains.
 type gauges struct{ *prometheus.Registry }
 
 func (g gauges) add(name, help string, labels ...string) func(values ...string) prometheus.Gauge {
@@ -106,7 +106,7 @@ func (g gauges) ofProvince(s *survey, deliveries []alarms.Delivery) {
 	g.add("server_disk_used_ratio", "How full the disk of the province's server is, measured hourly.")().Set(float64(s.Hub.Last.Full) / 100)
 }
 
-// officeGauges have a value for each office of which it is known.
+// officeGauges defines the Prometheus gauges per office. An office whose value is unknown is left out.
 var officeGauges = []struct {
 	name, help string
 	value      func(*office) (float64, bool)

@@ -84,7 +84,7 @@ func heardAfter(all []*office, t time.Time) (n int) {
 	return n
 }
 
-// whereabouts finds a machine that was reported lost, or a box whose silence a laptop would hide.
+// whereabouts returns a warning if a machine was reported lost, or is a box whose silence a laptop's contacts hide.
 func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	last := m.lastMS(s.Now)
 	if at := s.Lost[m.Device.String()]; at != 0 {

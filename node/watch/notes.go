@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// notes is what the administrator has entered, apart from contracts.
+// notes holds what the administrator has entered about the offices: their sites, lost machines and announced outages.
 type notes struct {
 	Sites   map[string]site       `json:"sites"` // by commune
 	Lost    map[string]int64      `json:"lost"`  // when it was reported, by device
@@ -65,7 +65,7 @@ func (n notes) notice(id string) int {
 
 var errNoNotice = node.Errorf(node.NotFound, "Thông báo này không còn nữa.", "this notice no longer exists")
 
-// Announce implements api.Watch.
+// Announce stores a notice that some communes will be out of contact for a period, or replaces the one with its ID.
 func (w *Watch) Announce(notice officestatus.Notice) error {
 	return w.edit(func(f Facts, n *notes) error {
 		switch at := n.notice(notice.ID); {
@@ -90,7 +90,7 @@ func (w *Watch) Announce(notice officestatus.Notice) error {
 	})
 }
 
-// Withdraw implements api.Watch.
+// Withdraw deletes a notice that Announce has stored.
 func (w *Watch) Withdraw(id string) error {
 	return w.edit(func(_ Facts, n *notes) error {
 		at := n.notice(id)
@@ -109,7 +109,7 @@ func (n notes) outages() (all []fleet.Notice) {
 	return all
 }
 
-// ReportLost implements api.Watch.
+// ReportLost marks an office's machine as lost, or clears that mark.
 func (w *Watch) ReportLost(device string, lost bool) error {
 	owns := func(c Commune) bool {
 		return slices.ContainsFunc(c.Machines, func(m Machine) bool { return m.Device.String() == device })
@@ -135,7 +135,7 @@ type expected struct {
 	AtMS int64  `json:"at_ms"`
 }
 
-// Expect implements api.Offices.
+// Expect sets when a commune's office is expected to contact the province, on behalf of the officer by.
 func (w *Watch) Expect(by, commune string, e officestatus.Expected) error {
 	if !e.Usual && !e.Contract().Good() {
 		return node.Errorf(node.Invalid, "Giờ bắt đầu phải trước giờ kết thúc.", "the first hour has to be before the last")

@@ -118,7 +118,7 @@ func (o *office) add(m *Machine) {
 	}
 }
 
-// witness describes an office that has a machine.
+// witness returns the facts about an office from which package fleet infers shared outages. It must have a machine.
 func (o *office) witness(now time.Time) fleet.Witness {
 	m := o.alive[0]
 	for _, other := range o.alive {

@@ -46,7 +46,8 @@ func (s *survey) unreachable() (none officestatus.ProvinceNeed) {
 	return need
 }
 
-// shouldBeConnected leaves out offices that sync by USB drive, were shut down, keep their rhythm, or have a reason.
+// shouldBeConnected reports whether an office ought to be online now. One that syncs by USB drive, was shut down, keeps
+// to its schedule or has a known reason for its silence needn't be.
 func (o *office) shouldBeConnected(now time.Time) bool {
 	if o.Machines == 0 || o.reason.Cause != "" && o.reason.Cause != fleet.CauseProvince {
 		return false
@@ -62,7 +63,7 @@ func (o *office) shouldBeConnected(now time.Time) bool {
 	return o.LastMS == nil
 }
 
-// unheardSinceRestore names the offices whose revocations can't have come back to a restored server yet.
+// unheardSinceRestore lists the offices not heard from since the server was restored, whose revocations it may lack.
 func (s *survey) unheardSinceRestore() officestatus.ProvinceNeed {
 	need := officestatus.ProvinceNeed{Kind: officestatus.NeedRestored, SinceMS: s.RestoredMS}
 	if s.Now.UnixMilli()-s.RestoredMS > restoredDays*dayMS {

@@ -10,14 +10,14 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// site is officestatus.Site with the region's history: regions are decreed for a period.
+// site is a commune's stored power feeder, network line and history of regions, which are decreed for a period.
 type site struct {
 	Regions []period `json:"regions,omitempty"` // in the order of From
 	Feeder  string   `json:"feeder,omitempty"`
 	Line    string   `json:"line,omitempty"`
 }
 
-// period includes both its days; an empty one leaves that end open.
+// period is the time in which a commune belongs to a region. Both days are included; an empty one leaves that end open.
 type period struct {
 	Region int    `json:"region"`
 	From   string `json:"from,omitempty"`
@@ -34,7 +34,7 @@ func (s site) on(now time.Time) officestatus.Site {
 	return out
 }
 
-// add replaces the period that begins on the same day. One without dates replaces all.
+// add records a period in a region, replacing the one that begins on the same day. One without dates replaces all.
 func (s *site) add(p period) {
 	s.Regions = append(slices.DeleteFunc(s.Regions, func(old period) bool { return old.From == p.From || p.From+p.Until == "" }), p)
 	order.Sort(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
@@ -43,7 +43,7 @@ func (s *site) add(p period) {
 // plain returns a name without accents, case and punctuation.
 func plain(name string) string { return strings.Join(schema.Words(name), " ") }
 
-// spellings makes "lo 371" and "Lộ 371" one feeder: the first spelling stands.
+// spellings maps variants of a feeder's or line's name, such as "lo 371" and "Lộ 371", to the first spelling seen.
 type spellings map[string]string
 
 func (n notes) spellings(except string) spellings {
@@ -65,7 +65,7 @@ func (s spellings) of(name string) string {
 	return s[key]
 }
 
-// SetSite implements api.Watch. A new region holds from today.
+// SetSite sets a commune's region, power feeder and network line. A new region applies from today.
 func (w *Watch) SetSite(commune string, to officestatus.Site) error {
 	return w.edit(func(f Facts, n *notes) error {
 		s, names := n.Sites[commune], n.spellings(commune)

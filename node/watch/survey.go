@@ -18,8 +18,8 @@ type survey struct {
 	offices []*office
 }
 
-// excuse lets a reason outlast its cause until the office is next due. Without it, power that
-// returns in the evening would raise an alarm for each office that only opens in the morning.
+// excuse is the remembered reason for an office's silence, which stays valid until the office is next due. Without it,
+// power that returns in the evening would raise an alarm for each office that only opens in the morning.
 type excuse struct {
 	fleet.Reason
 	LastMS int64 `json:"last_ms"` // the office's last contact; a later one ends the excuse
@@ -120,7 +120,7 @@ func (s *survey) silences() (all []officestatus.Silence) {
 	return all
 }
 
-// Offices implements api.Offices.
+// Offices returns the status of all offices that have joined the province.
 func (w *Watch) Offices() (officestatus.ProvinceOffices, error) {
 	s, err := w.survey()
 	if err != nil {
@@ -137,7 +137,7 @@ func (w *Watch) Offices() (officestatus.ProvinceOffices, error) {
 // unsentDays is for how many days the page shows what had not reached the province.
 const unsentDays = 30
 
-// unsent adds up the offices. An office's machines count the same saves.
+// unsent returns the offices' total of unsent saves for each recent day. An office's machines count the same saves.
 func (s *survey) unsent() []int {
 	days := make([]int, unsentDays)
 	today := uint64(s.Now.UnixMilli() / dayMS)

@@ -37,7 +37,7 @@ var errNoTable = node.Errorf(node.Invalid,
 	"Bảng cần có cột “Mã xã” hoặc “Xã”, và ít nhất một cột “Khu vực”, “Đường điện”, “Đường truyền”.",
 	"the table needs a column “Code” or “Commune”, and at least one of “Region”, “Feeder”, “Line”")
 
-// table is an import under way.
+// table holds the state while ImportSites reads a spreadsheet of the communes' regions, power feeders and lines.
 type table struct {
 	officestatus.SitesImported
 	columns map[string]int    // nil until the headings are found
@@ -48,8 +48,9 @@ type table struct {
 	sites   map[string]site
 }
 
-// ImportSites implements api.Watch. An empty cell changes nothing. Nor does today's region without
-// dates, so the table that the page offers can come back without erasing the periods.
+// ImportSites imports the communes' regions, power feeders and network lines from a spreadsheet: all rows or none. An
+// empty cell changes nothing. Nor does today's region without dates, so the table that the page offers can come back
+// without erasing the periods.
 func (w *Watch) ImportSites(file []byte) (officestatus.SitesImported, error) {
 	book, err := sheet.Open(sheet.Bytes(file), sheet.Hint{})
 	if err != nil {

@@ -124,7 +124,7 @@ func (w *Watch) round(ctx context.Context) error {
 	return errors.Join(err, w.Alarms.Raise(ctx, s.alarms()))
 }
 
-// load leaves the value as it is if there is no such item.
+// load decodes a stored JSON item into a value, which it leaves unchanged if there is no such item.
 func (w *Watch) load(kind, name string, into any) error {
 	b, err := w.cfg.Store.Local(kind, name)
 	if err != nil || b == nil {

@@ -61,7 +61,7 @@ func New(cfg Config) (*Sink, error) {
 // Close closes idle connections.
 func (s *Sink) Close() { s.http.CloseIdleConnections() }
 
-// Upsert implements imports.Sink.
+// Upsert sends a batch of rows to the running node, which creates or updates their records, and returns the outcomes.
 func (s *Sink) Upsert(ctx context.Context, rows []imports.Row) ([]imports.Outcome, error) {
 	body, err := json.Marshal(s.body(rows))
 	if err != nil {

@@ -20,7 +20,7 @@ var (
 	applicants = map[string]string{"0": "1", "1": "2"}
 )
 
-// encode leaves empty what the dossier doesn't say.
+// encode converts a dossier into the national portal's JSON object. Unknown values are left empty.
 func encode(d submit.Dossier) object {
 	o := object{"MaHoSo": d.Code, "SoBienNhan": d.Text("MaHoSo"), "DonViXuLy": d.Office, "LoaiDoiTuong": applicants[d.Text("LoaiDoiTuong")]}
 	for _, name := range texts {

@@ -62,7 +62,7 @@ func (s session) call(ctx context.Context, service string, body object) (reply, 
 	return r, err
 }
 
-// Ask implements submit.Authority. Only an empty list means that the dossier isn't there.
+// Ask looks a dossier up at the portal, and returns its number there, or "". Only an empty list means it is absent.
 func (s session) Ask(ctx context.Context, code string) (string, error) {
 	r, err := s.call(ctx, "TraCuuHoSo", object{"mahoso": code})
 	if err != nil {
