@@ -45,7 +45,7 @@ func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any
 	return columns, values, err
 }
 
-// marks returns the function that makes a record's mark, given the cells of its row.
+// marks returns a function that builds a row's hidden cell, by which a later import can tell what was edited.
 func (l List) marks() (func(record *engine.View, cells []any) (string, error), error) {
 	columns, err := l.fields()
 	return func(record *engine.View, cells []any) (string, error) {
@@ -84,7 +84,7 @@ func (l List) fields() (fields []*schema.Field, err error) {
 	return fields, nil
 }
 
-// heading is as the register prints it, or else the field's label.
+// heading returns a field's column heading: that of the printed register, or else the field's label.
 func (l List) heading(f *schema.Field) string {
 	for _, printed := range l.Collection.PrintedColumns() {
 		if printed.Field == f.Name {

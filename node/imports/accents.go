@@ -22,7 +22,7 @@ func (v *converter) takesAccents(f *schema.Field) bool {
 		!slices.Contains(v.numberFields(), f) && !slices.Contains([]string{v.person.Name, v.person.Number, v.person.Email}, f.Name)
 }
 
-// chooseAccents marks the cells that a person wants accents for.
+// chooseAccents turns on accent restoration for the fields that the user has listed in Choices.Accents.
 func (v *converter) chooseAccents() error {
 	for _, name := range v.Choices.Accents {
 		f, err := Field(v.Collection, name)

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// These match folded text.
+// These patterns recognise amounts of money and their units, such as thousands or millions, in folded text.
 var (
 	inMillions  = regexp.MustCompile(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
 	inThousands = regexp.MustCompile(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
@@ -115,7 +115,7 @@ func decimal(text string) float64 {
 	return n
 }
 
-// count drops the noun after a number, as in "02 bản".
+// count prepares a cell for a number field by dropping the noun after the number, as in "02 bản".
 func (c *cell) count(from sheet.Cell) (sheet.Cell, *cause) {
 	if m := counted.FindStringSubmatch(schema.Fold(from.Text)); m != nil {
 		from.Text = m[1]

@@ -68,7 +68,7 @@ func (v *converter) judge(row sheet.Row, mark string, isFrame bool, seen map[dig
 	return j
 }
 
-// saver hands batches to the sink and keeps the report.
+// saver passes batches of converted rows to the sink, and records the results in the import's report.
 type saver struct {
 	*converter
 	sink     Sink
@@ -76,7 +76,7 @@ type saver struct {
 	progress Progress
 }
 
-// saveAll saves on the caller's goroutine while another one produces.
+// saveAll saves batches on the caller's goroutine, while produce converts the file's rows on another.
 func (s *saver) saveAll(ctx context.Context, produce func(context.Context, chan<- batch) error) error {
 	for _, note := range s.report.Notes {
 		if err := s.found(RowError{Level: Doubtful, Reason: note}); err != nil {

@@ -40,7 +40,7 @@ func (v *converter) bind() error {
 	return nil
 }
 
-// target finds the field that a name of the mapping means, or says why not.
+// target returns the field that a name in the mapping refers to, or else the reason why it can't be imported.
 func (v *converter) target(name string) (*schema.Field, string) {
 	f, ok := v.Collection.Field(name)
 	if !ok || f.KeptBy != "" {
@@ -125,7 +125,7 @@ func (v *converter) addConstant(name string, raw any) string {
 	return ""
 }
 
-// lexicon has the mapping's columns under all their names; an earlier name wins.
+// lexicon returns the lookup table from each accepted heading to the mapping's column. An earlier name wins.
 func (m *Mapping) lexicon() lexicon {
 	l := lexicon{}
 	for _, name := range m.wanted() {
@@ -177,7 +177,7 @@ func (t *table) findByCodes(name string) {
 
 func isOfficialCode(text string) bool { return schema.TypedOfficialCode(text) != "" }
 
-// lostHeadings is the error of a file whose very headings have lost letters.
+// lostHeadings returns the error for a file whose headings have lost letters to a wrong encoding.
 func (t *table) lostHeadings() error {
 	i := slices.IndexFunc(t.headings, func(h string) bool { return lostInWord.MatchString(h) || garbled.MatchString(h) })
 	if i < 0 {

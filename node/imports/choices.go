@@ -141,7 +141,7 @@ func (j Job) Look() (*Preview, error) {
 	return p, v.book.Close()
 }
 
-// examples are a few different cells, converted ones first.
+// examples returns up to three distinct cells to show in a column's preview, converted ones first.
 func examples(cells []sheet.Cell) (few []sheet.Cell) {
 	order.Stable(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
 	for _, c := range cells {
@@ -154,13 +154,14 @@ func examples(cells []sheet.Cell) (few []sheet.Cell) {
 	return few
 }
 
-// takesAnyWord is false for a status even if its list is open: figures and next steps depend on it.
+// takesAnyWord reports whether a field accepts values outside a code list. A status never does, even if its list is
+// open, because figures and next steps depend on it.
 func (v *converter) takesAnyWord(f *schema.Field) bool {
 	l := v.CodeLists[f.List]
 	return l == nil || l.Open && f.Name != v.Collection.StatusField
 }
 
-// notes are what a person should know about the file as a whole.
+// notes returns the messages for the user that concern the whole file rather than one row.
 func (v *converter) notes() (notes []node.Text) {
 	if t := v.table; len(t.others) > 0 {
 		notes = append(notes, node.Textf("chỉ đọc trang tính %q; các trang %s cũng có danh sách và cần nhập riêng",

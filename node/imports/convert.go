@@ -127,7 +127,7 @@ func (v *converter) isAside(row sheet.Row) bool {
 	return isSerial(v.table.headings[first]) || strings.Contains(text, " ") || len(schema.Words(text)) == 0
 }
 
-// empties reports whether an empty cell takes a field's value away.
+// empties reports whether an empty cell clears the field's stored value, instead of leaving it unchanged.
 func (v *converter) empties(f *schema.Field) bool {
 	if v.Mapping != nil {
 		return !v.Mapping.Partial
@@ -151,7 +151,7 @@ func (v *converter) columnOf(field string) string {
 	return f.Label.VI
 }
 
-// gather joins a field's columns, without the missing ones.
+// gather joins a row's cells from all columns that feed one field into a single cell, skipping missing columns.
 func (v *converter) gather(c *cell, row sheet.Row) (all sheet.Cell) {
 	for _, i := range c.from {
 		part := v.ticked(i, row.At(i))
@@ -221,7 +221,7 @@ func (v *converter) read(c *cell, row sheet.Row, j *judged) any {
 	return value
 }
 
-// isCutDate reports whether the end of a file could have made a day or a month of a whole date.
+// isCutDate reports whether text has only digits and date separators, and so may be a date cut off by the file's end.
 func isCutDate(text string) bool { return strings.Trim(text, "0123456789/.-") == "" }
 
 // rewritten returns the finding for a reinterpreted value, including the new value if it differs.

@@ -21,7 +21,7 @@ var (
 	numberLike    = regexp.MustCompile(`^\d(?:[.,]\d+|[.,]?\d{3}[.,]?\d{3})$`)
 )
 
-// damage finds what is wrong with a text although its field would take it.
+// damage returns a finding for a value that its field would accept but that looks corrupted, such as garbled letters.
 func (v *converter) damage(f *schema.Field, from sheet.Cell) *RowError {
 	text, clock := from.Text, v.Collection.Clock
 	switch {

@@ -13,13 +13,13 @@ import (
 // Order is the order of day and month in a date such as 05/11/2026.
 type Order string
 
-// The orders. The empty one leaves it to the file's dates.
+// The orders of day and month. With the empty Order, it is detected from the file's dates.
 const (
 	DayFirst   Order = "dmy"
 	MonthFirst Order = "mdy"
 )
 
-// dateColumn is how a column writes its dates: what the mapping says, and what its cells show.
+// dateColumn holds what is known of a column's date format: what the mapping states, and what its cells show.
 type dateColumn struct {
 	format, layout string // of the mapping; may be empty
 
@@ -110,8 +110,8 @@ func (v *converter) observeDates(row sheet.Row) {
 	}
 }
 
-// orderOf decides a column by the whole file: any date that can only be read one way shows the order of all. Where the
-// file has both orders, a column's own dates count first.
+// orderOf returns a column's order of day and month, judged by the whole file: any date that can only be read one way
+// shows the order of all. Where the file has both orders, the column's own dates count first.
 func (v *converter) orderOf(d *dateColumn) (o Order, sure bool) {
 	all := v.allDates
 	for _, c := range v.cells { // a heading's word counts for its neighbours as two dates do
@@ -135,10 +135,11 @@ var restsOnOneDate = cause{Doubtful, "month-first",
 	"read with the month first, as one other date of the file is; if not, choose the order (on the page, or --dates " +
 		"dmy)"}
 
-// maySwap reports whether Excel, set to the other order, has made dates of just those texts that it could read.
+// maySwap reports whether Excel seems to have swapped day and month in the column: set to the other order, it converts
+// only the dates that it can read that way, and leaves the rest as text.
 func (d *dateColumn) maySwap() bool { return d.dayFirst+d.monthFirst > 0 && d.late+d.either == 0 }
 
-// read prefers the mapping's format where only that can tell, as in ddMMyyyy or yyyy-dd-MM.
+// read parses a date cell. It prefers the mapping's format where only that can decide, as in ddMMyyyy or yyyy-dd-MM.
 func (d *dateColumn) read(c sheet.Cell) (written, bool) {
 	w, ok := readDate(c.Text)
 	shortYear := strings.Contains(d.format, "yy") && !strings.Contains(d.format, "yyyy")

@@ -80,7 +80,7 @@ func (w *written) readDay(day, month, year string) bool {
 	return isDigits(day) && len(day) <= 2 && w.month > 0 && isDigits(year) && (len(year) == 2 || len(year) == 4)
 }
 
-// monthNamed knows English names, and Excel's Vietnamese "Thg2". It returns 0 for anything else.
+// monthNamed returns the number of the month with an English name or Excel's Vietnamese one ("Thg2"), or else 0.
 func monthNamed(word string) int {
 	if n, ok := strings.CutPrefix(word, "thg"); ok {
 		return number(n)

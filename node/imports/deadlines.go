@@ -140,7 +140,7 @@ func (v *converter) beganOn(row sheet.Row) time.Time {
 	return time.Time{}
 }
 
-// isDeadline also knows the deadline of a collection without figures, such as the conclusions of meetings.
+// isDeadline reports whether a field holds a deadline, even in a collection without figures, such as conclusions.
 func (v *converter) isDeadline(f *schema.Field) bool {
 	return v.Collection.IsDeadline(f.Name) || isDate(f) && f.Label.VI == "Hạn"
 }

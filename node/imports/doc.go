@@ -54,7 +54,7 @@ type Row struct {
 // State is the result of importing a row.
 type State int
 
-// The states. In a dry run they say what would happen.
+// The results of importing a row. In a dry run they say what would happen.
 const (
 	Created State = iota
 	Changed
@@ -85,5 +85,5 @@ type Opener = sheet.Opener
 // File opens a file by its path.
 func File(path string) Opener { return sheet.File(path) }
 
-// refuse is the error of a file that can't be imported.
+// refuse returns the error, in Vietnamese and English, for a file that can't be imported.
 func refuse(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }

@@ -50,7 +50,7 @@ var (
 	cutValue = cause{LeftOut, "cut-off", "tệp có lẽ bị cắt ngang giữa giá trị này; hãy xuất hoặc chép lại tệp", "the file seems to be cut off within this value; export or copy it again"}
 )
 
-// What is doubtful about rows that are taken.
+// Warnings about rows that are imported, but that a person should check.
 var (
 	maybeLostLetter = cause{Doubtful, "maybe-lost-letter", "có dấu ? ở chỗ lạ; có thể một chữ đã bị mất khi lưu", "a ? stands in an odd place; a letter may have been lost in saving"}
 	maybeLostZero   = cause{Doubtful, "maybe-lost-zero", "có thể Excel đã bỏ số 0 ở đầu; hãy so với bản gốc", "Excel may have dropped a leading zero; compare it with the original"}

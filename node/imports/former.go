@@ -17,7 +17,8 @@ import (
 var readDifferently = cause{Noted, "changes", "dòng này đã nhập trước đây; mục đó được sửa theo tệp",
 	"this row was imported before; its record is changed to what the file says"}
 
-// noteChange says that a row changes a record. The key of a row without a number means nothing to a person.
+// noteChange adds a finding that the row changes an existing record. It shows the row's key, unless that was derived
+// from the row's content and so means nothing to a person.
 func (j *judged) noteChange() {
 	if isContentKey(j.Key) {
 		j.note(readDifferently.found(), "", "")
@@ -56,7 +57,7 @@ func isLabelOf(c *schema.Collection, name string, code *schema.Field) bool {
 	return ok && f.LabelOf == code.Name
 }
 
-// hasEth reports whether a text has a letter that the basic rules did not take for Đ.
+// hasEth reports whether text has a look-alike of Đ, such as Ð, which the first release's rules didn't read as Đ.
 func hasEth(text string) bool { return strings.ContainsAny(text, "ÐðƉɖ") }
 
 // addFormerKeys gives a row the other keys under which it may have been imported. Only the first row that has such a

@@ -10,7 +10,8 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// These keep their accents: Tống and Công are names.
+// These patterns recognise rows that aren't data, such as totals and signatures. They match text with its accents,
+// because Tống and Công are names.
 var (
 	totalLine = regexp.MustCompile(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
 	partTotal = regexp.MustCompile(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
@@ -47,7 +48,7 @@ func (f *framing) isFrame(row sheet.Row) bool {
 	return true
 }
 
-// repeatsHeader finds headings that were printed again on a new page, or merged over two rows.
+// repeatsHeader reports whether a row repeats the headings, as on a new printed page or in a two-row merged header.
 func (t *table) repeatsHeader(row sheet.Row) bool {
 	repeats := func(header sheet.Row) bool {
 		same := 0
@@ -61,7 +62,7 @@ func (t *table) repeatsHeader(row sheet.Row) bool {
 	return repeats(t.header) || slices.ContainsFunc(t.headerRows, repeats)
 }
 
-// explainsColumns finds the line that forms have below their headings: A, B, 1, 2, or (đồng).
+// explainsColumns reports whether texts are the legend that forms have below their headings: A, B, 1, 2, or (đồng).
 func explainsColumns(texts []string) bool {
 	if every(texts, unit.MatchString) {
 		return true

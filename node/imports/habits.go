@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// This file knows the habits of people who keep lists by hand.
+// This file interprets the conventions of lists that are kept by hand, such as ditto marks and coloured rows.
 
 var (
 	// These two match folded text.
@@ -113,7 +113,7 @@ func (v *converter) isDitto(into *cell, text string) bool {
 	return !isCode
 }
 
-// cellAt returns the cell that reads a column, or nil.
+// cellAt returns the cell reader that takes its value from a column, or nil.
 func (v *converter) cellAt(column int) *cell {
 	if i := slices.IndexFunc(v.cells, func(c *cell) bool { return slices.Contains(c.from, column) }); i >= 0 {
 		return v.cells[i]
@@ -140,7 +140,7 @@ func share(row sheet.Row, is func(sheet.Cell) bool) (some, all int) {
 	return some, all
 }
 
-// isTinted allows for one cell, such as the serial, that was left as it was.
+// isTinted reports whether a whole row is highlighted in colour. One cell, such as the serial number, may be plain.
 func isTinted(row sheet.Row) bool {
 	some, all := share(row, func(c sheet.Cell) bool { return c.Tinted })
 	return some > 1 && some >= all-1

@@ -13,7 +13,7 @@ import (
 // maxHeaderRows is how many rows the headings of a list may take.
 const maxHeaderRows = 4
 
-// These match folded text.
+// These patterns recognise letterheads, and headings that are too vague by themselves, in folded text.
 var (
 	letterhead = regexp.MustCompile(`^(?:uy ban|ubnd|cong hoa|doc lap|don vi tinh|dvt|danh sach|so theo doi|bieu |` +
 		`mau so)`)
@@ -23,14 +23,14 @@ var (
 	vagueOther = regexp.MustCompile(`^(?:so|ma|maso|soluong)$`)
 )
 
-// Penalties are added to the rank of a claim that rests on a part of the headings above a column.
+// These penalties lower the priority of a match between column and field that uses only part of a multi-row heading.
 const (
 	leafPenalty  = 200
 	groupPenalty = 400
 	guessPenalty = 2000
 )
 
-// stackHeadings reads all rows of the header, of which findTable has found one, and finds the columns again.
+// stackHeadings extends the header that findTable found to all rows of a multi-row one, and matches the columns again.
 func (v *converter) stackHeadings(l lexicon) {
 	t := v.table
 	at := slices.IndexFunc(t.head, func(row sheet.Row) bool { return row.Number == t.header.Number })
@@ -143,7 +143,7 @@ func (t *table) isMergedWithLeft(i int) bool {
 	return i > 0 && i < len(t.paths) && !own && len(t.paths[i]) > 0 && slices.Equal(t.paths[i], t.paths[i-1])
 }
 
-// split returns a column's own heading, and that of its group. Either may be empty.
+// split returns the last two of a column's stacked headings: its group's and its own. Either may be empty.
 func split(path []string) (group, leaf string) {
 	padded := slices.Concat([]string{"", ""}, path)
 	return padded[len(padded)-2], padded[len(padded)-1]
@@ -165,7 +165,8 @@ func (l lexicon) headingOf(path []string) string {
 	return leaf
 }
 
-// claimsOf prefers what a heading means together with a group above it to what either means alone.
+// claimsOf returns the candidate fields for a column with stacked headings. What a heading means together with the
+// group above it ranks before what either means alone.
 func (v *converter) claimsOf(l lexicon, column int, path []string) (all []claim) {
 	add := func(heading string, penalty int, suits func(*schema.Field) bool) {
 		for _, c := range l.looseClaims(column, heading) {

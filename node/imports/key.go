@@ -147,7 +147,7 @@ type firstRow struct {
 	says   digest
 }
 
-// identityOf is the same for keys that differ only in letter case, or in the zeros before a count.
+// identityOf hashes a row's key to detect duplicates. It ignores letter case, and leading zeros in a serial number.
 func (v *converter) identityOf(key string) digest {
 	return digestOf(strings.ToUpper(v.Collection.NumberSpellings(key)[0]))
 }
@@ -170,7 +170,7 @@ func (v *converter) countAlike(j *judged, seen map[digest]firstRow) {
 	}
 }
 
-// once accepts only the first row with each key.
+// once rejects a row whose key an earlier row of the file already had.
 func (v *converter) once(j *judged, seen map[digest]firstRow) {
 	v.countAlike(j, seen)
 	key, says := v.identityOf(j.Key), digestOf(v.says(j.Row))

@@ -66,7 +66,7 @@ func repeatsResults(rows []sheet.Row, column int) bool {
 	return all > 0 && 2*len(distinct) <= all
 }
 
-// isLeftover reports whether a row counts as empty. A last row that is cut off doesn't.
+// isLeftover reports whether a row is an unfilled one, with only a serial number or formulas. A cut-off last row isn't.
 func (t *table) isLeftover(row sheet.Row) bool {
 	for i, c := range row.Cells {
 		if c.Text != "" && !t.leftovers.has(i, c) {

@@ -30,11 +30,11 @@ type ListColumn struct {
 	Cells    []sheet.Cell
 }
 
-// commonHeadings tell the header of an unknown list from its letterhead.
+// commonHeadings are usual column headings, by which an unknown list's header row is told apart from its letterhead.
 const commonHeadings = "STT|TT|Số TT|Số thứ tự|Họ và tên|Họ tên|Họ tên chủ hộ|Họ và tên chủ hộ|Chủ hộ|Thôn|Xóm|" +
 	"Thôn, xóm|Thôn, bản|Địa chỉ|Ngày sinh|Năm sinh|Giới tính|Dân tộc|Điện thoại|Số điện thoại|Số CCCD|Ghi chú"
 
-// These match folded text.
+// These patterns tell a list's title from the other lines above its header, in folded text.
 var (
 	notATitle = regexp.MustCompile(`^(?:\W|uy ban|ubnd|cong hoa|doc lap|don vi|dvt|mau so|bieu so|bieu mau|phu luc|` +
 		`kem theo|so ?:|xa |phuong |tinh (?:[^ht]|h[^i]|t[^r])|[^,]{0,40}, ngay )`)
@@ -85,7 +85,8 @@ func (t *table) listColumns() (columns []ListColumn) {
 	return columns
 }
 
-// fullestSheet leaves a sheet that can't be read for findTable to report.
+// fullestSheet returns the name of the sheet whose first rows have the most filled cells. It ignores read errors, which
+// findTable reports.
 func fullestSheet(book *sheet.Book) (name string) {
 	most := 0
 	for _, s := range book.Sheets {

@@ -20,7 +20,7 @@ func (t *table) findMarks() int {
 	return -1
 }
 
-// takeMark removes a row's mark from its cells, so that it is never read as data.
+// takeMark removes and returns the hidden cell that an export added to a row, so that it is never read as data.
 func (t *table) takeMark(row sheet.Row) (mark string) {
 	if t.marks >= 0 && t.marks < len(row.Cells) {
 		mark, row.Cells[t.marks] = row.Cells[t.marks].Text, sheet.Cell{}
@@ -37,7 +37,7 @@ func (t *table) isExport() bool {
 	return hasIDs || t.marks >= 0
 }
 
-// onlyMarksName reports whether the column of numbers or ids was deleted from an export.
+// onlyMarksName reports whether an export has lost its column of numbers or IDs, so only hidden marks identify records.
 func (v *converter) onlyMarksName() bool {
 	_, hasIDs := v.table.columns[RecordColumn]
 	return v.table.marks >= 0 && !hasIDs && v.cellOf(v.Collection.CodeField) == nil
@@ -78,7 +78,7 @@ var risks = map[rowmark.Risk]cause{
 var staysDeleted = cause{Noted, "stays-deleted", "hồ sơ này đã bị xóa sau lần xuất nên không được tạo lại",
 	"the record was deleted after the export, and stays deleted"}
 
-// concerned turns the concerns about a row into findings.
+// concerned converts the sink's warnings that a row might undo newer work into findings.
 func (v *converter) concerned(row Row, o Outcome) (found []RowError) {
 	if o.Deleted {
 		e := staysDeleted.found()
@@ -124,7 +124,7 @@ func shownKey(row Row) string {
 	return ""
 }
 
-// hideMarks keeps the column of marks out of what is proposed for the first rows.
+// hideMarks keeps an export's hidden column out of the first rows, from which the columns' fields are proposed.
 func (t *table) hideMarks() {
 	t.marks = t.findMarks()
 	t.sample = slices.DeleteFunc(t.sample, func(row sheet.Row) bool {

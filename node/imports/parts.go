@@ -12,7 +12,7 @@ import (
 
 // This file finds the values that a list spreads over several columns.
 
-// wholeKind is a kind of value that is split into columns.
+// wholeKind describes a kind of value that lists split over several columns: the parts' headings, and how to join them.
 type wholeKind struct {
 	parts []*regexp.Regexp // their bare headings, in the order in which they are joined
 	join  string
@@ -52,7 +52,7 @@ var (
 	noTick    = regexp.MustCompile(`(?i)^(?:[0☐–-]|không|false)$`)
 )
 
-// place returns where a heading stands among the parts, or -1.
+// place returns the index of the piece of a split value that a column heading names, or -1.
 func (k *wholeKind) place(heading string) int {
 	return slices.IndexFunc(k.parts, func(p *regexp.Regexp) bool { return p.MatchString(bareName(heading)) })
 }
@@ -112,7 +112,7 @@ func (v *converter) joinRun(l lexicon, kind *wholeKind, group string, run []Prop
 	}
 }
 
-// repeatsGivenName finds the column of given names that people add beside the whole names, to sort by.
+// repeatsGivenName reports whether adjacent columns hold the whole name and, for sorting, the given name again.
 func repeatsGivenName(run []Proposal) bool {
 	whole, given := run[0].Samples, run[len(run)-1].Samples
 	return len(whole) > 0 && len(given) > 0 && strings.HasSuffix(bareName(run[0].Heading), "ten") &&

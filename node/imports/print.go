@@ -18,7 +18,7 @@ var levelNames = map[Level]node.Text{
 	Noted:    {VI: "Không phải lỗi", EN: "No fault"},
 }
 
-// language is true for English.
+// language selects the language of a printed report: true for English, false for Vietnamese.
 type language bool
 
 func (english language) of(t node.Text) string {
@@ -65,7 +65,7 @@ func (r *Report) at(level Level) []*Group {
 	return slices.DeleteFunc(slices.Clone(r.Groups), func(g *Group) bool { return g.First[0].Level != level })
 }
 
-// section lists all findings of a level if they are few, and else the first of each kind.
+// section returns the printed lines for one level of findings: all if they are few, or else the first of each kind.
 func (r *Report) section(l language, level Level, listed []RowError) (lines []string) {
 	groups := r.at(level)
 	if len(groups) == 0 {

@@ -40,7 +40,7 @@ type Proposal struct {
 // Basis is the reason for which a field is proposed for a column.
 type Basis string
 
-// The bases.
+// The reasons for proposing a field: the column's heading, its content, or the user's choice.
 const (
 	ByName    Basis = "name"
 	ByContent Basis = "content" // a guess
@@ -237,7 +237,7 @@ func (v *converter) joinSplitName() {
 	}
 }
 
-// guess gives a field without a column the one free column that fits, if there is just one.
+// guess proposes a field that has no column yet for the only unassigned column that passes fits, if there is just one.
 func (v *converter) guess(field string, fits func(Proposal) bool) {
 	var found []*Proposal
 	for i, p := range v.proposed {

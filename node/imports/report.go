@@ -51,7 +51,7 @@ type Report struct {
 // Level is the severity of a finding, which decides whether its row is imported.
 type Level string
 
-// The levels.
+// The severities of a finding.
 const (
 	LeftOut  Level = "left-out"
 	HeldBack Level = "held"     // not applied, unless a person asks for it
@@ -76,7 +76,7 @@ type RowError struct {
 	Compared bool    // Value and Stored are set, and either may be empty
 }
 
-// Group is the findings of one kind in one column.
+// Group summarises an import's findings of one kind in one column.
 type Group struct {
 	Count int
 	First []RowError
@@ -146,7 +146,7 @@ func appendUpTo[T any](limit int, list []T, item T) []T {
 	return list
 }
 
-// outcome counts what the sink made of a row, and returns what there is to report of it.
+// outcome counts the sink's result for a row in the report, and returns the findings that follow from it.
 func (r *Report) outcome(o Outcome) (found []RowError) {
 	switch o.State {
 	case Created:

@@ -17,7 +17,7 @@ type SheetList struct {
 	v       *converter
 }
 
-// RowKind is what a row below the headings is.
+// RowKind classifies a row below a list's headings, so that data can be told from the rows around it.
 type RowKind int
 
 // The kinds of row.
@@ -116,7 +116,7 @@ type Days struct {
 	typed  bool // some cells are a workbook's own dates
 }
 
-// Observe counts a cell, which need not be a date.
+// Observe notes what a cell shows about the list's order of day and month. The cell need not be a date.
 func (d *Days) Observe(c sheet.Cell) {
 	d.column.observe(c)
 	d.typed = d.typed || c.Kind == sheet.Date

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// table is the list within a sheet.
+// table describes the list that was found in a sheet: its header, its columns and a sample of its first rows.
 type table struct {
 	sheet    *sheet.Sheet
 	header   sheet.Row      // number 0: the list has no headings
@@ -77,8 +77,8 @@ func (l lexicon) claims(column int, heading string) (all []claim) {
 	return all
 }
 
-// headed reads a row as headings. The row above may name groups of columns, and the columns
-// that this row leaves empty.
+// headed returns the table that results from taking row as the header. The row above may name groups of columns, and
+// the columns that this row leaves empty.
 func (l lexicon) headed(row, above sheet.Row, basic bool) *table {
 	t := &table{header: row}
 	var claims []claim
@@ -98,7 +98,7 @@ func (l lexicon) headed(row, above sheet.Row, basic bool) *table {
 	return t
 }
 
-// settle assigns each wanted column to its best-ranked claim.
+// settle assigns each wanted column to the file's column whose heading matches it best.
 func (t *table) settle(claims []claim) {
 	t.columns, t.unsure, t.twice = map[string]int{}, map[string]bool{}, ""
 	order.Stable(claims, func(a, b claim) int { return a.rank - b.rank })

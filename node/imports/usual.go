@@ -38,7 +38,7 @@ func entries(text string) (all []string) {
 	return all
 }
 
-// Ranks of the names that the basic rules don't know. All come after the labels and the roles.
+// Ranks of usual and simplified headings, which the basic rules don't know. All come after the labels and the roles.
 const (
 	usualRank      = 24
 	simplifiedRank = 64
@@ -68,7 +68,7 @@ func fullLexiconOf(c *schema.Collection) lexicon {
 // simplifies reports whether a lexicon has simplified names. It spares the others the work of simplifying.
 func (l lexicon) simplifies() bool { _, ok := l[simplifiedMark+simplifiedMark]; return ok }
 
-// looseClaims adds to a heading's claims those of its simplified form.
+// looseClaims returns the candidate matches for a column's heading, including those of its simplified form.
 func (l lexicon) looseClaims(column int, heading string) []claim {
 	all := l.claims(column, heading)
 	if !l.simplifies() {

@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// cell reads one field's value from one or more columns.
+// cell is the reader for one field: it takes the field's value from one or more columns of each row.
 type cell struct {
 	field       *schema.Field
 	name        string // of its columns, for findings

@@ -98,7 +98,7 @@ func (m Memory) Remember(ctx context.Context, officer string, words []Word) erro
 	return nil
 }
 
-// asksAbout reports whether a field takes only words that have a meaning.
+// asksAbout reports whether the user is asked to translate a field's unknown words: in a closed list or a deadline.
 func (v *converter) asksAbout(f *schema.Field) bool {
 	return f.Type == schema.Code && !v.takesAnyWord(f) || v.isDeadline(f)
 }

@@ -24,16 +24,16 @@ type charset struct {
 	font     oldfont.Font
 }
 
-// UTF-8 passes unchanged, so that a wrong byte is found and not replaced.
+// plainUTF8 is the charset that passes bytes through unchanged, so that an invalid byte is found and not replaced.
 var plainUTF8 = charset{name: "UTF-8", encoding: encoding.Nop}
 
-// singleByte are tried in this order. The old fonts pose as Western letters.
+// singleByte lists the 8-bit encodings in the order in which they are tried. The old fonts pose as Western letters.
 var singleByte = []charset{
 	{"Windows-1258", charmap.Windows1258, oldfont.Unicode}, {Western, charmap.Windows1252, oldfont.Unicode},
 	{"TCVN3", charmap.Windows1252, oldfont.TCVN3}, {"VNI", charmap.Windows1252, oldfont.VNI},
 }
 
-// decode also drops a byte order mark.
+// decode returns a reader that converts r from this charset to UTF-8, and drops a byte order mark.
 func (c charset) decode(r io.Reader) io.Reader {
 	return transform.NewReader(r, unicode.BOMOverride(c.encoding.NewDecoder()))
 }

@@ -2,7 +2,7 @@ package sheet
 
 import "github.com/vungxa/vungxa/node/sheet/oldfont"
 
-// convertFont converts a cell whose font isn't named.
+// convertFont converts a cell's text from a legacy Vietnamese font to Unicode, where the file doesn't name the font.
 func (m *memo) convertFont(c *Cell, column oldfont.Font) {
 	if c.Was != "" {
 		return
@@ -12,7 +12,7 @@ func (m *memo) convertFont(c *Cell, column oldfont.Font) {
 	}
 }
 
-// convertUnnamed converts a text by its own spelling, or else as its column.
+// convertUnnamed converts a text to Unicode from the legacy font that its spelling shows, or else from its column's.
 func convertUnnamed(stored string, column oldfont.Font) string {
 	text := column.Decode(stored)
 	if own := oldfont.Guess(stored); own != oldfont.Unicode && own != column {
@@ -24,7 +24,7 @@ func convertUnnamed(stored string, column oldfont.Font) string {
 	return text
 }
 
-// votes counts the cells that can only be in one font.
+// votes counts, for each font, the cells whose text is valid only in that font.
 type votes [oldfont.VNI + 1]int
 
 // winner is the old font that nearly all cells have, or else Unicode.

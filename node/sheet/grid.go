@@ -31,7 +31,7 @@ func newGrid(c *catalog) grid {
 // merge is a cell that is merged with others. It holds for the rows down to last, and covers some columns to its right.
 type merge struct{ column, last, across int }
 
-// addMerge takes rows counted from 1, and columns counted from 0.
+// addMerge records a range of merged cells. Rows are counted from 1, and columns from 0.
 func (g *grid) addMerge(first, last, left, right int) error {
 	if last > first {
 		g.down++

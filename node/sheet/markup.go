@@ -21,7 +21,7 @@ type markup struct {
 	above  map[int]spanned // by column
 }
 
-// spanned is a cell that goes on down to a row.
+// spanned is a cell that spans several rows, with the last row that it covers.
 type spanned struct {
 	cell Cell
 	last int

@@ -22,7 +22,7 @@ import (
 // Kind is what a cell holds. Only workbooks have other kinds than Text.
 type Kind uint8
 
-// The kinds.
+// The kinds of value that a cell can hold.
 const (
 	Text   Kind = iota
 	Number      // written with a decimal point and without grouping
@@ -219,7 +219,7 @@ func visible(r rune) rune {
 
 func isASCII(s string) bool { return !strings.ContainsFunc(s, func(r rune) bool { return r > 0x7f }) }
 
-// refuse is the error of a file that a person has to correct.
+// refuse returns the error, in Vietnamese and English, for a file that a person has to correct.
 func refuse(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
 
 // unlessEnd drops the error of a read that only came to the file's end.

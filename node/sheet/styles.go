@@ -170,7 +170,7 @@ func (c *catalog) number(stored string, s style) Cell {
 	return Cell{Text: text, Kind: Number, Shown: s.shown(n, text)}
 }
 
-// A workbook counts days from the end of 1899.
+// These convert between Unix time and a workbook's dates, which count days from the end of 1899.
 const (
 	serialOf1970 = 25569
 	dayMS        = 24 * 60 * 60 * 1000
@@ -181,8 +181,8 @@ func FromSerial(days float64) time.Time {
 	return time.UnixMilli(int64(math.Round((days - serialOf1970) * dayMS))).UTC()
 }
 
-// toSerial drops the fraction of a minute's last second. A spreadsheet would round it up, and so show the end of a
-// day as the next day.
+// toSerial converts a time to a workbook's count of days. It drops the fraction of a minute's last second, which a
+// spreadsheet would round up, and so show the end of a day as the next day.
 func toSerial(t time.Time) float64 {
 	if t.Second() == 59 {
 		t = t.Truncate(time.Second)

@@ -223,7 +223,8 @@ func unguard(text string) string {
 	return unguardStart(text)
 }
 
-// With Vietnamese regional settings Excel splits CSV at semicolons, so a cell may begin there.
+// These match the start of a formula after a semicolon, without and with its guarding apostrophe. With Vietnamese
+// regional settings Excel splits CSV at semicolons, so a cell may begin there.
 var (
 	afterSemicolon   = regexp.MustCompile(`;(['"]*[-=+@])`)
 	guardedSemicolon = regexp.MustCompile(`;'(['"]*[-=+@])`)

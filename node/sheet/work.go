@@ -27,7 +27,7 @@ var errTooMuchContent = refuse(
 		"as when many cells repeat a long text"+copyListEN,
 	baseContent>>20, contentPerByte, contentPerRow>>10)
 
-// allowance is the content that a file may still have. All its sheets share it.
+// allowance is how much more content may be read from a file before it is refused. All its sheets share it.
 type allowance struct{ left int64 }
 
 func allowanceFor(fileSize int64) *allowance {

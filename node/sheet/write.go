@@ -12,7 +12,7 @@ import (
 // Format is a kind of file that can be written.
 type Format string
 
-// The formats.
+// The file formats that can be written.
 const (
 	XLSX Format = "xlsx"
 	CSV  Format = "csv"
@@ -30,7 +30,7 @@ func FormatOf(name string) (Format, error) {
 // Look is the display format of a column's values.
 type Look int
 
-// The looks.
+// The display formats of a column.
 const (
 	AsText Look = iota
 	AsNumber
@@ -113,7 +113,7 @@ func (w *csvWriter) Close() error {
 	return w.rows.Error()
 }
 
-// date writes the year first, which spreadsheets read alike under all regional settings.
+// date formats a date or time with the year first, which spreadsheets read alike under all regional settings.
 func (l Look) date(t time.Time) string {
 	if l == AsDay {
 		return t.Format(time.DateOnly)

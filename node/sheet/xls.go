@@ -25,7 +25,7 @@ var (
 		"this isn't a workbook (perhaps a Word .doc file); copy the list into Excel")
 )
 
-// The versions of the format.
+// The supported versions of the .xls format.
 const (
 	excel95 = 0x0500 // BIFF5, with texts in a code page
 	excel97 = 0x0600 // BIFF8, up to Excel 2003
@@ -73,7 +73,7 @@ func openOldWorkbook(open Opener) (*Book, error) {
 	return &Book{Sheets: sheets}, nil
 }
 
-// readWhole measures the file first, so that it takes no more memory than its size.
+// readWhole reads an .xls file into memory. It measures the file first, so that it allocates no more than its size.
 func readWhole(open Opener) (content []byte, err error) {
 	var size int64
 	err = open.read(func(r io.Reader) (err error) {
@@ -118,7 +118,8 @@ func workbookStream(content []byte) ([]byte, error) {
 	return nil, errOtherDocument
 }
 
-// readStream reads in pieces, because the library's time grows with the square of one read's length.
+// readStream reads a whole stream of a compound file. It reads in pieces, because the library's time grows with the
+// square of one read's length.
 func readStream(f *mscfb.File) ([]byte, error) {
 	stream := make([]byte, f.Size)
 	for piece := range slices.Chunk(stream, sampleBytes) {

@@ -32,7 +32,7 @@ func (w *oldWorkbook) readFormat(r *record) {
 	w.table.Formats = append(w.table.Formats, f)
 }
 
-// readCellFormat gives each cell format a fill of its own.
+// readCellFormat adds an .xls cell format record to the style table, with a fill entry of its own.
 func (w *oldWorkbook) readCellFormat(r *record) {
 	const colourBits, patternBits = 0x7f, 0x3f
 	c := cellEntry{Font: uint(r.uint16()), Format: r.uint16(), Fill: uint(len(w.table.Fills))}
@@ -58,7 +58,7 @@ func (w *oldWorkbook) readPalette(r *record) {
 	}
 }
 
-// applyPalette comes last, because the palette follows the fonts and the cell formats.
+// applyPalette resolves the indexed colours of fonts and fills. It runs last, because the file's palette follows them.
 func (w *oldWorkbook) applyPalette() {
 	const first = 8
 	apply := func(c *colour) {

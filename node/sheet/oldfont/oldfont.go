@@ -16,7 +16,7 @@ import (
 // Font is a way to store Vietnamese letters.
 type Font uint8
 
-// The fonts.
+// The encodings: Unicode, and the legacy Vietnamese fonts.
 const (
 	Unicode Font = iota
 	TCVN3
