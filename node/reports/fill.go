@@ -130,7 +130,7 @@ func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 	return c
 }
 
-// earlier is the office's answer to the same report for the period before; nil if there is none.
+// earlier returns the office's filled-in workbook for the same report in the previous period, or nil if there is none.
 func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
 	all, err := d.all()
 	order := func(a, b *report) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.askedMS, b.askedMS)) }
@@ -223,7 +223,7 @@ func (d *Desk) figure(ctx context.Context, q figures.Query, id string) (string, 
 	return form.FormatNumber(math.Round(values[0].N*100) / 100), nil
 }
 
-// Row is a record behind a cell.
+// Row is one of the records that a report's cell counts.
 type Row struct {
 	Collection string
 	ID         crdt.RecordID

@@ -59,7 +59,7 @@ func (d *Desk) keep(r *report, k draft) error {
 
 var errTooLong = node.Errorf(node.TooLarge, "Báo cáo dài quá %d KB. Hãy rút ngắn phần chữ.", "the report is longer than %d KB; shorten its texts", maxAnswer/1000)
 
-// edit gives f the report as it stands, while nobody else changes its draft.
+// edit calls f with the report's current values, and holds the lock on drafts meanwhile. It fails at a province.
 func (d *Desk) edit(ctx context.Context, id string, f func(*filling) error) error {
 	if d.SaveIn != nil {
 		return node.Errorf(node.ReadOnly, "Báo cáo do xã điền; máy của tỉnh chỉ xem.", "communes fill reports in; the province only reads them")
@@ -113,8 +113,8 @@ func (d *Desk) TakeWorkbook(ctx context.Context, id string, content []byte) erro
 	})
 }
 
-// take adds typed values and says how many belong to inputs. The first one in a list fixes the
-// list's rows, so that a new hamlet or task can't shift them under what was typed.
+// take adds typed values to the draft, and returns how many belong to inputs. The first one in a list fixes the list's
+// rows, so that a new hamlet or task can't shift them under what was typed.
 func (w *filling) take(typed form.Values) (n int) {
 	touched := map[*form.Table]bool{}
 	for _, in := range w.form.InputsOf(w.office, typed) {
@@ -179,7 +179,7 @@ func answerValues(id string, n int64, v form.Values) []fields.Value {
 	return []fields.Value{answers.Report.Set(id), answers.Number.Set(n), answers.Cells.Set(chunks(v.Encode()))}
 }
 
-// asOf recognises "Số liệu tính đến:", which is the moment of sending unless it is typed.
+// asOf reports whether an input is "Số liệu tính đến:" (figures as of), which defaults to the time of sending.
 func asOf(in *form.Input) bool {
 	return in.Kind == form.Moment && in.Table == nil && strings.Contains(form.Plain(in.Name()), "tinh den")
 }

@@ -131,7 +131,7 @@ func newPage(r Report, book *form.Book, inputs map[form.Ref]*ReportInput) *Repor
 	return page
 }
 
-// Workbook is the page as an Excel file.
+// Workbook returns the report that the page shows as an Excel file.
 func (p *ReportPage) Workbook() ([]byte, error) {
 	if p.NoTotal != nil {
 		return nil, &node.Error{Code: node.TooLarge, Message: node.Text(*p.NoTotal)}
@@ -207,7 +207,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	return page, nil
 }
 
-// doubts are the rows of a commune's latest answer that fail a check or hold words, which a total can hide.
+// doubts names the rows of a commune's latest answer that fail a check or have words for numbers, which totals hide.
 func (d *Desk) doubts(ctx context.Context, r *report, p *part) ([]string, error) {
 	return cached(&d.kept, "doubts "+r.id+string(p.scope), p.latest().id.String(), func() ([]string, error) {
 		page, err := d.sentPage(ctx, r, p, p.latest(), nil)
@@ -237,7 +237,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	return page, nil
 }
 
-// sentPage shows an answer. At the office, its counted cells still open their rows.
+// sentPage builds the page for a submitted answer. At the office, its counted cells still link to their records.
 func (d *Desk) sentPage(ctx context.Context, r *report, p *part, a answer, today map[form.Ref]*ReportInput) (*ReportPage, error) {
 	f, err := d.form(ctx, r)
 	if err != nil {

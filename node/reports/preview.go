@@ -39,7 +39,7 @@ type ReportLine struct {
 	Trial  string      `json:"trial,omitempty" doc:"That count in the trial commune's records."`
 }
 
-// ReportTie describes what the ties of its lines make a template's cell count.
+// ReportTie describes what a template's cell will count in the registers, given the clerk's choices for its lines.
 type ReportTie struct {
 	Lines    []string    `json:"lines" nullable:"false" doc:"The keys of its table, row and column, and its own."`
 	Counts   *ReportText `json:"counts,omitempty" doc:"What it counts, or would once its lines are confirmed."`
@@ -52,8 +52,8 @@ func (d *Desk) Preview(template []byte, marks form.Values) (*ReportPage, error) 
 	return d.Try(context.Background(), Order{Template: template, Marks: marks})
 }
 
-// Try is Preview with an order's ties. They are counted in the records of its first commune, if it names one, and for
-// its period, or else the template's, or else this month.
+// Try is like Preview, but also fills the cells that the request ties to registers. They are counted in the records of
+// its first commune, if it names one, and for its period, or else the template's, or else this month.
 func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 	t, err := d.tie(o.Template, o.Marks, o.Ties)
 	if err != nil {
@@ -146,7 +146,7 @@ func (t *tying) line(l *form.Line, inputs []*form.Input) ReportLine {
 	return out
 }
 
-// tryOut counts sources for a report's period in one commune's records, and writes each number to its place.
+// tryOut computes a preview's numbers from one commune's records, and stores each source's in its string in places.
 func (d *Desk) tryOut(
 	ctx context.Context, trial *sources.Trial, r *report, commune crdt.Scope, places map[*sources.Source]*string,
 ) error {

@@ -35,7 +35,7 @@ type Order struct {
 	Ties []sources.Tie
 }
 
-// ID names the report that an order asks for.
+// ID returns the ID of the report that the request asks for.
 func (o Order) ID() string {
 	named := fmt.Appendln(nil, o.Title, downlink.Digest(o.Template), o.Marks.Encode(), o.From, o.To, o.Disaster)
 	var choices []string
@@ -95,7 +95,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, forms.Pieces(o.Template))
 }
 
-// ask saves the template before the request, so that it also arrives first.
+// ask saves a report's template and request for each commune. The template is saved first, so that it arrives first.
 func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time, communes []crdt.Scope, template []engine.Change) error {
 	if d.SaveIn == nil {
 		return errOnlyProvince
@@ -119,7 +119,8 @@ func (r *report) outbox(officer string) *downlink.Outbox {
 	return out
 }
 
-// request is a commune's request with one more field. Only what differs from the stored one is written.
+// request returns the change that stores a commune's request for the report, with its deadline and one extra value.
+// Only what differs from the stored request is written.
 func (r *report) request(dueMS int64, more fields.Value) engine.Change {
 	return requests.Put(r.id,
 		requests.Report.Set(r.id), requests.Title.Set(r.title), requests.Template.Set(r.template),
@@ -128,7 +129,7 @@ func (r *report) request(dueMS int64, more fields.Value) engine.Change {
 		requests.To.Set(r.to), requests.Disaster.Set(r.disaster), requests.DueMS.Set(dueMS), more)
 }
 
-// Remind asks every commune that owes an answer.
+// Remind sends a reminder about a report to every commune that still owes an answer.
 func (d *Desk) Remind(ctx context.Context, officer, id string) error {
 	return d.tell(ctx, officer, id, requests.RemindedMS.Set(d.Now().UnixMilli()), d.owes)
 }
@@ -138,7 +139,8 @@ func (d *Desk) Close(ctx context.Context, officer, id string, closed bool) error
 	return d.tell(ctx, officer, id, requests.Closed.Set(closed), func(*report, *part) bool { return true })
 }
 
-// tell writes a value in the requests of some communes. A commune that began a disaster report unasked gets a request.
+// tell sets a field in a report's requests to the communes that whom selects. A commune that began a disaster report
+// unasked gets a request.
 func (d *Desk) tell(ctx context.Context, officer, id string, v fields.Value, whom func(*report, *part) bool) error {
 	if d.SaveIn == nil {
 		return errOnlyProvince

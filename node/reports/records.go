@@ -17,7 +17,7 @@ const (
 	answersCollection = "report_answers"
 )
 
-// forms has the pieces of each template, in every commune that was asked for it.
+// forms is the collection that carries each report's template, in pieces, to every commune that was asked for it.
 var forms = downlink.DeclareFiles(formsCollection, Keeper)
 
 // requests has one record for each report and commune.

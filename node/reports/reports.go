@@ -68,7 +68,7 @@ type report struct {
 	draw            func() ([]byte, error) // makes the template of a periodic report; nil for all others
 }
 
-// part is one commune's side of a report.
+// part holds one commune's state in a requested report, such as its deadline and its answers.
 type part struct {
 	scope             crdt.Scope
 	dueMS, remindedMS int64
@@ -97,7 +97,7 @@ func (r *report) part(scope crdt.Scope, dueMS int64) *part {
 	return r.parts[scope]
 }
 
-// own is an office's part; at a province, the first commune's.
+// own returns this office's part of the report. At a province, it returns the first commune's.
 func (r *report) own() *part { return r.parts[slices.Min(slices.Collect(maps.Keys(r.parts)))] }
 
 func (r *report) class() crdt.Class {

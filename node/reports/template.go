@@ -31,7 +31,7 @@ func (d *Desk) form(ctx context.Context, r *report) (*form.Form, error) {
 	})
 }
 
-// sent is the values of an answer; none for the zero answer.
+// sent returns the cell values that were submitted in an answer, or none for the zero answer.
 func (d *Desk) sent(ctx context.Context, a answer) (form.Values, error) {
 	if a.number == 0 {
 		return form.Values{}, nil

@@ -17,7 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// storedTie is a tie in a request. Words finds its line again in the next form of the same kind.
+// storedTie is a rule for filling a form's line from the registers, as a request stores it. Words finds its line again
+// in the next form of the same kind.
 type storedTie struct {
 	sources.Tie
 	Words string `json:"words"`

@@ -11,7 +11,7 @@ import (
 // An array formula is entered with Ctrl+Shift+Enter, and computes with whole ranges, as in SUM(C4:C6*D4:D6). Its
 // results may fill several cells. All of them count as having the formula, but the file states it only in the first.
 
-// markArrays tells the cells of array formulas.
+// markArrays gives every cell in an array formula's range that range and the formula of its first cell.
 func (s *sheet) markArrays(arrays []area) {
 	for _, a := range arrays {
 		if formula := s.at(a.top, a.left).formula; formula != "" {
@@ -47,7 +47,7 @@ func byElement(op string) bool {
 		slices.Contains([]string{"IF", "IFERROR", "ISERROR", "ISNUMBER", "ISBLANK", "NOT", "ABS", "INT"}, op)
 }
 
-// element returns an expression for one place in its ranges, and calls found with each of these.
+// element returns an array expression with each range, which it passes to found, replaced by its cell at an offset.
 func (e *expression) element(row, col int, found func(area)) *expression {
 	if u, ok := e.value.(span); ok && u.ranged {
 		found(u.area)

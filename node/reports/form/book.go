@@ -258,7 +258,7 @@ func (b *Book) fill() {
 	b.compute()
 }
 
-// number gives a filled row of a list its serial number, where the template has only dots or nothing.
+// number writes the serial number of a list's filled row, where the template has only dots or nothing.
 func (b *Book) number(in *Input, value any) {
 	if t := in.Table; t.Grows() && t.serial > 0 && value != nil && in.Extra == 0 && !b.totalRow[in.Ref] {
 		r := t.At(t.Index(in.Ref), t.serial)
@@ -268,7 +268,7 @@ func (b *Book) number(in *Input, value any) {
 	}
 }
 
-// These match what stands before and after a reference whose cell a formula reads as a text, or asks about.
+// These match the text before and after a cell reference that a formula uses as text, or only tests or counts.
 var (
 	textBefore = regexp.MustCompile(`(?:&|"\s*(?:=|<>)|` +
 		`\b(?:IS[A-Z]+|COUNT[A-Z]*|AVERAGE|LEN|TRIM|UPPER|VLOOKUP|MATCH|ROW|N)\((?:[^()]*,)?)\s*$`)
@@ -316,7 +316,7 @@ func (b *Book) compute() {
 // Computed reports whether every formula has been computed. Otherwise some are left to the spreadsheet.
 func (b *Book) Computed() bool { return !slices.Contains(slices.Collect(maps.Values(b.left)), true) }
 
-// spreadLowerBounds marks the sums that have a part which isn't known yet.
+// spreadLowerBounds marks as lower bounds (≥) the sums that include a number which isn't known yet.
 func (b *Book) spreadLowerBounds() {
 	var open []Ref
 	for r, is := range b.atLeast {

@@ -13,13 +13,13 @@ import (
 	"golang.org/x/net/html/charset"
 )
 
-// elementQuotas are the elements that don't count as other elements.
+// elementQuotas maps the XML elements that have a limit of their own to it. All other elements share one limit.
 var elementQuotas = map[string]*quota{
 	"sheet": sheetQuota, "row": allRowQuota, "c": formattedQuota, "v": valueQuota, "is": valueQuota,
 	"mergeCell": mergeQuota, "col": columnQuota,
 }
 
-// census counts what the parts of a workbook hold, and notes what the library doesn't tell about them.
+// census counts a workbook's contents against the limits before excelize parses it, and notes what excelize omits.
 type census struct {
 	limits  limits
 	used    int // cells of the sheets that are done, in the areas with content
@@ -34,7 +34,8 @@ func (c *census) add(q *quota, n int) error {
 	return c.limits.check(q, c.counts[q])
 }
 
-// checkTexts comes last, because the cells and their shared texts are in different parts.
+// checkTexts counts the shared texts that cells show against the limit on text. It runs last, because the cells and
+// their shared texts are in different parts.
 func (c *census) checkTexts() error {
 	for i, cells := range c.uses {
 		if err := c.add(textQuota, min(cells, textQuota.most/max(1, c.lengths[i])+1)*c.lengths[i]); err != nil {
@@ -44,7 +45,7 @@ func (c *census) checkTexts() error {
 	return nil
 }
 
-// partReader counts one part.
+// partReader holds the state while one XML file of a workbook is scanned and counted against the limits.
 type partReader struct {
 	*census
 	*part
@@ -63,7 +64,8 @@ type partReader struct {
 	fills      map[string]bool // by a shared formula's number: whether a cell states the formula
 }
 
-// count reads any part as the library would read XML. Where that fails, so does the library, or else it is a picture.
+// count scans one file of a workbook as XML, and counts its contents against the limits. Where parsing fails, the
+// library's fails too, or else the file is a picture.
 func (c *census) count(p *part) error {
 	for tag := range bytes.SplitSeq(p.content, []byte("<")) {
 		if err := c.limits.check(attributeQuota, bytes.Count(tag, []byte("="))); err != nil {
@@ -172,7 +174,7 @@ func (r *partReader) noteContent() {
 	r.cell = emptyCell{}
 }
 
-// reach notes a place, because the library makes room for every cell up to the farthest.
+// reach records a cell's position and checks the sheet's size, since the library allocates all cells up to the last.
 func (r *partReader) reach(row, col int) error {
 	r.row, r.col, r.rows, r.cols = row, col, max(r.rows, row), max(r.cols, col)
 	return cmp.Or(r.limits.check(rowQuota, r.rows), r.limits.check(formattedQuota, r.area+r.rows*max(1, r.cols)))

@@ -19,7 +19,7 @@ type Finding struct {
 	Says node.Text
 }
 
-// limit is a cell's validation of numbers.
+// limit is the range of numbers that a cell's data validation allows.
 type limit struct {
 	least, most float64
 	whole       bool

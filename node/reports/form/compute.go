@@ -187,7 +187,7 @@ func (c *calculator) choose(e *expression, at Ref) any {
 	return false
 }
 
-// worst returns the failure among some values that decides a result, or nil.
+// worst returns the failure that a formula inherits from its arguments: uncertain before errorValue, or nil if none.
 func worst(values ...any) any {
 	for _, f := range []any{uncertain, errorValue} {
 		if slices.Contains(values, f) {
@@ -324,7 +324,7 @@ func arithmetic(op string, a, b float64) any {
 	return a // N and VALUE
 }
 
-// compare orders numbers before texts. An empty cell equals both 0 and the empty text.
+// compare evaluates a comparison operator. Numbers sort before texts, and an empty cell equals both 0 and "".
 func compare(op string, x, y any) any {
 	a, aIsText := x.(string)
 	b, bIsText := y.(string)
@@ -372,7 +372,7 @@ func (c *calculator) aggregate(e *expression, at Ref) any {
 	return summarise(e.op, all)
 }
 
-// summarise computes a function of many values, of which texts and empty cells are no numbers.
+// summarise computes an aggregate function such as SUM. Texts and empty cells don't count as numbers.
 func summarise(op string, values []any) any {
 	var numbers []float64
 	sum, empty, blank := 0.0, 0, 0

@@ -32,7 +32,7 @@ const (
 // Kind is what an input takes, and so how the answers of several communes combine.
 type Kind string
 
-// The kinds.
+// The kinds of input.
 const (
 	Number Kind = "number" // added up
 	Rate   Kind = "rate"   // a share, average or price: never added
@@ -68,7 +68,7 @@ func (in *Input) Name() string { return strings.Join(slices.Concat(in.Labels, in
 // Shape is what the rows of a table stand for.
 type Shape int
 
-// The shapes.
+// The shapes of a table, by what its rows stand for.
 const (
 	Fixed   Shape = iota // the template names each row
 	Hamlets              // one row a hamlet; in the total, one row a commune
@@ -98,7 +98,7 @@ func (t *Table) At(i, col int) Ref {
 	return Ref{Sheet: t.Sheet, Col: col, Row: min(t.First+i, t.Last), Extra: max(0, t.First+i-t.Last)}
 }
 
-// Index is the reverse of At.
+// Index returns the number, counted from 0, of the list's row that a cell is in. It is the reverse of At.
 func (t *Table) Index(r Ref) int { return r.Row - t.First + r.Extra }
 
 // MarkFixed says that a cell is no input. A clerk's other corrections are a Kind, to be filled in
@@ -300,12 +300,12 @@ func (f *Form) Series() string {
 
 var notWord = regexp.MustCompile(`[^a-z0-9%]+`)
 
-// Plain is a text without accents, capitals and punctuation.
+// Plain normalises a text for matching, by removing its accents, capitals and punctuation.
 func Plain(s string) string {
 	return strings.TrimSpace(notWord.ReplaceAllString(schema.Fold(s), " "))
 }
 
-// How moments are typed and shown.
+// The layouts in which dates and times are typed and shown.
 const (
 	DayLayout    = "02/01/2006"
 	MomentLayout = "15:04 " + DayLayout

@@ -53,7 +53,7 @@ func visible(from, to int, hidden map[int]bool) (n int) {
 	return n
 }
 
-// block draws an area; body is a table's first row under its headings, and 0 between tables.
+// block returns the view model of a sheet's area. body is a table's first row under its headings, or 0 between tables.
 func (b *Book) block(s *sheet, a area, body int) Block {
 	out := Block{Sheet: s.name, Boxed: body > 0}
 	for row := a.top; row <= a.bottom; row++ {
@@ -121,7 +121,7 @@ func (b *Book) Text(r Ref) string {
 	return c.display(n)
 }
 
-// value is a stored number as it would be typed.
+// value formats a stored number as a person would type it into a cell of this style.
 func (l look) value(n float64) string {
 	if t, err := excelize.ExcelDateToTime(n, false); err == nil && l.dated() {
 		return formatMoment(t.Round(time.Minute))

@@ -10,7 +10,7 @@ import (
 // The workbook library keeps all that it parses in memory, and searches its lists once for each cell. So a workbook is
 // counted before the library sees it. The manual lists the limits in docs/office.md.
 
-// quota is a limit to something that a workbook has.
+// quota is the maximum for one kind of content in a workbook, such as rows or cells, with its name for error messages.
 type quota struct {
 	most   int
 	vi, en string // what is counted
@@ -38,7 +38,7 @@ var (
 	attributeQuota = &quota{10_000, "thuộc tính trong một thẻ XML", "attributes in an XML tag"}
 )
 
-// limits says which limits hold for a workbook.
+// limits selects the set of size limits for a workbook: those for a new upload, or those for a stored template.
 type limits int
 
 const (
@@ -46,7 +46,7 @@ const (
 	forStored        // those under which an earlier release may have accepted it
 )
 
-// storedLimits are all that earlier releases had.
+// storedLimits are the size limits for templates that were accepted before: only those that earlier releases had.
 var storedLimits = map[*quota]int{
 	byteQuota: byteQuota.most, unzippedQuota: unzippedQuota.most, rowQuota: rowQuota.most, allRowQuota: allRowQuota.most,
 	cellQuota: cellQuota.most, formattedQuota: formattedQuota.most, valueQuota: valueQuota.most,

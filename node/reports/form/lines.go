@@ -13,7 +13,7 @@ import (
 // Axis says what part of a form a Line is.
 type Axis string
 
-// The axes.
+// The parts of a form that a Line can be.
 const (
 	WholeTable Axis = "table"
 	Row        Axis = "row"

@@ -84,7 +84,7 @@ func wholeWithin(v any, least, most int) (int, bool) {
 	return int(n), is && n == math.Trunc(n) && n >= float64(least) && n <= float64(most)
 }
 
-// Spreadsheets count days. They agree with each other from March 1900 on.
+// Spreadsheets store a date as a serial number of days. They agree on these numbers from March 1900 on.
 const (
 	serialOf1970            = 25569
 	firstSerial, lastSerial = 61, 2_958_465

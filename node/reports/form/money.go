@@ -6,7 +6,7 @@ import (
 	"strings"
 )
 
-// These match texts as Plain writes them.
+// These patterns find a unit of money, and the line that states a table's unit, in text normalised by Plain.
 var (
 	moneyUnit = regexp.MustCompile(`\b(?:(nghin|ngan|1 ?000|trieu|tr|t[yi]) ?(?:dong|vnd|d)|vnd)\b`)
 	unitLine  = regexp.MustCompile(`^(?:don vi|dvt)\b`)

@@ -27,7 +27,7 @@ type parser struct {
 	failed bool
 }
 
-// parse returns nil for a formula that has anything but operators, references and the functions that are computed here.
+// parse parses a formula, or returns nil if it has anything but operators, references and the supported functions.
 func parse(formula string) *expression {
 	p := &parser{}
 	for rest := strings.TrimLeft(formula, "= \n"); rest != ""; {
@@ -43,7 +43,7 @@ func parse(formula string) *expression {
 	return nil
 }
 
-// take consumes and returns the next token if it is one of some that stand between spaces.
+// take consumes and returns the next token if it is in among, a list with spaces around each token.
 func (p *parser) take(among string) (taken string) {
 	if len(p.tokens) > 0 && strings.Contains(among, " "+p.tokens[0]+" ") {
 		taken, p.tokens = p.tokens[0], p.tokens[1:]

@@ -58,7 +58,7 @@ func (l limits) readParts(content []byte) (parts, error) {
 	return all, c.checkTexts()
 }
 
-// readPart needs a part whose stated size has been checked. The archive's reader holds it to that size.
+// readPart unpacks one file of a workbook. The caller must have checked its stated size, which the zip reader enforces.
 func readPart(file *zip.File) ([]byte, error) {
 	r, err := file.Open()
 	if err != nil {

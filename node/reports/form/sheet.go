@@ -40,7 +40,7 @@ type cell struct {
 
 type area struct{ top, left, bottom, right int }
 
-// look is what a cell's style tells about it.
+// look holds the relevant properties of a cell's style, such as its borders, shading and number format.
 type look struct {
 	boxed, shaded, unlocked, bold bool
 	align                         string
@@ -99,7 +99,7 @@ func open(content []byte) (*excelize.File, error) {
 	return file, nil
 }
 
-// readSheets also returns the workbook as the library is given it.
+// readSheets parses a workbook's sheets within the limits, and also returns the workbook without surplus empty cells.
 func (l limits) readSheets(content []byte) (sheets []*sheet, trimmed []byte, err error) {
 	all, err := l.readParts(content)
 	if err != nil {
@@ -229,7 +229,7 @@ var builtinFormats = map[int]string{
 
 var literals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].|;.*|general`)
 
-// look treats a style that can't be read as none.
+// look returns the properties of a cell's style. A style that can't be read counts as none.
 func (r *reader) look(sheet, at string) look {
 	id, _ := r.file.GetCellStyle(sheet, at)
 	l, known := r.looks[id]

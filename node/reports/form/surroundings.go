@@ -56,7 +56,7 @@ func (f *Form) addSurroundings(s *sheet, blocks []*block) {
 	}
 }
 
-// addQuestions takes the cell after "Label:" as its answer, and two after "One / other:".
+// addQuestions makes an input of the cell after a label such as "Label:", or of two cells after "One / other:".
 func (f *Form) addQuestions(s *sheet, question *cell, taken map[*cell]bool) {
 	c := question
 	for name := range strings.SplitSeq(strings.TrimSuffix(oneLine(question.text), ":"), " / ") {
@@ -85,7 +85,7 @@ func (f *Form) addQuestions(s *sheet, question *cell, taken map[*cell]bool) {
 	}
 }
 
-// readTitle takes the first of the widest headings above the first table.
+// readTitle sets the form's period, and its title: the first of the widest headings above the first table.
 func (f *Form) readTitle(s *sheet, above int) {
 	widest, all := -1, ""
 	for row := 1; row < above; row++ {
@@ -130,7 +130,7 @@ func period(text string) (from, to time.Time) {
 	return from, to
 }
 
-// withOffice puts an office's name, which has its own "Xã" or "Phường", in place of the dots.
+// withOffice replaces the dotted blank in a template's text by the office's name, which has its own "Xã" or "Phường".
 func withOffice(text, office string, day time.Time) string {
 	m := officeDots.FindStringSubmatchIndex(text)
 	if m == nil {

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// What headings say, as Plain writes them.
+// These patterns recognise a column's purpose by its heading, in text normalised by Plain.
 var (
 	serialHead  = regexp.MustCompile(`^(s?tt|so tt|so thu tu)$`)
 	unitHead    = regexp.MustCompile(`^(dvt|don vi tinh|dv tinh)$`)
@@ -38,7 +38,7 @@ func (c *cell) worded() bool {
 	return c.formula == "" && !c.number && !number && !blank(c.text) && !c.crossed()
 }
 
-// block is a table while it is being understood.
+// block is a run of a sheet's rows while it is analysed as a table, to find its headings and the roles of its columns.
 type block struct {
 	*sheet
 	limits    limits
@@ -141,7 +141,7 @@ func (b *block) totals(row int) bool {
 
 func (b *block) adds(row int) bool { return slices.ContainsFunc(b.row(row), (*cell).addsRows) }
 
-// assignRoles tells the columns that describe rows from those that ask for something.
+// assignRoles decides for each column of a table whether it describes the rows or is to be filled in.
 func (b *block) assignRoles() {
 	var rows []int
 	for row := b.body; row <= b.bottom; row++ {
@@ -189,7 +189,7 @@ func (b *block) first(r role) int {
 	return 0
 }
 
-// line is what the describing columns say of a row.
+// line holds a table row's labels, unit and outline depth, as read from the columns that describe the rows.
 type line struct {
 	labels []string
 	unit   string
@@ -229,7 +229,7 @@ func (b *block) line(row int) line {
 	return l
 }
 
-// table decides what the rows stand for.
+// table builds the block's Table, and decides what its rows stand for, such as hamlets or the entries of a list.
 func (b *block) table() *Table {
 	t := &Table{Sheet: b.index, First: b.body, Last: b.bottom, NameColumn: b.first(label), Caption: b.caption(), top: b.top, left: b.left, right: b.right, serial: b.first(serial)}
 	named := t.NameColumn > 0

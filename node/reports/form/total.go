@@ -62,7 +62,8 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 	return b, b.err
 }
 
-// combine is what stands in the total for an input. The parts are communes, or the hamlets of one commune.
+// combine returns an input's value in the consolidated report, such as the sum of the parts' numbers. The parts are
+// communes, or the hamlets of one commune.
 func combine(in *Input, parts []Part) string {
 	var named, values []string
 	sum, numbers := 0.0, 0

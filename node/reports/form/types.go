@@ -80,7 +80,8 @@ func (in *Input) Figure() string {
 	return ""
 }
 
-// These match texts with their accents, in lower case, where Plain would confuse words such as "số" and "so".
+// These patterns guess an input's type from its headings. They match lower-case text with its accents, where Plain
+// would confuse words such as "số" and "so".
 var (
 	measured = regexp.MustCompile(`(^|[\s(,/])(đồng|vnđ|ha|km|m|m2|m3|m²|m³|mét|tấn|tạ|kg|lít|kinh phí|diện tích|` +
 		`số tiền|giá trị|khối lượng|sản lượng|chiều dài|vốn|lệ phí)($|[\s),/])`)
@@ -91,7 +92,7 @@ var (
 	tickBox   = regexp.MustCompile(`(đánh|tích) dấu ["“'(]?x`)
 )
 
-// These match texts as Plain writes them.
+// These patterns recognise yes and no, and headings that suggest an input's type, in text normalised by Plain.
 var (
 	yesWord    = regexp.MustCompile(`^(co|dat|da|roi|dung|x|yes|hoan thanh)\b`)
 	noWord     = regexp.MustCompile(`^(khong|chua|sai|no)\b`)

@@ -11,7 +11,7 @@ import (
 	"github.com/xuri/excelize/v2"
 )
 
-// validations gives cells the items of their drop-down lists, and what else their validation allows.
+// validations reads the sheets' data validations, and gives cells their drop-down items and other restrictions.
 func (r *reader) validations(all []*sheet) error {
 	r.names = map[[2]string]string{}
 	for _, name := range r.file.GetDefinedName() {

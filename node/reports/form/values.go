@@ -201,7 +201,7 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 // MarshalText lets a Ref be a key in JSON.
 func (r Ref) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
 
-// UnmarshalText is ParseRef.
+// UnmarshalText parses a cell reference in the form that String writes.
 func (r *Ref) UnmarshalText(text []byte) (err error) {
 	*r, err = ParseRef(string(text))
 	return err

@@ -60,7 +60,7 @@ var (
 	chainEntry  = regexp.MustCompile(`(?i)<(?:Relationship|Override)\s[^>]*calcChain[^>]*>(?:</(?:Relationship|Override)>)?`)
 )
 
-// corrected returns a part as it has to be, where the library writes it otherwise.
+// corrected returns the XML of one file of the workbook, with fixes for what the library writes wrongly.
 func (b *Book) corrected(name string, xml []byte) []byte {
 	if path.Ext(name) == ".rels" || name == "[Content_Types].xml" {
 		return chainEntry.ReplaceAll(xml, nil)

@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Records are an office's registers.
+// Records is the read access to an office's registers that counting needs.
 type Records interface {
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
 }
@@ -51,7 +51,7 @@ type record struct {
 	sector                  string // while it is counted as an entry in a sector's book
 }
 
-// tally is a cell while its register is read.
+// tally accumulates one report cell's value, and the records behind it, while its register is read.
 type tally struct {
 	*Source
 	ref     form.Ref
@@ -202,7 +202,7 @@ func (c *counter) count(r *register, cells []*tally) error {
 // firstRecordWithin is how long after a period's start a register's first record may be, if it is to cover that period.
 const firstRecordWithin = 7 * 24 * time.Hour
 
-// finish fills a cell, if the office keeps what it counts.
+// finish stores a tally as its cell's result, unless the office doesn't keep the register that it counts.
 func (c *counter) finish(t *tally) {
 	inBooks := slices.ContainsFunc(t.books.registers, func(r *register) bool { return c.used[r] })
 	kept := c.CountUnused || c.used[t.register] || inBooks && t.namesSector(t.books.sector)
@@ -274,8 +274,8 @@ func (c *counter) span(s *Source) (fromMS, untilMS int64) {
 	return from.UnixMilli(), until.UnixMilli()
 }
 
-// atStage counts a record that was closed on an unknown day as received and as nothing else. One that was received on
-// an unknown day counts as carried over.
+// atStage reports whether a record was at the source's stage, such as received or done, in the period. One that was
+// closed on an unknown day counts only as received. One that was received on an unknown day counts as carried over.
 func (c *counter) atStage(s *Source, x *record) bool {
 	from, until := c.span(s)
 	within := func(at *int64) bool { return at != nil && from <= *at && *at < until }

@@ -115,7 +115,7 @@ func (p *Plan) label(c *schema.Collection, field, code string) node.Text {
 	return node.Text{VI: code, EN: code}
 }
 
-// text is a field as a report shows it.
+// text formats a record's field for a report's cell.
 func (p *Plan) text(r *register, field string, values map[string]any) string {
 	f, ok := r.collection.Field(field)
 	if !ok || values[field] == nil {

@@ -147,7 +147,7 @@ func (s *Source) complete() *Source {
 	return s
 }
 
-// keepApart makes the cells of a row, or of a column, add up.
+// keepApart adjusts the sources of one row's or column's cells so that they add up, with no record counted twice.
 func (p *Plan) keepApart(neighbours []*form.Input) {
 	for _, in := range neighbours {
 		for _, other := range neighbours {

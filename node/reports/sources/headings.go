@@ -60,7 +60,7 @@ func (p *Plan) titled(title string) (found *register) {
 
 func bySector(t *form.Table) bool { return strings.Contains(t.RowsAre, "linh vuc") }
 
-// add narrows a source by one heading. Codes within a heading are alternatives.
+// add narrows the records that a source counts by one heading's phrases. Codes within a heading are alternatives.
 func (s *Source) add(phrases []phrase) bool {
 	first, stage := len(s.where), ""
 	var timing []string

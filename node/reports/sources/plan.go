@@ -38,7 +38,7 @@ type condition struct {
 	orStatus string // a status that says the same
 }
 
-// Plan is the sources of a template's cells.
+// Plan says how each cell of a report template is filled automatically, by mapping the cells to their Sources.
 type Plan struct {
 	// CountUnused makes a register without any record count as 0. Otherwise its cells are left to the officer, who
 	// may keep that register on paper.

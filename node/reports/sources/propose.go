@@ -51,7 +51,7 @@ func (p *Plan) tableRegister(l *form.Line) *register {
 	return p.register(p.ties[l.Inputs[0].Key(form.WholeTable)].Register)
 }
 
-// reading is what the words of one line say.
+// reading is the source that was inferred from the headings of one row, column or cell of a form.
 type reading struct {
 	Source
 	understood bool // no word was left over

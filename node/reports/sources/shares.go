@@ -119,7 +119,7 @@ func (d share) classes(s *Source) (classes []string, ok bool) {
 	return classes, true
 }
 
-// divide adds totals up to the share's part and whole, counting no class twice.
+// divide sums a report's totals into a percentage's numerator and denominator, counting no class of records twice.
 func (d share) divide(totals []total) (part total, whole float64, ok bool) {
 	var rest total
 	var all *total

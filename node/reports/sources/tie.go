@@ -89,7 +89,7 @@ var (
 	whyNoHamlet = &node.Text{VI: "Sổ này không ghi thôn.", EN: "This register doesn't name hamlets."}
 )
 
-// Follow returns the plan that some ties make. Only confirmed ones count, and no heading is interpreted.
+// Follow builds the plan for filling a form from the clerk's confirmed ties alone. No heading is interpreted.
 func Follow(f *form.Form, pack *schema.Pack, ties []Tie) (*Plan, error) {
 	p, err := newPlan(f, pack, loadRegisters)
 	if err != nil {

@@ -15,7 +15,7 @@ type Trial struct {
 	confirmed *Plan
 }
 
-// NewTrial follows all ties as if they were confirmed.
+// NewTrial prepares a preview of a form in which all ties to the registers count as confirmed.
 func NewTrial(f *form.Form, pack *schema.Pack, ties []Tie) (*Trial, error) {
 	confirmed, err := Follow(f, pack, ties)
 	if err != nil {

@@ -47,7 +47,7 @@ func Draw(sketch string) (*excelize.File, error) {
 	return d.file, d.err
 }
 
-// Sheet is the name of a drawn sheet.
+// Sheet is the name of the only worksheet in a workbook that Draw makes.
 const Sheet = "Báo cáo"
 
 type drawing struct {
@@ -112,7 +112,7 @@ func (d *drawing) finish(columns int) {
 	d.try(d.file.SetPageLayout(Sheet, layout))
 }
 
-// Bytes is the file of a sketch.
+// Bytes returns the .xlsx file for a text sketch of a workbook, in the notation of [Draw].
 func Bytes(sketch string) ([]byte, error) {
 	file, err := Draw(sketch)
 	if err != nil {

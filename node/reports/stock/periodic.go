@@ -38,9 +38,10 @@ func (p Periodic) Template(from, to time.Time) ([]byte, error) {
 		strings.ToUpper(p.Title), from.Format(day), to.Format(day), p.tables()))
 }
 
-// dossierTables has the 13 columns of form II.06a/VPCP/KSTT, as secondary sources give them. That form counts withdrawn
-// and refused dossiers as resolved on time, so a second table tells them apart. The hidden last column points out a
-// row that doesn't add up, such as one with a dossier that was closed on an unknown day.
+// dossierTables sketches the periodic report on dossiers. It has the 13 columns of form II.06a/VPCP/KSTT, as secondary
+// sources give them. That form counts withdrawn and refused dossiers as resolved on time, so a second table tells them
+// apart. The hidden last column points out a row that doesn't add up, such as one with a dossier that was closed on an
+// unknown day.
 func dossierTables() string {
 	return table([]string{
 		"TT|Lĩnh vực|Số hồ sơ tiếp nhận|<|<|<|Số hồ sơ đã giải quyết|<|<|<|Số hồ sơ đang giải quyết|<|<|~Kiểm tra",
@@ -59,7 +60,8 @@ TRONG SỐ HỒ SƠ ĐÃ GIẢI QUYẾT
 ` + signatures(13)
 }
 
-// petitionTable leaves complaints about officers among the others, because few may know of them.
+// petitionTable sketches the periodic report on petitions. Complaints about officers are counted under "other", because
+// few may know of them.
 func petitionTable() string {
 	return table([]string{
 		"TT|Lĩnh vực|Tiếp nhận|<|<|Đã xử lý|<|<|<|<|Đang xử lý|<|<|~Kiểm tra",
