@@ -15,7 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// wordsCollection has the office's words for statuses.
+// wordsCollection stores the office's translations of the portal's status texts into its own statuses.
 const wordsCollection = "portal_words"
 
 // statusColumn is the list's column that the words stand in, as list.yaml calls it.
@@ -101,7 +101,7 @@ func (r *reader) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcom
 	return out, nil
 }
 
-// comparing is the state of a comparison in progress.
+// comparing holds the state while Compare matches the portal's list against the office's dossiers.
 type comparing struct {
 	desk *reception.Desk
 	c    *schema.Collection
@@ -134,7 +134,7 @@ func (p *comparing) all(ctx context.Context, rows []imports.Row) error {
 	return nil
 }
 
-// add adds a line, unless the dossier agrees with the row.
+// add adds a matched row and dossier to the comparison's result, unless they agree.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
 	changes := append(first, p.differences(row.Values, v.Values)...)
 	if len(changes) == 0 {

@@ -30,7 +30,7 @@ type match struct {
 	doubt  Doubt
 }
 
-// propose finds dossiers without a code for the rows whose code nobody has.
+// propose suggests matches between the portal's rows whose code no dossier has, and the dossiers without a code.
 func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 	people := map[string][]*engine.View{} // by number, and by name
 	for _, v := range waiting {
@@ -159,7 +159,7 @@ func (p *comparing) received(values map[string]any) *int64 {
 	return p.c.Moment(p.c.KPI.Received, values)
 }
 
-// sameDay compares when both were received. The official system may have heard of it later.
+// sameDay reports how surely a row and a dossier were received on the same day. The portal's entry may be later.
 func (p *comparing) sameDay(theirs, ours map[string]any) answer {
 	there, here := p.received(theirs), p.received(ours)
 	if there == nil || here == nil {

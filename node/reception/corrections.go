@@ -8,7 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// papersCame adds to a change that every missing paper has been received.
+// papersCame extends a change so that it marks all of a dossier's missing papers as received.
 func papersCame(c *schema.Collection, before, change map[string]any) {
 	missingField, receivedField := c.Slips["missing"], c.Slips["papers"]
 	missing := fields.List(missingField).Get(before)

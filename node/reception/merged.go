@@ -99,7 +99,8 @@ func (d *Desk) residentOf(
 	return d.whole(ctx, p, nil, append(p.MergedWith(groups), resident))
 }
 
-// whole returns a merged person with all her records, newest first. The first member's details go before the others'.
+// whole combines the members of a merge into one person, and returns all their records, newest first. The first
+// member's details take precedence.
 func (d *Desk) whole(
 	ctx context.Context, p Person, views []*engine.View, members []duplicates.Person,
 ) (Person, []*engine.View, error) {

@@ -130,7 +130,8 @@ func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]an
 	return writes, keep(c, v, writes, s)
 }
 
-// request returns what a request writes. What it holds doesn't take effect yet, and neither does a new due date.
+// request returns the values to write for a move that asks for approval. The requested values, including a new due
+// date, are held back and don't take effect yet.
 func (d *Desk) request(c *schema.Collection, m *schema.Move, said, writes map[string]any) map[string]any {
 	if m.Clock == schema.ClockExtend {
 		writes = maps.Clone(said)
@@ -322,7 +323,7 @@ func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came 
 	return due.Resume(term, at(began), at(was), at(paused), at(came), calendar)
 }
 
-// extend keeps the date that the citizen was promised first.
+// extend checks the new due date of an extension, and keeps the date that the citizen was first promised.
 func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 	was := *cmp.Or(c.Moment(c.KPI.Due, before), new(int64))
 	until := *cmp.Or(c.Moment(c.KPI.Due, out), new(int64))

@@ -228,7 +228,7 @@ func (p Person) sharesNumber(o Person) bool {
 	return p.Number != "" && fold(p.Number) == fold(o.Number)
 }
 
-// namesDiffer ignores accents, letter case, signs and spaces. An unknown name differs from none.
+// namesDiffer reports whether two people's names are both known and differ, ignoring accents, case, signs and spaces.
 func (p Person) namesDiffer(o Person) bool {
 	return p.Name != "" && o.Name != "" && !names.Same(p.Name, o.Name)
 }

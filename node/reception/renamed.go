@@ -2,7 +2,7 @@ package reception
 
 import "strings"
 
-// placeOf returns a commune's name as it stands before a date, without its kind.
+// placeOf returns a commune's name without "Xã" or "Phường", as it is written in a document's dateline.
 func placeOf(commune string) string {
 	return strings.TrimSpace(strings.TrimPrefix(strings.TrimPrefix(commune, "Xã "), "Phường "))
 }

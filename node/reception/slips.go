@@ -101,7 +101,8 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 // provisionalMark begins the remark behind a date that rests on proposed days off.
 const provisionalMark = " (tạm tính, chờ lịch nghỉ năm "
 
-// markProvisional adds that remark to a slip's due date, so that an office's own form has it too.
+// markProvisional marks a slip's due date as provisional if a year's days off aren't confirmed yet. The remark is part
+// of the value, so that an office's own form shows it too.
 func (d *Desk) markProvisional(c *schema.Collection, values map[string]any, s *slips.Slip) error {
 	if s.Values["due"] == "" {
 		return nil

@@ -73,8 +73,8 @@ func (d *Desk) Named(words string) (code, name string) {
 	return f.Code, cmp.Or(f.Short, f.Name)
 }
 
-// byAccident reports whether the words are only scattered over the name of a procedure, which
-// is a rare one or not the one that the model is sure of.
+// byAccident reports whether a search found a procedure only by coincidence: the words are scattered over its name, and
+// it is a rare procedure or not the one that the model is sure of.
 func byAccident(words string, f procedures.Found, guessed []Asked, list *procedures.List) bool {
 	said := list.Said(f.Code)
 	doubted := said == nil || len(guessed) > 0 && guessed[0].Code != f.Code && guessed[0].Guess.Score >= minBesideRecords
@@ -82,7 +82,7 @@ func byAccident(words string, f procedures.Found, guessed []Asked, list *procedu
 	return doubted && !f.Own && !f.Province && f.Replaces == "" && !strings.Contains(fold(names), fold(words))
 }
 
-// guess asks the model, and leaves out what the office doesn't receive any more.
+// guess returns the procedures that the model suggests for some words, except those that the office no longer receives.
 func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) (guessed []Asked, err error) {
 	if on, err := infer.Procedure.On(d.Engine); !on || err != nil {
 		return nil, err

@@ -6,7 +6,7 @@ import (
 	"maps"
 )
 
-// keepFirst keeps the first deadline when an officer puts the deadline off or takes it away.
+// keepFirst stores a record's original deadline when an officer postpones or removes the deadline.
 func (s *saving) keepFirst(context.Context) error {
 	if s.timed() || s.c.Clock != nil {
 		s.c.KeepFirstDeadline(s.before, s.said, s.Desk.Now().UnixMilli())
@@ -14,7 +14,7 @@ func (s *saving) keepFirst(context.Context) error {
 	return nil
 }
 
-// date sets the deadline by the term, unless a person has chosen it.
+// date computes a record's deadline from its term, unless a person has chosen the deadline.
 func (s *saving) date(context.Context) error {
 	fields, after := s.c.KPI, s.after()
 	if !s.timed() || s.changes(fields.Due) || s.c.Done(after) {

@@ -16,8 +16,8 @@ import (
 
 // This file has the rules of registers whose records are signed and numbered: the pack's keys frozen and numbering.
 
-// checkStrictMove holds a move of a register with frozen statuses to the record as it stands. Other registers accept a
-// move on an older version and leave a conflict, but nobody may sign a text that she hasn't seen.
+// checkStrictMove refuses a workflow move in a register with frozen statuses if the record has changed since version
+// seen, or has conflicts. Other registers accept the move and leave a conflict, but nobody may sign an unseen text.
 func (o *Office) checkStrictMove(c *schema.Collection, m *schema.Move, v *engine.View, seen string) error {
 	if c.Frozen == nil {
 		return nil

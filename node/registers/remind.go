@@ -15,7 +15,7 @@ import (
 // Reason is why a record needs attention.
 type Reason string
 
-// The reasons.
+// The reasons for a reminder.
 const (
 	Overdue    Reason = "overdue"
 	Nobody     Reason = "nobody"     // no person holds it
@@ -30,7 +30,7 @@ var byUrgency = []Reason{Overdue, Nobody, Unaccepted, Approval, Soon, Undated}
 // Level is how far up the hierarchy a reminder has escalated.
 type Level int
 
-// The levels.
+// The levels of escalation: the officer who holds the record, the head of the department, and the chairman.
 const (
 	Holder Level = iota
 	Head

@@ -83,8 +83,9 @@ func (s *saving) endRequests(context.Context) error {
 	return nil
 }
 
-// guardDeadline keeps the form from being a way round a leader's approval. Anybody may still correct a due date on the
-// day of receipt, replace an impossible one, settle a conflict, or change it together with what it follows from.
+// guardDeadline refuses a direct edit of a due date that would bypass a leader's approval. Anybody may still correct a
+// due date on the day of receipt, replace an impossible one, settle a conflict, or change it together with what it
+// follows from.
 func (s *saving) guardDeadline(context.Context) error {
 	reserved := slices.ContainsFunc(s.c.Moves, func(m *schema.Move) bool {
 		return m.Clock == schema.ClockExtend && m.ForLeader()

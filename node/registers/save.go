@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// saving is an officer's change while it is being completed.
+// saving holds an officer's change to a record while [Office.Complete] applies the pack's rules to it.
 type saving struct {
 	*Office
 	c         *schema.Collection
@@ -80,7 +80,7 @@ func refuse(field, vi, en string) error {
 		Message: node.Text{VI: "Chưa lưu được: có trường cần sửa.", EN: "not saved: some fields have to be corrected"}}
 }
 
-// refuseFixed keeps a record's origin, its giver and its first deadline as they are.
+// refuseFixed refuses a change to a record's origin, to who gave the work, or to its first deadline.
 func (s *saving) refuseFixed(context.Context) error {
 	for _, f := range s.c.Fields {
 		giver := f.Name == s.w.By && len(s.w.Approval) > 0 && !s.Desk.Pack().Oversees(s.Me.Roles)
@@ -152,8 +152,8 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 // timed reports whether the register's deadlines follow from terms, not from procedures.
 func (s *saving) timed() bool { return s.c.Work != nil && s.c.KPI != nil && s.c.Clock == nil }
 
-// enter notes who makes a record. What has an origin or gets a number is received now, even if it is
-// already late.
+// enter fills in a new record's author. One that has an origin or gets a number is also marked as received now, even if
+// it is already late.
 func (s *saving) enter(context.Context) error {
 	if s.id != nil {
 		return nil
@@ -204,7 +204,7 @@ func (s *saving) move(context.Context) error {
 	return err
 }
 
-// refuseAccused keeps a complaint from ending up with the one officer who can't see it.
+// refuseAccused refuses to assign a complaint to the officer whom it is about, who can't see it.
 func (s *saving) refuseAccused(context.Context) error {
 	if s.c.Secret == nil {
 		return nil
@@ -235,7 +235,7 @@ func (s *saving) locate(context.Context) error {
 	return nil
 }
 
-// place puts work without a department into that of its holder, whose head is then told of it.
+// place fills in a record's empty department from the officer it is assigned to, so that the department's head is told.
 func (s *saving) place(context.Context) error {
 	if s.c.KPI == nil || s.w.Department == "" || !s.changes(s.c.AssignedField) {
 		return nil

@@ -32,7 +32,7 @@ type unit struct {
 	members            []string
 }
 
-// staff is who belongs where, as one officer sees it.
+// staff holds the office's departments and hamlets with their heads and members, from one officer's point of view.
 type staff struct {
 	me                   *schema.Viewer
 	leads                bool            // the officer oversees the whole office
@@ -118,7 +118,7 @@ func (s staff) approves(c *schema.Collection, values map[string]any) bool {
 	return s.leads || s.isMe(fields.Text(w.By).Get(values)) || s.heads(fields.Text(w.Department).Get(values))
 }
 
-// concerned returns the tags of what names the officer, their departments or their hamlets.
+// concerned returns the search tags that select the records of this officer, their departments and their hamlets.
 func (s staff) concerned() []schema.Tag {
 	var departments, hamlets []string
 	for _, u := range s.departments {

@@ -93,7 +93,7 @@ func (o *Office) turn(c *schema.Collection, values map[string]any, steps []recep
 	return t, err
 }
 
-// exists reports whether the office has the people that a move needs.
+// exists reports whether the office has the person that a move needs: a specialist to assign to, or a leader to ask.
 func (t turn) exists(m *schema.Move) bool {
 	if m.Assigns {
 		return t.specialist.ID != "" && t.specialist.ID != t.Me.ID

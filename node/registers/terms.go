@@ -38,7 +38,7 @@ func termsAt(desk *reception.Desk) (t terms, err error) {
 	return t, err
 }
 
-// specificity ranks a row. Whatever an office or its province sets beats what ships.
+// specificity ranks a setting of terms: the more specific wins, and any of the office or province beats the default.
 func specificity(w rules.Word) int {
 	switch {
 	case w.Record == crdt.RecordID{}:
