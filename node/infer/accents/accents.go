@@ -105,7 +105,7 @@ const sure = 0.9
 // Restore suggests the accents of a text. The score is the share of syllables expected to be right.
 func (m *Model) Restore(text string) infer.Suggestion[Restored] { return m.restore(text, m.named) }
 
-// AskName leaves a text that is known to be a name as it is, and lists each syllable's spellings.
+// AskName is Restore for a person's name: it leaves the text unchanged, and lists each syllable's possible spellings.
 func (m *Model) AskName(text string) infer.Suggestion[Restored] {
 	s := m.restore(text, func(sentence []Token, _ [][]reading) []bool { return slices.Repeat([]bool{true}, len(sentence)) })
 	s.Score, s.Why = 0, node.Text{VI: "ô này là họ tên", EN: "this field holds a name"}

@@ -97,7 +97,7 @@ func (m *Model) advance(column []*state, readings []reading) (next []*state, tot
 	return slices.Clone(next[:kept]), total
 }
 
-// link adds the step from one state to each of those that may follow it.
+// link adds the beam search's transitions, with their probabilities, from one state to each that may follow it.
 func (m *Model) link(from *state, next []*state) {
 	var histories [len(Sources)]history
 	for source := range histories {

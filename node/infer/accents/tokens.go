@@ -47,7 +47,7 @@ func inWord(r rune) bool {
 	return unicode.IsLetter(r) || unicode.IsDigit(r) || r >= 0x300 && unicode.IsMark(r)
 }
 
-// tokenLength keeps addresses and file names in one piece, so that they get no accents.
+// tokenLength returns the length of the first token of s. Addresses and file names stay whole, so they get no accents.
 func tokenLength(s string) int {
 	if r, size := utf8.DecodeRuneInString(s); !inWord(r) {
 		return size

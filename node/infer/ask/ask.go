@@ -77,7 +77,7 @@ func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
 	return all[:min(len(all), maxReadings)]
 }
 
-// draft is a reading while it is put together.
+// draft is an interpretation of a question while it is being built.
 type draft struct {
 	Reading
 	says []node.Text
@@ -118,7 +118,7 @@ func (o Office) readAs(c *schema.Collection, q question) (all []infer.Suggestion
 	return all
 }
 
-// withRest takes words that the phrase book lacks for a procedure, or for a text to search.
+// withRest adds a question's unrecognised words to a draft, as the name of a procedure or else as text to search for.
 func (o Office) withRest(c *schema.Collection, d draft, rest string) draft {
 	if c != nil && c.Clock != nil && o.Procedure != nil {
 		if code, name := o.Procedure(rest); code != "" {

@@ -19,7 +19,7 @@ const (
 	day  = `(?:ngay )?(\d\d?) (?:thang )?(\d\d?)` + year
 )
 
-// periods are the ways to name one, the longer before those that they begin with.
+// periods lists the patterns that name a period of time. A longer pattern comes before any that it begins with.
 var periods = []struct {
 	says *regexp.Regexp
 	is   func(said []string, today tally.Day) tally.Range
@@ -81,7 +81,7 @@ func readPeriod(all []words.Word, today tally.Day) (_ tally.Range, n int) {
 	return tally.Range{}, 0
 }
 
-// parsed is the zero Range if there is no such period.
+// parsed formats its arguments and parses the result as a period. It returns the zero Range if there is no such period.
 func parsed(format string, parts ...any) tally.Range {
 	r, err := tally.ParseRange(fmt.Sprintf(format, parts...))
 	if err != nil {

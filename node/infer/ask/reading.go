@@ -21,7 +21,7 @@ func (q question) wantsFigure() bool {
 	return q.figure != "" || q.by != "" || q.state == doneLate || q.state == inTime
 }
 
-// begin chooses between a list and a figure.
+// begin starts the interpretation of a question, as either a list of records or a figure.
 func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
 	if !q.wantsFigure() {
 		d.Collection, d.Open, d.Overdue, d.Mine = c.ID, q.state == open || q.state == dueThen, q.state == overdue, q.mine != ""
@@ -99,7 +99,7 @@ func labelled(field, value string) string {
 	return strings.ToLower(field) + ": " + value
 }
 
-// with adds a condition. A list takes one for each field, a figure one in all.
+// with adds the filter field = value to a draft, if it fits. A list takes one for each field, and a figure only one.
 func (d draft) with(c *schema.Collection, field string, value any) (_ draft, fits bool) {
 	if d.Figure == "" {
 		f, has := c.Field(field)

@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// The fields.
+// The names of the fields that can be extracted from a document.
 const (
 	Name      = "name"
 	Number    = "number"
@@ -87,7 +87,7 @@ func newReader(text []rune) *reader {
 	return &reader{Paper{text, map[string]Found{}}, string(plain)}
 }
 
-// take notes a value unless the field has one.
+// take stores an extracted value for a field, unless the field already has one.
 func (r *reader) take(field string, v value, score float64, why node.Text) {
 	if _, has := r.Fields[field]; !has && v.text != "" {
 		r.Fields[field] = Found{infer.Suggestion[string]{Value: v.text, Score: score, Why: why}, v.from, v.to}
@@ -179,7 +179,7 @@ func (r *reader) compare() {
 // minProcedure is the score below which a title or request is about no known procedure.
 const minProcedure = 0.3
 
-// procedure looks at the paper's title and at what it asks for.
+// procedure finds the procedure that a document applies for, from its title and the request that it states.
 func (r *reader) procedure() error {
 	model, err := procedure.Shipped()
 	if err != nil {

@@ -59,7 +59,7 @@ var (
 	between = regexp.MustCompile(`^[ ,./'-]{1,3}$`)
 )
 
-// label is a label in the text.
+// label is a field's caption, such as "Họ và tên", that was found in the text, with its position and a score.
 type label struct {
 	field    string
 	from, to int

@@ -54,7 +54,7 @@ var (
 	request  = regexp.MustCompile(`\b(?:to khai|don de nghi|don xin|giay de nghi|thu tuc|ve viec|v/v|xin lam|xin|muon lam|muon|can lam|de nghi)\b(?: ?\(\d+\))?[ :]*([^\n.,;:(]{5,120})`)
 )
 
-// trimmed is some characters without the spaces and marks around them.
+// trimmed returns the characters from..to-1 as a value, without the spaces and punctuation around them.
 func (r *reader) trimmed(from, to int) value {
 	const marks = " \t\n.,;:_|/~-"
 	from = to - len(strings.TrimLeft(r.plain[from:to], marks))

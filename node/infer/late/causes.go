@@ -27,7 +27,7 @@ type cause struct {
 	register, what string
 }
 
-// What a cause is about.
+// The kinds of feature from which lateness is predicted.
 const (
 	byRegister = iota
 	byTime     // the share of the term that has gone

@@ -82,7 +82,7 @@ func (p *Past) learn(cases []job) *fit {
 	return f
 }
 
-// counted returns a fit without weights.
+// counted returns an untrained fit that has only the counts of all and of late records for each feature.
 func (p *Past) counted(cases []job) *fit {
 	f := &fit{map[cause]float64{}, map[cause]tally{}, map[string]float64{}}
 	for _, j := range cases {

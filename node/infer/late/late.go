@@ -102,7 +102,7 @@ func dues(cases []job) (all []int) {
 // Level is a coarse rating of the probability that a record will be late.
 type Level string
 
-// The levels.
+// The ratings of the risk that a record will be late.
 const (
 	Low      Level = "low"
 	Possible Level = "possible" // from 1 in 4
@@ -132,5 +132,5 @@ func (m *Model) Chance(c *schema.Collection, values map[string]any, now time.Tim
 	return &s
 }
 
-// minOfRegister is how many of a register's records it must have learned from.
+// minOfRegister is how many of a register's records the model must have learned from to predict for that register.
 const minOfRegister = 10

@@ -27,7 +27,7 @@ const (
 	HeldOutSection  = "petition/heldout"  // lines of SET, TOPIC, UNIT, URGENT and TEXT, with tabs between
 )
 
-// The classes. Weights stand in this order: topics, units, urgencies.
+// The classes into which petitions are sorted. The model's weights are in this order: topics, units, urgencies.
 var (
 	Topics    = []string{"roads", "waste", "water", "electricity", "street_order", "security", "building", "pollution", "health_education", "officers", "food_safety", "other"}
 	Units     = []string{"Kinh tế", "Văn hóa - Xã hội", "Văn phòng", "Trung tâm hành chính công", "Công an xã", Elsewhere}
@@ -119,8 +119,8 @@ type reading struct {
 	chances [len(Classes)][]float64
 }
 
-// MinLength is about the length of the vector of a short sentence. A text that says less gets
-// lower scores.
+// MinLength is the least norm by which a text's feature vector is divided, about that of a short sentence. A text that
+// says less gets lower scores.
 const MinLength = 90
 
 func (m *Model) read(text string) (r reading) {

@@ -68,7 +68,8 @@ func Open(all models.Sections) (*Model, error) {
 	return m, nil
 }
 
-// minLength is about the length of the vector of three telling words. A text that says less gets lower scores.
+// minLength is the least norm by which a text's feature vector is divided, about that of three telling words. A text
+// that says less gets lower scores.
 const minLength = 70
 
 // Suggest returns the codes of the likeliest procedures, the best first. It returns none if
@@ -136,7 +137,7 @@ func (m *Model) finish(words []Word) {
 	}
 }
 
-// vote passes on every vote of the features, and returns the length of their vector.
+// vote calls each with every weight that the features give to an output unit, and returns the norm of their vector.
 func (m *Model) vote(features []Feature, each func(f Feature, unit int, weight float64)) float64 {
 	var squares float64
 	for _, f := range features {

@@ -20,7 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// What tesseract may take for one page.
+// Limits on tesseract's time, memory and output for one page.
 const (
 	maxTime   = 60 * time.Second
 	maxMemory = 512 << 20
@@ -44,7 +44,7 @@ func program() (string, error) {
 	return path, nil
 }
 
-// recognize gives a picture to tesseract through a pipe.
+// recognize runs OCR on a picture, which it passes to tesseract through a pipe.
 func recognize(ctx context.Context, g *image.Gray) (*Page, error) {
 	path, err := program()
 	if err != nil {

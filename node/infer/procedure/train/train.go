@@ -193,8 +193,8 @@ func entries(file string) iter.Seq2[string, string] {
 	}
 }
 
-// readNotions also lists a single word without its accents, if that is what the bare letters
-// mostly mean in the texts.
+// readNotions parses the table of phrases and the notions that they stand for. It also lists a single word without its
+// accents, if that is what the bare letters mostly mean in the texts.
 func readNotions(all []class) procedure.Notions {
 	typed, plain := map[string]int{}, map[string]int{}
 	for _, c := range all {
