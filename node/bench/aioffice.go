@@ -48,7 +48,7 @@ func aiPetition(now func() time.Time, report Report) error {
 	return nil
 }
 
-// aiExtract reports only time: the task is rules, and there are no real papers to try them on.
+// aiExtract times the extraction of fields from a form. It reports no accuracy, since there are no real papers to try.
 func aiExtract(now func() time.Time, report Report) error {
 	const form = "TỜ KHAI ĐĂNG KÝ KHAI SINH\nKính gửi: Ủy ban nhân dân xã\nHọ, chữ đệm, tên người yêu cầu: LÒ THỊ MẪU\nNgày, tháng, năm sinh: 14/02/1990\n" +
 		"Nơi cư trú: Thôn Nà Mẫu, xã Mẫu\nGiấy tờ tùy thân: Căn cước số 000190000001\nQuan hệ với người được khai sinh: Mẹ\n"

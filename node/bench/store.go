@@ -13,14 +13,14 @@ import (
 	"github.com/vungxa/vungxa/node/demo"
 )
 
-// Budgets of a store.
+// The budgets for a node's memory and for the time to its first answer, with which Store compares its results.
 const (
 	anonymousLoading = 216 // MiB
 	anonymousAtRest  = 64  // MiB
 	firstAnswer      = 1000
 )
 
-// store is one run of Store.
+// store holds the directories and parameters of one run of the [Store] benchmark.
 type store struct {
 	dir     string // temporary, of all nodes
 	box     string // the measured node's directory

@@ -18,7 +18,7 @@ type SyncOptions struct {
 	Skipped  func(what, why string) // called for each measurement that is skipped
 }
 
-// Names of the carriers.
+// The names of the sync transports that can be measured.
 const (
 	carrierLibp2p = "libp2p"
 	carrierThin   = "thin"

@@ -26,7 +26,7 @@ var carriers = []struct {
 	measure func(ctx context.Context, r *syncRun, carrier string, on syncCase) error
 }{{carrierLibp2p, overProgram}, {carrierThin, overProgram}}
 
-// syncRun is one run of Sync.
+// syncRun holds the state of one run of the [Sync] benchmark.
 type syncRun struct {
 	SyncOptions
 	report Report
@@ -130,7 +130,7 @@ type cost struct {
 	took     time.Duration
 }
 
-// tell reports a cost.
+// tell reports the measured traffic and time of one sync case, for one transport on one link.
 func (r *syncRun) tell(carrier string, on syncCase, what string, c cost, limit *float64) {
 	name := carrier + "/" + on.name + "/" + what + "/"
 	if carrier != carrierThin {

@@ -70,7 +70,7 @@ func overBundle(ctx context.Context, r *syncRun) error {
 	return s.trip(ctx, fmt.Sprintf("first_%d_records", r.Records))
 }
 
-// name finds out the province's device.
+// name reads the device ID of the province's node into s.province.
 func (s *sticks) name() error {
 	device, err := daemon.ReadDevice(filepath.Join(s.dir, "province"))
 	s.province = device.String()

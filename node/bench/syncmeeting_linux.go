@@ -51,7 +51,7 @@ func overProgram(ctx context.Context, r *syncRun, carrier string, on syncCase) (
 	return m.large(ctx)
 }
 
-// small runs the small measurements, starting with two empty nodes.
+// small measures the sync cases with few records, from the first meeting of two empty nodes on.
 func (m *meeting) small(ctx context.Context) (err error) {
 	defer func() { err = errors.Join(err, m.stop()) }()
 	if err := errors.Join(os.RemoveAll(m.dir), demo.Provision(m.dir, rand.Reader)); err != nil {

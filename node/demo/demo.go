@@ -171,7 +171,7 @@ func finish(dir string, communes int) error {
 	return durable.WriteFile(filepath.Join(dir, fileDone), append(b, '\n'))
 }
 
-// done is the content of fileDone.
+// done is the JSON content of the file that marks a demo as complete.
 type done struct {
 	Format   int `json:"format"`
 	Communes int `json:"communes,omitempty"`

@@ -75,7 +75,7 @@ func (i *installer) fetch(province *update.Shelf) (fetched bool, err error) {
 	return true, carrier.Append(part, wanted.Have, uint64(part.Size), piece)
 }
 
-// launch starts the program that the shelf names. The bad release dies at once in 1 GiB.
+// launch simulates the launcher starting the current or trial release. The bad release dies at once in 1 GiB of RAM.
 func (i *installer) launch(ctx context.Context) error {
 	m, shelf := i.machine, i.machine.Carrier.Shelf
 	state, err := shelf.State()

@@ -230,7 +230,7 @@ func (o *openOffice) setClock(t time.Time) {
 	o.clock = t
 }
 
-// Save also notes the save's time, which the machine's heartbeats count.
+// Save saves to the office's engine and notes the time, so that the machine's simulated heartbeats count the save.
 func (o *openOffice) Save(ctx context.Context, s engine.Save) ([]crdt.RecordID, error) {
 	o.machines[0].saved = append(o.machines[0].saved, o.now())
 	return o.Engine.Save(ctx, s)

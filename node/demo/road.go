@@ -114,7 +114,7 @@ func (r *road) publish(random io.Reader) error {
 	return nil
 }
 
-// Connected offices sync during working hours. Deferred updates run at night.
+// night and calls are the times of day at which deferred updates run, and at which connected offices sync.
 const night, calls = time.Hour, 16 * time.Hour
 
 func (r *road) play(ctx context.Context, n int, day time.Time) error {

@@ -42,7 +42,7 @@ type story struct {
 	draw  *rand.Rand
 }
 
-// join lets an office join the province.
+// join admits a simulated office to the province, and notes what the administrator expects of it.
 func (s *story) join(n *neighbour) error {
 	*s.clock = n.joined
 	var certificates [][]byte

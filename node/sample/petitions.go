@@ -2,7 +2,7 @@ package sample
 
 import "time"
 
-// Channels and categories are free text, because the pack has no official codes for them.
+// The channels by which sample petitions arrive. Channels and categories are free text: the pack has no codes for them.
 var (
 	channels       = []string{"Trực tiếp", "Điện thoại", "Trực tuyến"}
 	channelWeights = []float64{30, 40, 30}

@@ -58,7 +58,7 @@ func (o *office) recent(days float64) (all []tick) {
 	return all
 }
 
-// meetings are held on Monday mornings. Most conclusions become a task at once.
+// meetings generates the weekly Monday morning meetings and their conclusions, most of which become a task at once.
 func (o *office) meetings() {
 	today := int(o.hours.reached) / dayMinutes
 	for day := today - recentDays; day <= today; day++ {
