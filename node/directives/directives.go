@@ -90,8 +90,7 @@ type keptAim struct {
 	Together *float64 `json:"together"`
 }
 
-// decode returns the zero value for a field that this version can't read: the directive is
-// still shown, without it.
+// decode parses a field that is stored as JSON. It returns the zero value if it can't, so the directive is still shown.
 func decode[T any](encoded string) (v T) {
 	if json.Unmarshal([]byte(encoded), &v) != nil {
 		return *new(T)
@@ -120,7 +119,7 @@ func (b *Book) read(collection string, records []engine.Placed) *Directive {
 	return d
 }
 
-// dayOf returns tally.Undated for what isn't a day.
+// dayOf parses a date such as 2026-11-05. It returns tally.Undated for anything else.
 func dayOf(date string) tally.Day {
 	t, err := time.Parse(time.DateOnly, date)
 	if err != nil {
@@ -161,7 +160,7 @@ func (b *Book) all() (all []*Directive, err error) {
 	return all, nil
 }
 
-// own reports whether a directive was issued on this side.
+// own reports whether this node's level issued a directive: the province at a province, or the commune at an office.
 func (b *Book) own(d *Directive) bool { return (b.SaveIn != nil) == (d.Collection == OfProvince) }
 
 // List returns the newest directives with their effects. A province lists only its own.

@@ -51,7 +51,8 @@ func (d *Directive) end() tally.Day {
 	return max(d.issued+window-1, min(d.deadline, cmp.Or(dayOf(d.Withdrawn), d.deadline)))
 }
 
-// after is the latest whole window, or the first one while that is still running.
+// after returns the days over which a directive's effect is measured: the latest whole window, or the first one while
+// that is still running.
 func (d *Directive) after(today tally.Day) tally.Range {
 	last := max(d.issued+window-1, min(today-1, d.end()))
 	return tally.Range{From: last - window + 1, To: last}

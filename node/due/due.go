@@ -18,7 +18,7 @@ import (
 // Unit is what a term is counted in.
 type Unit string
 
-// The units.
+// The units in which a term can be counted.
 const (
 	SameDay     Unit = "same_day"
 	Hours       Unit = "hours" // in which the office is open
@@ -146,7 +146,7 @@ func (u Unit) size() int {
 	return 1
 }
 
-// account is what is left of a term, and from when it is counted.
+// account holds the state of a deadline computation: what is left of the term, from when it runs, and the steps so far.
 type account struct {
 	term     Term
 	calendar *Calendar
@@ -159,7 +159,7 @@ func (a *account) say(at time.Time, says node.Text) {
 	a.answer.Steps = append(a.answer.Steps, Step{at, says})
 }
 
-// run counts what is left from a moment on.
+// run computes the deadline by counting the rest of the term from a given time.
 func (a *account) run(from time.Time) (Answer, error) {
 	if err := a.begin(from.In(a.calendar.Zone)); err != nil {
 		return Answer{}, err

@@ -31,7 +31,7 @@ type Gap struct {
 	Unsent int    `json:"unsent" doc:"Saves that its machines declared and that aren't here."`
 }
 
-// coverageOf returns nil except at a province.
+// coverageOf returns how many communes' figures are complete, and which have gaps. It returns nil except at a province.
 func (d *Desk) coverageOf(machines []Machine) *Coverage {
 	if d.Contacts == nil {
 		return nil

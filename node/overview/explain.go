@@ -128,7 +128,7 @@ func (d *Desk) UnitOf(f *schema.Figure, by, key string) Unit {
 	return Unit{key, node.Text{VI: name, EN: name}}
 }
 
-// Mend returns the fields in which a record that fails a rule is corrected.
+// Mend returns the fields that an officer has to edit to correct a record that fails a rule.
 func Mend(hit figures.Hit) (fields []string) {
 	for _, name := range hit.In.Mend {
 		if f, ok := hit.In.Counted.FieldFor(name); ok {

@@ -139,7 +139,7 @@ func PeriodOf(r tally.Range) Period {
 	return Period{max(r.From, 1).String(), max(r.To, 1).String()}
 }
 
-// target is one that the office has set in its settings.
+// target is a goal for a figure that an office has set in its settings, valid from a given day.
 type target struct {
 	scope, figure, from string
 	madeMS              int64
@@ -161,8 +161,8 @@ func (d *Desk) readTargets(records Records) error {
 	return err
 }
 
-// target returns the one in force at the end of a range: the office's, or else the pack's.
-// One commune's target says nothing about another, nor about several together, unless they were merged into it.
+// target returns a figure's goal at the end of the query's range: the office's, or else the pack's. One commune's
+// target says nothing about another, nor about several together, unless they were merged into it.
 func (d *Desk) target(f *schema.Figure, q figures.Query) *float64 {
 	if q.Scopes == nil {
 		q = d.Within(q, d.Communes())

@@ -112,8 +112,8 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	m.CompleteMS = m.completeMS(orZero(held.NewestEntryMS), last, now)
 }
 
-// completeMS computes CompleteMS. It ignores the last contact, because a USB drive or a laptop counts as a contact when
-// it arrives, although its data may be days old.
+// completeMS returns the time up to which all of a machine's saves have arrived. It ignores the last contact, because a
+// USB drive or a laptop counts as a contact when it arrives, although its data may be days old.
 func (m *Machine) completeMS(newestSaveMS int64, last fleet.Heard, now time.Time) int64 {
 	if newestSaveMS > now.UnixMilli() { // Its clock is wrong.
 		newestSaveMS = 0

@@ -150,12 +150,12 @@ var replaced []byte
 //go:embed data/others.jsonl.gz
 var others []byte
 
-// Of the same kind: taxes, customs, cooperatives, shipping.
+// economy holds more procedures in the format of others: those for taxes, customs, cooperatives and shipping.
 //
 //go:embed data/economy.jsonl.gz
 var economy []byte
 
-// What people call a procedure whose name says it otherwise, by its code.
+// everyday holds the everyday names that people use for procedures instead of the official ones, by code.
 //
 //go:embed data/everyday.json
 var everyday []byte
@@ -306,7 +306,7 @@ func (l *List) Get(code string) (*Procedure, bool, error) {
 	return p, err == nil, err
 }
 
-// portal is a line of the other files.
+// portal is the JSON form of a procedure in the embedded files that were taken from the national portal.
 type portal struct {
 	Code, Name, Field, Fee, Result, Source string
 	Short                                  string

@@ -27,7 +27,7 @@ func (b *Book) Unseen() (int, error) {
 	return len(changes), err
 }
 
-// unmarked returns the changes that would mark every rule of a known kind as it now stands.
+// unmarked returns the changes that write each known rule's current edition into a field (applied or seen).
 func (b *Book) unmarked(field fields.Text) (changes []engine.Change, err error) {
 	records, err := stored.List(b.Engine)
 	for _, p := range records {

@@ -31,7 +31,7 @@ func (b *Book) Letter(by string, d Draft) (Letter, error) {
 	}, err
 }
 
-// Post sends a letter to some communes.
+// Post sends the rule in l to the communes with the given codes.
 func (b *Book) Post(ctx context.Context, l Letter, communes []string) error {
 	values, err := stored.Parse(b.Pack, stored.Kind.Set(l.Kind), stored.From.Set(l.From), stored.Until.Set(l.Until),
 		stored.Basis.Set(l.Basis), stored.Content.Set(l.Content), stored.By.Set(l.By))

@@ -2,7 +2,7 @@ package rules
 
 import "github.com/vungxa/vungxa/node/internal/base/fields"
 
-// Collection has the province's rules at an office, and Keeper alone writes it.
+// Collection holds the province's rules at an office. Keeper is the only author that may write to it.
 const (
 	Collection = "province_rules"
 	Keeper     = "rules"

@@ -129,8 +129,8 @@ func Render(s Slip) ([]byte, error) {
 	return out.Bytes(), nil
 }
 
-// addForm defines what stands below the fixed heading. The line for a look-up follows any form, and takes its room
-// from the signatures, so that a slip is no longer with it than without.
+// addForm parses the body of a slip, below the fixed heading, into t. withLookup adds the line for looking up the
+// dossier, which takes its room from the signatures so that the slip gets no longer.
 func addForm(t *template.Template, body string, withLookup bool) error {
 	if !withLookup {
 		_, err := t.New("form").Parse(body)
