@@ -11,11 +11,11 @@ import (
 // and a nil one reads the same.
 type Authority struct {
 	Scope  Scope
-	Newest Cite
-	TimeMS int64 // of the newest checkpoint
-	Epoch  uint64
-	Floor  []Pos
-	Lapsed map[Device]bool
+	Newest Cite            // the newest checkpoint applied
+	TimeMS int64           // of the newest checkpoint
+	Epoch  uint64          // the highest authority epoch that a revocation has begun
+	Floor  []Pos           // how far every counted device has each log
+	Lapsed map[Device]bool // devices that no longer hold the floor back
 
 	chain     []*link // from the first to the newest
 	void      []*link // void checkpoints, each after its predecessor
@@ -35,7 +35,7 @@ type cover struct {
 	seq uint64
 }
 
-// headStep is a head and the checkpoint that named it.
+// headStep is one item in the history of a log's head at the hub: the head, and the checkpoint that listed it.
 type headStep struct {
 	at   Cite
 	head Head

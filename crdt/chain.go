@@ -63,13 +63,13 @@ func (a *Authority) Apply(c *Checkpoint, hash Hash) error {
 	return nil
 }
 
-// Holds reports whether the checkpoint has been applied, even if it is now void.
+// Holds reports whether the checkpoint with this position and hash has been applied, even if it is now void.
 func (a *Authority) Holds(at Cite, hash Hash) bool {
 	l := a.said(at)
 	return l != nil && l.hash == hash
 }
 
-// find returns the index in the chain of the checkpoint at, or where it would be inserted.
+// find returns the index in the chain of the checkpoint at, or where it would be inserted, and whether it is there.
 func (a *Authority) find(at Cite) (int, bool) {
 	return slices.BinarySearchFunc(a.chain, at, func(l *link, at Cite) int { return l.At.Compare(at) })
 }

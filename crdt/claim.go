@@ -17,7 +17,7 @@ type Claim struct {
 	By   Dot  // the operation that makes the claim
 	Over Pos  // what it supersedes
 	Pin  Head // the head that Over.Log must match; zero to take it from the cited checkpoint
-	Cite Cite
+	Cite Cite // the checkpoint that the claiming entry cites
 }
 
 // judge splits what operation i supersedes into positions that take effect now and claims that must wait. Positions in
@@ -65,7 +65,7 @@ func (r *Record) Arrived(log LogID, held Held) bool {
 	return changed
 }
 
-// count applies the pending claims for which holds is true, and reports whether there were any.
+// count returns the cell with those pending claims applied for which holds is true, and whether there were any.
 func (c Cell) count(holds func(Claim) bool) (Cell, bool) {
 	var counts []Claim
 	waits := slices.DeleteFunc(slices.Clone(c.Pending), func(p Claim) bool {

@@ -62,10 +62,9 @@ func (c Cell) forgotten(floor []Pos) bool {
 	return !present(c.Writes) && len(c.Over) == 0 && len(c.Pending) == 0 && c.below(floor)
 }
 
-// swept returns the log positions up to which a recreated record's old writes must stay deleted. It applies when
-// someone recreated a deleted record by its natural key without having seen it, as a second import does. A restore,
-// which lists what it has seen, brings everything back. made is the visible writes of the existence cell, and over is
-// what superseded deletions had seen.
+// swept returns the log positions up to which old writes stay deleted after a record was created again under its
+// natural key by someone who hadn't seen its deletion, as in a second import. It returns nil for a restore, which
+// brings everything back. made is the existence cell's visible writes; over is what superseded deletions had seen.
 func (r *Record) swept(made []Write, over []Pos) []Pos {
 	if !r.Ref.ByKey() || !present(made) || slices.ContainsFunc(made, restores) {
 		return nil

@@ -64,8 +64,8 @@ func (a *Authority) upTo(p Pos) Pos {
 	return Pos{p.Log, seq}
 }
 
-// counts returns the positions that a write supersedes, with each one in a revoked device's log lowered to the last
-// valid entry: a writer who saw the revoked entries also saw those before them.
+// counts adjusts the positions that a write supersedes (over) for revocations. It lowers each one in a revoked device's
+// log to the last valid entry: a writer who saw the revoked entries also saw those before them.
 func (a *Authority) counts(over []Pos) []Pos {
 	var counts []Pos
 	for _, p := range over {

@@ -137,7 +137,7 @@ func (f *Forks) parts(l LogID, branch Hash, head Head) []Pin {
 // Deprecated: a log has one history, and the node no longer names branches. See [BranchName].
 type On func(log LogID, seq uint64, hash Hash) (branch Hash, held bool)
 
-// meant identifies a branch by the log in which it was written.
+// meant is the side of a fork that an entry refers to: the log's original name, and the branch's hash.
 type meant struct {
 	log    LogID
 	branch Hash

@@ -16,7 +16,7 @@ type Time struct {
 	At        Stamp // the effective time; 0 sorts last
 	FromMS    int64 // time of the cited checkpoint; 0 if there is none
 	UntilMS   int64 // when the hub committed it; 0 if it hasn't yet
-	Witnessed bool
+	Witnessed bool  // the hub has committed it
 	// Suspect means that the device's clock was wrong, so the write shouldn't win a conflict without review. The
 	// timestamp was more than MaxAhead out of bounds, or broke MaxClaimAhead or MaxClaimBehind.
 	Suspect bool
@@ -54,7 +54,8 @@ func (a *Authority) beginMS() int64 {
 	return a.chain[0].TimeMS - MaxClaimBehind
 }
 
-// witness returns when the hub committed an entry. A log's witnesses are sorted by seq, and leave no gaps.
+// witness returns when the hub committed the entry at p, in Unix milliseconds, or false if it hasn't yet. A log's
+// witnesses are sorted by seq, and leave no gaps.
 func (a *Authority) witness(p Pos) (int64, bool) {
 	ws := a.witnesses[p.Log]
 	lo, hi := 0, len(ws)
@@ -71,7 +72,7 @@ func (a *Authority) witness(p Pos) (int64, bool) {
 	return ws[lo].TimeMS, true
 }
 
-// newest sorts a cell's concurrent writes by effective time, newest first. Ties go to the larger log, then dot.
+// newest is the comparison that sorts concurrent writes by effective time, newest first, and then by the larger dot.
 func newest(a, b Sibling) int {
 	return cmp.Or(cmp.Compare(b.Time.At, a.Time.At), b.Dot.Compare(a.Dot))
 }

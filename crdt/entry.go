@@ -68,7 +68,7 @@ type Op struct {
 	Erased Hash
 }
 
-// Pack names the version of the pack under which an entry was made.
+// Pack identifies the pack (the definitions of registers and fields), and its version, under which an entry was saved.
 type Pack struct {
 	ID      string
 	Version uint32

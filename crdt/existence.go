@@ -16,7 +16,7 @@ const (
 )
 
 // existence derives a record's state from the visible writes of its existence cell (made) and of its other cells
-// (fields). seen is what superseded deletions had seen.
+// (fields). seen is what superseded deletions had seen. after lists the writes that the deletion hadn't seen.
 func existence(made, fields []Write, seen []Pos) (is Existence, after []Write) {
 	erased := func(w Write) bool { return len(w.Value) == 0 }
 	if made = slices.DeleteFunc(slices.Clone(made), erased); len(made) == 0 {

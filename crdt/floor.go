@@ -37,9 +37,9 @@ type Roll struct {
 type Standing struct {
 	Counted     bool
 	Incarnation Incarnation
-	Number      uint64
-	TimeMS      int64 // when its last acknowledgement arrived
-	Held        []Pos
+	Number      uint64 // of its last acknowledgement
+	TimeMS      int64  // when its last acknowledgement arrived
+	Held        []Pos  // how far it has acknowledged each log
 }
 
 // Hear records a device's acknowledgement of what it has stored; held looks up the hub's own logs. The hub must already

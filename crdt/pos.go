@@ -2,8 +2,7 @@ package crdt
 
 import "slices"
 
-// Lists of positions are sorted by log and name each log once.
-
+// find returns the index of log l in ps, or where to insert it. Position lists are sorted by log, without duplicates.
 func find(ps []Pos, l LogID) (int, bool) {
 	return slices.BinarySearchFunc(ps, l, func(p Pos, l LogID) int { return p.Log.Compare(l) })
 }
@@ -19,7 +18,7 @@ func seqOf(ps []Pos, l LogID) uint64 {
 // Covers reports whether ps, which is sorted by log, reaches p or beyond.
 func Covers(ps []Pos, p Pos) bool { return seqOf(ps, p.Log) >= p.Seq }
 
-// union returns the larger seq of a and b for each log, sorted by log.
+// union merges two lists of log positions into one, sorted by log, that has the larger seq for each log.
 func union(a, b []Pos) []Pos {
 	out := slices.Clone(a)
 	for _, p := range b {

@@ -68,7 +68,7 @@ func (a *Authority) Reach(c *Checkpoint) Reach {
 	return r
 }
 
-// named returns the logs in the checkpoint's floor, and those with a head in its epoch up to it.
+// named returns the logs that the checkpoint gives a floor, or that it or an earlier one of its hub epoch gives a head.
 func (l *link) named() []LogID {
 	named := map[LogID]bool{}
 	for _, p := range l.Floor {
@@ -101,7 +101,7 @@ func (r *Reach) join(s Reach) {
 	r.Cited, r.Heads = append(r.Cited, s.Cited...), append(r.Heads, s.Heads...)
 }
 
-// times adds to r the ranges of timestamps whose writes may sort differently once the time of checkpoint now applies.
+// times sets r.UnwitnessedMS and r.BeforeMS: the timestamps whose writes may sort differently after checkpoint now.
 func (r *Reach) times(a *Authority, now *link) {
 	first := now
 	for first.prev != nil {

@@ -125,8 +125,8 @@ func (rd Reader) differ(sibs []Sibling) bool {
 	})
 }
 
-// rests reports whether a write replaced a hidden one, even one that never arrived here. Without Whole it uses only
-// what every reader knows, so that all agree.
+// rests reports whether w replaced a hidden write, even one that never arrived here; waits is the cell's pending
+// claims. Without Whole it uses only what every reader knows, so that all agree.
 func (rd Reader) rests(w Write, waits []Claim, hidden []Hidden) bool {
 	return rd.Whole && slices.ContainsFunc(hidden, func(h Hidden) bool { return Covers(w.Over, h.Pos()) }) ||
 		slices.ContainsFunc(w.Over, rd.Authority.cutAway) ||

@@ -37,7 +37,7 @@ type Cell struct {
 	Pending []Claim
 }
 
-// Record is a map of cells. A cell that was never written isn't there.
+// Record is the merged state of one record, such as a dossier: a cell for each field or set element ever written.
 type Record struct {
 	Ref        Ref
 	Scope      Scope
@@ -115,7 +115,7 @@ func (r *Record) Apply(e *Entry, i int, held Held) {
 	set[string(op.Elem)] = set[string(op.Elem)].apply(w, waits)
 }
 
-// write returns the entry's i-th operation as a write, and those of its claims that have to wait.
+// write converts the entry's i-th operation to a Write. It also returns the claims that can't be checked yet.
 func (e *Entry) write(i int, held Held) (Write, []Claim) {
 	counts, waits := e.judge(i, held)
 	return Write{
@@ -140,7 +140,7 @@ func (c Cell) apply(w Write, waits []Claim) Cell {
 	return merged.settle()
 }
 
-// settle removes the superseded writes and sorts the rest.
+// settle returns the cell without its superseded writes, and with the rest sorted newest first.
 func (c Cell) settle() Cell {
 	c.Writes = slices.DeleteFunc(c.Writes, func(w Write) bool { return Covers(c.Over, w.Pos()) })
 	slices.SortFunc(c.Writes, func(a, b Write) int {
@@ -180,7 +180,7 @@ func (r *Record) Known() []Pos {
 // arrive before the record's creation are kept, but not shown.
 func (r *Record) Exists() bool { return present(r.Cells[FieldExistence].Writes) }
 
-// present reports whether any write is True, so that an add wins.
+// present reports whether any of the writes to a set element or existence cell is True: an add wins over a removal.
 func present(ws []Write) bool {
 	return slices.ContainsFunc(ws, func(w Write) bool { return bytes.Equal(w.Value, []byte{True}) })
 }

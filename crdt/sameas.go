@@ -35,7 +35,7 @@ func Same(id RecordID, edges func(RecordID) []RecordID) []RecordID {
 // SameAsElem encodes a record's id as an element of the SameAs set: a CBOR byte string of 16 bytes.
 func SameAsElem(id RecordID) []byte { return append([]byte{0x50}, id[:]...) }
 
-// ParseSameAs reads what SameAsElem writes.
+// ParseSameAs decodes an element of the SameAs set into the duplicate record's id. It returns false if it is malformed.
 func ParseSameAs(elem []byte) (RecordID, bool) {
 	if !isRecordID(elem) {
 		return RecordID{}, false
@@ -43,7 +43,8 @@ func ParseSameAs(elem []byte) (RecordID, bool) {
 	return RecordID(elem[1:]), true
 }
 
-// Group reads one field of several duplicate records, as if all their visible writes were in one cell.
+// Group reads one field of several duplicate records, as if all their visible writes were in one cell. priors is nil,
+// or has each cell's [Reader.Prior].
 func (rd Reader) Group(cells []Cell, priors []func() []Write, p Policy) Reading {
 	var all Reading
 	for i, c := range cells {

@@ -58,7 +58,7 @@ func isName(s string) bool {
 	return len(s) > 0 && len(s) <= MaxName
 }
 
-// cellName names a cell within a collection.
+// cellName identifies a cell by its record, field number and, in a set, element. It serves as a map key.
 type cellName struct {
 	record RecordID
 	field  uint32

@@ -5,8 +5,6 @@ import (
 	"slices"
 )
 
-// This file builds what a device writes: operations that list what their author had seen, and the entry's pins.
-
 // Seen returns the positions that a new write to the cell supersedes if its author has read the logs only up to seen;
 // nil means all of [Cell.Known]. Where a log has written to the cell since, the result is the seen position, which need
 // not be a write to this cell.
@@ -31,7 +29,7 @@ func (r *Record) Assign(field uint32, value []byte, seen []Pos) Op {
 	}
 }
 
-// Put returns the operation that adds an element to a set, or removes it.
+// Put returns the operation that adds elem to a set or, if present is false, removes it. seen is as in [Record.Assign].
 func (r *Record) Put(field uint32, elem []byte, present bool, seen []Pos) Op {
 	cell := r.Sets[field][string(elem)]
 	return Op{
@@ -40,7 +38,7 @@ func (r *Record) Put(field uint32, elem []byte, present bool, seen []Pos) Op {
 	}
 }
 
-// Create returns the operation that creates or restores the record. It supersedes the deletions that were seen.
+// Create returns the operation that creates or restores the record. It supersedes deletions up to seen, or all if nil.
 func (r *Record) Create(seen []Pos) Op {
 	return Op{
 		Collection: r.Collection, Record: r.Ref, Field: FieldExistence, Value: boolean(true),
@@ -48,8 +46,8 @@ func (r *Record) Create(seen []Pos) Op {
 	}
 }
 
-// Delete returns the operation that deletes the record. It lists everything seen of the record, so that concurrent
-// edits can be detected ([EditedAfter]).
+// Delete returns the operation that deletes the record. It lists the record's writes up to seen (all if nil), so that
+// concurrent edits can be detected ([EditedAfter]).
 func (r *Record) Delete(seen []Pos) Op {
 	var over []Pos
 	var standing []Write
@@ -78,7 +76,7 @@ func fit(over []Pos, standing []Write) []Pos {
 	return over
 }
 
-// made returns Op.Made for a record with a natural key: its newest creation, or else its newest existence write.
+// made returns, for Op.Made, where a record with a natural key was last created, or else its newest existence write.
 func (r *Record) made() Pos {
 	writes := r.Cells[FieldExistence].Writes
 	if !r.Ref.ByKey() || len(writes) == 0 {

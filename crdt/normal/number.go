@@ -128,7 +128,7 @@ func half(bits uint16) float64 {
 	return f
 }
 
-// head reads the first byte of a CBOR item and its argument.
+// head parses the head of a CBOR item: its major type, its argument n (a value or length), and the bytes after it.
 func head(b []byte) (major byte, n uint64, rest []byte, ok bool) {
 	if len(b) == 0 {
 		return 0, 0, nil, false

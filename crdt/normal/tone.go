@@ -9,11 +9,10 @@ import (
 // marks are the five tones, as combining characters: huyền, sắc, hỏi, ngã, nặng.
 var marks = [...]string{"\u0300", "\u0301", "\u0309", "\u0303", "\u0323"}
 
-// pair is two vowels of which one carries the tone.
+// pair is two adjacent Vietnamese vowels, such as òa, of which one carries the tone mark.
 type pair struct{ first, second rune }
 
-// moved maps a pair of the older convention (òa, òe, ùy) to the newer (oà, oè,
-// uỳ).
+// moved maps a vowel pair with its tone mark in the older place (òa, òe, ùy) to the newer spelling (oà, oè, uỳ).
 var moved = movedTones()
 
 func movedTones() map[pair]pair {

@@ -32,7 +32,7 @@ type wireAck struct {
 	Signature   []byte
 }
 
-// scopedLog names a log within the scopes of an acknowledgement.
+// scopedLog is a row of an encoded acknowledgement's log table: an index into its scopes, and the rest of the log's id.
 type scopedLog struct {
 	_     struct{} `cbor:",toarray"`
 	Scope uint

@@ -26,7 +26,7 @@ func CheckValue(b []byte) error {
 	return err
 }
 
-// checkItem checks the first item of b, at nesting depth within, and returns the bytes after it.
+// checkItem checks that b begins with a canonical CBOR item, at nesting depth within, and returns the bytes after it.
 func checkItem(b []byte, within int) (rest []byte, err error) {
 	if len(b) > 0 && b[0]>>5 == majorSimple {
 		return checkSimple(b)
@@ -57,7 +57,8 @@ func checkItem(b []byte, within int) (rest []byte, err error) {
 	return nil, fmt.Errorf("%w: a tag, or more elements than a list may have: %d", ErrFormat, n)
 }
 
-// checkPairs checks a map's pairs, whose keys must be sorted and unique.
+// checkPairs checks the n pairs of a CBOR map at depth within, for sorted, unique keys. It returns the bytes after
+// them.
 func checkPairs(b []byte, n uint64, within int) (rest []byte, err error) {
 	var before []byte
 	for range n {

@@ -83,7 +83,8 @@ type walk struct {
 	err    error
 }
 
-// known counts the table rows that come from the entry before the segment, and so aren't sent.
+// known counts the rows of a segment's lookup tables that the reader gets from the previous entry, and that aren't
+// sent.
 type known struct{ logs, officers, packs, collections int }
 
 // recordAt is a row of the table that lists each record that a segment's operations write to.
@@ -178,7 +179,7 @@ func (w *walk) fail(what string, n uint64) {
 	}
 }
 
-// spend charges the minimum size of something decoded to the budget, and reports whether the walk can go on.
+// spend charges n decoded bytes against the segment's size limit, and reports whether decoding may go on.
 func (w *walk) spend(n int) bool {
 	if w.budget -= n; w.budget < 0 {
 		w.fail("columns of more bytes than", MaxSegmentBody)
@@ -243,7 +244,7 @@ func (w *walk) small(c class, v *uint64, most uint64) {
 	}
 }
 
-// delta codes a number as its zigzag-encoded difference from another.
+// delta writes or reads the number *v in column c, as its zigzag-encoded difference from the number from.
 func (w *walk) delta(c class, v *uint64, from uint64) {
 	d := int64(*v - from)
 	z := uint64(d<<1) ^ uint64(d>>63)
@@ -348,7 +349,7 @@ func grown[T any](w *walk, rows []T, known, each int) []T {
 	return append(rows[:known:known], make([]T, n)...)
 }
 
-// record codes a row of the record table. Kind 0 is named by a key, and kind n by a dot in the log at index n-1.
+// record writes or reads row i of the segment's record table. Kind 0 is a natural key, and kind n a dot in log n-1.
 func (w *walk) record(i int) {
 	r, before := &w.records.rows[i], recordAt{}
 	if i > 0 {

@@ -231,7 +231,7 @@ func continuesRecord(e *crdt.Entry, i int) bool {
 	return i > 0 && recordNameOf(&e.Ops[i]) == recordNameOf(&e.Ops[i-1])
 }
 
-// recordName is how an operation identifies its record.
+// recordName is what an operation says of its record (collection, Ref and Op.Made): a row of an entry's record table.
 type recordName struct {
 	collection string
 	ref        crdt.Ref

@@ -67,7 +67,7 @@ func payload(op *crdt.Op) []byte {
 	return append(b, op.Value...)
 }
 
-// splitPayload is the inverse of payload. A set's value is the one byte after its element.
+// splitPayload splits an encoded payload into the set element, if any, and the value. A set's value is the last byte.
 func splitPayload(kind crdt.Kind, b []byte) (elem, value []byte) {
 	if kind == crdt.Assign || len(b) < 3 || b[0] != 0x82 {
 		return nil, b
@@ -75,7 +75,7 @@ func splitPayload(kind crdt.Kind, b []byte) (elem, value []byte) {
 	return b[1 : len(b)-1], b[len(b)-1:]
 }
 
-// opKey returns the i-th operation's own key, or else derives it from the entry's.
+// opKey returns the commitment key of the entry's i-th operation: its own, or else one derived from the entry's key.
 func opKey(e *crdt.Entry, i int) crdt.Key {
 	if k := e.Ops[i].Key; k != (crdt.Key{}) {
 		return k
@@ -112,7 +112,7 @@ func Erase(e *crdt.Entry, i int) *crdt.Entry {
 	return &erased
 }
 
-// EraseOp is like Erase, for an entry in carried form.
+// EraseOp erases the payload of the i-th operation of an encoded entry, like [Erase], and returns the new encoding.
 func EraseOp(entry []byte, i int) ([]byte, error) {
 	e, err := DecodeEntry(entry)
 	if err != nil {

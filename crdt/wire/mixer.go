@@ -44,7 +44,7 @@ func squash(d int32) int32 {
 	return (squashAt[i]*(128-w) + squashAt[i+1]*w + 64) >> 7
 }
 
-// stretch is the inverse of squash.
+// stretch maps a probability in 1/4096 to log-odds in 1/256, for mixing predictions. It is the inverse of squash.
 var stretch = func() (t [4096]int16) {
 	next := int32(0)
 	for x := int32(-2047); x <= 2047; x++ {
@@ -126,14 +126,14 @@ func copyPrimed() *predictor {
 	return p
 }
 
-// reset makes a predictor equal to the primed one.
+// reset returns the compression model to its state just after training on the dictionary.
 func (p *predictor) reset() {
 	past := append(p.past[:0], primed.past...)
 	*p = *primed
 	p.past = past
 }
 
-// question is the prediction of one bit: the slots that were consulted, and the result.
+// question holds the compression model's prediction of one bit, and the slots and weights that learn then updates.
 type question struct {
 	slots   [inputs]*uint32
 	evident [inputs]int32
@@ -144,7 +144,8 @@ type question struct {
 }
 
 // ask fills q with the probability that the next bit is 1, mixed from the predictions of the contexts. node identifies
-// the bit within its value. The caller supplies q, to avoid an allocation for every bit.
+// the bit within its value. The caller supplies q, to avoid an allocation for every bit. of is ofNumbers or ofTexts,
+// and expects is the bit that a text match predicts, or -1.
 func (p *predictor) ask(q *question, of int, contexts []uint32, node uint32, expects int) {
 	q.n, q.expects = len(contexts), expects
 	set := 0
@@ -183,8 +184,8 @@ func (q *question) learn(bit uint32) {
 	}
 }
 
-// expects predicts the next bit from an earlier occurrence of the recent text. It returns -1 if there is none, or if
-// that disagrees with the bits of the current byte so far (node).
+// expects predicts bit number place of the current byte from an earlier occurrence of the recent text. It returns -1 if
+// there is none, or if that disagrees with the byte's bits so far (node).
 func (p *predictor) expects(node uint32, place int) int {
 	if p.length == 0 {
 		return -1
@@ -220,7 +221,7 @@ func (p *predictor) saw(b byte) {
 	*at = int32(n)
 }
 
-// alike returns how many bytes before positions a and b are equal, or 0 if that is fewer than matchBytes.
+// alike returns the length of the match that ends at positions a and b of the text history, or 0 if below matchBytes.
 func (p *predictor) alike(a, b int) int {
 	n := 0
 	for n < matchMax && n < a && p.past[a-1-n] == p.past[b-1-n] {

@@ -86,7 +86,7 @@ func (w *walk) explicitOver(e *crdt.Entry, op *crdt.Op) {
 	}
 }
 
-// pos codes a position, relative to the entry in its own log, and to the seq last named in any other.
+// pos writes or reads a log position in entry e, as a delta from e's seq or, in another log, from the seq last named.
 func (w *walk) pos(e *crdt.Entry, p *crdt.Pos) {
 	at := place(w, colOverLog, &w.logs, &p.Log)
 	if at == 0 {

@@ -159,8 +159,8 @@ func (t recordTables) dot(d crdt.Dot) wireDot {
 	return wireDot{Log: t.logs.place(d.Log), Seq: d.Seq, Index: d.Index}
 }
 
-// DecodeRecord reads what EncodeRecord writes. Its input comes from the local store, so it checks the form but not that
-// the encoding is canonical.
+// DecodeRecord decodes a record that EncodeRecord wrote. Its input comes from the local store, so it checks the form
+// but not that the encoding is canonical.
 func DecodeRecord(b []byte) (*crdt.Record, error) {
 	var w wireRecord
 	if len(b) > MaxRecord {

@@ -146,7 +146,8 @@ func (s *Segment) entryArray() ([]byte, error) {
 	return array, err
 }
 
-// chooseColumns returns a columnar coding if it is smaller and decodes to the same entries, and otherwise whole.
+// chooseColumns returns the segment's smallest body: a columnar one that decodes to the same entries, or else whole,
+// the entries compressed as they are. before is the previous entry if the reader has it, or nil.
 func (c Codec) chooseColumns(s *Segment, whole *body, before *crdt.Entry) *body {
 	entries := make([]*crdt.Entry, len(s.Entries))
 	for i, b := range s.Entries {
@@ -269,7 +270,7 @@ func (c Codec) columns(s *Segment, b *body, before *crdt.Entry) ([]*crdt.Entry, 
 	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 2", ErrFormat, b.coding)
 }
 
-// readBody decodes the body into the segment's entries.
+// readBody decompresses b and sets s.Entries from it. before is the previous entry if b was encoded onto it, or nil.
 func (c Codec) readBody(s *Segment, b *body, before *crdt.Entry) (d Decoded, err error) {
 	d.Segment = s
 	if b.coding == codingEntries {
@@ -300,7 +301,7 @@ func (s *Segment) saltList() [][]byte {
 	return list[:last]
 }
 
-// saltMap is the inverse of saltList, for a segment that begins at seq first.
+// saltMap turns the encoded list of salts of a segment that begins at seq first into a map by span number.
 func saltMap(list [][]byte, first uint64) (map[uint64]Salt, error) {
 	salts := map[uint64]Salt{}
 	for i, b := range list {
@@ -429,7 +430,8 @@ func (s *Segment) Open() ([]*crdt.Entry, error) {
 	return entries, nil
 }
 
-// checkPlace checks that an entry belongs at its index in the segment, and that its salt isn't there if it was erased.
+// checkPlace checks that e has the log and seq of the segment's i-th entry and, if erased, comes without its span's
+// salt.
 func (s *Segment) checkPlace(i int, e *crdt.Entry) error {
 	if e.Log != s.Log || e.Seq != s.First+uint64(i) {
 		return fmt.Errorf("segment: %w: entry %d is not seq %d of its log", ErrFormat, i, s.First+uint64(i))

@@ -19,7 +19,7 @@ type stream interface {
 	ended() error // fails unless the input was read exactly to its end
 }
 
-// mixedUnits bounds the size of a mixed stream. A unit is a byte of text, a number, or 16 raw bits.
+// mixedUnits is the most that the slow predictor codes in one segment. A unit is a text byte, a number or 16 raw bits.
 const mixedUnits = 24 << 10
 
 // mixedBits bounds how many bits the predictor may code, since one number can take up to 127. Even an operation with a
@@ -37,7 +37,7 @@ type mixed struct {
 	err     error
 }
 
-// column is a column's context: its last two numbers, or its last four bytes and a hash of the current text.
+// column is the compression context of one column: its last two numbers, or its last four bytes and a hash of the text.
 type column struct{ last, before uint32 }
 
 func newMixWriter(p *predictor) *mixed {
@@ -129,7 +129,7 @@ func (m *mixed) length(contexts []uint32, length int) int {
 	return 64
 }
 
-// text codes bytes up to a 0, the highest bit of each first.
+// text compresses or decompresses the zero-terminated text *v in column c, the highest bit of each byte first.
 func (m *mixed) text(c class, v *[]byte) {
 	var read []byte
 	for i := 0; ; i++ {
@@ -169,7 +169,7 @@ func (m *mixed) textByte(c class, b uint32) uint32 {
 	return b
 }
 
-// bits codes each bit with probability 1/2.
+// bits writes or reads the low n bits of *v uncompressed, each with probability 1/2.
 func (m *mixed) bits(n int, v *uint64) {
 	if m.spend((n + 15) / 16); m.err != nil {
 		*v = 0

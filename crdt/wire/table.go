@@ -2,7 +2,7 @@ package wire
 
 import "slices"
 
-// table assigns indexes to values that entries repeat.
+// table is a segment's lookup table of repeated values, such as officers or logs, which entries then name by index.
 type table[T comparable] struct {
 	rows []T
 	at   map[T]int
@@ -27,7 +27,7 @@ func (t *table[T]) sort(compare func(a, b T) int) {
 	}
 }
 
-// place codes a value as its index in a table, and returns the index.
+// place writes or reads the value *v in column c as its index in lookup table t, and returns the index.
 func place[T comparable](w *walk, c class, t *table[T], v *T) int {
 	n := uint64(0)
 	if !w.reading {

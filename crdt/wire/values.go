@@ -35,7 +35,8 @@ const (
 	maxDigits = 24
 )
 
-// value is a payload to be coded: an assignment's value, or a set's element.
+// value is one operation whose payload is to be written or read, with the group of columns for its collection and
+// field.
 type value struct {
 	entry *crdt.Entry
 	op    *crdt.Op
@@ -240,7 +241,7 @@ func (w *walk) textsItem(v value, b *[]byte) {
 	}
 }
 
-// minuteItem codes a time as days from the stamp's day, hour and minute.
+// minuteItem writes or reads a CBOR time in whole minutes, as days from the entry's stamp, hour and minute.
 func (w *walk) minuteItem(v value, b *[]byte) {
 	n, _ := unsigned(*b)
 	stampDay := uint64(v.entry.Stamp.Millis()+zoneMS) / dayMS
@@ -298,7 +299,7 @@ func dayFrom(ms uint64, stamp crdt.Stamp) (days int64, near bool) {
 	return days, ms >= dayMS && days > -nearDays && days < nearDays
 }
 
-// head returns the canonical head of a CBOR item.
+// head encodes the head of a CBOR item, its major type and its argument n (a value or length), in the shortest form.
 func head(major byte, n uint64) []byte {
 	major <<= 5
 	switch {
