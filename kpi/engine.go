@@ -130,7 +130,7 @@ func (e *Engine) group(name string) *group {
 	return g
 }
 
-// place identifies the sum to which a step is added when it comes due.
+// place identifies one of a group's monthly sums: the one to which a scheduled change (a step) is added when it is due.
 type place struct {
 	group *group
 	month Month
@@ -139,7 +139,7 @@ type place struct {
 
 func (e *Engine) place(s step) place { return place{s.group, e.calendar.month(s.at), s.slot} }
 
-// settle adds to the sums and returns the changed figures. Any changed sum changes at least its own month's figure.
+// settle adds the amounts in landed to their sums, and returns the changed figures: at least that of each sum's month.
 func (e *Engine) settle(landed map[place]int64) []Change {
 	var changes []Change
 	for p, n := range landed {

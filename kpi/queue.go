@@ -43,7 +43,7 @@ func (q *queue) push(w *waiting) {
 	heap.Push(&q.order, w)
 }
 
-// pop takes out the earliest step if it is due at now.
+// pop removes the earliest scheduled change if it is due by now, and returns it with its amount n.
 func (q *queue) pop(now int64) (s step, n int64, ok bool) {
 	if q.next() > now {
 		return step{}, 0, false

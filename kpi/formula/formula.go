@@ -145,7 +145,7 @@ func unary(op token.Token, a term) (term, error) {
 
 var arithmetic = map[token.Token]func(a, b Value) Value{token.ADD: add, token.SUB: subtract, token.MUL: multiply, token.QUO: divide}
 
-// comparisons give each operator's result for less, equal and greater.
+// comparisons gives each comparison operator's result when its left operand is less than, equal to or above its right.
 var comparisons = map[token.Token][3]bool{
 	token.EQL: {false, true, false}, token.NEQ: {true, false, true},
 	token.LSS: {true, false, false}, token.LEQ: {true, true, false},

@@ -9,7 +9,7 @@ import (
 // Dimensions are the ways in which a figure can be split, one at a time.
 var Dimensions = [...]string{"hamlet", "department", "kind", "officer"}
 
-// Register is a kind of record, and what is counted of it.
+// Register is a kind of record, such as dossiers, with the measures that are computed from those records.
 type Register struct {
 	ID       string
 	Measures []*Measure
@@ -51,7 +51,7 @@ const (
 	never  = math.MaxInt64 / 2
 )
 
-// span is what a record adds to a measure during [from, until). The zero span adds nothing.
+// span is the amount that a record dated date adds to a measure during [from, until), in Unix ms. The zero span adds 0.
 type span struct{ date, from, until, amount int64 }
 
 func moment(f formula.Formula, r *Row, missing int64) int64 {
@@ -89,7 +89,7 @@ func (m *Measure) span(r *Row) span {
 // Counts reports whether there is any range in which a record adds to the measure.
 func (m *Measure) Counts(r *Row) bool { return m.span(r).amount != 0 }
 
-// Clock is a moment, and the zone in which days are counted.
+// Clock is the current time for a table's figures, and the offset from UTC of the zone in which days are counted.
 type Clock struct {
 	NowMS         int64
 	OffsetMinutes int

@@ -6,9 +6,8 @@ import (
 	"slices"
 )
 
-// A table is kept as varints and texts: the clock, then each book with its groups. A series is
-// its entries, each key as the distance from the one before, and then its waiting steps.
-
+// writer encodes a Table as varints and texts: the clock, then each book with its groups. A series is its entries, each
+// key as the distance from the one before, and then its waiting steps.
 type writer struct {
 	out     []byte
 	waiting map[*series][]int64 // moments and amounts, in turn
@@ -77,7 +76,7 @@ func (r *reader) number() int64 {
 	return n
 }
 
-// length reads how many things follow, each of which takes a byte at least.
+// length reads the count of a list or text. A count above the remaining bytes marks the input as bad, and gives 0.
 func (r *reader) length() int {
 	n := r.number()
 	if r.bad = r.bad || n < 0 || n > int64(len(r.rest)); r.bad {
@@ -112,7 +111,7 @@ func (r *reader) group(group []series) {
 
 var errState = errors.New("tally: the kept state can't be read; count the records again")
 
-// Resume fills a new table from the State of one with the same registers, zone and split.
+// Resume loads a snapshot from [Table.State] into a new table, which must have the same registers, zone and split.
 func (t *Table) Resume(state []byte, registers []*Register) error {
 	r := reader{rest: state, into: t}
 	t.clock.NowMS = r.number()

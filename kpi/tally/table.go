@@ -15,7 +15,7 @@ import (
 	"slices"
 )
 
-// Table holds the sums of any number of registers and scopes.
+// Table holds daily sums of measures by register and scope, from which a figure is read for any range of days.
 type Table struct {
 	clock   Clock
 	split   bool // sums are kept by dimension too
@@ -70,7 +70,7 @@ func (t *Table) Apply(before, after *Row) {
 	}
 }
 
-// move subtracts what before added to each measure and adds what after does, in the sums of row of's scope and keys.
+// move updates the sums for a record that changed from before to after, either may be nil. of gives the scope and keys.
 func (t *Table) move(of, before, after *Row) {
 	b := t.book(of)
 	groups := append(make([][]series, 0, 1+len(Dimensions)), b.Total)
@@ -110,7 +110,7 @@ func (b *book) group(dimension int, key string) []series {
 	return group
 }
 
-// lengthBits is how many bits of a key in Places hold the bit length of a span's duration in days.
+// lengthBits is how many low bits of a key in book.Places say how long a record counts, as the bit length of its days.
 const lengthBits = 5
 
 // placed reports whether the measure needs the book.Places index, because its sums don't show its records' days.
@@ -148,7 +148,7 @@ func (t *Table) step(s step, n int64) {
 	}
 }
 
-// Advance moves the clock forward, never back, and counts the steps that it passes.
+// Advance moves the clock forward, never back, and adds the scheduled changes that have come due to the sums.
 func (t *Table) Advance(nowMS int64) {
 	if nowMS <= t.clock.NowMS {
 		return
@@ -179,7 +179,8 @@ func (t *Table) Scopes() (scopes []string) {
 	return slices.Compact(scopes)
 }
 
-// read returns the days whose steps make up the measure's value for a range.
+// read returns the days to add up for the measure's value in r: r itself for a flow, all days up to its end for a
+// stock.
 func (m *Measure) read(r Range) Range {
 	if m.Stock {
 		r.From = Undated
