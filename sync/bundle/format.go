@@ -121,7 +121,8 @@ func flag(b bool) uint8 {
 }
 
 // sealHead returns the header, which gives the readers access without naming them, and the cipher for the body. The key
-// is exported from the first reader's HPKE context, and encrypted to each other reader.
+// is exported from the first reader's HPKE context, and encrypted to each other reader. rest is the size of the
+// encrypted body in bytes.
 func sealHead(readers []*ecdh.PublicKey, rest int) ([]byte, cipher.AEAD, error) {
 	first, err := hpke.NewDHKEMPublicKey(readers[0])
 	if err != nil {

@@ -43,10 +43,10 @@ type File struct {
 	By      crdt.Device   // who wrote it
 	To      []crdt.Device // its recipients, if it was written here
 	Readers int           // number of recipients
-	Counter uint64
-	Part    uint64
-	Last    bool
-	Entries uint64 // number of entries, as the writer states it
+	Counter uint64        // numbers the writer's bundles
+	Part    uint64        // from 0
+	Last    bool          // no part follows
+	Entries uint64        // number of entries, as the writer states it
 	Scopes  []crdt.Scope
 	Took    replica.Took // the result of importing it
 	Refusal *reconcile.Refusal
@@ -124,7 +124,7 @@ func (b *Bundles) audiences() (all [][]crdt.Device) {
 	return all
 }
 
-// look sets a file's state, and returns its content if it is for this device.
+// look reads and decrypts a file on the drive and fills in f. It returns the content if the file is for this device.
 func (b *Bundles) look(s *Stick, f *File) *Content {
 	switch {
 	case f.Irregular:

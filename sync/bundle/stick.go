@@ -69,7 +69,7 @@ func OpenStick(dir string) (*Stick, error) {
 // Close closes the directory.
 func (s *Stick) Close() error { return s.root.Close() }
 
-// Found is a file that has a bundle's name, or begins like one.
+// Found is a file on a USB drive that may be a bundle, because it has a bundle's name or magic number.
 type Found struct {
 	Name      string
 	Size      int64
@@ -78,7 +78,7 @@ type Found struct {
 	Irregular bool // a directory, link or device
 }
 
-// List returns the files that have a bundle's name or beginning, ordered by name.
+// List returns the drive's files that have a bundle's name or magic number, ordered by name.
 func (s *Stick) List() (all []Found, err error) {
 	d, err := s.root.Open(".")
 	if err != nil {
@@ -154,7 +154,7 @@ func (s *Stick) Read(name string) (b []byte, err error) {
 	return b, err
 }
 
-// open opens a regular file, and fails if it isn't the same file as seen.
+// open opens a regular file for reading, and fails if it is no longer the file that an earlier Lstat described as seen.
 func (s *Stick) open(name string, seen fs.FileInfo) (*os.File, error) {
 	if !seen.Mode().IsRegular() {
 		return nil, fmt.Errorf("%s: %w", name, errIrregular)

@@ -87,13 +87,12 @@ func (b *Bundles) export(ctx context.Context, s *Stick, o Order) (out Exported, 
 	return out, b.removeFrom(s, o.To, part)
 }
 
-// ended reports whether a continuation has nothing to write: everything fitted on the previous drive, and nothing is
-// new.
+// ended reports whether an export that continues a previous drive (After) can be skipped, because w has nothing new.
 func (o *Order) ended(w *replica.Written) bool {
 	return o.After && !o.Reply && !w.Unfinished && w.Entries == 0
 }
 
-// repeats reports whether the next item doesn't fit, so that another part would make no progress.
+// repeats reports whether part w is full yet got no further than the last one, so that the export must stop.
 func repeats(order replica.Order, w *replica.Written) bool {
 	return order.From != nil && w.Full && maps.Equal(w.Sent, order.From) && slices.Equal(w.Enclosed, order.Enclosed)
 }
@@ -149,8 +148,8 @@ func (b *Bundles) writePart(s *Stick, to []crdt.Device, keys []*ecdh.PublicKey, 
 	return nil
 }
 
-// removeFrom removes the older parts that a complete new bundle replaces. It removes the last first, so that the parts
-// stay consecutive if the drive is pulled out.
+// removeFrom removes the files for recipients to from number part on, left over from an older, longer bundle. It
+// removes the last first, so that the parts stay consecutive if the drive is pulled out.
 func (b *Bundles) removeFrom(s *Stick, to []crdt.Device, part uint64) error {
 	if part == 0 {
 		return nil // nothing was written, and the old parts may still be in transit

@@ -95,7 +95,7 @@ func (b Beat) News(before Beat) bool {
 // written is a heartbeat's encoded fields, by field number.
 type written map[uint64]cbor.RawMessage
 
-// none marks a field that the previous heartbeat had and this one doesn't.
+// none is the value that marks a field as cleared, in a heartbeat that is encoded as differences from the previous one.
 var none = cbor.RawMessage{0xf4} // false, which no field has
 
 func (b Beat) write() (written, error) {
@@ -113,7 +113,7 @@ func (b Beat) write() (written, error) {
 	return out, nil
 }
 
-// read decodes the fields that this version knows.
+// read builds a Beat from the encoded fields, and ignores those that this version doesn't know.
 func (w written) read() (b Beat, err error) {
 	for n, f := range b.fields() {
 		if value, there := w[uint64(n)]; there {

@@ -33,13 +33,13 @@ const (
 	Possible Sureness = "possible"
 )
 
-// Witness is the evidence that one office, silent or not, gives to Explain.
+// Witness is what Explain knows of one office, silent or not: its last contact, and what it shares with other offices.
 type Witness struct {
-	Code         string
+	Code         string    // identifies the office
 	Feeder, Line string    // its power feeder and network link; empty if unknown
 	Last         time.Time // its last contact
 	Missed       time.Time // the first deadline that it missed; zero if none
-	Dropped      bool      // see Known.Dropped
+	Dropped      bool      // it fell silent at an hour when it is usually connected; see Known.Dropped
 	Bye          bool      // its last heartbeat was a goodbye at an unusual time
 	Version      string    // of the machine that was heard last
 	Updated      time.Time // when that machine got it
@@ -139,7 +139,7 @@ func (q inquiry) byNotices(notices []Notice) {
 	}
 }
 
-// outage is the largest set of offices that can have failed at one moment.
+// outage is a possible explanation for silences: the largest set of offices in a group that can have failed together.
 type outage struct {
 	Reason
 	hit     []Witness
@@ -158,7 +158,7 @@ func (q inquiry) outageAmong(group []Witness) (o outage) {
 	return o
 }
 
-// busiest returns the moment at which the most offices can have failed.
+// busiest returns the moment at which the largest number of the given silent offices could all have failed together.
 func busiest(open []Witness) (at time.Time) {
 	var begins, ends []time.Time
 	for _, w := range open {
@@ -218,7 +218,7 @@ func (q inquiry) outagesBy(cause Cause, name func(Witness) string) (found []outa
 	return found
 }
 
-// byVersion suspects a version if a third of its offices, and at least two, stopped right after getting it.
+// byVersion blames silences on a program version if a third of its offices, and at least two, stopped right after it.
 func (q inquiry) byVersion() {
 	for version, group := range groupBy(q.all, func(w Witness) string { return w.Version }) {
 		hit := filter(q.open(group), func(w Witness) bool { return !w.Missed.IsZero() && w.Last.Sub(w.Updated) < justAfter })

@@ -97,7 +97,7 @@ func (h Hours) last(until int64) (hour int64, ok bool) {
 	return 0, false
 }
 
-// steadyAfter reports whether the two hours after t were marked in most of the last four weeks.
+// steadyAfter reports whether, in most of the previous four weeks, the two hours after t's time of week were marked.
 func (h Hours) steadyAfter(t time.Time) bool {
 	known, marked := 0, 0
 	for hour := hourOf(t) - weekHours; known < 4 && hour >= h.First; hour -= weekHours {

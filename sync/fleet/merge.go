@@ -14,8 +14,8 @@ import (
 // Received is a run of heartbeats with when and how it reached the province.
 type Received struct {
 	Run    *Run
-	GotMin uint64
-	Direct bool
+	GotMin uint64 // when it arrived, in minutes since 1970
+	Direct bool   // the machine delivered it itself
 }
 
 // Merge combines what two members of a province know of one machine. runs are the machine's heartbeats
@@ -79,7 +79,7 @@ func (s Spans) count() (n uint64) {
 	return n
 }
 
-// WithContacts returns the machine with the contacts that another member has had with it added.
+// WithContacts returns m with the contact times and checkpoints added from other, another hub member's summary of it.
 func (m Machine) WithContacts(other Machine) Machine {
 	m.Touched, m.TouchMS = m.Touched.With(other.Touched), max(m.TouchMS, other.TouchMS)
 	if m.FirstMS == 0 || other.FirstMS != 0 && other.FirstMS < m.FirstMS {

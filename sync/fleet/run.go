@@ -32,7 +32,7 @@ type Run struct {
 // To returns the number of the last heartbeat.
 func (r *Run) To() uint64 { return r.From + uint64(len(r.Beats)) - 1 }
 
-// signedRun is what the signature covers.
+// signedRun is the encoding of a run of heartbeats that its device signs, with a domain that names the kind of data.
 type signedRun struct {
 	_      struct{} `cbor:",toarray"`
 	Domain string
@@ -62,8 +62,8 @@ type wireRun struct {
 	Signature []byte
 }
 
-// Sign makes a run of as many heartbeats as fit in one message, and at least one. sign is Ed25519 with the device's
-// seal key.
+// Sign makes a signed run of as many of beats as fit in one message, and at least one. from is the first one's number,
+// agoMin the last one's age in minutes, and sign is Ed25519 with the device's seal key.
 func Sign(device crdt.Device, from, agoMin uint64, beats []Beat, sign func([]byte) []byte) (*Run, error) {
 	r := &Run{Device: device, From: from, AgoMin: agoMin}
 	w := wireRun{Word: wordRun, Device: device[:], From: from, Ago: agoMin}

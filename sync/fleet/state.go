@@ -94,7 +94,8 @@ func (c Contract) nextChance(k Known, last, now time.Time) (from, to time.Time, 
 	return from, to, ok
 }
 
-// silentFrom is when the allowed silence ends. An excused day extends it up to the office's next day.
+// silentFrom returns when an office last heard at last begins to count as silent. An excused day, such as a holiday,
+// extends its allowance up to the next day on which it is expected.
 func (c Contract) silentFrom(k Known, last, now time.Time) time.Time {
 	end, paused := last.Add(time.Duration(c.SilentHours)*time.Hour), false
 	for day := dateOf(last).AddDate(0, 0, 1); day.Before(end); day = day.AddDate(0, 0, 1) {

@@ -52,7 +52,7 @@ func (h Heard) BackupTime() (time.Time, bool) {
 	return time.UnixMilli(msOf(h.Dated().AtMin)).Add(-time.Duration(h.BackupDay-1) * 24 * time.Hour), h.BackupDay > 0
 }
 
-// bounds are the thresholds at which a trouble begins and ends. A value between them changes nothing.
+// bounds defines a trouble by a value read from heartbeats: it begins at or above begin, and ends at or below end.
 type bounds struct {
 	trouble    Trouble
 	value      func(Heard) int64

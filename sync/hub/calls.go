@@ -86,7 +86,7 @@ func (g *group) exchange(ctx context.Context, member string, question message, a
 	return receive(conn, answer)
 }
 
-// serve answers calls until the hub ends.
+// serve accepts other members' calls, and answers each in its own goroutine, until the hub closes.
 func (g *group) serve() {
 	for {
 		conn, err := g.Calls.Accept()

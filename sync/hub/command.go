@@ -57,7 +57,7 @@ func encodeCommands(segments []*wire.Segment) ([][]byte, error) {
 	return commands, flush()
 }
 
-// decodeCommand accepts exactly what encodeCommands writes. Its errors wrap ErrCommand.
+// decodeCommand returns the log segments in a Raft command from encodeCommands. Its errors wrap ErrCommand.
 func decodeCommand(b []byte) ([]*wire.Segment, error) {
 	var c command
 	if err := wire.Unmarshal(b, MaxCommand, &c); err != nil {

@@ -74,7 +74,7 @@ func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
 	return answers
 }
 
-// applyAll applies commands until one fails.
+// applyAll applies committed Raft commands to the store until one fails. It sets answers[i] if logs[i] gets ErrChanged.
 func (f *fsm) applyAll(logs []*raft.Log, answers []any) {
 	var waiting []*wire.Segment
 	var last uint64 // the index of the last command in waiting
@@ -127,7 +127,7 @@ func (f *fsm) keep(index uint64, steps ...func() error) bool {
 	return true
 }
 
-// skipTo raises the store's index over entries that are no commands, and reports whether it did.
+// skipTo raises the store's applied index over Raft entries that aren't commands, and reports whether it did.
 func (f *fsm) skipTo(index uint64) bool {
 	f.storing.Lock()
 	defer f.storing.Unlock()

@@ -93,7 +93,7 @@ func (g *gate) AppendEntries(id raft.ServerID, to raft.ServerAddress, q *raft.Ap
 	}
 }
 
-// fitting returns how many of the leading entries go into one append.
+// fitting returns how many of the leading Raft entries fit in one append of appendBytes, but at least one if any.
 func fitting(entries []*raft.Log) int {
 	size := 0
 	for i, l := range entries {

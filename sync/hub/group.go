@@ -27,7 +27,7 @@ type Group struct {
 // patience is how long a member tries to get a command committed. It spans several elections.
 const patience = 8 * time.Second
 
-// busyPatience is how long it tries while it is applying earlier commands, as when many offices bring their backlogs.
+// busyPatience replaces patience, the timeout for a commit, while the member is still applying earlier commands.
 const busyPatience = 2 * time.Minute
 
 // logsCached is how many decrypted commands the leader caches.
@@ -42,7 +42,7 @@ type group struct {
 	stop context.CancelFunc
 }
 
-// together sets up a hub that is being opened as a member of a group, and returns Raft's stores.
+// together sets up a hub that is being opened as one of several members. It returns Raft's encrypted log and snapshots.
 func (h *Hub) together(c Config, snapshots raft.SnapshotStore) (raft.LogStore, raft.SnapshotStore, error) {
 	h.group = &group{Group: *c.Group, h: h}
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
@@ -92,10 +92,10 @@ func (g *group) pause(ctx context.Context, until <-chan struct{}, most time.Dura
 type order struct {
 	_       struct{} `cbor:",toarray"`
 	Command []byte
-	Offered bool
+	Offered bool // from Hub.Offer: skip it if all its segments are already committed
 }
 
-// done is the leader's reply to an order.
+// done is the leader's reply to a member's commit request (an order): how far that member must catch up to see it.
 type done struct {
 	_       struct{} `cbor:",toarray"`
 	Applied uint64   // the command that the member must have applied
@@ -103,7 +103,8 @@ type done struct {
 	Changed bool     // ErrChanged
 }
 
-// submit sends an order to the leader, and waits for its effect here. A retry may execute it twice.
+// submit has the leader commit a request, waits until it is applied here, and returns its index. It retries, and so may
+// execute the request twice.
 func (g *group) submit(ctx context.Context, o *order) (uint64, error) {
 	index := g.h.Index()
 	trying, stop := patientContext(ctx, func() bool {
@@ -158,7 +159,7 @@ func patientContext(ctx context.Context, busy func() bool) (context.Context, con
 	return ctx, stop
 }
 
-// once sends an order to the current leader, and gives up if the leader changes.
+// once makes a single attempt to have the current leader carry out a request, and gives up if the leader changes.
 func (g *group) once(ctx context.Context, o *order) (d done, err error) {
 	before := g.h.Standing()
 	if before.Leader == "" {
@@ -223,7 +224,7 @@ func (g *group) lead(ctx context.Context, o *order) (d done, err error) {
 	return d, err
 }
 
-// reach waits until this member has caught up with the leader's reply.
+// reach waits until this member has applied Raft's log up to the position in the leader's reply d.
 func (g *group) reach(ctx context.Context, d done) error {
 	for {
 		moved := g.h.fsm.moved.next()

@@ -296,6 +296,7 @@ func (h *Hub) propose(ctx context.Context, segments []*wire.Segment, offered boo
 }
 
 // commit commits encoded commands through Raft, forwarding them to the leader if needed, and returns the last index.
+// offered lets the leader skip segments that are already committed.
 func (h *Hub) commit(ctx context.Context, commands [][]byte, offered bool) (index uint64, err error) {
 	if err := h.fsm.failure(); err != nil {
 		return 0, err
@@ -347,7 +348,7 @@ func (h *Hub) sealed(commands [][]byte) (_ [][]byte, err error) {
 	return commands, nil
 }
 
-// apply submits all commands to Raft, and then waits for each.
+// apply submits encoded commands to Raft on the leader, waits until all are applied, and returns the last one's index.
 func (h *Hub) apply(commands [][]byte) (uint64, error) {
 	index := h.Index()
 	futures := make([]raft.ApplyFuture, len(commands))

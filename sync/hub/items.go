@@ -32,7 +32,7 @@ type Items interface {
 	Items(yield func(Item) error) error
 }
 
-// change is the command that writes an item.
+// change is the Raft command that sets a shared item, either unconditionally or as a compare-and-swap.
 type change struct {
 	_      struct{} `cbor:",toarray"`
 	Format uint
@@ -41,7 +41,7 @@ type change struct {
 	Over   []byte // SHA-256 of the value that it replaces; empty for any
 }
 
-// decodeChange decodes a change, or returns nil for any other command.
+// decodeChange decodes a Raft command that sets a shared item. It returns nil for any other command.
 func decodeChange(b []byte) *change {
 	const head = 0x84 // an array of four; checked first to avoid decoding segments twice
 	c := &change{}

@@ -8,7 +8,7 @@ import (
 	"github.com/hashicorp/raft"
 )
 
-// signal wakes all goroutines that wait for it.
+// signal is a reusable broadcast: next returns a channel, which tell closes to wake every goroutine that waits on it.
 type signal struct {
 	mu sync.Mutex // guards c
 	c  chan struct{}

@@ -141,7 +141,8 @@ func (h *Hub) settle(c Config, snapshots raft.SnapshotStore) error {
 // restoreAtStart loads Raft's snapshot into the store at start-up, if the store is behind it. A marker snapshot has no
 // log segments to load, so a member of a group has to be filled by the others. A single server goes on only with a
 // store that a repair has rebuilt, which has no index: its offices send again what is missing. Any other store is an
-// old copy, and is refused.
+// old copy, and is refused. inGroup is whether there are other voters, and toBeFilled whether they must fill this
+// member.
 func (h *Hub) restoreAtStart(c Config, snapshot io.Reader, inGroup bool) (toBeFilled bool, err error) {
 	applied := h.fsm.applied.Load()
 	header, err := h.fsm.readHeader(snapshot)

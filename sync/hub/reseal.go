@@ -43,7 +43,7 @@ func Reseal(from, to string, open, seal Sealer, log *slog.Logger) (err error) {
 	return resealLog(&src, &dst, open, seal)
 }
 
-// copyStable copies what raft must remember beside its log.
+// copyStable copies a member's Raft term, last vote, hub epoch and filling flag from src to dst, for Reseal.
 func copyStable(src, dst *Hub) error {
 	for _, key := range []string{keyEpoch, keyFilling, "CurrentTerm", "LastVoteTerm"} {
 		v, err := src.wal.GetUint64([]byte(key))
@@ -100,7 +100,7 @@ func reseal(open, seal Sealer, about string, sealed []byte) ([]byte, error) {
 	return seal.Seal(about, plain)
 }
 
-// resealSnapshots copies the newest snapshot, which is all that raft needs.
+// resealSnapshots copies the newest Raft snapshot to the directory to, decrypting with open and encrypting with seal.
 func resealSnapshots(from, to string, open, seal Sealer, config *raft.Config) error {
 	src, err := raft.NewFileSnapshotStoreWithLogger(from, snapshotsKept, config.Logger)
 	if err != nil {

@@ -248,7 +248,8 @@ func (f *fsm) restoreSegments(r io.Reader, header snapshotHeader) error {
 	}
 }
 
-// readItem returns the next item, or nil at the end of the list.
+// readItem reads a snapshot's next item, of at most limit bytes, and decrypts it under the label about. It returns nil
+// at the end of the list.
 func (f *fsm) readItem(r io.Reader, about string, limit uint32) ([]byte, error) {
 	var length [4]byte
 	if _, err := io.ReadFull(r, length[:]); err != nil {

@@ -57,7 +57,7 @@ type wireAuthority struct {
 	Epoch   uint64       `cbor:"-70003,keyasint"`
 }
 
-// IssueAuthority signs an authority's certificate with the key above, which may be the authority's own.
+// IssueAuthority returns a certificate for authority a, signed with above: a higher authority's key, or a's own.
 func IssueAuthority(above ed25519.PrivateKey, a Authority) ([]byte, error) {
 	if err := a.validate(); err != nil {
 		return nil, fmt.Errorf("issue an authority: %w: %w", ErrCertificate, err)
@@ -215,7 +215,7 @@ func (d *Directory) vouches(key ed25519.PublicKey, may func(*Authority) error) (
 	return nil, err
 }
 
-// verifyAuthority verifies an authority's certificate, and also returns that of its signer.
+// verifyAuthority verifies an authority's certificate. above is its signer's certificate, or nil for the root.
 func (d *Directory) verifyAuthority(cert []byte) (a Authority, above []byte, err error) {
 	payload, key, err := authorityStatement.open(d.signer, cert)
 	if err == nil {

@@ -35,7 +35,7 @@ type coseKey struct {
 	X     []byte `cbor:"-2,keyasint"`
 }
 
-// agreementKey is a COSE_Key for key agreement, which names no algorithm.
+// agreementKey is the encoding of an X25519 public key in a certificate: a COSE_Key that names no algorithm.
 type agreementKey struct {
 	Type  int    `cbor:"1,keyasint"`
 	Curve int    `cbor:"-1,keyasint"`

@@ -127,7 +127,7 @@ func newestFirst(a, b record) int {
 	return cmp.Or(cmp.Compare(b.claims.Epoch, a.claims.Epoch), bytes.Compare(b.cert, a.cert))
 }
 
-// pointOf returns a key's bytes, or for nil zeros, which are never a valid key.
+// pointOf returns an X25519 public key as an array, for use as a map key. nil gives zeros, which are never a valid key.
 func pointOf(k *ecdh.PublicKey) (p [32]byte) {
 	if k != nil {
 		copy(p[:], k.Bytes())
@@ -146,7 +146,8 @@ func (d *Directory) ByNoiseKey(key []byte) (Claims, bool) {
 	return d.peer(device, ok)
 }
 
-// peer returns the claims of an authenticated device, unless it is revoked or blocked.
+// peer returns the claims of a device found by its key, or false if none was (known is false) or it is revoked or
+// blocked.
 func (d *Directory) peer(device crdt.Device, known bool) (Claims, bool) {
 	if !known || d.IsCut(device) || d.IsBlocked(device) {
 		return Claims{}, false

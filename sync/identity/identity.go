@@ -61,9 +61,9 @@ type Claims struct {
 	Name    string   // the device's name: of a machine, never of a person
 	ID      [16]byte // random, names this certificate (cti)
 	Device  crdt.Device
-	SealKey ed25519.PublicKey
-	PeerKey ed25519.PublicKey
-	Scopes  []crdt.Scope // sorted, each once
+	SealKey ed25519.PublicKey // verifies the device's seals and receipts
+	PeerKey ed25519.PublicKey // authenticates its connections
+	Scopes  []crdt.Scope      // sorted, each once
 	Role    Role
 	Epoch   uint64 // the authority epoch that the issuer cites
 	// The X25519 keys are nil in older certificates. Without NoiseKey the device can't use the thin link, and without
@@ -85,10 +85,10 @@ var (
 // Keys are a device's private keys. Noise and HPKE are nil on a device whose
 // certificate doesn't have them.
 type Keys struct {
-	Seal  ed25519.PrivateKey
-	Peer  ed25519.PrivateKey
-	Noise *ecdh.PrivateKey
-	HPKE  *ecdh.PrivateKey
+	Seal  ed25519.PrivateKey // signs its logs and receipts
+	Peer  ed25519.PrivateKey // authenticates its connections
+	Noise *ecdh.PrivateKey   // for the thin link
+	HPKE  *ecdh.PrivateKey   // decrypts bundles
 
 	// Office is the key of the office, on the machine that founded it; nil elsewhere. It
 	// certifies the office's machines.

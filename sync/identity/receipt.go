@@ -18,7 +18,7 @@ const (
 
 const receiptDomain = "vungxa receipt"
 
-// LogHead is a log and its head.
+// LogHead is one line of a receipt: a log, and the head up to which the signer has stored it.
 type LogHead struct {
 	Log  crdt.LogID
 	Head crdt.Head
@@ -46,7 +46,7 @@ type wireHead struct {
 	Hash        crdt.Hash
 }
 
-// signedReceipt is what the signature covers.
+// signedReceipt is the encoding of a Receipt that its device signs, with a domain that names the kind of data.
 type signedReceipt struct {
 	_        struct{} `cbor:",toarray"`
 	Domain   string

@@ -15,7 +15,7 @@ import (
 // drive can guess offline, so each guess costs 64 MiB and a tenth of a second.
 const Carried = 12
 
-// carried is the file format of Carry.
+// carried is the pairing file that Carry writes for a USB drive: an encoded item, authenticated by a code and a salt.
 type carried struct {
 	_      struct{} `cbor:",toarray"`
 	Format uint64

@@ -20,7 +20,7 @@ const (
 // letters is the alphabet of codes, which has no look-alike characters.
 const letters = "23456789ABCDEFGHJKMNPQRSTUVWXYZ"
 
-// group is how many letters are written together. The first group is a code's ID.
+// group is how many letters of an invitation code are written between dashes. The first group is the code's ID.
 const group = 4
 
 // ErrMistyped means that a text isn't a well-formed code.

@@ -99,7 +99,7 @@ func (c *Conn) Receive(v any) error {
 // piece is how many bytes of an item are encrypted at a time.
 const piece = 32 << 10
 
-// write encrypts and sends a piece. Both sides know its length.
+// write encrypts and sends one piece of a message, without a length prefix, because both sides already know its length.
 func (c *Conn) write(b []byte) error {
 	sealed, err := c.send.Encrypt(nil, nil, b)
 	if err != nil {

@@ -128,7 +128,8 @@ func refuse(line net.Conn, why error) {
 // unread is how many bytes to drain from a refused caller: more than it sends before it reads the reply.
 const unread = 1 << 10
 
-// secretOf returns the secret of an invitation that may still be tried, and counts the attempt.
+// secretOf returns the secret of an invitation that may still be tried, and counts the attempt as wrong until right is
+// called with name, the invitation's key in h.wrong.
 func (h *host) secretOf(id [4]byte) (secret []byte, name [sha256.Size]byte, err error) {
 	secret, ok := h.invited(id)
 	if !ok {
@@ -144,7 +145,7 @@ func (h *host) secretOf(id [4]byte) (secret []byte, name [sha256.Size]byte, err 
 	return secret, name, nil
 }
 
-// right uncounts an attempt that had the right code.
+// right takes back the wrong attempt that secretOf counted for an invitation, once the caller has proved the code.
 func (h *host) right(name [sha256.Size]byte) {
 	h.mu.Lock()
 	defer h.mu.Unlock()

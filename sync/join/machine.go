@@ -42,7 +42,7 @@ func NewMachineRequest(k identity.Keys, name string) (r MachineRequest, err erro
 	return r, err
 }
 
-// signed returns the bytes that both keys sign.
+// signed returns the encoding of the request without its proofs, which the machine signs with its seal and peer keys.
 func (r *MachineRequest) signed() ([]byte, error) {
 	return wire.Marshal([]any{"vungxa machine request", r.Format, r.Name, r.Seal, r.Peer, r.Noise, r.HPKE})
 }

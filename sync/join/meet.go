@@ -78,7 +78,8 @@ func call(line net.Conn, code Code) (*Conn, error) {
 	return c, c.write(mine)
 }
 
-// readAnswer reads whether the host lets the caller in.
+// readAnswer reads the host's first reply in pairing. It returns nil if the caller is admitted, and otherwise the
+// reason.
 func readAnswer(line net.Conn) error {
 	b := make([]byte, 2)
 	if _, err := io.ReadFull(line, b); err != nil {

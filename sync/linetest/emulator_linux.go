@@ -54,7 +54,7 @@ func New(now func() time.Time) (e *Emulator, err error) {
 	return e, nil
 }
 
-// Shape changes the link's characteristics; Up is from A to B. Packets in flight still arrive.
+// Shape sets the link's speed, delay and loss, with Up from A to B and a random seed. Packets in flight still arrive.
 func (e *Emulator) Shape(b line.Both, seed uint64) {
 	e.up.shape(b.Up, rand.New(rand.NewPCG(seed, 0)))
 	e.down.shape(b.Down, rand.New(rand.NewPCG(seed, 1)))
@@ -81,7 +81,7 @@ func (e *Emulator) Close() error {
 	return err
 }
 
-// direction moves packets from one device to the other.
+// direction is one direction of the emulated link: it moves packets between two TUN devices, with delay and loss.
 type direction struct {
 	now      func() time.Time
 	from, to *os.File

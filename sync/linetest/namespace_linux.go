@@ -139,7 +139,8 @@ func (e *End) Dial(ctx context.Context, network, address string) (c net.Conn, er
 }
 
 // configure brings up the devices of the calling thread's namespace. It disables IPv6, whose neighbour discovery would
-// be counted, and TCP's metrics cache, so that one measurement doesn't help the next.
+// be counted, and TCP's metrics cache, so that one measurement doesn't help the next. address is the arguments for "ip
+// address add".
 func configure(address []string) error {
 	for name, value := range map[string]string{
 		"ipv6/conf/all/disable_ipv6": "1", "ipv6/conf/default/disable_ipv6": "1", "ipv4/tcp_no_metrics_save": "1",

@@ -145,7 +145,8 @@ func (c *streamConn) WriteFrames(frames [][]byte) error {
 	return nil
 }
 
-// why adds the cause to an error, since the stream only knows that it ended.
+// why wraps the error of a read or write (what) with its cause, a stall or a local Close, which the stream doesn't
+// know.
 func (c *streamConn) why(what string, err error) error {
 	switch {
 	case err == io.EOF:

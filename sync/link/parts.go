@@ -131,7 +131,8 @@ func newYamux(stall, keepAlive time.Duration) *yamux.Transport {
 }
 
 // newLimits sets the resource limits for all peers, for each peer and for unauthenticated connections. A whole province
-// may be behind one address, so an address gets more than libp2p's 8 connections.
+// may be behind one address, so an address gets more than libp2p's 8 connections. conns is the most connections in all,
+// and ofPeer the most streams of one peer.
 func newLimits(conns int, ofPeer rcmgr.LimitVal) (network.ResourceManager, error) {
 	streams := conns * 2
 	system := rcmgr.ResourceLimits{
@@ -208,7 +209,8 @@ func (g *gate) admits(id peer.ID) bool {
 func (g *gate) InterceptPeerDial(id peer.ID) bool                 { return g.allows(id) }
 func (g *gate) InterceptAddrDial(id peer.ID, _ ma.Multiaddr) bool { return g.allows(id) }
 
-// InterceptAccept accepts all, since no key is known yet. The resource limits still apply.
+// InterceptAccept lets every incoming connection start its handshake, as no key is known yet. Resource limits still
+// apply.
 func (g *gate) InterceptAccept(network.ConnMultiaddrs) bool { return true }
 
 func (g *gate) InterceptSecured(_ network.Direction, id peer.ID, addrs network.ConnMultiaddrs) bool {

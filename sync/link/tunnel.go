@@ -117,7 +117,7 @@ type tunnels struct {
 // tunnelsAddress is where the swarm listens for tunnels.
 var tunnelsAddress = ma.StringCast("/memory/0")
 
-// offer returns the address under which the swarm finds a tunnel. withdraw closes it, unless the swarm has taken it.
+// offer registers an open tunnel under a made-up address for the swarm to dial. withdraw closes it if it went unused.
 func (t *tunnels) offer(conn net.Conn) (address ma.Multiaddr, withdraw func()) {
 	address = ma.StringCast(fmt.Sprintf("/memory/%d", t.serial.Add(1)))
 	t.waiting.Store(address.String(), conn)

@@ -39,7 +39,7 @@ type Declined struct {
 	Refusal *Refusal
 }
 
-// alone is the extra state of a session that writes or reads a bundle.
+// alone is the extra state of a one-way session, which writes or reads a USB bundle instead of talking to a peer.
 type alone struct {
 	s        *Session
 	writing  bool
@@ -62,7 +62,7 @@ type alone struct {
 // maxAnswer bounds the replies of each kind in an Answer.
 const maxAnswer = 64
 
-// usable reports whether the memory of a reader is still valid.
+// usable reports whether what is remembered of a bundle's recipient is valid: neither side's certificate has changed.
 func (s *Session) usable(r Reader) bool {
 	return r.Memory != nil && r.Memory.Known && r.Memory.Peer == hashOf(r.Certificate) && r.Memory.Own == s.self()
 }

@@ -78,7 +78,7 @@ func (n named) check() error {
 	return nil
 }
 
-// lacksGroup reports whether the peer needs the group's certificate.
+// lacksGroup reports whether the peer needs this node's certificate of the hub group that signs a scope's checkpoints.
 func (s *Session) lacksGroup(scope crdt.Scope) bool {
 	group := s.decided(scope).Group
 	return group != (Hash{}) && group != s.out.decided[scope].Group
@@ -108,7 +108,7 @@ func (s *Session) sendGroup(scope crdt.Scope) {
 	s.put(laneControl, s.under(cert, it))
 }
 
-// askChain asks for the checkpoints that the peer lacks.
+// askChain asks the driver for the signed checkpoints of a scope that the peer lacks, in order to send them.
 func (s *Session) askChain(scope crdt.Scope) {
 	most := identity.MaxChain - 64
 	if s.alone != nil && s.alone.room-MessageFrame-64 < most {

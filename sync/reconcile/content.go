@@ -43,7 +43,7 @@ func (Seek) action()   {}
 func (Fetch) action()  {}
 func (Append) action() {}
 
-// content is the state of attachment transfers in both directions.
+// content holds a session's attachment transfers: the one being fetched, the peer's requests, and those found missing.
 type content struct {
 	asked   []get // the peer's requests, in order
 	wanted  Content

@@ -51,7 +51,7 @@ func (a *alone) enclose() bool {
 	return true
 }
 
-// fetched writes the result of Fetch. It skips a missing attachment, which the reader must get elsewhere.
+// fetched adds the piece b of an attachment of total bytes to the bundle. It skips the attachment if b is empty.
 func (a *alone) fetched(b []byte, total uint64) {
 	if !a.writing || len(a.enclosed) == 0 {
 		return
@@ -75,7 +75,8 @@ func (a *alone) fetched(b []byte, total uint64) {
 	}
 }
 
-// takeChunk stores a piece. If the piece before it or the record that refers to it is missing, it must be read again.
+// takeChunk stores a piece of an attachment from a bundle. If the piece before it, or the record that refers to it, is
+// missing, the bundle must be read again.
 func (a *alone) takeChunk(m *chunk) {
 	s := a.s
 	s.question(Append{Hash: m.Hash, Offset: m.Offset, Total: m.Total, Bytes: m.Bytes}, func() {

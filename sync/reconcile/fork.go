@@ -161,7 +161,7 @@ func (s *Session) takeFound(m *found) {
 	s.probeOn()
 }
 
-// partsAt records the last entry that both sides share. The peer lacks whatever follows it here.
+// partsAt records that a forked log's two histories agree up to seq, so that the peer lacks whatever follows it here.
 func (s *Session) partsAt(log crdt.LogID, seq uint64) {
 	s.parting.at[log] = seq
 	s.out.given[log] = Known{Seq: seq}
@@ -169,7 +169,8 @@ func (s *Session) partsAt(log crdt.LogID, seq uint64) {
 	s.out.whole[log], s.out.plan = true, nil
 }
 
-// holdBack stops sending a log beyond what the peer accepts. A forked log isn't offered again until one side changes.
+// holdBack stops sending a log past seq upTo, for the reason r. A forked log isn't offered again until one side
+// changes.
 func (s *Session) holdBack(log crdt.LogID, r *Refusal, upTo uint64) {
 	times := s.again[log].Times + 1
 	if r.Code == Fork {
@@ -216,7 +217,7 @@ func (s *Session) rivals(log crdt.LogID, past uint64) (own, peer int) {
 }
 
 // differs handles a segment that conflicts with the stored log. If it follows a stored entry, one history wins.
-// Otherwise it is refused, and the peer searches for the fork point.
+// Otherwise it is refused, and the peer searches for the fork point. prev is the chain hash before the segment.
 func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	from := seg.First - 1
 	refuse := func() { s.declineLog(seg, Refuse(Fork, "log %s, seq %d", seg.Log, seg.First), from) }
@@ -239,8 +240,8 @@ func (s *Session) differs(seg *wire.Segment, prev crdt.Hash) {
 	s.look([]identity.LogHead{{Log: seg.Log, Head: crdt.Head{Seq: from, Hash: prev}}}, choose, refuse)
 }
 
-// insist offers this side's history from the fork point, once. With equal ranks neither side yields, and both leave the
-// log alone until one has synced with a higher rank.
+// insist offers the peer this side's history of a forked log after seq from, once. If both histories rank the same
+// (equal), neither side yields, and both leave the log alone until one has synced with a higher rank.
 func (s *Session) insist(log crdt.LogID, from uint64, equal bool) {
 	switch {
 	case equal:

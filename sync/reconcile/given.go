@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 )
 
-// takenUpTo records that the peer has processed the first done items.
+// takenUpTo records that the peer has processed the first done items, or returns a refusal if fewer were sent.
 func (s *Session) takenUpTo(done uint64) *Refusal {
 	o := &s.out
 	if done > o.count {

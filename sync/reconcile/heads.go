@@ -72,7 +72,8 @@ func (s *Session) standing(scope crdt.Scope, asPeer bool) scopeHeads {
 	return m
 }
 
-// rows converts heads and receipt weights to their message form.
+// rows builds one scope's part of a heads message from its logs' heads and the entries that each signer's receipt
+// covers.
 func (s *Session) rows(scope crdt.Scope, rows map[crdt.LogID]Known, weights map[crdt.Device]uint64) scopeHeads {
 	m := scopeHeads{Scope: string(scope)}
 	byDevice := map[crdt.Device][]crdt.LogID{}
@@ -119,7 +120,7 @@ func (s *Session) digest() Hash {
 	return Hash(h[:16])
 }
 
-// state queues the heads of all shared scopes as the next item.
+// state queues a heads message, which tells the peer what this node holds in every shared scope.
 func (s *Session) state() {
 	s.out.heads = 0
 	m := heads{Kind: kindHeads, Done: s.in.done}

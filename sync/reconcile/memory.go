@@ -50,7 +50,7 @@ type Known struct {
 // Held records why a log is held back from a peer, until the log grows or its device's certificate changes. It is
 // retried in a few more sessions, since what was refused may have been damaged in transit.
 type Held struct {
-	Times  uint64
+	Times  uint64 // in how many sessions it was refused
 	Code   Code
 	Reason Text
 	Where  string
@@ -63,9 +63,9 @@ type Held struct {
 }
 
 // Doubt is an item that was sent but not acknowledged: a segment up to Row, a receipt (with the weight of the one that
-// the peer had Before), or a certificate.
+// the peer had Before), or a certificate. The next session finds out whether it arrived.
 type Doubt struct {
-	Ordinal uint64
+	Ordinal uint64 // its number among the items sent
 	Row     Row
 	Scope   crdt.Scope
 	Signer  crdt.Device

@@ -124,7 +124,7 @@ type resume struct {
 	More    uint8  // 1: items follow
 }
 
-// part is a piece of an item; firstPart begins one.
+// part is the message with a further piece of an item that is too large for one frame. firstPart carries the first.
 type part struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  uint8
@@ -261,7 +261,7 @@ type carrier struct {
 	Item []byte
 }
 
-// after is a segment encoded by wire.EncodeSegmentOnto. First is its first seq.
+// after is the message with a segment from seq First, encoded relative to the previous entry (wire.EncodeSegmentOnto).
 type after struct {
 	_     struct{} `cbor:",toarray"`
 	Kind  uint8

@@ -24,8 +24,8 @@ type plan struct {
 	weighed  bool // receipts is up to date
 }
 
-// planned works out what the peer lacks, most urgent first. Within a lane, an unfinished segment comes first, and logs
-// that were refused before come last.
+// planned returns the plan of what the peer lacks, most urgent first, and recomputes it if it is outdated. Within a
+// lane, an unfinished segment comes first, and logs that were refused before come last.
 func (s *Session) planned() *plan {
 	p := &plan{scopes: s.scopes}
 	if old := s.out.plan; old != nil && !old.outdated {
@@ -68,7 +68,7 @@ func (s *Session) planned() *plan {
 	return p
 }
 
-// empty reports whether the plan has nothing but receipts, at most.
+// empty reports whether the plan has no logs, checkpoints or certificates to send. It ignores receipts.
 func (p *plan) empty() bool {
 	hasLogs := slices.ContainsFunc(p.logs[:], func(logs []crdt.LogID) bool { return len(logs) > 0 })
 	return !hasLogs && len(p.groups)+len(p.chains)+len(p.devices) == 0

@@ -96,7 +96,7 @@ func (s *Session) receiptsDue() []*identity.Receipt {
 	return p.receipts
 }
 
-// next returns the signer's receipt to send: the one that has been waiting, or else the newest.
+// next returns which receipt of newest's signer to send: an earlier one that is still waiting, or else newest itself.
 func (l *lane) next(newest *identity.Receipt) *identity.Receipt {
 	r := l.due[newest.Signer]
 	if r == nil || weight(r) <= l.given[newest.Signer] {
@@ -138,8 +138,8 @@ func (s *Session) takeable(r *identity.Receipt) *identity.Receipt {
 	return less
 }
 
-// shown returns how far receipts show the peer to hold a log: its own receipt, and the last of this device's that it
-// has, which the next must cover. Neither needs a hash that was compacted away here.
+// shown returns the head up to which the peer provably holds a log: the higher of that in its own receipt and that in
+// the last receipt it has from this device, which the next must cover. Neither needs a hash that was compacted here.
 func (s *Session) shown(log crdt.LogID) (head crdt.Head) {
 	for _, r := range []*identity.Receipt{s.view[log.Scope].receipt(s.peer.Device), s.lanes[log.Scope].sure} {
 		if r == nil {
@@ -245,8 +245,8 @@ func (s *Session) weighWhole(r *identity.Receipt) {
 	})
 }
 
-// weigh checks a receipt's signer and signature, and that it covers only entries stored here. One that covers more is
-// silently ignored: the sender's memory is wrong, and an exchange of heads will correct it.
+// weigh verifies a received receipt and has it stored, or calls forged if its signature is bad. One that covers entries
+// not stored here is silently ignored: the sender's memory is wrong, and an exchange of heads will correct it.
 func (s *Session) weigh(r *identity.Receipt, forged func()) {
 	c, _, ok := s.writer(r.Signer, r.Scope)
 	if !ok {
@@ -351,7 +351,7 @@ func (s *Session) takeDelta(m *delta) {
 	})
 }
 
-// grow applies a delta to a receipt. The hashes of the logs that grew are left zero.
+// grow rebuilds a receipt from its predecessor base and a delta, or returns false. Logs that grew get zero hashes.
 func (s *Session) grow(base *identity.Receipt, m *delta) (*identity.Receipt, bool) {
 	if base == nil {
 		return nil, false

@@ -67,7 +67,7 @@ func (s *Session) Receive(frame []byte, more bool) {
 	s.taken()
 }
 
-// dropped reports whether to ignore a frame, because this side sent a hello and the peer, which resumed, hasn't yet.
+// dropped reports whether to ignore a frame of this kind, because this side sent a hello and still awaits the peer's.
 func (s *Session) dropped(kind uint8) bool {
 	return s.said == kindHello && !s.first && kind != kindHello && kind != kindRefuse && kind != kindPart
 }
@@ -254,7 +254,7 @@ func (s *Session) takeHello(m *hello, way [][]byte) {
 	}
 }
 
-// anew forgets what was known of the peer, which starts without a memory.
+// anew resets what the session knows of the peer's state, except the logs held back, when the two start with a hello.
 func (s *Session) anew() {
 	held, staged := s.held, s.out.staged
 	s.memory.Took, s.memory.Count, s.memory.Acked = 0, 0, 0
@@ -329,7 +329,7 @@ func (s *Session) counts(c identity.Claims, cert []byte) bool {
 	})
 }
 
-// want asks for entries of a log again.
+// want asks the peer, once, to send a log's entries from seq from to seq to again. A to of 0 means all that follow.
 func (s *Session) want(log crdt.LogID, from, to uint64) {
 	if s.in.asked == nil {
 		s.in.asked = map[crdt.LogID]uint64{}
@@ -366,7 +366,8 @@ func (s *Session) takeWant(m *want) {
 }
 
 // decline tells the peer that an item was refused, and why. Too many refusals end a session, but a bundle is finite, so
-// it is read to its end; the rest are reported when they come again.
+// it is read to its end; the rest are reported when they come again. of names the item, and seq is how far its log is
+// accepted.
 func (s *Session) decline(r *Refusal, of cbor.RawMessage, seq uint64) {
 	if s.in.refused++; s.in.refused > MaxDeclined {
 		if s.alone != nil {

@@ -50,7 +50,7 @@ func (s *Session) takeAfter(m *after) {
 	})
 }
 
-// sealed reports whether a segment's seal is its device's own.
+// sealed reports whether a segment's seal is a valid signature by the device that writes its log.
 func (s *Session) sealed(seg *wire.Segment) bool {
 	c, _, ok := s.writer(seg.Log.Device, seg.Log.Scope)
 	return ok && seg.Seal.Verify(seg.Log, c.SealKey)
@@ -91,7 +91,8 @@ func (s *Session) takeSegment(decoded wire.Decoded, sealed bool) {
 	}
 }
 
-// vouched checks that the log's device may write in the scope, sealed the segment, and wasn't revoked before it.
+// vouched returns a refusal unless the log's device may write in the scope, signed the segment (sealed), and wasn't
+// revoked before it.
 func (s *Session) vouched(seg *wire.Segment, sealed bool) *Refusal {
 	if s.lanes[seg.Log.Scope] == nil {
 		return Refuse(Scope, "log %s: its scope is not shared", seg.Log)
@@ -127,7 +128,7 @@ func aboveCommunes(scope crdt.Scope) bool {
 	return scope == "n" || strings.HasPrefix(string(scope), "p/") || strings.HasPrefix(string(scope), "u/")
 }
 
-// before returns the chain hash at seq, which is in the segment or just before it.
+// before returns the chain hash at seq, which is in seg or just before it. first is the segment's decoded first entry.
 func before(seg *wire.Segment, first *crdt.Entry, seq uint64) crdt.Hash {
 	if seq < seg.First {
 		return first.Prev
@@ -135,7 +136,7 @@ func before(seg *wire.Segment, first *crdt.Entry, seq uint64) crdt.Hash {
 	return wire.ChainHash(seg.Entries[seq-seg.First])
 }
 
-// above is the part of a segment above seq.
+// above returns a segment without its entries up to and including seq.
 func above(seg *wire.Segment, seq uint64) *wire.Segment {
 	if seq < seg.First {
 		return seg

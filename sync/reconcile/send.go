@@ -64,7 +64,7 @@ type item struct {
 	decided map[crdt.Scope]Decided // of checkpoints, and of a group's certificate
 }
 
-// Row is a log and its head.
+// Row is a log and the head, with a shortened hash, up to which a peer holds it or will once a sent segment arrives.
 type Row struct {
 	Log crdt.LogID
 	Known
@@ -117,7 +117,7 @@ func (s *Session) add(frame []byte) {
 	s.size += len(frame)
 }
 
-// nextFrame sends an item's next frame, or starts an item. It reports whether it did anything.
+// nextFrame queues the next frame of an outgoing item, or starts an item, and reports whether it did either.
 func (s *Session) nextFrame() bool {
 	if s.out.inFlight() >= s.config.Window {
 		return false
@@ -261,8 +261,8 @@ func (s *Session) put(lane int, it *item) {
 	s.out.current[lane] = it
 }
 
-// resting puts the author's certificate before an item, if the peer lacks it. If the author wrote in this scope under
-// an older certificate, and the peer has nothing of its there, that one goes first.
+// resting returns the item it, written by device d, preceded by those of d's certificates that the peer needs for it.
+// If d wrote in this scope under an older certificate, and the peer has nothing of d's there, that one goes first.
 func (s *Session) resting(d crdt.Device, scope crdt.Scope, it *item) *item {
 	if d == s.own.Device || d == s.peer.Device {
 		return it
@@ -322,7 +322,8 @@ func (s *Session) certificateItem(d crdt.Device, cert []byte) *item {
 	return &item{bytes: b, device: d, cert: hashOf(cert)}
 }
 
-// under puts the authorities' certificates before one that depends on them, each once in a session.
+// under returns the item it, which carries cert, preceded by the authorities' certificates not yet sent in this
+// session.
 func (s *Session) under(cert []byte, it *item) *item {
 	way, err := s.dir.Way(cert)
 	if err != nil || it == nil {
@@ -356,7 +357,7 @@ func (s *Session) sendOn(lane int) int {
 	return len(frame)
 }
 
-// Room for an item's bytes in a frame.
+// firstPartBytes and partBytes are how many bytes of a split item fit in its first frame and in each later one.
 const (
 	firstPartBytes = MaxFrame - 48
 	partBytes      = MaxFrame - 8

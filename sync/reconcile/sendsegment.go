@@ -68,7 +68,8 @@ func (s *Session) Segment(seg *wire.Segment) {
 	})
 }
 
-// putSegment makes a segment the next item of its lane, encoded relative to before if the peer has that entry.
+// putSegment makes a segment the next item of its lane, encoded relative to before if the peer has that entry. again is
+// set if the peer asked for these entries to be resent.
 func (s *Session) putSegment(seg *wire.Segment, before *crdt.Entry, again bool) {
 	it := &item{lane: int(seg.Log.Class & 3), after: seg.First - 1, row: Row{seg.Log, Known{seg.Last(), short(seg.Seal.Hash)}}}
 	var err error
@@ -109,7 +110,7 @@ func (s *Session) prefersSpeed(seg *wire.Segment) bool {
 	return s.own.Role == identity.RoleHub && s.peer.Role == identity.RoleHub && len(seg.Entries) <= fewSaves
 }
 
-// sendAgain records progress in a range that the peer requested again.
+// sendAgain records that a range which the peer asked for again has been sent up to seq last, and drops it when done.
 func (s *Session) sendAgain(log crdt.LogID, last uint64) {
 	w := s.out.wanted[log]
 	w.After = last

@@ -73,7 +73,8 @@ type Session struct {
 	alone   *alone // set if the session reads or writes a bundle
 }
 
-// word is a side's status, from its resume or level message.
+// word is the status that one side last announced, in a resume or level message: its digest, and the items it has
+// taken.
 type word struct {
 	valid  bool
 	digest Hash
@@ -288,7 +289,7 @@ func (s *Session) Declined(r *Refusal) {
 	s.answered()
 }
 
-// Hashes answers Look with a hash for each position: zero if it isn't stored, and Gone if it was compacted.
+// Hashes is the driver's answer to Look: each position's chain hash, zero if it isn't stored, or Gone if compacted.
 func (s *Session) Hashes(hashes []crdt.Hash) {
 	s.hashes = hashes
 	s.answered()
@@ -384,7 +385,7 @@ func (s *Session) overspent() {
 	}
 }
 
-// say queues a message that isn't an item.
+// say queues a control message for the peer, which isn't counted or acknowledged. For a bundle it is saved as a reply.
 func (s *Session) say(m any) {
 	if s.alone != nil {
 		s.alone.note(m)

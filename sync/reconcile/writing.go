@@ -106,7 +106,7 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 }
 
 // shareListed lists all scopes that the readers may read, so that they learn what this side serves. Data is written
-// only for the scopes that a single reader has said it serves.
+// only for the scopes that a single reader has said it serves. m is what is remembered of the readers, or nil.
 func (s *Session) shareListed(scopes []crdt.Scope, m *Memory) {
 	s.share(scopes)
 	listed := s.scopes
@@ -273,7 +273,7 @@ func (s *Session) Signed() []crdt.Scope { return s.alone.signed }
 // Known reports whether the bundle's readers already have the writer's certificate.
 func (s *Session) Known() bool { return s.alone.known }
 
-// Wrote returns how many messages the bundle has, not counting those that alone wouldn't justify writing it.
+// Wrote returns how many messages the bundle has, without heartbeats and others that alone wouldn't justify writing it.
 func (s *Session) Wrote() int { return s.alone.wrote }
 
 // Full reports whether writing the bundle stopped for lack of room.

@@ -278,7 +278,7 @@ type numbered struct {
 // maxBefore bounds the incarnations of a device that are remembered.
 const maxBefore = 8
 
-// old reports whether a later bundle from the device was already read. One from an unknown incarnation is always new.
+// old reports whether the bundle numbered at is older than one already read from its device. A new incarnation's isn't.
 func (c *counts) old(at numbered) bool {
 	if at.Under == c.Under {
 		return at.Counter < c.In
@@ -386,8 +386,8 @@ func (r *Replica) amend(d crdt.Device, change func(*reconcile.Memory) *reconcile
 	return r.cfg.Notes.PutNote(d, noteMemory, b)
 }
 
-// gaveWay records that a segment replaced this node's history of a log. Devices other than its sender may have the old
-// history, so they are offered the log again from that point.
+// gaveWay records that segment s, sent by the device by, replaced this node's history of a forked log. Other devices
+// may have the old history, so they are offered the log again from that point.
 func (r *Replica) gaveWay(s *wire.Segment, by crdt.Device) error {
 	for _, c := range r.cfg.Directory.All() {
 		m, err := r.memory(c.Device)

@@ -18,7 +18,7 @@ type Arrivals interface {
 	Arrived(hashes [][32]byte) error
 }
 
-// mostUnsure is how many attachments are asked about at a time.
+// mostUnsure is the most attachments for which a session asks at a time whether they have reached the province.
 const mostUnsure = 256
 
 // shared returns the scopes that the peer may read.

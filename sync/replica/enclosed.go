@@ -94,7 +94,7 @@ func (r *Replica) readBy(d crdt.Device) []crdt.Scope {
 	return slices.DeleteFunc(slices.Clone(r.cfg.Scopes), func(s crdt.Scope) bool { return !ok || !reader.Covers(s) })
 }
 
-// enclose adds the attachments to which a segment points.
+// enclose adds a segment's attachments to the bundle being written. It does nothing in a network session.
 func (d *drive) enclose(seg *wire.Segment) error {
 	files, carries := d.r.cfg.Files.(Parcels)
 	if !d.alone || !carries || seg == nil {
@@ -148,7 +148,7 @@ func (f *fetching) seize(d *drive, hash [32]byte) bool {
 	return true
 }
 
-// release lets sessions fetch the rest of an attachment that has come in part.
+// release drops the claim on an attachment that bundle import d holds, so that sessions can fetch the rest of it.
 func (f *fetching) release(d *drive) {
 	f.mu.Lock()
 	defer f.mu.Unlock()

@@ -94,7 +94,8 @@ func (f *fetching) wake(but *drive) {
 	}
 }
 
-// claim finds an attachment that a session may fetch.
+// claim picks a missing attachment that no other session is fetching, and reserves it for session d. It returns nil if
+// there is none, or if maxFetching are already being fetched.
 func (f *fetching) claim(d *drive, files Files, a reconcile.Seek) (*reconcile.Content, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
@@ -221,7 +222,7 @@ func (d *drive) moreContent() {
 	}
 }
 
-// noFiles is a node without attachments.
+// noFiles is the Files of a node that keeps no attachments: it wants none, serves none, and refuses any piece.
 type noFiles struct{}
 
 func (noFiles) Lacks([]crdt.Scope, map[[32]byte]bool) (*reconcile.Content, error) { return nil, nil }

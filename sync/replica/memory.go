@@ -43,7 +43,7 @@ func (d *drive) recall(c *reconcile.Config) {
 // againEvery is how long items that a peer refuses are held back from it.
 const againEvery = 24 * time.Hour
 
-// again reports whether refused items should be offered to the peer again.
+// again reports whether to offer the peer the items that it refused, which is true at most once in againEvery.
 func (p *peer) again(now time.Time) bool {
 	if !p.offered.IsZero() && now.Sub(p.offered).Abs() < againEvery {
 		return false
@@ -121,7 +121,7 @@ func (d *drive) encodeMemory(m *reconcile.Memory) []byte {
 	return b
 }
 
-// soon schedules storing the memory, unless that is already scheduled.
+// soon starts the timer, unless it is running, after which what the session has learnt of the peer is stored.
 func (d *drive) soon() {
 	if d.keep == nil && d.r.cfg.Notes != nil {
 		d.keep = time.After(memoryEvery)
@@ -139,7 +139,8 @@ func (d *drive) stage(p reconcile.Staged) error {
 	return d.putNote(noteStaged(p.Lane), b)
 }
 
-// end stores what is to be remembered after a connection.
+// end ends the session after its connection has closed, and stores the memory of the peer and the partly received
+// items.
 func (d *drive) end() error {
 	m, staged := d.s.End()
 	var err error

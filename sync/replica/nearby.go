@@ -76,7 +76,7 @@ func (p *peer) found(address string) {
 	p.nudge()
 }
 
-// place returns the address to dial now, or "" if there is none.
+// place returns the address at which to dial the peer, or "". Failures alternate the discovered and the configured one.
 func (p *peer) place() string {
 	p.mu.Lock()
 	defer p.mu.Unlock()

@@ -149,7 +149,8 @@ func (r *Replica) wait(p *peer) time.Duration {
 	return max(p.notBefore.Sub(now), p.Terms.opens(now))
 }
 
-// pause waits until it is time to dial the peer again, its state changes, or ctx ends.
+// pause waits until it is time to dial the peer, its state changes, or ctx ends. cut is set if the peer is switched
+// off.
 func (r *Replica) pause(ctx context.Context, p *peer, cut bool) {
 	var due <-chan time.Time
 	if !cut && p.place() != "" {
@@ -237,7 +238,7 @@ func (r *Replica) delay(failures int) time.Duration {
 	return d/2 + time.Duration(binary.BigEndian.Uint64(b[:])%uint64(d/2+1))
 }
 
-// note sets the state that Peers reports for a peer.
+// note sets whether a peer is connected, and if not why, in the State that Peers reports, and announces any change.
 func (r *Replica) note(p *peer, connected bool, why reconcile.Text, detail string) {
 	p.mu.Lock()
 	same := p.state.Connected == connected && p.state.Why == why && p.state.Detail == detail

@@ -176,7 +176,7 @@ func (r *Replica) Run(ctx context.Context) error {
 	return err
 }
 
-// tendAll calls begin for every peer, including those added later. Nil stops that.
+// tendAll calls begin, which starts a peer's goroutine, for every peer now and each one added later. Nil stops that.
 func (r *Replica) tendAll(begin func(*peer)) {
 	r.listing.Lock()
 	defer r.listing.Unlock()

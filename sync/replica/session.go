@@ -71,14 +71,14 @@ type drive struct {
 	own               error            // what went wrong on this node
 }
 
-// How many frames may wait, and how long memory and view may be behind while they do.
+// How many received frames may queue, and the longest delays in storing the peer's memory and in rereading the store.
 const (
 	framesWaiting = 64
 	memoryEvery   = 10 * time.Second
 	viewEvery     = time.Second
 )
 
-// hold runs a session until it ends, and notes why it did.
+// hold runs a sync session with a peer over conn, and then records why it ended and when to dial again.
 func (r *Replica) hold(ctx context.Context, p *peer, conn Conn) {
 	ctx, cancel := p.begin(ctx)
 	defer cancel(nil)
@@ -385,7 +385,7 @@ func (d *drive) betweenMembers() bool {
 	return d.r.hub && peer.Role == identity.RoleHub
 }
 
-// stored tells the session whether data from the device by was stored.
+// stored passes the result err of storing data from device by to the session: stored, refused, or a local failure.
 func (d *drive) stored(err error, by crdt.Device) {
 	var refusal *reconcile.Refusal
 	switch {
@@ -416,12 +416,13 @@ func (d *drive) certify(cert []byte) error {
 	return d.r.cfg.Directory.Learn(cert)
 }
 
-// behind reports whether to reread the view: something was stored, and no frame is waiting or the view is old.
+// behind reports whether to reread the store's heads now: something was stored, and no frame waits or the view is old.
 func (d *drive) behind() bool {
 	return d.dirty && d.own == nil && (len(d.frames) == 0 || d.r.cfg.Now().Sub(d.viewed).Abs() >= viewEvery)
 }
 
-// noteChange refreshes the session's view, at once or after memberDelay.
+// noteChange has the session reread the store's heads after a change: at once or, between hub members, after
+// memberDelay.
 func (d *drive) noteChange(ctx context.Context) {
 	if d.urgent == nil {
 		d.refresh(ctx)

@@ -107,7 +107,7 @@ func (r *Replica) limit(p *peer) time.Duration {
 }
 
 // ended updates a peer's state when a session ends. If this side ended it, the peer was there until now; otherwise its
-// last contact stays its last message. A long session resets the backoff.
+// last contact stays its last message. A long session resets the backoff. begun is when the session began.
 func (r *Replica) ended(ctx context.Context, p *peer, begun time.Time) {
 	now := r.cfg.Now()
 	p.mu.Lock()

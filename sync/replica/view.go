@@ -10,13 +10,13 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// snapshot is what the store held of some scopes.
+// snapshot is the heads, receipts and checkpoints of some scopes, as read from the store at one moment for a session.
 type snapshot struct {
 	view    reconcile.View
 	changed <-chan struct{} // closed when the view is out of date
 }
 
-// cachedScope is one scope as it was read. All sessions share it until it changes.
+// cachedScope caches one scope's heads, receipts and checkpoint. All sessions share it until the scope changes.
 type cachedScope struct {
 	reconcile.Holding
 	changed <-chan struct{}    // from before it was read

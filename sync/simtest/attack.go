@@ -118,7 +118,8 @@ func (t *thief) say(e *end, frame []byte) [][]byte {
 	return [][]byte{frame}
 }
 
-// forge makes a frame that no session would send.
+// forge returns a random malicious frame for the thief to send to e's peer, such as a forged segment or receipt, or
+// nil.
 func (t *thief) forge(e *end) []byte {
 	victim := e.far.m
 	var message []any

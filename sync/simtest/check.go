@@ -84,7 +84,7 @@ func (w *World) inspectLog(m *Machine, log crdt.LogID, head crdt.Head) {
 	}
 }
 
-// inspectHigh checks that a machine still has everything it once had, unless an old disk was restored.
+// inspectHigh checks that no head of a machine's logs in scope has gone back, except by restoring an old disk.
 func (w *World) inspectHigh(m *Machine, scope crdt.Scope, heads map[crdt.LogID]crdt.Head) {
 	for _, log := range sortedLogs(m.high) {
 		before := m.high[log]

@@ -81,8 +81,7 @@ func (c *Contact) idle() bool {
 	return c.last < c.w.now && rests(c.a) && rests(c.b)
 }
 
-// ended notes that a side is gone; the other hears of it when it has read what was
-// sent before.
+// ended records that side e of a simulated session has closed. The other side sees that after the frames in flight.
 func (c *Contact) ended(e *end) {
 	c.w.Frames, c.w.Bytes = c.w.Frames+e.frames, c.w.Bytes+e.bytes
 	e.m.drop(e)

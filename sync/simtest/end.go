@@ -36,7 +36,7 @@ type end struct {
 	heard   time.Duration // when a frame came last
 }
 
-// How long memory and view may be behind, as in package replica.
+// The longest delays in storing the memory of a peer and in rereading the store's heads, as in package replica.
 const (
 	memoryEvery = 10 * time.Second
 	viewEvery   = time.Second
@@ -241,7 +241,7 @@ func (e *end) look(at []crdt.Pos) []crdt.Hash {
 	return hashes
 }
 
-// begin starts a disk write. A power cut meanwhile may or may not leave it durable.
+// begin starts the simulated disk write for action a. A power cut before it ends may or may not leave it durable.
 func (e *end) begin(a reconcile.Action) {
 	op := func() func() { return e.store(a) }
 	e.op = op
@@ -254,7 +254,7 @@ func (e *end) begin(a reconcile.Action) {
 	})
 }
 
-// complete lets what is being written become durable, and tells the session.
+// complete performs the pending simulated disk write, and gives its result to the session.
 func (e *end) complete() {
 	op := e.op
 	e.op = nil

@@ -80,7 +80,7 @@ func (w *World) round() bool {
 	return quiet
 }
 
-// finally checks what must hold after convergence.
+// finally runs the checks that end a simulation: all machines agree, no save is lost, and all have the hub's receipts.
 func (w *World) finally() {
 	w.inspectAll()
 	w.same()
@@ -96,8 +96,8 @@ func (w *World) finally() {
 	}
 }
 
-// kept checks that an acknowledged save is on every machine of its scope. If it lost a fork and its author has
-// forgotten it, it must instead be kept aside for a person.
+// kept checks that the acknowledged save that proof identifies is on every machine of its scope. If it lost a fork and
+// its author has forgotten it, it must instead be kept aside for a person.
 func (w *World) kept(proof string) {
 	var missing error
 	held, aside := 0, false

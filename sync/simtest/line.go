@@ -40,7 +40,7 @@ func open(s line.Shape, now time.Duration, draw *rand.Rand) *direction {
 	return &direction{line: line.New(s, draw), again: 2 * s.Delay, now: now}
 }
 
-// send returns when a frame arrives.
+// send simulates sending a frame of the given size at time now, and returns when it arrives, after any retransmissions.
 func (d *direction) send(now time.Duration, bytes int) time.Duration {
 	at := now - d.now
 	arrives, fate := d.line.Send(at, bytes+headers)

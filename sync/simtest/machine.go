@@ -43,12 +43,12 @@ func (m *Machine) String() string { return m.name }
 
 func (m *Machine) scopes() []crdt.Scope { return m.spec.Scopes }
 
-// disk is how long a write takes.
+// disk returns a random duration for one simulated disk write, from 1 to 20 ms.
 func (m *Machine) disk() time.Duration {
 	return time.Duration(1+m.draw.IntN(20)) * time.Millisecond
 }
 
-// touch notes that what the machine holds has changed, and tells its sessions.
+// touch records that the machine's store has changed, and wakes its sessions except by, which made the change.
 func (m *Machine) touch(by *end) {
 	m.version++
 	for _, e := range m.ends {
@@ -125,7 +125,7 @@ func (w *World) crash(m *Machine) {
 	}
 }
 
-// stop ends a machine's sessions abruptly.
+// stop takes a machine down and ends its sessions abruptly. durable is whether their writes in progress take effect.
 func (w *World) stop(m *Machine, durable bool) {
 	m.down = true
 	for _, e := range slices.Clone(m.ends) {
@@ -133,7 +133,7 @@ func (w *World) stop(m *Machine, durable bool) {
 	}
 }
 
-// restart opens the machine on an image of its disk, now or a while later.
+// restart reopens the machine's store on a disk image, and brings it up within an hour. restored marks an old image.
 func (w *World) restart(m *Machine, image any, restored bool) {
 	w.must(m, m.store.Close())
 	s, err := w.maker.Make(m.spec, image, false)
@@ -196,7 +196,7 @@ func (w *World) clone(m *Machine) {
 
 func (m *Machine) clock() time.Time { return m.w.start.Add(m.w.now + m.skew) }
 
-// keepImage keeps the disk as it is, for a day on which it is put back.
+// keepImage saves an image of the machine's disk, so that a later restore can put this old state back.
 func (w *World) keepImage(m *Machine) {
 	image, err := m.store.Image()
 	if w.must(m, err) {

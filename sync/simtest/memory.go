@@ -17,7 +17,7 @@ import (
 // Memory is the Maker whose stores are memlog nodes.
 type Memory struct{}
 
-// memory is a memlog node and its notes.
+// memory is the in-memory Store of a simulated device: a memlog node, and its notes about peers.
 type memory struct {
 	*memlog.Node
 	spec  Spec

@@ -77,7 +77,7 @@ func (w *World) visit(s *stick, m *Machine) {
 	}
 }
 
-// desk imports and exports bundles as the real program does.
+// desk imports and exports the bundles on USB drive s at p's machine, with the same code as the real program.
 func (w *World) desk(s *stick, p *power) (err error) {
 	m := p.m
 	self := p.Self()

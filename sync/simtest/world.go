@@ -80,7 +80,7 @@ type road struct {
 	lines []string
 }
 
-// path is the connection of one session.
+// path is the simulated connection of one sync session: its two directions, its window and its byte budget.
 type path struct {
 	name        string
 	there, back *direction
@@ -266,7 +266,7 @@ func (w *World) anyButHub() *Machine {
 	}
 }
 
-// save lets an officer save, mostly once, now and then many times.
+// save simulates an officer saving on machine m, usually once, and records the saves so that they can be checked later.
 func (w *World) save(m *Machine) {
 	if m.down {
 		w.after(time.Hour, func() { w.save(m) })
@@ -300,7 +300,7 @@ func scopeOf(proof string) (scope crdt.Scope) {
 	return crdt.Scope(proof)
 }
 
-// meet starts a session that breaks after a random time.
+// meet starts a sync session between the two machines of r, over a connection that breaks after a random time.
 func (w *World) meet(r road) {
 	if r.a.down || r.b.down || len(w.open(r.a, r.b)) > 0 {
 		return

@@ -50,7 +50,8 @@ var (
 	ErrRefused = errors.New("the device lets nobody of this one's scopes in")
 )
 
-// Config says who a device is, and whom it can reach.
+// Config gives Visits this device's identity and transport, and the neighbours through which it can reach others'
+// pages.
 type Config struct {
 	Host        *link.Host
 	Directory   *identity.Directory
@@ -337,7 +338,8 @@ func (v *Visits) pass(c net.Conn, to Line, q call) error {
 	return errors.Join(err, next.Close(), c.Close(), <-ended)
 }
 
-// mayVisit reports whether caller may open host's page.
+// mayVisit reports whether caller may open host's page: they share a scope, or caller has a province's or the
+// country's.
 func mayVisit(caller, host *identity.Claims) bool {
 	return slices.ContainsFunc(caller.Scopes, func(s crdt.Scope) bool {
 		return host.Covers(s) || s == "n" || strings.HasPrefix(string(s), "p/")

@@ -58,7 +58,7 @@ type capacity interface {
 	serve(from time.Duration, bytes int) time.Duration
 }
 
-// New returns one direction of a link, at time 0.
+// New returns one direction of a simulated link with shape s, at time 0. chance decides its losses and jitter.
 func New(s Shape, chance *rand.Rand) *Line {
 	l := &Line{shape: s, rand: chance, capacity: rate(s.BitsPerSecond)}
 	if s.Trace != nil {

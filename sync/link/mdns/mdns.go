@@ -76,7 +76,7 @@ func newName(key ed25519.PublicKey, rand io.Reader) (string, error) {
 	return nameOf(nonce, key), nil
 }
 
-// nameOf returns the name that a device announces with a nonce.
+// nameOf returns a device's mDNS name: a nonce and its hash with the peer key, so matching it requires knowing the key.
 func nameOf(nonce []byte, key ed25519.PublicKey) string {
 	sum := sha256.Sum256(append(append([]byte("vungxa mdns 1\x00"), nonce...), key...))
 	return hex.EncodeToString(nonce) + hex.EncodeToString(sum[:nameBytes-nonceBytes])

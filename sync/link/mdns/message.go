@@ -15,7 +15,7 @@ const (
 	recordsMax  = 16 // of a message that are looked at
 )
 
-// question returns the query for all nodes.
+// question returns the encoded mDNS query that asks all nodes on the local network to announce themselves.
 func question() ([]byte, error) {
 	name, err := dnsmessage.NewName(serviceName)
 	if err != nil {
@@ -25,7 +25,7 @@ func question() ([]byte, error) {
 	return m.Pack()
 }
 
-// answer returns the announcement of a named node that listens on a port at the sender's address.
+// answer returns the mDNS announcement of the node named instance at a port, with an optional note in its TXT record.
 func answer(instance string, port uint16, note ...byte) ([]byte, error) {
 	service, err := dnsmessage.NewName(serviceName)
 	if err != nil {
@@ -117,7 +117,7 @@ func noteStrings(note []byte) (all []string) {
 
 func noteKey(i int) string { return string(rune('a'+i)) + "=" }
 
-// noteOf returns the note in an announcement, or nil.
+// noteOf returns the note (see Config.Note) in an mDNS announcement's TXT record, or nil if there is none.
 func noteOf(b []byte) (note []byte) {
 	var p dnsmessage.Parser
 	if _, err := p.Start(b); err != nil || p.SkipAllQuestions() != nil {

@@ -119,7 +119,8 @@ func (l *Line) confirm(from netip.AddrPort) {
 	l.e.replaced(l)
 }
 
-// follow switches the connection to the source address of the newest packet. A caller keeps the address it dialled.
+// follow switches an incoming connection to a packet's source address, if that packet is the newest so far, and starts
+// to validate the address. size counts towards the amplification limit. A caller keeps the address it dialled.
 func (l *Line) follow(now time.Time, from netip.AddrPort, size int, newest bool) {
 	if l.path.name < l.rx && (l.caller || from == l.path.to) {
 		l.path.name = l.rx // a new path gets new connection ids in both directions

@@ -29,7 +29,7 @@ func (t *timing) sample(rtt time.Duration) {
 }
 
 // alone records the round trip of a packet that didn't queue behind our own, and reports whether the base round trip
-// has grown. After an idle period it takes two samples in a row, because a modem is slow to wake.
+// has grown. After an idle period (awake is false) it takes two samples in a row, because a modem is slow to wake.
 func (t *timing) alone(rtt time.Duration, awake bool) (longer bool) {
 	if !awake {
 		rtt, t.lone = min(rtt, t.lone), rtt

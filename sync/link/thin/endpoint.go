@@ -263,7 +263,7 @@ func (e *Endpoint) replaced(by *Line) {
 	}
 }
 
-// taken records a handshake, so that a replay is ignored.
+// taken remembers the hash (mark) of an accepted handshake, among the last seenInitials, so that a replay is ignored.
 func (e *Endpoint) taken(mark [16]byte) {
 	if len(e.order) == seenInitials {
 		delete(e.seen, e.order[0])
@@ -272,7 +272,7 @@ func (e *Endpoint) taken(mark [16]byte) {
 	e.seen[mark], e.order = true, append(e.order, mark)
 }
 
-// called returns the local key that a handshake is addressed to, or nil.
+// called returns the local key pair that an incoming handshake message is addressed to, found by its MAC, or nil.
 func (e *Endpoint) called(mac, message []byte) *static {
 	for i := range e.statics {
 		want := callMAC(e.statics[i].mac, message)

@@ -46,7 +46,7 @@ func (e *Endpoint) giveUp(peer ed25519.PublicKey) {
 	}
 }
 
-// flight makes the payload of a handshake message.
+// flight returns a handshake message's payload: the byte form, which says how frames are listed, and their bytes b.
 func flight(form byte, b []byte) []byte { return append([]byte{form}, b...) }
 
 // firstFrames returns the handshake payload, with as many of the queued frames as fit.

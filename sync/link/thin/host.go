@@ -157,7 +157,7 @@ func (h *Host) read() {
 	}
 }
 
-// rest passes an error to Accept and pauses, since the cause may be temporary.
+// rest reports a persistent socket read error to Accept and pauses the reader, since the cause may be temporary.
 func (h *Host) rest(err error) {
 	select {
 	case h.failed <- err:

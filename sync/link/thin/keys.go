@@ -49,7 +49,7 @@ func callID(message []byte) [idBytes]byte {
 	return [idBytes]byte(h[:])
 }
 
-// cookieOf returns the cookie with which a caller proves its address. age selects an earlier period.
+// cookieOf returns the cookie with which a caller proves its address, as of age periods of cookieLife before now.
 func cookieOf(secret []byte, address []byte, now time.Time, age int) []byte {
 	epoch := now.UnixNano()/int64(cookieLife) - int64(age)
 	return derive(secret, "cookie", binary.BigEndian.AppendUint64(address, uint64(epoch))...)[:cookieBytes]
@@ -76,12 +76,12 @@ func newDirection(key [keyBytes]byte, now time.Time) *direction {
 	return d
 }
 
-// cid is the connection id of a path.
+// cid derives the connection id that packets carry on the network path with the given number.
 func (d *direction) cid(path uint32) [cidBytes]byte {
 	return [cidBytes]byte(derive(d.names, "", binary.BigEndian.AppendUint32(nil, path)...))
 }
 
-// next is the key of the phase after this one (Noise, section 4.2: REKEY).
+// next derives the encryption key that follows the current one at the next rekeying (Noise, section 4.2: REKEY).
 func (d *direction) next() [keyBytes]byte {
 	c := noise.UnsafeNewCipherState(suite, d.key, 0)
 	c.Rekey()
@@ -95,7 +95,7 @@ func (d *direction) turn(key [keyBytes]byte, pn uint64, now time.Time) {
 	d.phase, d.since, d.at, d.acked = d.phase^flagPhase, pn, now, false
 }
 
-// hide masks the flags and the packet number, by the packet's own tag.
+// hide masks a data packet's flags and number in place, with a mask derived from its tag. A second call unmasks them.
 func (d *direction) hide(packet []byte) {
 	sample := packet[len(packet)-tagBytes:]
 	c, err := chacha20.NewUnauthenticatedCipher(d.mask[:], sample[4:])
@@ -111,7 +111,7 @@ func (d *direction) hide(packet []byte) {
 	}
 }
 
-// seal makes a data packet.
+// seal encrypts plain as data packet number pn, under the connection id of the given path, and masks its header.
 func (d *direction) seal(path uint32, pn uint64, flags byte, plain []byte) []byte {
 	cid := d.cid(path)
 	b := append([]byte{typeData | d.phase | flags}, cid[:]...)

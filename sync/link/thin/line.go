@@ -17,7 +17,7 @@ const (
 	over
 )
 
-// path is the address to which a connection sends.
+// path is the peer's address to which a connection sends, and whether the peer has proved that it receives there.
 type path struct {
 	to      netip.AddrPort
 	valid   bool
@@ -347,7 +347,8 @@ func (l *Line) mayData(now time.Time) bool {
 	return l.after(now, l.congestion.paced)
 }
 
-// ship encrypts and sends a packet. It returns false if the amplification limit forbids that.
+// ship encrypts and sends a packet. It returns false if the amplification limit forbids that. counted is set for a
+// packet that congestion control tracks and that serves as a due probe.
 func (l *Line) ship(now time.Time, p *payload, counted bool) bool {
 	flags, plain := p.encode()
 	if size := dataBytes + len(plain); !l.path.valid && l.path.out+size > amplification*l.path.in {
@@ -419,7 +420,8 @@ func (l *Line) track(now time.Time, p *payload, size int) {
 	l.soon(now.Add(l.timing.rto()))
 }
 
-// flying reports whether any packet other than a patient one awaits its acknowledgement.
+// flying reports whether a sent packet awaits its acknowledgement, other than one whose ack the peer may delay
+// (patient).
 func (l *Line) flying() bool {
 	for i := range l.sent {
 		if !l.sent[i].lost && !l.sent[i].patient {

@@ -151,7 +151,7 @@ func appendFrames(b []byte, frames [][]byte) (form byte, _ []byte) {
 	return formList, b
 }
 
-// appendLength writes one byte up to 127, else two.
+// appendLength appends the length prefix of a frame of n bytes: one byte up to 127, and otherwise two.
 func appendLength(b []byte, n int) []byte {
 	if n < 0x80 {
 		return append(b, byte(n))
@@ -159,7 +159,7 @@ func appendLength(b []byte, n int) []byte {
 	return append(b, 0x80|byte(n>>8), byte(n))
 }
 
-// framedBytes is how much a frame takes in a list.
+// framedBytes returns the size in a packet of a frame of n bytes together with its length prefix.
 func framedBytes(n int) int {
 	if n < 0x80 {
 		return n + 1
@@ -245,7 +245,7 @@ func (p *payload) decodeControls(b []byte) ([]byte, error) {
 	return b, nil
 }
 
-// decodeFrames decodes all of b. An empty frame marks the end of the stream.
+// decodeFrames splits b into frames by its form: formNone, formSingle or formList. An empty frame ends the stream.
 func decodeFrames(form byte, b []byte) (frames [][]byte, err error) {
 	switch form {
 	case formNone:

@@ -58,7 +58,7 @@ func (w *window) shift(by uint64) {
 	}
 }
 
-// owe notes that a packet asks for an acknowledgement, and within which time.
+// owe schedules an acknowledgement for a received packet: after within, or now if soon is set or ackEvery are owed.
 func (w *window) owe(now time.Time, within time.Duration, soon bool) {
 	w.owed++
 	w.urgent = w.urgent || within <= ackDelayMax
@@ -93,7 +93,7 @@ type inbox struct {
 	refused bool              // something had no room since the last acknowledgement
 }
 
-// room reports whether all of a packet's frames fit.
+// room reports whether the receive buffer has room for a packet's frames, which are numbered from first.
 func (in *inbox) room(first uint64, frames [][]byte) bool {
 	early, bytes := len(in.early), 0
 	for i, f := range frames {
@@ -112,7 +112,7 @@ func (in *inbox) room(first uint64, frames [][]byte) bool {
 	return bytes == 0 && early == len(in.early) || in.held+bytes <= maxQueueBytes && early <= maxQueueFrames && in.waiting < maxQueueBytes && len(in.ready) < maxQueueFrames
 }
 
-// take adds copies of frames to the inbox.
+// take buffers copies of a packet's frames, numbered from first, and makes those that are now in order readable.
 func (in *inbox) take(first uint64, frames [][]byte) {
 	for i, f := range frames {
 		n := first + uint64(i)

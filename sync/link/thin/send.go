@@ -68,7 +68,7 @@ func (o *outbox) end() {
 // done reports whether all frames have been acknowledged.
 func (o *outbox) done() bool { return len(o.frames) == 0 }
 
-// run returns the first consecutive unsent frames that fit in room.
+// run returns the first consecutive unsent frames that fit in room bytes, and the number of the first of them.
 func (o *outbox) run(room int) (first uint64, frames [][]byte) {
 	i := 0
 	for i < len(o.frames) && (o.frames[i].sent || o.frames[i].acked) {
@@ -77,7 +77,7 @@ func (o *outbox) run(room int) (first uint64, frames [][]byte) {
 	return o.base + uint64(i), o.fit(i, room, func(f *outFrame) bool { return !f.sent && !f.acked })
 }
 
-// oldest returns the first unacknowledged frames, for a probe.
+// oldest returns the earliest unacknowledged frames that fit in room bytes, for a probe, and the first one's number.
 func (o *outbox) oldest(room int) (first uint64, frames [][]byte) {
 	i := 0
 	for i < len(o.frames) && o.frames[i].acked {
@@ -112,7 +112,7 @@ func (o *outbox) carried(first uint64, count int, pn uint64) {
 	}
 }
 
-// arrived notes that a packet's frames were acknowledged.
+// arrived marks count frames from number first as acknowledged, and frees the acknowledged ones at the front.
 func (o *outbox) arrived(first uint64, count int) {
 	for n := first; n < first+uint64(count); n++ {
 		if n < o.base || n >= o.base+uint64(len(o.frames)) {

@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// decisions are the checkpoints of a scope.
+// decisions holds a scope's stored checkpoints: their combined effect (said), and each one's signed bytes by hash.
 type decisions struct {
 	said crdt.Authority
 	all  map[crdt.Hash]*identity.Signed

@@ -44,7 +44,7 @@ type Node struct {
 	decisions   map[crdt.Scope]*decisions
 }
 
-// log is a chain: hashes[i] is the chain hash of entries[i], whose seq is i+1.
+// log is one log in memory, with its seals and salts. hashes[i] is the chain hash of entries[i], whose seq is i+1.
 type log struct {
 	entries [][]byte
 	hashes  []crdt.Hash
@@ -369,7 +369,7 @@ func (n *Node) GiveWay(seg *wire.Segment) error {
 	return nil
 }
 
-// again saves an entry again under the current incarnation. The caller holds n.mu.
+// again saves the value of an encoded entry that lost a fork into the current incarnation's log. The caller holds n.mu.
 func (n *Node) again(raw []byte) error {
 	old, err := wire.DecodeEntry(raw)
 	if err != nil {
