@@ -23,7 +23,7 @@ type Target struct {
 	Name   string // the kernel's
 	Model  string
 	Bytes  int64
-	Blank  bool
+	Blank  bool // both of its ends are zeros; see Blank
 	Office bool // it already has a box's data partition
 }
 

@@ -30,13 +30,13 @@ const Tries = 3
 // Slot is the boot state of one system image, as encoded in its file name.
 type Slot struct {
 	Number     int
-	Trial      bool
-	Left, Made int // tries, on trial
+	Trial      bool // it hasn't proved that it works, or was given up
+	Left, Made int  // boots left and boots made, while on trial
 }
 
 var slotName = regexp.MustCompile(`^(\d{4})(?:\+(\d)(?:-(\d))?)?\.efi$`)
 
-// ParseSlot reads a file's name, or the boot loader's name for it.
+// ParseSlot parses a system image's file name, or the boot loader's name for it, such as 0002+2-1.efi.
 func ParseSlot(name string) (Slot, bool) {
 	m := slotName.FindStringSubmatch(name)
 	if m == nil {

@@ -28,7 +28,7 @@ type file interface {
 	Sync() error
 }
 
-// directory is a real directory, which is created with its first file.
+// directory is the disk implementation for a real directory at this path, which is created with its first file.
 type directory string
 
 func (d directory) path(name string) string { return filepath.Join(string(d), name) }

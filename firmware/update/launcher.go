@@ -106,8 +106,9 @@ func (l *Launcher) reserve() error {
 	return nil // on an unwritable disk, the node's own lock has to do
 }
 
-// choose returns an intact program to run, or nil for the installed one. It works on an unwritable disk too: the chosen
-// program then finds the leftover state and reports it.
+// choose returns an intact program to run, or nil for the installed one, and whether it is on trial. A trial starts
+// only if the last program asked for a relaunch (asked). It works on an unwritable disk too: the chosen program then
+// finds the leftover state and reports it.
 func (l *Launcher) choose(asked bool) (p *Program, trial bool) {
 	s := l.Shelf
 	state, _ := s.State() // an unreadable state selects the installed program
@@ -169,7 +170,7 @@ func (l *Launcher) unproved(p *Program) bool {
 	return state.Trial && state.Next.Hash == p.Hash
 }
 
-// watch runs a program to its end, and ends a trial that takes too long.
+// watch runs program p until it exits. On a trial it kills p if that hasn't proved itself in time, and then sets hung.
 func (l *Launcher) watch(ctx context.Context, p *Program, trial bool) (hung bool, err error) {
 	cmd := exec.Command(l.Shelf.Path(p), l.Args...)
 	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), Launched+"=1"), l.Out, l.Err
@@ -209,6 +210,7 @@ func (l *Launcher) watch(ctx context.Context, p *Program, trial bool) (hung bool
 }
 
 // Crashed records a crash of the running program, and rolls back after too many. It reports whether it rolled back.
+// format is the store's, which the previous program must read, and how describes the crash.
 func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
 	often := false
 	err = s.change(func(state *State) error {

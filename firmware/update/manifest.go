@@ -62,7 +62,7 @@ type File struct {
 
 // Part is a download from which a File can be built: a delta from an older file, or the whole file compressed.
 type Part struct {
-	From Hash  `json:"from,omitzero"`
+	From Hash  `json:"from,omitzero"` // of the older file; zero for the whole file
 	Size int64 `json:"size"`
 	Hash Hash  `json:"hash"`
 }

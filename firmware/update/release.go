@@ -27,8 +27,8 @@ func ReadSigned(folder string) ([]byte, error) {
 	return b, errors.Join(err, f.Close())
 }
 
-// Pack writes the parts of a file into a release's folder: the whole, and a delta from each of the
-// older releases that has a file for the same system.
+// Pack writes the parts of a file into a release's folder: the whole, and a delta from each of the older releases that
+// has a file for the same system. older lists those releases' folders.
 func Pack(folder, system string, content []byte, older []string) (File, error) {
 	f := File{System: system, Size: int64(len(content)), Hash: sha256.Sum256(content)}
 	if err := f.pack(folder, nil, content); err != nil {

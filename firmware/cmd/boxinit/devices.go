@@ -60,7 +60,7 @@ func (d *devices) next() <-chan struct{} {
 	return d.changed
 }
 
-// serve enables networking and the mounting of USB drives.
+// serve enables networking and the mounting of USB drives, except for own, the disk that the box booted from.
 func (d *devices) serve(own string) {
 	d.mu.Lock()
 	d.own = own

@@ -167,7 +167,7 @@ func mended(err error) error {
 	return err
 }
 
-// tool runs one of Debian's programs as root.
+// tool runs one of Debian's programs as root, with input on its standard input. An error includes the program's output.
 func tool(input, name string, args ...string) error {
 	cmd := exec.Command(name, args...)
 	cmd.Stdin = strings.NewReader(input)
@@ -186,7 +186,7 @@ func (b *box) powerButton() {
 	b.down(unix.LINUX_REBOOT_CMD_POWER_OFF)
 }
 
-// down stops the node, and turns the machine off or starts it again.
+// down stops the node, and then powers the machine off or reboots it. how is the command for reboot(2).
 func (b *box) down(how int) {
 	b.say("Đang dừng…", "Stopping…")
 	b.stopNode()
@@ -194,7 +194,7 @@ func (b *box) down(how int) {
 	b.halt(how)
 }
 
-// halt unmounts the disks and powers off or reboots. It doesn't return.
+// halt unmounts the disks, and powers off or reboots by the reboot(2) command how. It doesn't return.
 func (b *box) halt(how int) {
 	b.watchdog.expect(time.Minute)
 	unix.Sync()

@@ -15,7 +15,7 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// choice is a line of the menu.
+// choice is an item of the console menu: the key to type, its Vietnamese and English labels, and the action it runs.
 type choice struct {
 	key, vi, en string
 	do          func(*box)
@@ -71,7 +71,8 @@ func (b *box) menu() {
 	}
 }
 
-// typed returns the next line typed, or "" if the box's address changes first.
+// typed returns the next line typed, or "" once the box's addresses, rechecked at each signal on moved, differ from
+// shown.
 func (b *box) typed(moved <-chan struct{}, shown string) string {
 	for addresses() == shown {
 		select {
@@ -155,7 +156,8 @@ func (b *box) talk(input string, args ...string) bool {
 	}
 }
 
-// result runs a command with --json and decodes its output. Only its errors are shown: its advice is for a terminal.
+// result runs one of the node's commands with --json and input, decodes its output into into, and reports success. Only
+// its errors are shown: its advice is for a terminal.
 func (b *box) result(into any, input string, args ...string) bool {
 	b.say("Đang làm…", "Working…")
 	cmd := b.command(context.Background(), append(args, "--json")...)

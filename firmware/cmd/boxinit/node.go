@@ -141,7 +141,8 @@ func (b *box) stopNode() {
 	}
 }
 
-// keep restarts the node whenever it exits, with backoff.
+// keep restarts the node whenever it exits, with backoff. It calls locked when the node waits for its key, and up once
+// its page answers.
 func (b *box) keep(ctx context.Context, locked, up func()) {
 	crashed := ""
 	for pause := 5 * time.Second; ; pause = min(2*pause, 5*time.Minute) {
@@ -179,7 +180,8 @@ func (b *box) keep(ctx context.Context, locked, up func()) {
 	}
 }
 
-// runNode runs the node once. A version that isn't on trial may take any time to open its store.
+// runNode runs the node until it exits. crashed tells it how the previous run crashed, if it did; locked and up are as
+// in keep. A version that isn't on trial may take any time to open its store.
 func (b *box) runNode(ctx context.Context, crashed string, locked, up func()) error {
 	if b.onTrial() {
 		b.watchdog.expect(b.patience)
@@ -210,8 +212,8 @@ func (b *box) runNode(ctx context.Context, crashed string, locked, up func()) er
 	return err
 }
 
-// awaitOpen reads the node's announcements until it is open, and returns its page. It returns "" if the node ends
-// first. The time for which the node is locked isn't the fault of a system on trial.
+// awaitOpen reads the node's output until its store is open, and returns its page's URL, or "" if the node ends first.
+// It calls locked if the node waits for its key, which isn't the fault of a system on trial.
 func (b *box) awaitOpen(out io.Reader, locked func()) string {
 	defer b.node.locked.Store(nil)
 	for lines := json.NewDecoder(out); ; {

@@ -28,7 +28,7 @@ func loaderSays(name string) string {
 	return strings.ReplaceAll(value[min(4, len(value)):], "\x00", "")
 }
 
-// mountSystem finds the drive and the slot that the machine was started from.
+// mountSystem finds the drive and slot that the box booted from, mounts its boot partition, and returns its partitions.
 func (b *box) mountSystem() (own table, err error) {
 	entry := loaderSays("LoaderEntrySelected")
 	started, ok := disk.ParseSlot(entry)
@@ -56,7 +56,7 @@ func (b *box) mountSystem() (own table, err error) {
 	return own, b.link()
 }
 
-// find waits for a partition, since a USB drive takes some seconds to appear.
+// find waits up to two minutes for the partition with this UUID to appear, and returns its drive and its device path.
 func (b *box) find(uuid string) (drive table, partition string, err error) {
 	for late := time.After(2 * time.Minute); ; {
 		changed := b.devices.next()
@@ -89,7 +89,8 @@ func (b *box) link() error {
 }
 
 // obey carries out the node's pending update.Order, and reports whether to reboot into another system. It is the node
-// that checks a release's signature, chooses the hour and judges a new version.
+// that checks a release's signature, chooses the hour and judges a new version. An install is skipped unless mayInstall
+// is set.
 func (b *box) obey(mayInstall bool) (restart bool) {
 	o, err := update.TakeOrder(officeDir + "/programs")
 	if b.fail(err) || o == nil {

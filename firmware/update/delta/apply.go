@@ -85,7 +85,7 @@ func (a *applier) write(to io.Writer, left uint64) error {
 	return a.err
 }
 
-// copy fills b from the older file, and changes what differs.
+// copy fills b with the next bytes of the older file, and applies the delta's byte changes to them.
 func (a *applier) copy(b []byte) {
 	if n, err := a.from.ReadAt(b, a.at); n < len(b) {
 		a.note(err)

@@ -24,7 +24,7 @@ const (
 	streams
 )
 
-// window bounds the memory needed to decompress a stream.
+// window is the zstd window size of a delta's streams, in bytes, which bounds the memory needed to apply it.
 const window = 4 << 20
 
 // Make returns the delta from one file to another. It needs five times the older one's size in memory.
@@ -56,7 +56,7 @@ type maker struct {
 	right    int // copied bytes since the last one that differed
 }
 
-// better is how many more bytes another offset must match than the current one to be worth a step.
+// better is how many more bytes a new match in the older file must cover than the current one for Make to switch to it.
 const better = 8
 
 func (m *maker) walk(x *index) {
@@ -84,7 +84,8 @@ func (m *maker) same(i, shift int) bool {
 	return i+shift >= 0 && i+shift < len(m.from) && m.from[i+shift] == m.to[i]
 }
 
-// reach returns how many bytes from i towards end are worth copying, because more than half of them match.
+// reach returns how far to extend a match from byte i of the new file towards end, in direction 1 or -1, so that more
+// than half of its bytes equal those of the older file at offset shift.
 func (m *maker) reach(i, end, direction, shift int) (best int) {
 	for n, score, most := 1, 0, 0; i != end; n, i = n+1, i+direction {
 		if score--; m.same(i, shift) {
