@@ -57,8 +57,7 @@ func checkItem(b []byte, within int) (rest []byte, err error) {
 	return nil, fmt.Errorf("%w: a tag, or more elements than a list may have: %d", ErrFormat, n)
 }
 
-// checkPairs checks the n pairs of a CBOR map at depth within, for sorted, unique keys. It returns the bytes after
-// them.
+// checkPairs checks a CBOR map's n pairs, at depth within, for sorted, unique keys, and returns the bytes after them.
 func checkPairs(b []byte, n uint64, within int) (rest []byte, err error) {
 	var before []byte
 	for range n {

@@ -83,8 +83,7 @@ type walk struct {
 	err    error
 }
 
-// known counts the rows of a segment's lookup tables that the reader gets from the previous entry, and that aren't
-// sent.
+// known counts the rows of a segment's lookup tables that aren't sent, because the previous entry supplies them.
 type known struct{ logs, officers, packs, collections int }
 
 // recordAt is a row of the table that lists each record that a segment's operations write to.

@@ -430,8 +430,7 @@ func (s *Segment) Open() ([]*crdt.Entry, error) {
 	return entries, nil
 }
 
-// checkPlace checks that e has the log and seq of the segment's i-th entry and, if erased, comes without its span's
-// salt.
+// checkPlace checks that e has the log and seq of the segment's i-th entry and, if erased, comes without its salt.
 func (s *Segment) checkPlace(i int, e *crdt.Entry) error {
 	if e.Log != s.Log || e.Seq != s.First+uint64(i) {
 		return fmt.Errorf("segment: %w: entry %d is not seq %d of its log", ErrFormat, i, s.First+uint64(i))

@@ -35,8 +35,7 @@ const (
 	maxDigits = 24
 )
 
-// value is one operation whose payload is to be written or read, with the group of columns for its collection and
-// field.
+// value is an operation whose payload is to be written or read, with the column group of its collection and field.
 type value struct {
 	entry *crdt.Entry
 	op    *crdt.Op

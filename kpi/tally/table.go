@@ -179,8 +179,7 @@ func (t *Table) Scopes() (scopes []string) {
 	return slices.Compact(scopes)
 }
 
-// read returns the days to add up for the measure's value in r: r itself for a flow, all days up to its end for a
-// stock.
+// read returns the days to add up for the measure's value in r: r for a flow, and all days up to its end for a stock.
 func (m *Measure) read(r Range) Range {
 	if m.Stock {
 		r.From = Undated

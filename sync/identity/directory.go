@@ -146,8 +146,7 @@ func (d *Directory) ByNoiseKey(key []byte) (Claims, bool) {
 	return d.peer(device, ok)
 }
 
-// peer returns the claims of a device found by its key, or false if none was (known is false) or it is revoked or
-// blocked.
+// peer returns the claims of a device looked up by key, or false if it wasn't found (known), or is revoked or blocked.
 func (d *Directory) peer(device crdt.Device, known bool) (Claims, bool) {
 	if !known || d.IsCut(device) || d.IsBlocked(device) {
 		return Claims{}, false

@@ -58,8 +58,7 @@ func (st statement) open(signer func(id []byte) ed25519.PublicKey, b []byte) ([]
 	return m.Payload, key, st.checkOneForm(key, &m, b)
 }
 
-// message builds the canonical COSE_Sign1 message of this kind for the signing key root. signature is nil before
-// signing.
+// message builds this kind's canonical COSE_Sign1 message for the signing key root. signature is nil before signing.
 func (st statement) message(root ed25519.PublicKey, payload, signature []byte) *cose.Sign1Message {
 	return &cose.Sign1Message{
 		Headers: cose.Headers{

@@ -78,8 +78,7 @@ func call(line net.Conn, code Code) (*Conn, error) {
 	return c, c.write(mine)
 }
 
-// readAnswer reads the host's first reply in pairing. It returns nil if the caller is admitted, and otherwise the
-// reason.
+// readAnswer reads the host's first reply in pairing, and returns nil if the caller is admitted, or else the reason.
 func readAnswer(line net.Conn) error {
 	b := make([]byte, 2)
 	if _, err := io.ReadFull(line, b); err != nil {

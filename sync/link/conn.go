@@ -145,8 +145,7 @@ func (c *streamConn) WriteFrames(frames [][]byte) error {
 	return nil
 }
 
-// why wraps the error of a read or write (what) with its cause, a stall or a local Close, which the stream doesn't
-// know.
+// why wraps the error of a read or write (what) with a cause that the stream doesn't know: a stall or a local Close.
 func (c *streamConn) why(what string, err error) error {
 	switch {
 	case err == io.EOF:

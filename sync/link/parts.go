@@ -209,8 +209,7 @@ func (g *gate) admits(id peer.ID) bool {
 func (g *gate) InterceptPeerDial(id peer.ID) bool                 { return g.allows(id) }
 func (g *gate) InterceptAddrDial(id peer.ID, _ ma.Multiaddr) bool { return g.allows(id) }
 
-// InterceptAccept lets every incoming connection start its handshake, as no key is known yet. Resource limits still
-// apply.
+// InterceptAccept lets every incoming connection begin, since no key is known yet. The resource limits still apply.
 func (g *gate) InterceptAccept(network.ConnMultiaddrs) bool { return true }
 
 func (g *gate) InterceptSecured(_ network.Direction, id peer.ID, addrs network.ConnMultiaddrs) bool {

@@ -169,8 +169,7 @@ func (s *Session) partsAt(log crdt.LogID, seq uint64) {
 	s.out.whole[log], s.out.plan = true, nil
 }
 
-// holdBack stops sending a log past seq upTo, for the reason r. A forked log isn't offered again until one side
-// changes.
+// holdBack stops sending a log past seq upTo, for reason r. A forked log isn't offered again until one side changes.
 func (s *Session) holdBack(log crdt.LogID, r *Refusal, upTo uint64) {
 	times := s.again[log].Times + 1
 	if r.Code == Fork {

@@ -72,8 +72,7 @@ func (s *Session) standing(scope crdt.Scope, asPeer bool) scopeHeads {
 	return m
 }
 
-// rows builds one scope's part of a heads message from its logs' heads and the entries that each signer's receipt
-// covers.
+// rows builds one scope's part of a heads message, from its logs' heads and how many entries each receipt covers.
 func (s *Session) rows(scope crdt.Scope, rows map[crdt.LogID]Known, weights map[crdt.Device]uint64) scopeHeads {
 	m := scopeHeads{Scope: string(scope)}
 	byDevice := map[crdt.Device][]crdt.LogID{}

@@ -322,8 +322,7 @@ func (s *Session) certificateItem(d crdt.Device, cert []byte) *item {
 	return &item{bytes: b, device: d, cert: hashOf(cert)}
 }
 
-// under returns the item it, which carries cert, preceded by the authorities' certificates not yet sent in this
-// session.
+// under prepends to it, the item for cert, the certificates of cert's authorities that this session hasn't sent yet.
 func (s *Session) under(cert []byte, it *item) *item {
 	way, err := s.dir.Way(cert)
 	if err != nil || it == nil {

@@ -73,8 +73,7 @@ type Session struct {
 	alone   *alone // set if the session reads or writes a bundle
 }
 
-// word is the status that one side last announced, in a resume or level message: its digest, and the items it has
-// taken.
+// word is the status that a side last announced in a resume or level message: its digest and its count of items taken.
 type word struct {
 	valid  bool
 	digest Hash

@@ -139,8 +139,7 @@ func (d *drive) stage(p reconcile.Staged) error {
 	return d.putNote(noteStaged(p.Lane), b)
 }
 
-// end ends the session after its connection has closed, and stores the memory of the peer and the partly received
-// items.
+// end ends the session once its connection has closed, and stores the memory of the peer and partly received items.
 func (d *drive) end() error {
 	m, staged := d.s.End()
 	var err error

@@ -149,8 +149,7 @@ func (r *Replica) wait(p *peer) time.Duration {
 	return max(p.notBefore.Sub(now), p.Terms.opens(now))
 }
 
-// pause waits until it is time to dial the peer, its state changes, or ctx ends. cut is set if the peer is switched
-// off.
+// pause waits until it is time to dial the peer, its state changes, or ctx ends. cut means that it is switched off.
 func (r *Replica) pause(ctx context.Context, p *peer, cut bool) {
 	var due <-chan time.Time
 	if !cut && p.place() != "" {

@@ -421,8 +421,7 @@ func (d *drive) behind() bool {
 	return d.dirty && d.own == nil && (len(d.frames) == 0 || d.r.cfg.Now().Sub(d.viewed).Abs() >= viewEvery)
 }
 
-// noteChange has the session reread the store's heads after a change: at once or, between hub members, after
-// memberDelay.
+// noteChange rereads the store for the session after a change: at once or, between hub members, after memberDelay.
 func (d *drive) noteChange(ctx context.Context) {
 	if d.urgent == nil {
 		d.refresh(ctx)

@@ -118,8 +118,7 @@ func (t *thief) say(e *end, frame []byte) [][]byte {
 	return [][]byte{frame}
 }
 
-// forge returns a random malicious frame for the thief to send to e's peer, such as a forged segment or receipt, or
-// nil.
+// forge returns a random malicious frame for the thief to send to e's peer, such as a forged segment, or nil.
 func (t *thief) forge(e *end) []byte {
 	victim := e.far.m
 	var message []any

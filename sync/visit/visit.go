@@ -50,8 +50,7 @@ var (
 	ErrRefused = errors.New("the device lets nobody of this one's scopes in")
 )
 
-// Config gives Visits this device's identity and transport, and the neighbours through which it can reach others'
-// pages.
+// Config gives Visits this device's identity and transport, and the neighbours through which it reaches others.
 type Config struct {
 	Host        *link.Host
 	Directory   *identity.Directory
@@ -338,8 +337,7 @@ func (v *Visits) pass(c net.Conn, to Line, q call) error {
 	return errors.Join(err, next.Close(), c.Close(), <-ended)
 }
 
-// mayVisit reports whether caller may open host's page: they share a scope, or caller has a province's or the
-// country's.
+// mayVisit reports whether caller may open host's page: they share a scope, or caller's is provincial or national.
 func mayVisit(caller, host *identity.Claims) bool {
 	return slices.ContainsFunc(caller.Scopes, func(s crdt.Scope) bool {
 		return host.Covers(s) || s == "n" || strings.HasPrefix(string(s), "p/")

@@ -71,8 +71,7 @@ func (b *box) menu() {
 	}
 }
 
-// typed returns the next line typed, or "" once the box's addresses, rechecked at each signal on moved, differ from
-// shown.
+// typed returns the next line typed, or "" once the box's addresses differ from shown. moved signals their changes.
 func (b *box) typed(moved <-chan struct{}, shown string) string {
 	for addresses() == shown {
 		select {

@@ -420,8 +420,7 @@ func (l *Line) track(now time.Time, p *payload, size int) {
 	l.soon(now.Add(l.timing.rto()))
 }
 
-// flying reports whether a sent packet awaits its acknowledgement, other than one whose ack the peer may delay
-// (patient).
+// flying reports whether a sent packet awaits its ack, not counting those whose ack the peer may delay (patient).
 func (l *Line) flying() bool {
 	for i := range l.sent {
 		if !l.sent[i].lost && !l.sent[i].patient {
