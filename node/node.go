@@ -103,7 +103,7 @@ func (e *Error) in(language func(Text) string) string {
 	return s
 }
 
-// CodeOf is the code of the Error in err's chain, or Internal.
+// CodeOf returns the Code of the Error in err's chain, or Internal if there is none.
 func CodeOf(err error) Code {
 	var e *Error
 	if errors.As(err, &e) {

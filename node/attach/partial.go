@@ -43,7 +43,7 @@ var (
 
 // partial is the progress of a partially received attachment.
 type partial struct {
-	have, total uint64
+	have, total uint64 // bytes received and expected
 	touched     uint64 // the higher, the later
 }
 

@@ -14,6 +14,7 @@ import (
 // A server has too many attachments to compare them all with its records every day. Those that arrive by syncing are
 // referred to already, so only those of Put can be unused. With Options.TrackPuts, each leaves an empty marker file.
 
+// dirUnclaimed is the directory of the marker files of attachments that nothing is yet known to refer to.
 const dirUnclaimed = "unclaimed"
 
 func (s *Store) markUnclaimed(n name) error {
@@ -60,7 +61,8 @@ func (s *Store) CollectUnclaimed(
 	return done, nil
 }
 
-// settle removes an attachment unless it is referred to or pinned. It reports false if it is only pinned.
+// settle removes an attachment unless it is referred to or pinned, and counts it in done. It returns false if the
+// attachment is only pinned, and so must be checked again later.
 func (s *Store) settle(h Hash, referenced func(Hash) (bool, error), done *Collected) (bool, error) {
 	used, err := referenced(h)
 	if err != nil {

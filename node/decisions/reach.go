@@ -48,9 +48,8 @@ func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reac
 	}, err
 }
 
-// written lists the sorted places of a scope's records by its entries, so that a province
-// doesn't read all communes' records for one of them. It lists nothing where the store has no
-// other scope, or entries may be missing.
+// written returns the sorted keys of the records that a scope's entries write, so that a province doesn't read all
+// communes' records for one of them. listed is false if the store has no other scope, or entries may be missing.
 func (d *Book) written(tx *store.Tx, scope crdt.Scope) (all []string, listed bool, err error) {
 	others, whole := false, len(d.Store.Damage()) == 0
 	err = tx.Logs(func(l store.Log) error {
@@ -79,7 +78,7 @@ func MayChange(r *crdt.Record, c *crdt.Checkpoint, reach crdt.Reach) bool {
 	return may
 }
 
-// reached is the places of the records that a checkpoint may change, sorted.
+// reached returns the sorted keys of the records in a scope that a checkpoint with this reach may change.
 func reached(tx *store.Tx, scope crdt.Scope, reach crdt.Reach) ([]string, error) {
 	places := map[string]bool{}
 	err := tx.Logs(func(l store.Log) error {

@@ -72,7 +72,8 @@ func (e *Engine) saveAgain(places again, a *ledger.Aside) error {
 	return err
 }
 
-// ops rewrites an entry's operations for saving again. It omits those that were erased by law.
+// ops returns the operations of a set-aside entry, rewritten for saving it again; of is its stored form. It omits those
+// that were erased by law.
 func (places again) ops(entry *crdt.Entry, of *ledger.Aside) (ops []crdt.Op) {
 	for _, op := range entry.Ops {
 		if op.Erased != (crdt.Hash{}) {

@@ -34,7 +34,8 @@ func (x *reader) readAnswers(c *schema.Collection, values map[string]any) {
 	}
 }
 
-// corrects reports whether some lines were written later than an answer, and by a save that wrote no answers.
+// corrects reports whether lines, a write to the "question: answer" list, overrides an answer's own field: it is newer,
+// and comes from a save that wrote no answer fields, as an older program's does.
 func (x *reader) corrects(c *schema.Collection, lines crdt.Sibling, answer *schema.Field) bool {
 	sameSave := func(w crdt.Write) bool { return w.Pos() == lines.Pos() }
 	for _, f := range c.Fields {
@@ -46,7 +47,8 @@ func (x *reader) corrects(c *schema.Collection, lines crdt.Sibling, answer *sche
 	return !slices.ContainsFunc(x.cell(answer).Siblings, newer)
 }
 
-// completeAnswers adds to the values of a save what follows for the record's answers.
+// completeAnswers adds to a save's values the changes that they imply for the citizen's answers; see
+// [schema.Collection.CompleteAnswers].
 func completeAnswers(c *schema.Collection, t *touched, values map[string]any) {
 	if c.Answers == nil {
 		return

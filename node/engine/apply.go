@@ -17,20 +17,20 @@ type batch struct {
 	engine   *Engine
 	tx       *store.Tx
 	logs     map[crdt.LogID]*store.Log
-	lookup   map[ledger.RecordName]*touched
-	order    []*touched
-	moved    bool                  // a log's head or seal has moved
-	changes  []views.Change        // the resulting changes to records
-	position uint64                // the store's position afterwards, if records change
-	from     map[crdt.LogID]uint64 // each log's head before the batch
-	old, now decisions.Authorities // the checkpoints under which records are read before and after
-	lates    []written             // late operations, which finish records
-	again    bool                  // stored entries are being merged again; late ones were noted on arrival
-	aside    bool                  // damaged records are skipped
-	saving   bool                  // this device is creating an entry
-	doubt    [][]byte              // keys of records written before it was known which history the writer meant
-	floor    []crdt.Pos            // a snapshot's floor: all records created up to it are loaded
-	failed   error                 // of held, whose callers can't return it
+	lookup   map[ledger.RecordName]*touched // the records loaded so far
+	order    []*touched                     // the same, in the order of loading
+	moved    bool                           // a log's head or seal has moved
+	changes  []views.Change                 // the resulting changes to records
+	position uint64                         // the store's position afterwards, if records change
+	from     map[crdt.LogID]uint64          // each log's head before the batch
+	old, now decisions.Authorities          // the checkpoints under which records are read before and after
+	lates    []written                      // late operations, which finish records
+	again    bool                           // stored entries are being merged again; late ones were noted on arrival
+	aside    bool                           // damaged records are skipped
+	saving   bool                           // this device is creating an entry
+	doubt    [][]byte                       // keys of records written before it was known which history the writer meant
+	floor    []crdt.Pos                     // a snapshot's floor: all records created up to it are loaded
+	failed   error                          // of held, whose callers can't return it
 }
 
 type touched struct {
@@ -62,7 +62,7 @@ func (e *Engine) transact(f func(*batch) error) error {
 	return e.updateUnder(now, now, f)
 }
 
-// updateUnder is transact for a transaction that changes the checkpoints under which records are read.
+// updateUnder is transact for a transaction that changes the checkpoints in effect from old to now.
 func (e *Engine) updateUnder(old, now decisions.Authorities, f func(*batch) error) error {
 	b := e.newBatch(nil, old, now)
 	undo := e.remember()
@@ -205,7 +205,7 @@ func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 	return nil
 }
 
-// merge merges the operations of an entry, or only those on one record.
+// merge merges an entry's operations into the batch's records, or, unless only is nil, just those on that record.
 func (b *batch) merge(entry *crdt.Entry, only *ledger.RecordName) error {
 	for i := range entry.Ops {
 		op := &entry.Ops[i]

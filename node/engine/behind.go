@@ -141,8 +141,8 @@ func (e *Engine) behindStep(ctx context.Context) (done bool, err error) {
 	return e.generationStep()
 }
 
-// stepWhile does the work on the generations itself, for as long as a caller needs more of it. The lock is held during
-// each step: it is e.write, or nil if the caller holds that.
+// stepWhile advances the background index build in the caller's goroutine, until needed returns false or no work is
+// left. lock is held during each step: it is e.write, or nil if the caller holds that.
 func (e *Engine) stepWhile(ctx context.Context, lock sync.Locker, needed func(*store.Tx) (bool, error)) error {
 	for done := false; !done; {
 		more := false
@@ -167,7 +167,8 @@ func (e *Engine) stepWhile(ctx context.Context, lock sync.Locker, needed func(*s
 	return nil
 }
 
-// generationStep does one transaction of the work on the generations. The caller holds e.write.
+// generationStep does one transaction of background work: building the new index, dropping an old generation or
+// sweeping obsolete entries. done reports that nothing is left. The caller holds e.write.
 func (e *Engine) generationStep() (done bool, err error) {
 	ready, dropped := false, []byte(nil)
 	err = e.cfg.Store.Update(func(tx *store.Tx) (err error) {

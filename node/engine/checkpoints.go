@@ -92,8 +92,8 @@ func (e *Engine) obeyCheckpoints() error {
 	return nil
 }
 
-// flip rereads the records that a checkpoint affects, starting at the key from, and then puts the checkpoint into
-// effect. After a crash it resumes where it stopped.
+// flip rereads the records that checkpoint c affects, starting at the key from, and then puts c into effect. old and
+// now are the checkpoints' state without and with c. After a crash it resumes where it stopped.
 func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from []byte) error {
 	before := old[c.Scope]
 	if before == nil {

@@ -56,8 +56,8 @@ func (e *Engine) prepareCipher(ctx context.Context, changes ...Change) error {
 // envelope is an encrypted value. It has the form of no field's type, so an older program shows the field as empty.
 type envelope struct {
 	_          struct{} `cbor:",toarray"`
-	Mark       []byte
-	Origin     []byte // names the readable write of which this is a copy; empty if an officer wrote it
+	Mark       []byte   // schema.EncryptedMark
+	Origin     []byte   // names the readable write of which this is a copy; empty if an officer wrote it
 	Ciphertext []byte
 }
 
@@ -232,7 +232,8 @@ func onlyAddsFiles(c *schema.Collection, before, values map[string]any) bool {
 	return !slices.ContainsFunc(had, func(item string) bool { return !slices.Contains(has, item) })
 }
 
-// writeEncrypted adds to the save an operation that sets a field of a restricted record to an encrypted value.
+// writeEncrypted adds to the save an operation that sets a field of a restricted record to an encrypted value. It skips
+// an unchanged value unless anew is set; see Change for seen and anew.
 func (w *writer) writeEncrypted(s secrecy, t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {
 	plain, writes := f.Encode(value), t.record.Cells[f.ID].Writes
 	stands := len(writes) == 1 && bytes.Equal(s.stored.plain(f.ID, writes[0].Value), plain)

@@ -30,8 +30,8 @@ const pastBytes = 40 << 10
 // pastOp is an earlier operation's payload, as it is kept in a restricted record's encrypted history (FieldPast).
 type pastOp struct {
 	_      struct{} `cbor:",toarray"`
-	Origin []byte
-	Elem   []byte
+	Origin []byte   // identifies the operation; see originOfDot
+	Elem   []byte   // the element, for an operation on a set
 	Value  []byte
 }
 
@@ -259,7 +259,8 @@ func (k copier) replaceFiles(copies map[string]string) error {
 	})
 }
 
-// keepsPast reports whether the record's FieldPast takes values. It doesn't once the record was erased for good.
+// keepsPast reports whether the record's encrypted history (FieldPast) can be written, as it can until it is erased for
+// good.
 func (x *reader) keepsPast() bool {
 	return !slices.Contains(x.engine.rules.Closed(x.record), FieldPast)
 }

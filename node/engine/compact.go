@@ -147,7 +147,8 @@ func (e *Engine) compactLog(ctx context.Context, a *crdt.Authority, floor crdt.P
 	return dropped, nil
 }
 
-// compactSome drops a batch of a log's oldest entries, up to the floor, and reports whether the log is done.
+// compactSome drops a batch of a log's oldest entries that are at or below floor and no newer than until (Unix ms). It
+// returns how many it dropped, and whether the log is done.
 func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n int, done bool, err error) {
 	l, err := b.log(floor.Log)
 	if err != nil {

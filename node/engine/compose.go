@@ -97,8 +97,8 @@ func (w *writer) sealed() (*wire.Segment, error) {
 	return s, err
 }
 
-// mayWriteAll refuses writes that are reserved for another part of the program, or for the other side (province or
-// office).
+// mayWriteAll refuses a save that side (schema.FromOffice or FromProvince) may not make: one that writes what is
+// reserved for the other side or another part of the program, or confidential data on an unprotected machine.
 func (e *Engine) mayWriteAll(s Save, side string) error {
 	for _, change := range s.Changes {
 		if err := e.mayWrite(change.Collection, s.Keeper); err != nil {
@@ -127,7 +127,7 @@ var ErrUnprotected = node.Errorf(node.Forbidden,
 type Placed struct {
 	ID      crdt.RecordID
 	Scope   crdt.Scope
-	MadeMS  int64
+	MadeMS  int64 // when it was created, as its device claimed
 	Values  map[string]any
 	Arrived bool // an office machine's receipt covers all that this device or its province wrote in it
 	// Forged is set if an office's machine has written a field that only the province writes. This program refuses to

@@ -297,7 +297,7 @@ func (e *Engine) obeyConfigured() error {
 	return err
 }
 
-// obey carries out the given orders and the unfinished ones. left explains why some of them remain unfinished.
+// obey carries out the erasure orders in due and all unfinished ones. left explains why some remain unfinished.
 func (e *Engine) obey(due []Erasure) (left, err error) {
 	e.write.Lock()
 	defer e.write.Unlock()

@@ -43,7 +43,7 @@ func (e *Engine) EraseFields(rule erasure.Rule) error {
 // ErasedCount returns how many operations were erased here. It only grows, also across restarts.
 func (e *Engine) ErasedCount() int64 { return e.erasedCount.Load() }
 
-// addErased remembers the operations of an order. The caller holds e.write.
+// addErased adds an erasure order's operations to the in-memory set of erased ones. The caller holds e.write.
 func (e *Engine) addErased(order Erasure) {
 	for _, op := range order.Ops {
 		if at := op.Pos(); !slices.Contains(e.erased[at], op) {
@@ -53,7 +53,8 @@ func (e *Engine) addErased(order Erasure) {
 	}
 }
 
-// applyRule erases all that a stored rule covers here. The caller holds e.write.
+// applyRule erases all that a stored erasure rule covers here. damage reports unreadable data, because of which the
+// rule stays unfinished. The caller holds e.write.
 func (e *Engine) applyRule(rule erasure.Rule) (damage, err error) {
 	if err := errors.Join(e.payOwed(), e.dropDrafts(rule)); err != nil {
 		return nil, err
@@ -216,8 +217,8 @@ func (w *writer) leaveErased(c *schema.Collection, t *touched, values map[string
 type Held struct {
 	ID      crdt.RecordID
 	Scope   crdt.Scope
-	MadeMS  int64
-	Version string
+	MadeMS  int64  // when it was created, as its device claimed
+	Version string // see ParseVersion
 	Values  map[string]any
 	Deleted bool
 	Erased  []string // the fields that were erased for good

@@ -69,7 +69,8 @@ func (e *Engine) heal(s *wire.Segment, entries []*crdt.Entry) (whole bool, err e
 	return l.Head.Seq >= s.Last(), e.fill(s, entries, l, vouched)
 }
 
-// fill repairs a log's missing or damaged entries from a segment's first vouched entries. The caller holds e.write.
+// fill repairs log l's missing or damaged entries from a segment, and rebuilds their records. entries is the decoded
+// segment, of which the first vouched are proven to belong to the log. The caller holds e.write.
 func (e *Engine) fill(s *wire.Segment, entries []*crdt.Entry, l store.Log, vouched int) error {
 	filled := false
 	for i, entry := range entries[:vouched] {

@@ -31,13 +31,13 @@ type History struct {
 
 // Saved is one save in a record's history, limited to what it wrote in that record.
 type Saved struct {
-	At          crdt.Pos
+	At          crdt.Pos // the position of its entry
 	Officer     string
 	AtMS        int64 // as its device's clock claimed
 	EffectiveMS int64 // clamped between the cited checkpoint and the witness; 0: not trusted
 	Witnessed   bool  // the hub has committed it
 	Suspect     bool  // its clock was wrong
-	Tick        Tick
+	Tick        Tick  // its delivery status
 	Wrote       []Wrote
 }
 
@@ -96,9 +96,9 @@ type history struct {
 	record     *crdt.Record
 	under      decisions.Authorities
 	logs       []*track
-	standing   map[crdt.Dot]stance
+	standing   map[crdt.Dot]stance // the record's current writes
 	total      int
-	older      bool
+	older      bool // see History.Older
 	damaged    int
 	reader     *reader           // decrypts, if this machine can read the record
 	past       map[string]pastOp // copies of erased operations, by origin
@@ -114,8 +114,8 @@ type track struct {
 
 // stance is the display state of a current write.
 type stance struct {
-	conflict bool
-	why      crdt.Why
+	conflict bool     // a different concurrent value exists
+	why      crdt.Why // why it is hidden, or crdt.Visible
 }
 
 func (h *history) open(cursor string) error {

@@ -33,10 +33,10 @@ func (e *Engine) Inbox(_ context.Context, kind InboxKind, cursor string, limit i
 // fields of InboxItem for existing callers.
 type Refused struct {
 	InboxItem
-	Title string
-	Log   crdt.LogID
-	Why   crdt.Why
-	Gone  bool
+	Title string     // of the record, if it is visible
+	Log   crdt.LogID // in which it was written
+	Why   crdt.Why   // what hides it
+	Gone  bool       // the record isn't visible here
 }
 
 func asRefused(items []InboxItem, next string, err error) ([]Refused, string, error) {
@@ -47,7 +47,7 @@ func asRefused(items []InboxItem, next string, err error) ([]Refused, string, er
 	return all, next, err
 }
 
-// Refused returns a page of the inbox's saves that a peer refuses to accept; see [inbox.Refused].
+// Refused returns a page of the inbox's saves in the stuck logs, which a peer refuses to accept; see [inbox.Refused].
 func (e *Engine) Refused(_ context.Context, stuck []Stuck, cursor string, limit int) (items []Refused, next string, err error) {
 	return asRefused(e.inbox.Page(inbox.Refused, stuck, cursor, limit))
 }
@@ -62,7 +62,8 @@ func (e *Engine) Asides(_ context.Context, cursor string, limit int) (items []Re
 	return asRefused(e.inbox.Page(inbox.Aside, nil, cursor, limit))
 }
 
-// WaitingRefused counts the refused, hidden and set-aside inbox items, up to limit.
+// WaitingRefused counts the refused, hidden and set-aside inbox items, up to limit. stuck lists the logs that peers
+// refuse.
 func (e *Engine) WaitingRefused(stuck []Stuck, limit int) (n int, err error) {
 	return e.inbox.Count(stuck, limit, inbox.Refused, inbox.Hidden, inbox.Aside)
 }

@@ -94,7 +94,7 @@ func (e *Engine) ingest(s *wire.Segment, last func(*store.Tx) error) error {
 	return e.applyStaged(t)
 }
 
-// prepare checks a segment, and returns its entries that aren't stored yet, or nil if there are none.
+// prepare checks that a segment fits its log, and returns its new entries ready for applying, or nil if it has none.
 func (e *Engine) prepare(s *wire.Segment) (*taking, error) {
 	if err := e.payOwed(); err != nil {
 		return nil, err

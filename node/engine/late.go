@@ -36,8 +36,8 @@ func (b *batch) late(r *crdt.Record, entry *crdt.Entry, i int) (bool, error) {
 	return late, err
 }
 
-// comesLate reports whether an operation's record was deleted below the floor. Only a device that has all entries up to
-// the floor may conclude that.
+// comesLate reports whether an entry's operation i writes a record that was deleted below the floor, and so is gone on
+// every device. Only a device that has all entries up to the floor may conclude that.
 func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 	if b.floor != nil {
 		return entry.Late(i, b.floor), nil

@@ -16,8 +16,8 @@ import (
 // Series is the prefix of the record numbers that a machine issues. BL-261223-1007 is the day's seventh number from the
 // machine with digit 1, in the office with the letters BL.
 type Series struct {
-	Letters string
-	Digit   int // 1 to 9; 0: it has none, and gives temporary codes
+	Letters string // the office's letters
+	Digit   int    // 1 to 9; 0: it has none, and gives temporary codes
 }
 
 // localNumber is the kind of the local items that hold the last record number issued in each sequence.
@@ -100,7 +100,7 @@ func (e *Engine) nextOf(tx *store.Tx, c *schema.Collection, f *schema.Field, r r
 	return next, err
 }
 
-// givenNumber is the last count issued in a run.
+// givenNumber is the last counter issued in the sequence of record numbers with this name.
 type givenNumber struct {
 	name string
 	last uint32
@@ -153,7 +153,8 @@ func (e *Engine) NextNumber(collection string) (number string, err error) {
 	return number, err
 }
 
-// CountOn sets the next count that this machine issues in a collection, to continue the numbering of a paper register.
+// CountOn makes next the counter of the next record number that this machine issues in a collection, to continue the
+// numbering of a paper register.
 func (e *Engine) CountOn(collection string, next uint32) error {
 	c, f, err := e.numberedBy(collection)
 	if err != nil {

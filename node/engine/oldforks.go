@@ -26,8 +26,8 @@ func (e *Engine) joinForks() error {
 // joining lists what must be corrected after forks were joined: history rows, and edits of records that were created in
 // a losing history.
 type joining struct {
-	wrong, missing []historyRow
-	lates          []written
+	wrong, missing []historyRow // history rows to remove and to add
+	lates          []written    // the edits, which become late operations
 }
 
 // historyRow states that an entry writes a record.

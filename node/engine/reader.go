@@ -16,10 +16,10 @@ type reader struct {
 	engine *Engine
 	tx     *store.Tx
 	record *crdt.Record
-	under  decisions.Authorities
+	under  decisions.Authorities // the checkpoints that apply
 
 	past []*crdt.Entry // every entry held that wrote the record, once it was asked for
-	read bool
+	read bool          // past has been loaded
 	err  error
 
 	decrypts bool // reveal has found that this machine can read the record

@@ -14,8 +14,8 @@ import (
 // reading is a record's interpreted values. It depends only on the entries, the stored checkpoints and the pack.
 type reading = views.Record
 
-// read reads a record under the checkpoints held. Of a collection or field that this
-// pack doesn't know, nothing is read: it is kept and passed on.
+// read interprets a record's values under the checkpoints in effect. A collection or field that this pack doesn't know
+// is left out of the result, but stays stored and is replicated.
 func (e *Engine) read(tx *store.Tx, r *crdt.Record) (reading, error) {
 	c, known := e.cfg.Pack.Collection(r.Collection)
 	if !known {
@@ -25,7 +25,7 @@ func (e *Engine) read(tx *store.Tx, r *crdt.Record) (reading, error) {
 	return x.reading(c), x.err
 }
 
-// readNow is read plus the fields that only views need.
+// readNow interprets a record's values under the checkpoints in effect, with all the details that views need.
 func (e *Engine) readNow(tx *store.Tx, r *crdt.Record) (reading, error) {
 	return e.readUnder(tx, r, e.authorities())
 }

@@ -49,13 +49,13 @@ func (e *Engine) Cited(scope crdt.Scope) (map[crdt.Device]crdt.Cite, error) {
 	return e.ledger.Cited(scope)
 }
 
-// Fits checks that a segment continues the stored log; see [ledger.Ledger.Fits].
+// Fits returns ErrGap or ErrFork unless a segment continues its log or is already stored; see [ledger.Ledger.Fits].
 func (e *Engine) Fits(s *wire.Segment) error { return e.ledger.Fits(s) }
 
 // Holds reports whether a segment is already stored; see [ledger.Ledger.Holds].
 func (e *Engine) Holds(s *wire.Segment) (held bool, err error) { return e.ledger.Holds(s) }
 
-// HashAt returns a log's chain hash at seq; see [ledger.Ledger.HashAt].
+// HashAt returns a log's chain hash at seq, and whether the log reaches that far; see [ledger.Ledger.HashAt].
 func (e *Engine) HashAt(id crdt.LogID, seq uint64) (hash crdt.Hash, held bool, err error) {
 	return e.ledger.HashAt(id, seq)
 }
@@ -65,7 +65,7 @@ func (e *Engine) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 	return e.ledger.Heads(scope)
 }
 
-// Segment returns a sealed range of a log's entries for a peer; see [ledger.Ledger.Segment].
+// Segment returns a log's sealed entries in (after, upTo] for a peer; upTo 0 is no limit. See [ledger.Ledger.Segment].
 func (e *Engine) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
 	return e.ledger.Segment(id, after, upTo)
 }
@@ -92,7 +92,8 @@ func (e *Engine) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	return e.decided.Newest(scope)
 }
 
-// Chain returns signed checkpoints to pass on to a peer; see [decisions.Book.Chain].
+// Chain returns up to most bytes of a scope's checkpoints after the one that a peer has, signed by group g; see
+// [decisions.Book.Chain].
 func (e *Engine) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
 	return e.decided.Chain(g, scope, after, most)
 }
@@ -188,7 +189,7 @@ func (e *Engine) Attachments(ctx context.Context, f func(attach.Hash) error) err
 	return e.files.Attachments(ctx, f)
 }
 
-// Unsure lists attachments not known to be at the province; see [refs.Index.Unsure].
+// Unsure lists up to most of the scopes' attachments that aren't known to be at the province; see [refs.Index.Unsure].
 func (e *Engine) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
 	return e.files.Unsure(scopes, most)
 }

@@ -23,7 +23,7 @@ import (
 // Save is a set of changes by one officer that is stored atomically.
 type Save struct {
 	Officer string
-	Class   crdt.Class
+	Class   crdt.Class // selects which of this device's logs gets the entry
 	Keeper  string     // the part of the program that saves, for a collection that only it may write
 	Scope   crdt.Scope // the commune for which a province saves (Compose); empty: this device's scope
 	Changes []Change
@@ -358,7 +358,8 @@ func (w *writer) write(t *touched, f *schema.Field, value any, seen []crdt.Pos, 
 	return nil
 }
 
-// put adds the operations that give a set field the items in value. It removes only items that the officer has seen.
+// put adds the operations that give a set field the items in value. It removes only items that the officer has seen. If
+// anew is set, it also writes the items that are already there.
 func (w *writer) put(t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {
 	want, _ := value.([]string)
 	have, _ := t.before.Values[f.Name].([]string)
@@ -475,8 +476,8 @@ func unknownField(name string) error {
 const temporaryPrefix = "TẠM-"
 
 // generate fills in generated fields with an office number or a temporary code. The code is random, because two copies
-// of a disk give their next records the same id. For a record with a source key it derives from the id, so that two
-// offices that import it agree. Emptying such a field generates a new value.
+// of a disk give their next records the same id. If the record has a source key (keyed), it derives from the id, so
+// that two offices that import it agree. Emptying such a field generates a new value.
 func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.RecordID, values map[string]any) error {
 	for _, f := range c.Fields {
 		v, given := values[f.Name]
@@ -529,8 +530,8 @@ func check(c *schema.Collection, t *touched, values map[string]any, creating boo
 	}}
 }
 
-// assign adds an operation, unless it would repeat the field's only value or empty an unwritten field. A hidden value
-// is written again.
+// assign adds an operation that sets a field to an encoded value, superseding the writes in seen. It adds none that
+// would repeat the field's only value or empty an unwritten field. A hidden value is written again.
 func (w *writer) assign(t *touched, f *schema.Field, value []byte, seen []crdt.Pos) {
 	cell := t.record.Cells[f.ID]
 	nothing := len(cell.Writes) == 0 && slices.Equal(value, []byte{0xf6}) // CBOR null

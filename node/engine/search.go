@@ -91,8 +91,8 @@ func (e *Engine) fieldOf(tx *store.Tx, r *crdt.Record, f *schema.Field) (any, er
 	return v.Values[f.Name], x.err
 }
 
-// ticked returns the ids of the records whose delivery status is exactly tick. If but is set, ids lists the exceptions
-// instead, because most records have that status.
+// ticked returns the ids of the records whose delivery status is exactly tick. If most records have that status, it
+// returns the ids of all the others instead, and sets but.
 func (e *Engine) ticked(tx *store.Tx, collection string, tick Tick) (ids []crdt.RecordID, but bool, err error) {
 	least, most, err := e.ticks(tx)
 	if err != nil || tick < least || tick > most || least == most {

@@ -249,7 +249,7 @@ func (s *snapshot) replay(ctx context.Context) error {
 	}
 }
 
-// mergeAll merges pieces of logs in transactions that the store takes.
+// mergeAll merges ranges of stored log entries into the snapshot's records. in runs each transaction.
 func (s *snapshot) mergeAll(pieces []piece, in func(func(*store.Tx) error) error) error {
 	for _, p := range pieces {
 		for p.from <= p.to {

@@ -12,7 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// taking tracks the progress of applying a run of entries.
+// taking tracks the progress of applying consecutive entries of one log, which may take several transactions.
 type taking struct {
 	*ledger.Staged
 	decoded []*crdt.Entry         // nil: they are decoded as they are taken
@@ -52,7 +52,7 @@ func (e *Engine) completeStaged() error {
 	return nil
 }
 
-// complete applies what is left of the entries, and what comes with the last of them.
+// complete applies the remaining entries of t, and then its seals and t.last.
 func (e *Engine) complete(t *taking) error {
 	for done := false; !done; {
 		var err error
@@ -63,7 +63,7 @@ func (e *Engine) complete(t *taking) error {
 	return nil
 }
 
-// takeSome applies the next n entries in one transaction, or fewer where that is too much.
+// takeSome applies the next n entries in one transaction, or fewer if they don't fit. done reports that none are left.
 func (e *Engine) takeSome(t *taking, n int) (done bool, err error) {
 	done = t.at+n == len(t.Entries)
 	var tx *store.Tx
@@ -106,7 +106,8 @@ func (t *taking) hash(i int) crdt.Hash {
 	return t.Seals[0].Hash
 }
 
-// begin writes what precedes the entries, and stages them if they need more than this transaction.
+// begin runs t.with before the first entries are applied. If more transactions will follow, it also stores all the
+// entries, so that applying them can be completed after a crash.
 func (t *taking) begin(tx *store.Tx, more bool) error {
 	if t.with != nil {
 		if err := t.with(tx); err != nil {

@@ -46,8 +46,8 @@ type Outcome struct {
 	Record  crdt.RecordID
 	Created bool
 	Changed bool
-	Flags   []schema.Flag
-	Err     error // why the row was refused; the others go in
+	Flags   []schema.Flag // the record's warnings
+	Err     error         // why the row was refused; the others go in
 
 	Concerns []Concern // how the row might undo newer work, whether it was applied or not
 	Held     bool      // nothing was written, because of Concerns
@@ -161,8 +161,8 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 	return w.applyRow(c, row, t, change, said, o)
 }
 
-// applyRow writes a row's change, unless the source has said the same before or the row is refused or held back. It
-// completes the outcome, which comes with the record and the concerns.
+// applyRow writes an imported row's change to its record t, unless the row (whose digest is said) was imported before,
+// or is refused or held back. It returns o, which has the record and the concerns, with the result filled in.
 func (w *writer) applyRow(
 	c *schema.Collection, row Row, t *touched, change Change, said rowDigest, o Outcome,
 ) (Outcome, error) {
@@ -272,8 +272,8 @@ func digest(values map[string]any, exported bool) (rowDigest, error) {
 	return rowDigest{[16]byte(sum[:]), exported}, err
 }
 
-// after returns the value of fieldSource once the row is applied, given the field's present values. It also reports
-// whether the last row of its kind said the same.
+// after returns the value of fieldSource once the row is applied, given the field's current writes. repeated reports
+// that the last row of the same kind (from the source, or from an export) had the same digest.
 func (d rowDigest) after(last []crdt.Write) (value []byte, repeated bool, err error) {
 	var stored []byte
 	if len(last) > 0 && wire.Unmarshal(last[0].Value, len(last[0].Value), &stored) != nil {

@@ -105,7 +105,8 @@ func (w *writer) shownValues(c *schema.Collection, id crdt.RecordID) (map[string
 	return t.before.Values, nil
 }
 
-// redirect turns an imported row's change into an edit of an existing record, which keeps its numbers as written.
+// redirect turns an imported row's change into an edit of the existing record id. The record keeps its own spelling of
+// foundBy, the field by which it was matched, and its number if the row has none.
 func redirect(c *schema.Collection, change Change, id crdt.RecordID, foundBy string) Change {
 	change.Record, change.Key, change.Values = &id, "", maps.Clone(change.Values)
 	maps.DeleteFunc(change.Values, func(name string, value any) bool { return name == foundBy || name == c.CodeField && value == nil })

@@ -93,7 +93,7 @@ func (e *Engine) Views() (all []ViewState, err error) {
 	return all, err
 }
 
-// renew makes all views recompute. The caller holds e.write.
+// renew starts recomputing the views, such as the figures, from the current records. The caller holds e.write.
 func (e *Engine) renew() {
 	for _, v := range e.views {
 		v.Renew()

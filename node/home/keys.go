@@ -109,7 +109,7 @@ func readKey[K any](dir, file string, store keyring.Keys) (key K, err error) {
 	return key, nil
 }
 
-// ParseKey reads a key in PKCS #8.
+// ParseKey decodes a private key of type K from PKCS #8 DER.
 func ParseKey[K any](der []byte) (key K, err error) {
 	any, err := x509.ParsePKCS8PrivateKey(der)
 	if err != nil {

@@ -61,7 +61,7 @@ func MayBegin(dir, mark string) error {
 func MayFound(dir string) error { return MayBegin(dir, FileFounding) }
 
 // Begin prepares a directory for creating a node: it checks [MayBegin], clears an unfinished attempt, and writes the
-// marker file.
+// marker file mark, which is FileFounding or FileRestoring.
 func Begin(dir, mark string) error {
 	if err := MayBegin(dir, mark); err != nil {
 		if IsNode(dir) {

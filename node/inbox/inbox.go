@@ -121,7 +121,7 @@ func (in *Inbox) Page(kind Kind, stuck []Stuck, cursor string, limit int) (items
 	return items, next, err
 }
 
-// Count counts the items of some kinds together, no further than limit.
+// Count counts the items of some kinds together, no further than limit. Only the kind Refused uses stuck.
 func (in *Inbox) Count(stuck []Stuck, limit int, kinds ...Kind) (n int, err error) {
 	for _, kind := range kinds {
 		if err == nil && n < limit {

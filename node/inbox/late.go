@@ -17,8 +17,8 @@ import (
 type lateSave struct {
 	entry string // what their names begin with
 	item  ledger.Late
-	names []string
-	ops   []uint16
+	names []string // of the operations' local items
+	ops   []uint16 // their indexes in the entry
 }
 
 func (s lateSave) id() string {

@@ -50,7 +50,7 @@ type numberOf struct{ collection, number string }
 // hands counts the records that lose and gain a number in a transaction.
 type hands struct {
 	c          *schema.Collection
-	left, came int
+	left, came int // how many lose it and how many gain it
 }
 
 func handsOf(all map[numberOf]*hands, c *schema.Collection, number string) *hands {

@@ -35,7 +35,7 @@ func (led *Ledger) Fit(s *wire.Segment) (held store.Log, err error) {
 	return held, err
 }
 
-// Fits is like [Ledger.Fit], but returns only the error.
+// Fits returns ErrGap or ErrFork unless a segment continues its log or is already stored; see [Ledger.Fit].
 func (led *Ledger) Fits(s *wire.Segment) error {
 	_, err := led.Fit(s)
 	return err

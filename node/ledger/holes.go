@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Head is a log's head and the first entry that is missing from it; 0 if none is.
+// Head returns a log's last entry, and as gap the seq of the first entry that damage has lost, or 0 if there is none.
 func (led *Ledger) Head(log crdt.LogID) (head crdt.Head, gap uint64, err error) {
 	err = led.Store.View(func(tx *store.Tx) error {
 		l, err := tx.Log(log)

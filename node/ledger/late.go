@@ -20,7 +20,7 @@ type Late struct {
 	Collection string
 	Record     crdt.RecordID
 	Entry      []byte // its position, as wire.EncodePositions gives it
-	Index      uint16
+	Index      uint16 // of the operation within the entry
 }
 
 // dismissed is the prefix of an item that a person has reviewed. The item is kept as long as its entry, so that the

@@ -103,7 +103,7 @@ func (led *Ledger) joinFork(f oldFork) error {
 	return led.offOld(lies, own, !stands)
 }
 
-// passOver replaces the parent's diverging entries with the branch's.
+// passOver lets fork f's branch win: it replaces the parent log's diverging entries with those of the branch log lies.
 func (led *Ledger) passOver(lies, parent crdt.LogID, f oldFork) error {
 	var first crdt.Hash
 	var done uint64
@@ -152,7 +152,7 @@ func (led *Ledger) passOver(lies, parent crdt.LogID, f oldFork) error {
 	return err
 }
 
-// offOld removes the entries past the fork point from a stored log, and sets them aside if keep is set.
+// offOld removes the entries past the fork point p from the stored log lies, and sets them aside if keep is set.
 func (led *Ledger) offOld(lies crdt.LogID, p Parting, keep bool) error {
 	for done := false; !done; {
 		err := led.Store.Update(func(tx *store.Tx) error {

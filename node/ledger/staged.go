@@ -17,8 +17,8 @@ type Staged struct {
 	_       struct{} `cbor:",toarray"`
 	Scope   string
 	Log     storedLog
-	First   uint64
-	Entries [][]byte
+	First   uint64      // the seq of the first entry
+	Entries [][]byte    // in wire encoding
 	Seals   []wire.Seal // of the last entry, if it has one yet
 }
 

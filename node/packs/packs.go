@@ -18,6 +18,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
+// files holds the YAML files of the commune's pack.
+//
 //go:embed commune/*.yaml
 var files embed.FS
 

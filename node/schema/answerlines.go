@@ -105,7 +105,7 @@ func (c *Collection) ReadLines(values map[string]any, lines []string) map[string
 	return answers
 }
 
-// unreadLines returns the lines that say something which no answer holds.
+// unreadLines returns those "question: answer" lines whose content can't be parsed into an answer's field.
 func (c *Collection) unreadLines(values map[string]any, lines []string) []string {
 	questions := c.labelled(values)
 	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {

@@ -109,7 +109,8 @@ func (c *Collection) CompleteAnswers(before, saved map[string]any) {
 	}
 }
 
-// followApplicant repeats a change of the applicant's data in the answers of a role that has the same name.
+// followApplicant copies a correction of the applicant's name, number or birth date into the answers about the same
+// person, such as a child's mother. before is the stored record, and saved the change, which it extends.
 func (c *Collection) followApplicant(before, saved map[string]any) {
 	applicant := c.Person
 	if before[applicant.Name] == nil {
@@ -135,8 +136,8 @@ func (c *Collection) followApplicant(before, saved map[string]any) {
 	}
 }
 
-// clearUnasked clears the answers that the record's procedure doesn't ask for. If the procedure's questions aren't
-// known, neither is which answers still apply, so all of them stay.
+// clearUnasked empties, in the change saved, the answers that the procedure of the resulting record after doesn't ask
+// for. If the procedure's questions aren't known, neither is which answers still apply, so all of them stay.
 func (c *Collection) clearUnasked(after, saved map[string]any) {
 	if len(c.Questions(after)) == 0 {
 		return

@@ -114,7 +114,8 @@ func (c *Collection) missedPromise(before, change map[string]any, nowMS int64) b
 	return received != nil && promised != nil && *received <= *promised && *promised < nowMS
 }
 
-// NoteExtension adds the time to a change that extends a record for the first time.
+// NoteExtension adds nowMS, as the time of extension, to a change that postpones a record's deadline for the first
+// time.
 func (c *Collection) NoteExtension(before, change map[string]any, nowMS int64) {
 	first := c.FirstDueField()
 	if f, ok := c.Kept(KeeperExtensions); ok && before[first] == nil && change[first] != nil {

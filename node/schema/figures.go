@@ -20,16 +20,16 @@ type FigureDefinition struct {
 	// Public defines it for citizens. Only a figure that has this may be published as open data.
 	Public node.Text `yaml:"public"`
 
-	Where string   `yaml:"where"`
-	At    string   `yaml:"at"`
-	After string   `yaml:"after"`
-	Until string   `yaml:"until"`
-	Sum   string   `yaml:"sum"`
-	Mend  []string `yaml:"mend"` // fields in which a listed record is corrected
-	Rare  bool     `yaml:"rare"` // few records count, so the search index lists them
+	Where string   `yaml:"where"` // a condition that a record must meet to count
+	At    string   `yaml:"at"`    // the date field that decides the period
+	After string   `yaml:"after"` // without At: the date after which a record counts
+	Until string   `yaml:"until"` // without At: the date until which it counts
+	Sum   string   `yaml:"sum"`   // a formula to add up instead of counting records
+	Mend  []string `yaml:"mend"`  // fields in which a listed record is corrected
+	Rare  bool     `yaml:"rare"`  // few records count, so the search index lists them
 
-	Value string `yaml:"value"`
-	Rows  string `yaml:"rows"` // the figure whose records are listed behind this one
+	Value string `yaml:"value"` // a formula over earlier figures
+	Rows  string `yaml:"rows"`  // the figure whose records are listed behind this one
 
 	Unit   string    `yaml:"unit"`
 	Better string    `yaml:"better"` // "high", "low", or neither
@@ -48,7 +48,7 @@ const FillFigures = "figures"
 type Figure struct {
 	FigureDefinition
 	Name node.Text // the label without the collection
-	File string
+	File string    // the pack's file that defines it
 
 	Counted *Counted // nil if it is computed from other figures
 	Measure *tally.Measure
@@ -118,7 +118,7 @@ func (f *Figure) Band(n float64) string {
 	return "poor"
 }
 
-// Clauses returns the keys of the definition that decide the value, each with its formula.
+// Clauses returns the figure's non-empty formulas as pairs of YAML key (such as "where" or "sum") and formula text.
 func (f *Figure) Clauses() [][2]string {
 	all := [][2]string{{"value", f.Value}, {"sum", f.Sum}, {"where", f.Where}, {"at", f.At}, {"after", f.After}, {"until", f.Until}}
 	return slices.DeleteFunc(all, func(clause [2]string) bool { return clause[1] == "" })

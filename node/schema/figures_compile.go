@@ -134,7 +134,7 @@ func (f *Figure) addUp(d FigureDefinition) {
 	f.Value, f.Where, f.At, f.After, f.Until, f.Sum = strings.Join(parts, " + "), "", "", "", "", ""
 }
 
-// earlier resolves a name in a formula to a figure defined before, preferring one of the same collection.
+// earlier resolves a name in a formula to a figure defined before, preferring one of the collection of.
 func (v *verifier) earlier(of, name string) (*Figure, error) {
 	for _, id := range []string{figureID(of, name), name} {
 		if f, ok := v.pack.Figure(id); ok {

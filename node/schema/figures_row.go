@@ -13,9 +13,9 @@ import (
 type Counted struct {
 	tally.Register
 	Collection *Collection
-	Dimensions [len(tally.Dimensions)]string // names of fields; empty where there is none
-	Names      []string                      // that its formulas use, by slot
-	readers    []func(Standing) formula.Value
+	Dimensions [len(tally.Dimensions)]string  // names of fields; empty where there is none
+	Names      []string                       // that its formulas use, by slot
+	readers    []func(Standing) formula.Value // extract each slot's value from a record
 }
 
 // Standing is the state of a record that formulas can read: its values, and whether it has warnings or conflicts.
@@ -35,7 +35,7 @@ func newCounted(c *Collection) *Counted {
 	return &Counted{Register: tally.Register{ID: c.ID}, Collection: c, Dimensions: [...]string{work.Hamlet, work.Department, work.Kind, officer}}
 }
 
-// Row reads what the figures need of a record.
+// Row extracts from a record the values and dimension keys that the figures' formulas use, as a row to tally.
 func (c *Counted) Row(scope string, s Standing) *tally.Row {
 	row := &tally.Row{Register: &c.Register, Scope: scope, Values: make([]formula.Value, len(c.readers))}
 	for i, read := range c.readers {

@@ -71,7 +71,8 @@ func foldRune(r rune) rune {
 	return unicode.ToLower(r)
 }
 
-// isBetweenWords counts the apostrophes among the signs, although Unicode calls some of them letters.
+// isBetweenWords reports whether r separates words: it is no letter or digit, or an apostrophe that Unicode calls a
+// letter.
 func isBetweenWords(r rune) bool {
 	return !unicode.IsLetter(r) && !unicode.IsDigit(r) || r >= 'ʹ' && r <= 'ˋ' || r == 'ꞌ'
 }

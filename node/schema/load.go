@@ -37,7 +37,7 @@ type head struct {
 type source struct {
 	document
 	file    *yamlfile.File
-	overlay bool
+	overlay bool // it comes from an overlay, not from the base pack
 }
 
 // maxProblems is how many mistakes one error lists.

@@ -22,7 +22,8 @@ const (
 // ForLeader reports whether a move is reserved for a leader.
 func (m *Move) ForLeader() bool { return m.By == ByLeader || m.Decides != "" }
 
-// Applies reports whether a record meets what a move requires, apart from its status.
+// Applies reports whether a record meets a move's conditions other than status: all of Move.If hold, the request that
+// the move makes isn't pending yet, and the one that it decides is.
 func (m *Move) Applies(values map[string]any) bool {
 	if m.Requests != "" && values[m.Requests] != nil || m.Decides != "" && values[m.Decides] == nil {
 		return false
@@ -62,7 +63,8 @@ func (c *Collection) Pending(values map[string]any) (requests []*Field) {
 	return requests
 }
 
-// Held returns the values that a pending request proposes, keyed by the fields that they are meant for.
+// Held returns the values that a pending request to a leader proposes, keyed by the fields that they are meant for.
+// request names the request's field (Move.Requests), and values is the record.
 func (c *Collection) Held(request string, values map[string]any) map[string]any {
 	held := map[string]any{}
 	for _, m := range c.Moves {

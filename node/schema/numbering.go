@@ -43,7 +43,8 @@ func (c *Collection) IsFrozen(values map[string]any) bool {
 }
 
 // RefuseFrozen returns an error if the values change what is frozen in a stored record. Files may be added but not
-// removed, a conflict may be settled, and a record without a number may get one. The status is left to the moves.
+// removed, the fields in conflicts may be settled, and a record without a number may get one. The status is left to the
+// moves.
 func (c *Collection) RefuseFrozen(stored, values map[string]any, conflicts []string) error {
 	if !c.IsFrozen(stored) {
 		return nil

@@ -80,8 +80,8 @@ func (p *Pack) Rights(roles []string) (rights []Right) {
 
 // Day is an exception in the working calendar: a weekday that is off, or a weekend day worked in exchange.
 type Day struct {
-	Day        string     `yaml:"day"` // "2006-01-02"
-	Work       bool       `yaml:"work"`
+	Day        string     `yaml:"day"`  // "2006-01-02"
+	Work       bool       `yaml:"work"` // it is a working day, not a day off
 	Label      node.Text  `yaml:"label"`
 	Source     string     `yaml:"source"`
 	Confidence Confidence `yaml:"confidence"`
@@ -261,9 +261,9 @@ type CopiesFields struct {
 type Move struct {
 	ID     string    `yaml:"id"`
 	Label  node.Text `yaml:"label"`
-	From   []string  `yaml:"from"` // statuses
-	To     string    `yaml:"to"`   // "": the status stays
-	Asks   []string  `yaml:"asks"`
+	From   []string  `yaml:"from"`   // statuses
+	To     string    `yaml:"to"`     // "": the status stays
+	Asks   []string  `yaml:"asks"`   // fields that the officer must fill in
 	Offers []string  `yaml:"offers"` // may be left out
 	Sets   []string  `yaml:"sets"`   // datetime fields that default to now
 	Clock  string    `yaml:"clock"`  // what it does to the due date: one of the following, or nothing
@@ -395,9 +395,9 @@ type Field struct {
 	Also *[]string `yaml:"also" json:"-"`
 
 	Required bool `yaml:"required"`
-	Filter   bool `yaml:"filter"`
-	Sortable bool `yaml:"sortable"`
-	Search   bool `yaml:"search"`
+	Filter   bool `yaml:"filter"`   // lists can filter by it
+	Sortable bool `yaml:"sortable"` // lists can sort by it
+	Search   bool `yaml:"search"`   // searches find its words
 	// Person says that the text is a person's name: it is sorted by its last
 	// word, then the middle ones, then the first, as Vietnamese lists are.
 	Person bool `yaml:"person"`

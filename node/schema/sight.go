@@ -76,7 +76,7 @@ func (v *Viewer) Held() []Tag { return tagHolder.of(v.Names) }
 // Named returns the tags of the records that the viewer is assigned, has assigned or helps with.
 func (v *Viewer) Named() []Tag { return append(v.Held(), tagNamed.of(v.Names)...) }
 
-// Concerned returns the tags of Named, plus those of some departments and hamlets.
+// Concerned returns the tags of the records that name the viewer (see Named) or belong to the departments or hamlets.
 func (v *Viewer) Concerned(departments, hamlets []string) []Tag {
 	return slices.Concat(v.Named(), tagDepartment.of(departments), tagHamlet.of(hamlets))
 }

@@ -59,8 +59,8 @@ func (f *Field) Parse(v any) (any, *node.FieldError) {
 	}
 }
 
-// fault is a FieldError at f. The sentence begins in lower case: the screen and
-// the report put the field's label before it.
+// fault returns a FieldError for f with a formatted message in both languages. The message begins in lower case,
+// because the screen and the report put the field's label before it.
 func (f *Field) fault(vi, en string, args ...any) *node.FieldError {
 	return &node.FieldError{Field: f.Name, Message: node.Textf(vi, en, args...)}
 }

@@ -52,7 +52,7 @@ func verify(p *Pack, files []*source) []*yamlfile.Problem {
 	return problems
 }
 
-// want notes a problem at key unless ok.
+// want records a mistake with the formatted message at a YAML key, unless ok is true.
 func (v *verifier) want(ok bool, key, format string, args ...any) {
 	if !ok {
 		v.problems = append(v.problems, v.src.file.Problem(key, format, args...))

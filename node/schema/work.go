@@ -52,8 +52,8 @@ type Printed struct {
 type PrintedColumn struct {
 	Field  string    `yaml:"field"`
 	Label  node.Text `yaml:"label"`
-	Serial bool      `yaml:"serial"`
-	Text   string    `yaml:"text"`
+	Serial bool      `yaml:"serial"`                  // the column has the row's number
+	Text   string    `yaml:"text"`                    // the text of every row
 	After  string    `yaml:"after" json:",omitempty"` // a second field, whose value the cell begins with
 }
 

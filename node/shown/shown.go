@@ -18,10 +18,10 @@ type View struct {
 	Version     string     // what a reader of this view has seen; Change.Seen takes it
 	Values      map[string]any
 	Cells       map[string]CellView // fields of kind assign; only in Get
-	Flags       []schema.Flag
-	Conflicts   []string // fields in which a person has to settle something
-	Provisional []string // fields that show a step which isn't confirmed yet
-	Erased      []string // fields that were erased for good, and take no value again
+	Flags       []schema.Flag       // warnings from the pack's checks
+	Conflicts   []string            // fields in which a person has to settle something
+	Provisional []string            // fields that show a step which isn't confirmed yet
+	Erased      []string            // fields that were erased for good, and take no value again
 	// Edited says that the record was deleted by someone who hadn't seen all that
 	// was written: it is in no list until a person restores it or deletes it again.
 	Edited bool
@@ -29,8 +29,8 @@ type View struct {
 	Locked bool
 	// Damaged says that the record is here and can't be read; nothing else is set.
 	Damaged   bool
-	Imported  bool // it has the key of another system, from which it came
-	Tick      node.Tick
+	Imported  bool         // it has the key of another system, from which it came
+	Tick      node.Tick    // the lowest delivery status of its current writes
 	Carried   []ticks.Load // the carriers of its writes that the province isn't known to have received
 	CreatedMS int64
 	UpdatedMS int64
@@ -39,7 +39,7 @@ type View struct {
 
 // CellView shows all concurrent values of one field.
 type CellView struct {
-	Conflict bool
+	Conflict bool      // the concurrent values differ
 	Review   bool      // a person has to settle it
 	Siblings []Sibling // the first is shown
 	Hidden   []Sibling // values that a revocation or a ruling hides
@@ -50,14 +50,14 @@ type Sibling struct {
 	Value       any
 	Officer     string
 	Device      crdt.Device
-	AtMS        int64 // as its device's clock claimed
-	EffectiveMS int64 // clamped between the cited checkpoint and the witness; 0: not trusted
-	Witnessed   bool  // the hub has committed it
-	Suspect     bool  // its clock was wrong
-	Erased      bool  // its value was erased by law
-	Rests       bool  // it replaced a value that is hidden
-	Shown       bool
-	Tick        node.Tick
+	AtMS        int64      // as its device's clock claimed
+	EffectiveMS int64      // clamped between the cited checkpoint and the witness; 0: not trusted
+	Witnessed   bool       // the hub has committed it
+	Suspect     bool       // its clock was wrong
+	Erased      bool       // its value was erased by law
+	Rests       bool       // it replaced a value that is hidden
+	Shown       bool       // this is the value that the record displays
+	Tick        node.Tick  // its delivery status
 	Why         crdt.Why   // of a hidden one
 	Replaced    []Replaced // what it replaced
 }

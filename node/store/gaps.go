@@ -145,8 +145,8 @@ func (t *Tx) DamagedRecords() (places [][]byte, err error) {
 	return places, nil
 }
 
-// Recheck reads every value and log on the damage list again, and removes from the list
-// what can be read. The list is durable when it returns.
+// Recheck reads every value and log on the damage list again, and removes from the list what can now be read. The list
+// is durable when it returns.
 func (s *Store) Recheck() error {
 	mended := map[string]bool{}
 	err := s.View(func(tx *Tx) error {

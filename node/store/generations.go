@@ -118,7 +118,8 @@ func (t *Tx) rowKey(rest []byte) ([]byte, error) {
 // generationKey is the length of the prefix, kind and generation number, of a record's or an index row's key.
 const generationKey = 5
 
-// Row builds the key of an index row, without its generation. The engine appends the id of the record it points to.
+// Row builds an index row's key, without its generation, from a collection's name and the concatenated parts. The
+// engine appends the id of the record that it points to.
 func Row(collection string, parts ...[]byte) []byte {
 	k := append([]byte(collection), 0)
 	for _, p := range parts {
@@ -127,7 +128,7 @@ func Row(collection string, parts ...[]byte) []byte {
 	return k
 }
 
-// CollectionOf is the collection of an index row, or of a record's Place.
+// CollectionOf returns the collection name at the start of an index row's key or a record's key (see Place).
 func CollectionOf(row []byte) string {
 	name, _, _ := bytes.Cut(row, []byte{0})
 	return string(name)
@@ -297,8 +298,7 @@ func (t *Tx) Held() ([]uint32, error) {
 	return slices.Compact(held), nil
 }
 
-// first is the first key of a kind whose generation is at least from; nil where
-// there is none.
+// first returns the first key that begins with the byte kind and whose generation is at least from, or nil.
 func (t *Tx) first(kind byte, from uint32) (key []byte, err error) {
 	err = t.Scan(Scan{Prefix: []byte{kind}, From: numberKey(kind, from)}, func(k, _ []byte) (bool, error) {
 		key = bytes.Clone(k)

@@ -34,13 +34,13 @@ const (
 
 // frame is one record of the heads file: the state of Badger's files and the logs' heads after a commit.
 type frame struct {
-	_        struct{} `cbor:",toarray"`
-	Commit   uint64   // Badger's commit number
-	Clean    bool     // written when the store was closed
-	Tables   uint64   // number of the tables file
-	Manifest prefix
-	WALs     []walMark
-	Logs     []logMark
+	_        struct{}  `cbor:",toarray"`
+	Commit   uint64    // Badger's commit number
+	Clean    bool      // written when the store was closed
+	Tables   uint64    // number of the tables file
+	Manifest prefix    // length and digest of Badger's MANIFEST
+	WALs     []walMark // the same for each write-ahead log
+	Logs     []logMark // the heads that moved; in the first frame, all
 }
 
 // prefix is the length and digest of the beginning of a file that only grows.
@@ -153,7 +153,7 @@ type headsFile struct {
 	size  int64
 }
 
-// put durably writes a frame, and starts a new file when this one is full.
+// put durably appends a frame with the log heads that moved to the heads file, and starts a new file when it is full.
 func (h *headsFile) put(f frame, moved map[crdt.LogID]crdt.Head) (err error) {
 	defer func() {
 		if err == nil {

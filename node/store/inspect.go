@@ -55,7 +55,7 @@ func (i *inspection) wrong(name string) {
 	i.found(Damage{Kind: DamagedFile, Place: name})
 }
 
-// distrust marks a range of keys as untrusted.
+// distrust adds the keys from first to last to the damage list as untrusted, because of the damaged file name.
 func (i *inspection) distrust(name string, first, last []byte) {
 	i.suspect = true
 	i.found(Damage{Kind: DamagedRange, Place: name, first: first, last: last})
@@ -196,7 +196,7 @@ func (s *Store) refuseTables() error {
 	return ignore(err, fs.ErrNotExist)
 }
 
-// names reports whether the MANIFEST begins with the given prefix.
+// names reports whether the start of the MANIFEST has the length and digest in said.
 func (i *inspection) names(said prefix) bool {
 	ok, err := i.files.holdsPrefix(manifestName(i.gen), said.Len, said.Sum)
 	return err == nil && ok && said.Len > 0
@@ -258,8 +258,8 @@ func (i *inspection) checkWALs() error {
 	return nil
 }
 
-// lose records that commits are missing. If they are the newest, the store is in a consistent earlier state; otherwise
-// nothing in it can be trusted.
+// lose records that commits are missing from the damaged file name. If they are the newest, the store is in a
+// consistent earlier state; otherwise nothing in it can be trusted.
 func (i *inspection) lose(name string, newest bool) {
 	i.wrong(name)
 	if !newest && !i.rolledBack {

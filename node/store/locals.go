@@ -30,8 +30,8 @@ const (
 	Stays                     // not erased
 )
 
-// localKinds lists the kinds of local items. One that ends in a slash stands for all that
-// begin with it.
+// localKinds says, for each kind of local item, what backup, repair and erasure do with it. A kind that ends in a slash
+// stands for all that begin with it.
 var localKinds = map[string]LocalKind{
 	// Whom the node trusts, and what they have signed.
 	"certificate":      {true, Kept, NoValues},
@@ -127,8 +127,8 @@ var localKinds = map[string]LocalKind{
 	"request":     {true, Dropped, NoValues}, // a repair may lose the record that the key created
 }
 
-// LocalKindOf looks a kind up. Items of a kind that isn't listed are backed up and kept,
-// since nobody knows whether they could be made again.
+// LocalKindOf returns what backup, repair and erasure do with a kind of local item, and whether localKinds lists it.
+// Items of an unlisted kind are backed up and kept, since nobody knows whether they could be made again.
 func LocalKindOf(kind string) (k LocalKind, listed bool) {
 	if slash := strings.IndexByte(kind, '/'); slash >= 0 {
 		kind = kind[:slash+1]

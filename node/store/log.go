@@ -116,7 +116,7 @@ func (t *Tx) putLog(l *Log) error {
 	return t.Put(numberKey(keyLog, l.number), b)
 }
 
-// number gives a new log its number, which stands for its name in keys.
+// number allocates and stores the short number that identifies a new log in the store's keys.
 func (t *Tx) number(l *Log) error {
 	b, err := t.Meta("logs")
 	if err != nil {
@@ -164,7 +164,7 @@ func decodeStored(b []byte) (Stored, bool) {
 // that the entry follows the head, and has set l.Cite to what it cites.
 func (t *Tx) Append(l *Log, raw []byte) error { return t.AppendHashed(l, raw, wire.ChainHash(raw)) }
 
-// AppendHashed is Append where the entry's chain hash is known.
+// AppendHashed appends an entry to a log like Append, but takes its chain hash instead of computing it.
 func (t *Tx) AppendHashed(l *Log, raw []byte, hash crdt.Hash) error {
 	e := Stored{Raw: raw, Hash: hash, Cite: l.Cite}
 	l.Head = crdt.Head{Seq: l.Head.Seq + 1, Hash: e.Hash}
@@ -219,7 +219,7 @@ func (t *Tx) TakeOff(l *Log) error {
 	return t.putLog(l)
 }
 
-// DropLog removes a log of which no entry is left.
+// DropLog deletes a log's name and stored state, once all its entries have been removed.
 func (t *Tx) DropLog(l Log) error {
 	if l.number == 0 {
 		return nil
@@ -299,9 +299,8 @@ func (t *Tx) Seals(l Log, after uint64, f func(wire.Seal) (more bool, err error)
 	})
 }
 
-// SoundSeals is Seals for callers who can do without some: those that can't be read are
-// skipped, since the next one covers what they did. An unreadable newest seal is an
-// error.
+// SoundSeals calls f with a log's seals past a seq like Seals, but skips unreadable ones, since the next seal covers
+// the same entries. An unreadable newest seal is an error.
 func (t *Tx) SoundSeals(l Log, after uint64, f func(wire.Seal) (more bool, err error)) error {
 	scan := Scan{
 		Prefix: numberKey(keySeal, l.number), After: seqKey(keySeal, l.number, after), Values: true,

@@ -83,7 +83,7 @@ func (m valueMACs) sum(h *hasher, key, value []byte) []byte {
 	return h.Sum(h.out[:0])
 }
 
-// seal returns the value as it is stored.
+// seal returns a value with its MAC appended, which is the form in which it is stored under key.
 func (m valueMACs) seal(key, value []byte) []byte {
 	h := m.hasher()
 	defer m.pool.Put(h)

@@ -21,6 +21,7 @@ import (
 //	"Bdgr", external magic (2), version 8 (2)
 //	length (4), CRC-32C (4), ManifestChangeSet (protobuf), and so on
 
+// manifestHeader is the length in bytes of the header of Badger's MANIFEST file.
 const manifestHeader = 8
 
 // manifest is the parsed content of Badger's MANIFEST file, which lists the live tables.
@@ -47,7 +48,7 @@ func manifestName(dir string) string { return filepath.Join(dir, badger.Manifest
 
 var errManifest = errors.New("the MANIFEST has changed since it was written")
 
-// parseManifest reads a MANIFEST, and counts what was flushed past a length.
+// parseManifest parses Badger's MANIFEST file b, and counts the memory table flushes recorded from offset past on.
 func parseManifest(b []byte, past int64) (manifest, error) {
 	m := manifest{live: map[uint64]manifestTable{}}
 	if len(b) < manifestHeader || string(b[:4]) != "Bdgr" {
@@ -58,7 +59,7 @@ func parseManifest(b []byte, past int64) (manifest, error) {
 	return m, err
 }
 
-// readChanges parses the bytes that follow m.whole.
+// readChanges applies to m the changes in head, the MANIFEST's bytes after m.whole; see parseManifest for past.
 func (m *manifest) readChanges(head []byte, past int64) error {
 	for len(head) >= 8 {
 		n := int(binary.BigEndian.Uint32(head))

@@ -11,6 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
+// migration converts a store from one format to the next.
+//
 // A store of an older format is converted when it is opened, one format after the other:
 // the new store is written beside the old one and replaces it once it is whole (Replace).
 // A step is a pure function of the items: it reads and writes no file, and is run again

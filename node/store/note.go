@@ -16,16 +16,16 @@ import (
 // journal tracks Badger's files, so that the heads file can record their state after each commit. Guarded by
 // Store.write.
 type journal struct {
-	commit    uint64
+	commit    uint64 // the number of the last commit
 	wals      []*wal // those that hold a commit
-	lastWAL   uint64
+	lastWAL   uint64 // the newest write-ahead log's number
 	manifest  followed
 	tables    tablesFile
 	tablesOut tablesWriter
 	heads     *headsFile
-	pending   bool  // the heads file is kept as it was found until the next commit
-	broken    error // why nothing more is written
-	piece     []byte
+	pending   bool   // the heads file is kept as it was found until the next commit
+	broken    error  // why nothing more is written
+	piece     []byte // buffer for reading files
 }
 
 // buffer returns the writer's buffer for reading Badger's files.
@@ -52,7 +52,8 @@ func (f followed) prefix() prefix {
 	return prefix{Len: f.len, Sum: f.digest}
 }
 
-// note records a commit in the heads file, after which Update may return.
+// note records a commit in the heads file, after which Update may return. moved has the logs' changed heads, and clean
+// marks a clean shutdown.
 func (s *Store) note(moved map[crdt.LogID]crdt.Head, clean bool) error {
 	// First the logs: one may be a table already when its successor is seen for the
 	// first time, and would else be kept as the newest, of which no table is made.
@@ -231,8 +232,8 @@ func (s *Store) followWALs() error {
 	return s.backWALs()
 }
 
-// goneWALs is how many write-ahead logs, oldest first, are tables as far as their
-// files tell: they become tables in order, but a reader may keep an older one.
+// goneWALs returns how many of the oldest write-ahead logs have been flushed to tables, judging by which files are
+// gone. They are flushed in order, but a reader may keep an older one's file.
 func (s *Store) goneWALs() (n int) {
 	for i, w := range s.wals {
 		if !exists(walName(s.gen, w.ID)) {

@@ -210,7 +210,7 @@ func (s *Store) findGeneration() error {
 	return s.restoreCurrent()
 }
 
-// ours reports whether the heads file was written under these keys.
+// ours reports whether the heads file was written with the keys that the store is being opened with.
 func (s *Store) ours() bool {
 	k, err := readHeads(s.path(fileHeads), s.opts.Keys)
 	return (err == nil || errors.Is(err, errHeads)) && k.Commit > 0
@@ -235,8 +235,8 @@ func (s *Store) restoreCurrent() error {
 	return writeCurrent(s.dir, filepath.Base(s.gen), s.opts)
 }
 
-// makeGeneration makes what a new store lacks: the directory, Badger's one key,
-// and CURRENT last, with which the directory is a store.
+// makeGeneration creates a new store's files: Badger's directory, its encryption key, and last of all CURRENT, which
+// marks the directory as a store.
 func (s *Store) makeGeneration() error {
 	for _, name := range []string{fileCurrent, fileHeads, fileTables} {
 		if err := durable.Sweep(s.path(name)); err != nil {

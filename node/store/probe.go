@@ -99,7 +99,7 @@ func try(b []byte) error {
 	return errors.Join(touch(db), db.Close())
 }
 
-// touch reads all keys and values.
+// touch reads every key and value of a Badger database, so that any damage that crashes Badger does so now.
 func touch(db *badger.DB) error {
 	return db.View(func(txn *badger.Txn) error {
 		it := txn.NewIterator(badger.IteratorOptions{})

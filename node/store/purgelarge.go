@@ -22,7 +22,7 @@ import (
 // purgeRounds limits how often a purge starts over. One round is usual, and a second takes what the first has found.
 const purgeRounds = 20
 
-// purgeOnline removes every version that was deleted or overwritten before the call.
+// purgeOnline removes from the disk all values deleted or overwritten before the call, while the store stays in use.
 func (s *Store) purgeOnline(ctx context.Context) error {
 	for range purgeRounds {
 		var version uint64
@@ -193,9 +193,9 @@ func (s *Store) digestAhead() (stop func()) {
 	return func() { close(stopped); group.Wait() }
 }
 
-// rewriteLeftovers reads all keys, and so proves that up to a version there is no deletion and nothing overwritten.
-// An earlier compaction may have kept such versions for a reader, in a table that no merge has touched since. Their
-// keys are written again as they are, so that the next merge reaches them.
+// rewriteLeftovers reads all keys to find tombstones and overwritten values up to a Badger version, and reports whether
+// there were any. An earlier compaction may have kept them for a reader, in a table that no merge has touched since.
+// Their keys are written again unchanged, so that the next merge reaches them.
 func (s *Store) rewriteLeftovers(ctx context.Context, version uint64) (found bool, err error) {
 	for from := []byte{}; from != nil; {
 		var keys [][]byte

@@ -69,7 +69,7 @@ func (t *Tx) Records(collection string, f func(*crdt.Record) error) error {
 	return t.walk(Scan{Prefix: Row(collection)}, func(r *crdt.Record) (bool, error) { return true, f(r) })
 }
 
-// RecordsAfter gives the next n records of all collections past a Place; nil begins.
+// RecordsAfter returns the next n records, across collections, after the key at (see Place); nil starts at the first.
 func (t *Tx) RecordsAfter(at []byte, n int) (records []*crdt.Record, err error) {
 	err = t.walk(Scan{After: at}, func(r *crdt.Record) (bool, error) {
 		records = append(records, r)

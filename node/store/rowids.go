@@ -40,8 +40,8 @@ func (t *Tx) RowIDs(r Rows, n int, ids []crdt.RecordID) ([]crdt.RecordID, Rows, 
 	return ids, Rows{}, nil
 }
 
-// readIDs reads the wanted number of rows before a key, and returns where the next row begins. A large read is cached,
-// and continues to the end of a piece.
+// readIDs appends to ids the record ids of the next wanted index rows before the key until, and returns the key at
+// which to continue. A large read is cached, and continues to the end of a cache piece.
 func (t *Tx) readIDs(s Scan, until []byte, wanted int, ids []crdt.RecordID) ([]crdt.RecordID, []byte, error) {
 	begun, next, pieces, many := len(ids), until, [][]byte{s.From}, wanted >= pieceRows
 	err := t.Scan(s, func(row, _ []byte) (bool, error) {
@@ -85,14 +85,14 @@ const (
 	maxMissed = 16 << 10  // rows written during one reading; with more it goes on without pieces
 )
 
-// rowPiece is the ids of the index rows in [from, to).
+// rowPiece is one unit of the row id cache: the record ids of the index rows in [from, to).
 type rowPiece struct {
 	from, to []byte
 	ids      []crdt.RecordID
 	reader   uint64 // the last that used it
 }
 
-// idReader is a read transaction's access to the cache. It is nil in a write transaction.
+// idReader is a read transaction's access to the cache of index rows' record ids. It is nil in a write transaction.
 type idReader struct {
 	*rowIDs
 	number uint64
@@ -167,7 +167,7 @@ func (r *rowIDs) behind(key []byte) int {
 	return sort.Search(len(r.pieces), func(i int) bool { return bytes.Compare(r.pieces[i].from, key) > 0 })
 }
 
-// keep caches ids, split into pieces at the given keys.
+// keep caches the record ids of adjacent index rows, split into pieces whose boundary keys are between.
 func (r *idReader) keep(between [][]byte, ids []crdt.RecordID) {
 	if r == nil {
 		return
@@ -191,8 +191,8 @@ func (r *idReader) keep(between [][]byte, ids []crdt.RecordID) {
 	}
 }
 
-// room evicts the least recently used pieces, but none that this reader has used: a list longer than the cache would
-// evict itself.
+// room frees cache space for n more ids, and reports whether it could. It evicts the least recently used pieces, but
+// none that this reader has used: a list longer than the cache would evict itself.
 func (r *idReader) room(n int) bool {
 	for r.size+n > maxRowIDs {
 		oldest := uint64(math.MaxUint64)

@@ -230,7 +230,8 @@ func (s *Salvaged) keyIn(dir string, badgerKey []byte) (key *pb.DataKey, err err
 	return key, err
 }
 
-// take copies a salvaged item into the scratch database under its version, if its MAC is good.
+// take copies a salvaged item into the scratch database, if its MAC is good. versioned is its key followed by its
+// Badger version, and meta has Badger's flags for it.
 func (s *Salvaged) take(versioned []byte, meta byte, value []byte) error {
 	if len(versioned) <= 8 {
 		s.ValuesBad++

@@ -14,7 +14,7 @@ import (
 // Piece is a contiguous run of salvaged entries of one log.
 type Piece struct {
 	Log     crdt.LogID
-	First   uint64
+	First   uint64      // the seq of the first entry
 	Entries [][]byte    // in wire encoding
 	Seals   []wire.Seal // over entries of it, in order
 }

@@ -23,7 +23,7 @@ type fileReader struct {
 	bad  *uint64 // counts what couldn't be read
 }
 
-// Badger's marks in an entry's meta.
+// Flags in a Badger entry's meta byte: the key was deleted, or its value is in the value log.
 const (
 	metaDeleted = 1 << 0
 	metaPointer = 1 << 1
@@ -159,13 +159,13 @@ func (r fileReader) block(b []byte) error {
 	return nil
 }
 
-// whole reports whether Badger's checksum of a block is good.
+// whole reports whether the block b matches sum, the checksum that Badger stored with it.
 func whole(b, sum []byte) bool {
 	var expected pb.Checksum
 	return proto.Unmarshal(sum, &expected) == nil && guard(func() error { return y.VerifyChecksum(b, &expected) }) == nil
 }
 
-// wal reads a write-ahead log (wal.go), past whatever in it can't be read.
+// wal passes the entries of the write-ahead log file b (see wal.go) to r.item, and skips unreadable parts.
 func (r fileReader) wal(b []byte) error {
 	if len(b) < walHeader {
 		return errUnreadable
@@ -212,8 +212,7 @@ func (r fileReader) wal(b []byte) error {
 	return nil
 }
 
-// nextEntry is where the next entry begins whose checksum is good; -1 where none
-// does.
+// nextEntry returns the offset of the next write-ahead log entry in b that has a valid checksum, or -1.
 func (r fileReader) nextEntry(b []byte, from int) int {
 	for at := from; at < len(b); at++ {
 		if size, _, ok := walEntry(b[at:]); ok && size > 0 {

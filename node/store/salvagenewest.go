@@ -15,7 +15,8 @@ import (
 // newer than that backup. They are not backed up.
 const metaBackup = "backup/"
 
-// MarkBackup records that a backup to a set begins now, so that a repair can tell which items are newer than it.
+// MarkBackup records that a backup to the backup set with this ID begins now, at madeMS, so that a repair can tell
+// which items are newer than it.
 func (t *Tx) MarkBackup(set [16]byte, madeMS int64) error {
 	return t.PutMeta(metaBackup+hex.EncodeToString(set[:]), binary.BigEndian.AppendUint64(nil, uint64(madeMS)))
 }
@@ -30,7 +31,8 @@ const (
 	Older // or the same
 )
 
-// Than reports whether a salvaged local item is newer or older than the backup made to a set at madeMS.
+// Than reports whether the salvaged local item with this kind and name is newer or older than the backup that was made
+// to a backup set at madeMS. It returns Unknown if the store has no mark of that backup.
 func (s *Salvaged) Than(set [16]byte, madeMS int64, kind, name string) (age Age, err error) {
 	err = s.view(func(txn *badger.Txn) error {
 		mark, err := txn.Get(metaKey(metaBackup + hex.EncodeToString(set[:])))

@@ -14,7 +14,7 @@ import (
 
 // Scrubbed is the result of Scrub: how much it read, and the known damage.
 type Scrubbed struct {
-	Keys, Entries uint64
+	Keys, Entries uint64   // how many keys and log entries were read
 	Damage        []Damage // all that is known now
 }
 
@@ -55,15 +55,15 @@ func (s *Store) Scrub(ctx context.Context, progress func(keys uint64)) (Scrubbed
 // walk holds the progress and findings of one Scrub as it reads all keys of the store.
 type walk struct {
 	store  *Store
-	at     []byte // after this key comes the next piece; nil at the end
-	logs   map[uint32]Log
-	chains map[uint32]*chain
+	at     []byte            // after this key comes the next piece; nil at the end
+	logs   map[uint32]Log    // by log number
+	chains map[uint32]*chain // by log number
 	found  []Damage
-	holes  []Want
+	holes  []Want // entries that seem to be missing
 	done   Scrubbed
 }
 
-// chain is how far a log has been checked.
+// chain is the position and hash of the last entry that a scrub has checked in a log's hash chain.
 type chain struct {
 	seq  uint64
 	hash crdt.Hash
@@ -113,7 +113,7 @@ func (w *walk) piece(tx *Tx) error {
 	return err
 }
 
-// scanAll is Scan with values that also reads untrusted ranges.
+// scanAll is Scan with values, but also reads key ranges that the damage list marks as untrusted.
 func (t *Tx) scanAll(s Scan, f func(key, value []byte) (bool, error)) error {
 	s.Values = true
 	for {
@@ -190,7 +190,7 @@ func (w *walk) endLogs(tx *Tx) error {
 	return nil
 }
 
-// whole reports whether there is a key with a good value.
+// whole reports whether a key exists and its value has a valid MAC.
 func (t *Tx) whole(key []byte) bool {
 	b, err := t.Get(key)
 	return err == nil && b != nil
@@ -231,9 +231,8 @@ func (s *Store) replaceFound(w *walk) {
 	}
 }
 
-// Restore puts entries that were gone back into their hole in a log. They are
-// verified: they have to fit the entry before the hole and the one after it, or
-// the head. The records that they write are rebuilt by the engine.
+// Restore writes lost entries, beginning at seq first, back into their hole in a log. They are verified: they must fit
+// the entry before the hole and the one after it, or the head. The engine rebuilds the records that they write.
 func (t *Tx) Restore(l Log, first uint64, entries [][]byte) error {
 	last := first + uint64(len(entries)) - 1
 	if len(entries) == 0 || first == 0 || last > l.Head.Seq {
@@ -280,8 +279,7 @@ func (t *Tx) fill(l Log, first uint64, entries []Stored) error {
 	return nil
 }
 
-// hashBefore is the hash that the entry at seq gives as that of the one before it;
-// past the head, the head's.
+// hashBefore returns the hash that the entry at seq records for its predecessor, or the head's if seq is past it.
 func (t *Tx) hashBefore(l Log, seq uint64) (crdt.Hash, error) {
 	if seq > l.Head.Seq {
 		return l.Head.Hash, nil

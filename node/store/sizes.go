@@ -50,10 +50,10 @@ const (
 
 // sizes are the settings of Badger that depend on the machine and on how much is stored, in bytes.
 type sizes struct {
-	large                  bool
+	large                  bool // these are a server's sizes
 	memTable, table        int64
 	baseLevel              int64
-	levelGrowth, levelZero int
+	levelGrowth, levelZero int // size ratio of levels; level 0 tables that start a compaction
 	blockCache, indexCache int64
 }
 
@@ -149,7 +149,7 @@ func (z sizes) badgerOptions(dir string, key []byte, opts Options) badger.Option
 		WithNumGoroutines(1)
 }
 
-// badgerOptions returns the options for one piece of work on the directory, outside a running store.
+// badgerOptions returns the options for opening Badger in dir for one task, outside a running store.
 func badgerOptions(dir string, key []byte, opts Options) badger.Options {
 	return sizesFor(opts, tableBytes(dir), largeDisk).fitting(dir).badgerOptions(dir, key, opts)
 }

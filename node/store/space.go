@@ -83,7 +83,7 @@ func (s *space) enlarge() {
 	}
 }
 
-// calm counts the calls of Tend during which nothing was written.
+// calm counts consecutive calls of Tend during which nothing was written, to detect that the compactors are idle.
 type calm struct {
 	looks    int
 	commit   uint64
@@ -283,7 +283,8 @@ func (s *Store) crowded() bool {
 	return n > s.sizes.levelZero
 }
 
-// change reopens Badger with or without compactors. If a read is in progress it does nothing, and is retried later.
+// change reopens Badger, without compactors if rest is true and with them otherwise. If a read is in progress it does
+// nothing, and is retried later.
 func (s *Store) change(rest bool) error {
 	if !s.gate.TryLock() {
 		return nil
@@ -357,8 +358,8 @@ func (s *Store) noteWithRoom(moved map[crdt.LogID]crdt.Head) error {
 	return s.heads.put(f, moved)
 }
 
-// restartWALs follows the logs of a Badger that has just been opened: it made
-// tables of all that was in the old ones, and counts from the start.
+// restartWALs resets the tracking of write-ahead logs after Badger was reopened, which flushes the old logs to tables
+// and restarts their numbering.
 func (s *Store) restartWALs() error {
 	ids, err := walIDs(s.gen)
 	s.wals, s.lastWAL = nil, 0

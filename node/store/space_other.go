@@ -9,5 +9,5 @@ func preallocate(f *os.File, size int64) error { return writeZeros(f, size) }
 
 const sparseFiles = false
 
-// back does nothing: where a file isn't sparse, its blocks are there already.
+// back would allocate a sparse file's blocks. It does nothing here, because files aren't sparse on this platform.
 func back(*os.File, int64) error { return nil }

@@ -78,7 +78,7 @@ type Store struct {
 // store can't take, on a disk in good order.
 var ErrTooBig = errors.New("too big for the store")
 
-// refusal turns Badger's own limits into ErrTooBig.
+// refusal wraps an error about one of Badger's size limits in ErrTooBig, and returns other errors unchanged.
 func refusal(err error) error {
 	if errors.Is(err, badger.ErrTxnTooBig) || errors.Is(err, badger.ErrInvalidRequest) {
 		return fmt.Errorf("%w: %w", ErrTooBig, err)
@@ -252,7 +252,7 @@ func guard(f func() error) (err error) {
 	return f()
 }
 
-// believable returns an error if a range of keys can't be trusted.
+// believable returns an error if the keys between from and to overlap a range that is known to be damaged.
 func (t *Tx) believable(from, to []byte) error {
 	if immutable(from) && immutable(to) {
 		return nil
@@ -280,7 +280,7 @@ func (t *Tx) opened(item *badger.Item, stored []byte) ([]byte, error) {
 	return nil, t.store.badValue(item.Key())
 }
 
-// sound reports whether an item's MAC is good, and leaves the value where it is.
+// sound returns an error if an item's MAC is invalid. It doesn't copy the value.
 func (t *Tx) sound(item *badger.Item) error {
 	return item.Value(func(stored []byte) error {
 		_, err := t.opened(item, stored)

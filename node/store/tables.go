@@ -17,8 +17,7 @@ import (
 	"github.com/dgraph-io/ristretto/v2"
 )
 
-// tableMark is a table: what the MANIFEST says of it, the digest of its file, and
-// the range of its keys.
+// tableMark describes a Badger table file for integrity checks: its MANIFEST entry, digest (Sum) and key range.
 type tableMark struct {
 	_           struct{} `cbor:",toarray"`
 	ID          uint64
@@ -43,8 +42,8 @@ func (d *digester) fileSum(name string, buffer []byte) (size int64, sum []byte, 
 	return size, h.Sum(nil), err
 }
 
-// markTables returns the marks of the tables that a MANIFEST names. Those in before keep their digests, since a table
-// never changes. gone reports that one isn't there any more, so that Badger has moved on since.
+// markTables returns the digest and key range of each table that a MANIFEST names. Those in before keep their digests,
+// since a table never changes. gone reports that Badger has removed one of the tables meanwhile.
 func (s *Store) markTables(m manifest, before map[uint64]tableMark) (marks []tableMark, gone bool, err error) {
 	for _, id := range slices.Sorted(maps.Keys(m.live)) {
 		entry := m.live[id]

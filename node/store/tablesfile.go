@@ -28,6 +28,7 @@ import (
 // the same however many tables there are. The file is rewritten when the log has grown longer than it, and when the
 // store is opened or closed.
 
+// tablesLogSuffix is appended to the name of the tables file to name the log of its changes.
 const tablesLogSuffix = ".log"
 
 // logTablesFrom is the number of tables from which changes are appended. Only tests change it.
@@ -106,7 +107,8 @@ func readTables(name string, keys keyring.Keys) (t tablesFile, err error) {
 	return t, nil
 }
 
-// logPurpose ties a log's items to the file that they continue, so that a log which a crash has left behind is ignored.
+// logPurpose returns the encryption label for the items of the tables file's log. It ties them to the content of that
+// file, so that a log which a crash has left behind is ignored.
 func logPurpose(file []byte) string {
 	return fmt.Sprintf("%s after %x", purposeTables, sha256.Sum256(file))
 }

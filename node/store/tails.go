@@ -32,6 +32,7 @@ import (
 // under that (Snappy), but for those of some earlier programs; one that isn't begins with a
 // zero, which as a compressed one's length would leave no room for the rest.
 
+// errTail reports that the end of a Badger table file is damaged.
 var errTail = errors.New("the end of a table has changed since it was written")
 
 const pieceOfFile = 256 << 10 // holds the index and the last block of a usual table
@@ -73,7 +74,7 @@ func inParallel(n int, f func(i int, buffer []byte) error) error {
 	return errors.Join(errs...)
 }
 
-// tail compares the first and last key of a table, as its end says, to the mark's.
+// tail checks that the first and last key, as read from the end of a table's file, are those recorded in mark.
 func tail(name string, mark tableMark, key *pb.DataKey, buffer []byte) error {
 	first, last, err := tailKeys(name, mark.Size, key, buffer)
 	if err == nil && (!bytes.Equal(first, mark.First) || !bytes.Equal(last, mark.Last)) {
@@ -82,8 +83,8 @@ func tail(name string, mark tableMark, key *pb.DataKey, buffer []byte) error {
 	return err
 }
 
-// tailKeys reads the end of a table of a size, and never through a mapping: Badger
-// empties a file before it removes it, and reading that would end the program.
+// tailKeys returns a table's first and last key, read from the end of its file of size bytes. It never maps the file:
+// Badger empties a file before it removes it, and reading that would end the program.
 func tailKeys(name string, size int64, key *pb.DataKey, buffer []byte) (first, last []byte, err error) {
 	defer func() {
 		if recover() != nil { // whatever reached past its bounds
@@ -111,8 +112,8 @@ func tailKeys(name string, size int64, key *pb.DataKey, buffer []byte) (first, l
 	return first, last, err
 }
 
-// ends gives the first and the last key of a table whose bytes from an offset on are
-// given; more says that the last block begins before them.
+// ends returns a table's first and last key from b, the bytes of its file from offset from to the end. more reports
+// that b is too short, because the last block begins earlier.
 func ends(b []byte, from int64, key *pb.DataKey) (first, last []byte, more bool, err error) {
 	sum, b, _ := lastPart(b)
 	sealed, b, ok := lastPart(b)

@@ -19,11 +19,11 @@ import (
 
 // unread is the tables that have yet to be compared with their digests.
 type unread struct {
-	hold   func(tableMark) // verifies one table and reports damage
-	all    []*unreadTable  // newest first
-	levels [][]*unreadTable
-	total  int64
-	done   atomic.Int64 // bytes
+	hold   func(tableMark)  // verifies one table and reports damage
+	all    []*unreadTable   // newest first
+	levels [][]*unreadTable // by level, each sorted by key
+	total  int64            // bytes
+	done   atomic.Int64     // bytes
 }
 
 type unreadTable struct {
@@ -31,7 +31,8 @@ type unreadTable struct {
 	once sync.Once
 }
 
-// newUnread sets up the lazy verification of tables below level 0. No two tables of a level may overlap.
+// newUnread sets up the lazy verification of tables below level 0; hold verifies one. No two tables of a level may
+// overlap.
 func newUnread(marks []tableMark, hold func(tableMark)) *unread {
 	u := &unread{hold: hold}
 	levels := map[uint32][]*unreadTable{}
@@ -76,7 +77,7 @@ func (u *unread) onTheWay(from, to []byte) (until []byte, more bool) {
 	return until, more
 }
 
-// backwards is onTheWay for an iterator that goes from a key to a smaller one.
+// backwards verifies the tables that a reverse scan may consult between two keys; see onTheWay for the results.
 func (u *unread) backwards(from, to []byte) (until []byte, more bool) {
 	for _, level := range u.levels {
 		i := sort.Search(len(level), func(i int) bool { return bytes.Compare(level[i].First, from) > 0 }) - 1
@@ -98,7 +99,7 @@ type way struct {
 	*unread
 	tx    *Tx
 	scan  Scan
-	at    []byte
+	at    []byte // the key up to which tables are verified
 	until []byte // up to here the same tables are consulted; nil: not known
 	free  bool   // and no others to the end
 }
@@ -140,7 +141,7 @@ func (w *way) toEnd() error {
 	return w.to(to)
 }
 
-// unreadNow are the tables that are still to be checked; nil where there are none.
+// unreadNow returns the tables that haven't been verified against their digests yet, or nil if there are none.
 func (s *Store) unreadNow() *unread { return s.unread.Load() }
 
 // leaveUnread registers tables whose digests are verified later, when they are first needed.

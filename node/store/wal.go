@@ -46,7 +46,7 @@ func walName(dir string, id uint64) string {
 	return filepath.Join(dir, fmt.Sprintf("%05d%s", id, walSuffix))
 }
 
-// walIDs are the numbers of the logs in a directory, in order.
+// walIDs returns the numbers of Badger's write-ahead log files in a directory, in ascending order.
 func walIDs(dir string) ([]uint64, error) { return fileIDs(dir, walSuffix) }
 
 func fileIDs(dir, suffix string) (ids []uint64, err error) {
@@ -62,8 +62,7 @@ func fileIDs(dir, suffix string) (ids []uint64, err error) {
 	return ids, err
 }
 
-// advance reads what was written since, and moves to the end of the last whole
-// transaction.
+// advance extends w's length and digest over the complete transactions that Badger has appended since the last call.
 func (w *wal) advance(dir string, buffer []byte) error {
 	f, err := openShared(walName(dir, w.ID))
 	if err != nil {
@@ -102,8 +101,8 @@ func commits(r io.ReaderAt, at int64, buffer []byte) (b []byte, more bool, err e
 	}
 }
 
-// wholeCommits is where the last whole transaction in b ends, and whether b
-// breaks off inside one.
+// wholeCommits returns where the last complete transaction ends in b, a piece of a write-ahead log, and whether b runs
+// out before an invalid entry is met. If first is true, b begins with the file's header.
 func wholeCommits(b []byte, first bool) (end int, cut bool) {
 	at := 0
 	if first {

@@ -45,7 +45,7 @@ func (t *Tracker) WriteHeard(tx *store.Tx) error {
 type Device struct {
 	Device        crdt.Device
 	Entries       uint64 // the number of its entries here
-	LastHeardMS   *int64
+	LastHeardMS   *int64 // when it was last in contact; nil if never
 	NewestEntryMS *int64 // as its clock claimed
 }
 

@@ -86,7 +86,7 @@ func (c *chain) unreadable(seq uint64) error {
 	return nil
 }
 
-// gap reports what is missing before seq.
+// gap reports the entries that are missing between the last one checked and seq.
 func (c *chain) gap(seq uint64) error {
 	if seq > c.last+1 {
 		c.found(EntryMissing, c.l, c.last+1, min(seq-1, c.l.Head.Seq), doFetch)

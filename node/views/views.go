@@ -50,8 +50,8 @@ type Record struct {
 	Values      map[string]any // by field name; missing values are not there
 	Conflicts   []string       // fields in which a person has to settle something
 	Provisional []string       // fields that show a step which isn't confirmed
-	Flags       []schema.Flag
-	Hides       bool // it has a write that a checkpoint hides
+	Flags       []schema.Flag  // warnings from the pack's checks
+	Hides       bool           // it has a write that a checkpoint hides
 }
 
 // Shown reports whether the record exists: its creation has arrived, and it isn't deleted.

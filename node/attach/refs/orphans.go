@@ -23,7 +23,7 @@ type orphanSearch struct {
 	kept    map[attach.Hash]bool
 }
 
-// logState is what a search needs to know of the logs.
+// logState is the state of the logs during a search for orphaned attachments, to tell whether its result still holds.
 type logState struct {
 	logs []store.Log
 	// A change in these two means that records have come, or may be left, without their entries.

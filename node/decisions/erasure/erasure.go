@@ -26,7 +26,7 @@ type Op struct {
 	Scope       crdt.Scope
 	Class       crdt.Class
 	Seq         uint64
-	Index       uint16
+	Index       uint16    // of the operation within its entry
 	Entry       crdt.Hash // zero if the node that gave the order didn't have the entry
 	Collection  string
 	Record      crdt.RecordID

@@ -24,7 +24,8 @@ func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field u
 	return err
 }
 
-// nameReadable is NameAll for the entries that can be read, and reports whether there are others.
+// nameReadable adds to an order the readable operations that wrote the asked fields of a record, like NameAll. damaged
+// reports that some entries couldn't be read.
 func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(uint32) bool) (damaged bool, err error) {
 	ops, damaged, err := operations(tx, name)
 	if err != nil {
@@ -144,7 +145,8 @@ func Widen(s *store.Store, under decisions.Authorities, er Order) (Order, error)
 	return er, err
 }
 
-// widenIn is Widen for one record; order lists the operations that the order names in it.
+// widenIn does Widen's work for one record, in which er names the operations in order. It returns the positions of
+// replaced operations that haven't arrived yet.
 func widenIn(tx *store.Tx, under decisions.Authorities, er *Order, name ledger.RecordName, order []crdt.Dot) (missing []crdt.Pos, err error) {
 	ops, _, err := operations(tx, name)
 	if err != nil {

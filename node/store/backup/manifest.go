@@ -43,12 +43,12 @@ type About struct {
 // Manifest describes one backup: its metadata and the parts that it consists of.
 type Manifest struct {
 	About
-	Number   uint64
+	Number   uint64 // of the backup within its set
 	Previous Digest // of the manifest's file before it; zero in the first
-	Items    uint64
-	Bytes    uint64
+	Items    uint64 // how many it has
+	Bytes    uint64 // of all items, before they are packed
 	Parts    int
-	table    []byte
+	table    []byte // the encoded list of parts
 
 	signature, signed []byte
 }

@@ -197,7 +197,7 @@ func (s *Set) follows(m *Manifest, before []uint64) error {
 	return nil
 }
 
-// Expire removes all but the newest backups, and the parts that no other needs.
+// Expire removes all but the newest keep backups (at least one stays), and returns how many unused parts it removed.
 func (s *Set) Expire(keep int) (removed int, err error) {
 	numbers, err := s.Manifests()
 	if err != nil {

@@ -23,7 +23,7 @@ type Items func(yield func(key, value []byte) error) error
 
 // Report holds the statistics of a backup that was just written.
 type Report struct {
-	Number    uint64 `json:"number"`
+	Number    uint64 `json:"number"` // of the backup within its set
 	MadeMS    int64  `json:"made_ms"`
 	Items     uint64 `json:"items"`
 	Bytes     uint64 `json:"bytes"`      // of all items, before they are packed
@@ -125,8 +125,8 @@ func (w *writer) flush() error {
 	return nil
 }
 
-// ensure writes a part unless a good copy exists. It reads the copy even if an earlier manifest lists it, because it
-// may be incomplete or corrupt.
+// ensure writes the current part under name unless a good copy exists, and returns its file's size. It reads the copy
+// even if an earlier manifest lists it, because it may be incomplete or corrupt.
 func (w *writer) ensure(name Digest) (size uint32, err error) {
 	file := w.set.partFile(name)
 	w.touched[filepath.Dir(file)] = true // even if the part exists: an interrupted attempt may have left it

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 )
 
+// beside is the part of a file's name that marks it as a temporary file of this package.
 const beside = ".new-"
 
 // WriteFile atomically and durably replaces a file, with mode 0600, and creates its directory if necessary.

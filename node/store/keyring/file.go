@@ -96,8 +96,8 @@ func merge(blocks []*block) *file {
 // step is called between the steps of a write; tests are killed in it.
 var step = func(name string) {}
 
-// write makes slots the file's next revision, in both copies. The first that is
-// renamed decides: a crash before it leaves the old file, one after it the new.
+// write durably replaces both copies of the key file with slots, under a new revision number. The first rename commits
+// the change: a crash before it leaves the old file, and one after it the new.
 func write(dir string, revision uint64, slots []*block) error {
 	var mask uint16
 	for _, b := range slots {

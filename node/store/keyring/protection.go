@@ -14,7 +14,7 @@ type Slot struct {
 	Number  int    `json:"slot"`
 	Kind    string `json:"kind"` // as Kind.String; "damaged" where neither copy is readable
 	Label   string `json:"label"`
-	Damaged bool   `json:"damaged"`
+	Damaged bool   `json:"damaged"` // it is unreadable in both copies of the key file
 }
 
 // Protection summarizes how well a store's key slots protect it, which is as well as the weakest of them.

@@ -35,8 +35,8 @@ func Exists(dir string) (bool, error) {
 	return false, nil
 }
 
-// Create makes a key file with a new store id, a new data key and one slot. There
-// must be none: a key file that is replaced takes all data with it.
+// Create makes a key file with a new store id, a new data key and one slot, which has the label and is opened by first.
+// It fails if dir already has a key file, because replacing that would lose all data.
 func Create(dir string, first Secret, label string, rand io.Reader) (_ *Ring, err error) {
 	unlock, err := lock(dir)
 	if err != nil {
@@ -102,7 +102,7 @@ func (r *Ring) Secret() Secret {
 	return Secret{Kind: Opened, key: r.Keys().Data, store: r.Keys().StoreID, number: r.numbers()[0]}
 }
 
-// holds reports whether an Opened secret is the file's only data key.
+// holds reports whether s, a secret of kind Opened, is this key file's only data key.
 func (f *file) holds(s Secret) bool {
 	return s.Kind == Opened && s.store == f.slots[0].StoreID && !f.rotating() && s.number == f.slots[0].Wraps[0].Number
 }
@@ -111,8 +111,8 @@ func sweep(dir string) error {
 	return errors.Join(durable.Sweep(filepath.Join(dir, FileName)), durable.Sweep(filepath.Join(dir, CopyName)))
 }
 
-// open tries every slot with every secret of its kind, cheap ones first. While the
-// data key is changed it looks for a slot that holds both keys.
+// open returns the data keys, by number, from a slot that one of the secrets opens. It tries cheap kinds first. During
+// a key rotation it prefers a slot that holds both keys.
 func (f *file) open(secrets []Secret) (map[uint64]Keys, error) {
 	if i := slices.IndexFunc(secrets, f.holds); i >= 0 {
 		return map[uint64]Keys{secrets[i].number: {StoreID: secrets[i].store, Data: secrets[i].key}}, nil
@@ -216,7 +216,7 @@ func (r *Ring) Add(s Secret, label string) (int, error) {
 	return int(added.Slot), nil
 }
 
-// Swap adds a slot and removes those that replaces selects, in one step.
+// Swap adds a key slot that s opens, and removes the slots for which replaces returns true, in one step.
 func (r *Ring) Swap(s Secret, label string, replaces func(Slot) bool) error {
 	return r.change(func(slots []*block) ([]*block, error) {
 		number := r.free()
@@ -305,7 +305,7 @@ func (r *Ring) SlotOf(s Secret) (int, error) {
 	return 0, nil
 }
 
-// newSlot wraps all of the ring's keys under a secret.
+// newSlot creates key slot number n, which holds all of the ring's data keys encrypted under the secret.
 func (r *Ring) newSlot(n uint8, s Secret, label string) (*block, error) {
 	if len(label) > LabelMax {
 		return nil, node.Errorf(node.Invalid, "Nhãn dài quá %d byte.", "the label is longer than %d bytes", LabelMax)
@@ -369,8 +369,7 @@ func (r *Ring) rewrite(to func([]*block) ([]*block, error)) (err error) {
 	return r.put(slots)
 }
 
-// put writes slots as the next revision. They are written as copies: what the ring
-// holds stays true if writing fails.
+// put writes slots as the key file's next revision. It writes copies, so the ring is unchanged if writing fails.
 func (r *Ring) put(slots []*block) error {
 	next := make([]*block, len(slots))
 	for i, b := range slots {

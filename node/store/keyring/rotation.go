@@ -110,8 +110,8 @@ func (b *block) opensWith(secrets []Secret) (*Secret, error) {
 	return nil, nil
 }
 
-// rewrap gives the slot with the next key added, or nil where no secret opens it.
-// The wrapping key stays: what changes is what it wraps.
+// rewrap returns a copy of slot b that also holds next, the new data key with this number, for a key rotation. It
+// returns nil if none of the secrets opens the slot. The slot's wrapping key stays the same.
 func (r *Ring) rewrap(b *block, number uint64, next Keys, secrets []Secret) (*block, error) {
 	if recipient, ok := r.recipient(b); ok {
 		both := &Ring{rand: r.rand, keys: map[uint64]Keys{number - 1: r.Keys(), number: next}}

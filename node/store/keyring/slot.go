@@ -87,7 +87,7 @@ func (b *block) seal(wrapping []byte, number uint64, key [KeySize]byte, rand io.
 	return nil
 }
 
-// errSecret says that a secret doesn't open a slot.
+// errSecret reports that a password or key is the wrong one for a key slot.
 var errSecret = errors.New("the secret doesn't open the slot")
 
 // open decrypts a slot's data keys with a secret, and returns them by number.

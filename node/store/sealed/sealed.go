@@ -40,8 +40,8 @@ const (
 	purposeID  = "sealed key check 1"
 )
 
-// Seal encrypts a small item. What it belongs to (its file, its record) goes into
-// the purpose.
+// Seal encrypts a small item with a key derived from the store's. purpose names what the item belongs to, such as its
+// file or record, and Open must be given the same one.
 func Seal(keys keyring.Keys, purpose string, plain []byte) ([]byte, error) {
 	return seal(keys, purposeBox, []byte{itemFormat}, purpose, plain)
 }
@@ -148,7 +148,8 @@ func (o OwnKey) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
 	return nil, fmt.Errorf("not sealed with this store's key: %w", age.ErrIncorrectIdentity)
 }
 
-// seal encrypts plain with a key derived from the store's, and appends the nonce and ciphertext to prefix.
+// seal encrypts plain with the store's subkey for the label derive, authenticating purpose, and appends the nonce and
+// ciphertext to prefix.
 func seal(keys keyring.Keys, derive string, prefix []byte, purpose string, plain []byte) ([]byte, error) {
 	if err := keys.Check(); err != nil {
 		return nil, err

@@ -27,8 +27,8 @@ type Query struct {
 type Page struct {
 	Anew     bool // start over: discard earlier data; this page and the next, until More is false, list all records
 	Changes  []Change
-	Position string
-	More     bool // ask again at once
+	Position string // pass it as Query.Since to get the next page
+	More     bool   // ask again at once
 }
 
 // Change is the current state of a changed record.
@@ -47,9 +47,9 @@ type reading struct {
 	Query
 	of   views.Source
 	tx   *store.Tx
-	at   position
+	at   position // how far the page has got
 	page Page
-	text int
+	text int // bytes of text in the page so far
 }
 
 // Read returns the page of the change feed that a query asks for, without waiting for new changes.
@@ -107,7 +107,8 @@ func (j Journal) resume(r *reading, now position) (known bool, err error) {
 
 func (r *reading) full() bool { return len(r.page.Changes) >= max(r.Limit, 1) || r.text >= maxText }
 
-// follow adds the records of the next transactions to the page, if the journal has them.
+// follow adds to the page the records changed by the next transactions, up to number last. known is false if the
+// journal no longer has one of them.
 func (r *reading) follow(last uint64) (known bool, err error) {
 	done := map[string]bool{}
 	for ; r.at.Done < last && !r.full(); r.at.Done++ {
@@ -154,7 +155,7 @@ func (r *reading) list() error {
 	return nil
 }
 
-// tell adds a record to the page. It adds a removed one only if news is set.
+// tell adds a record's current state to the page. A deleted or restricted one is added, as gone, only if news is set.
 func (r *reading) tell(c *schema.Collection, id crdt.RecordID, news bool) error {
 	stored, err := r.tx.Record(c.ID, id)
 	var read views.Record

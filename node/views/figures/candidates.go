@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
+// narrowAfter is how many records a search for a figure's records may read in vain before it filters by the index.
+//
 // Reading a record takes about a hundred times as long as reading its id from the index. So once narrowAfter records
 // have been read in vain, the rest is narrowed down by what the index knows. That only saves work: each record that
 // remains is still read and judged.

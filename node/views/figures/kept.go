@@ -38,9 +38,9 @@ type keptView struct {
 	_        struct{} `cbor:",toarray"`
 	Position uint64   // of the store, at which the view was computed
 	Of       []byte   // what of the pack it was made of
-	Size     uint64
+	Size     uint64   // of the encoded table, in bytes
 	Pieces   uint32
-	Digest   [32]byte
+	Digest   [32]byte // of the encoded table
 }
 
 // digest identifies the parts of the pack that the figures depend on.
@@ -50,9 +50,9 @@ func (f *Figures) digest() ([]byte, error) {
 	return sum[:], err
 }
 
-// resume notes the store's position and takes up what was kept. It leaves f.table nil if that can't be brought to this
-// position, or was computed by another version, or under a clock ahead of today's. If another pack has computed it, it
-// returns the collections that the table lacks.
+// resume loads the stored figures and brings them up to the store's position. It leaves f.table nil if that is
+// impossible, or they were computed by another version, or under a clock ahead of today's. If another pack has computed
+// them, it returns the collections that the table lacks.
 func (f *Figures) resume() (missing map[string]bool, err error) {
 	err = f.of.Store.View(func(tx *store.Tx) (err error) {
 		if f.position, err = views.Position(tx); err != nil {

@@ -140,7 +140,7 @@ func (f *Figures) Answer(month kpi.Month) (Answer, error) {
 	return answer, nil
 }
 
-// figuresOf reads one register's figures from the table. The caller holds f.mu.
+// figuresOf reads one collection's fixed figures for a month from the table. The caller holds f.mu.
 func (f *Figures) figuresOf(register *tally.Register, month kpi.Month) kpi.Figures {
 	clock := f.table.Clock()
 	days, err := tally.ParseRange(month.String())

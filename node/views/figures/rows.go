@@ -23,9 +23,9 @@ func (f *Figures) UseIndex(x Index) { f.index = x }
 // Hit is a record and what it adds to a figure that counts it.
 type Hit struct {
 	*views.Record
-	In     *schema.Figure
+	In     *schema.Figure // the figure that counts it
 	Amount int64
-	keys   [len(tally.Dimensions)]string
+	keys   [len(tally.Dimensions)]string // its value in each dimension
 }
 
 // Rows yields the records that a figure counts, like Hits but without their amounts.

@@ -109,7 +109,7 @@ func (f *Figures) withTable(q Query, use func(t *tally.Table, scopes []string)) 
 
 var errDimension = node.Errorf(node.Invalid, "Chỉ chia được theo một trong: %s.", "a figure is split by one of %s", strings.Join(tally.Dimensions[:], ", "))
 
-// Clock returns the moment that the figures have reached.
+// Clock returns the time up to which the figures are computed.
 func (f *Figures) Clock() (c tally.Clock, err error) {
 	err = f.withTable(Query{Scopes: []string{}}, func(t *tally.Table, _ []string) { c = t.Clock() })
 	return c, err

@@ -92,11 +92,11 @@ func (s *search) count(r band) (int, error) {
 // found holds the ids read so far from some rows. A condition that most records meet is resolved sooner from its
 // complement.
 type found struct {
-	exact  []byte // what only an id follows, as in band; nil: more does
-	rows   []store.Rows
-	left   []store.Rows
+	exact  []byte       // what only an id follows, as in band; nil: more does
+	rows   []store.Rows // the ranges to read
+	left   []store.Rows // those not yet read
 	ids    []crdt.RecordID
-	done   bool
+	done   bool   // all have been read
 	others *found // all records that don't have the rows; nil: no rows tell them
 }
 

@@ -38,8 +38,8 @@ func (x *Index) InScope(tx *store.Tx, c *schema.Collection, scope crdt.Scope) ([
 	return s.having(s.exact(indexScope, []byte(scope), []byte{0}))
 }
 
-// Matching returns the records that meet a query's Scope, Flagged, Conflicted and Filters, in no order. If most records
-// do, it may return the others instead. The query has at least one condition, and its filters are all Equal.
+// Matching returns the records that meet a query's Scope, Flagged, Conflicted and Filters, in no order. If others is
+// true, ids are instead the records that don't match. The query has at least one condition, and only Equal filters.
 func (x *Index) Matching(tx *store.Tx, c *schema.Collection, q Query) (ids []crdt.RecordID, others bool, err error) {
 	s, err := x.search(tx, c)
 	if err != nil {

@@ -74,7 +74,8 @@ func (x *Index) plan(tx *store.Tx) error {
 	return tx.PutGenerations(g.Switched()) // nothing to index: it is there
 }
 
-// begin starts building a new generation of the index, and abandons any build under way.
+// begin starts building a new generation of the index, and abandons any build under way. If records is true, the
+// records are loaded into the new generation too, as from a snapshot.
 func (x *Index) begin(tx *store.Tx, records bool) error {
 	g, err := tx.Generations()
 	if err != nil {

@@ -32,7 +32,7 @@ type Check struct {
 	report func(fault Fault, place string)
 	made   *parts            // what the index is of; nil: there is none
 	rows   map[string]uint64 // that are there and should be, by collection
-	shown  map[string]int
+	shown  map[string]int    // how many visible records were seen, by collection
 	pages  map[string][]byte // of ids, as far as they were read
 }
 

@@ -47,8 +47,8 @@ func (x *Index) Deleted(tx *store.Tx, c *schema.Collection, cursor string, limit
 	return found, err
 }
 
-// WithWord calls f with the records that contain a word which begins with a digit. It returns
-// false for other words, and where the index doesn't have the words yet.
+// WithWord calls f with the records that contain word, which must begin with a digit. known is false for other words,
+// and while the index doesn't have the collection's words yet.
 func (x *Index) WithWord(tx *store.Tx, c *schema.Collection, word string, f func(crdt.RecordID) error) (known bool, err error) {
 	prefix := store.Row(c.ID, []byte{indexToken}, wordKey(word), []byte{0})
 	s, err := x.search(tx, c)

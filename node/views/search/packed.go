@@ -106,7 +106,7 @@ func (m bitmap) count() (n int) {
 	return n
 }
 
-// slots are those whose bit is set, in order.
+// slots yields the positions of the set bits, in ascending order.
 func (m bitmap) slots() iter.Seq[uint32] {
 	return func(yield func(uint32) bool) {
 		for i, b := range m {
@@ -162,8 +162,8 @@ func (s *search) bitmapOf(bands []band) (all bitmap, err error) {
 	return all, nil
 }
 
-// packed finds the records that lie in all of some packed bands. Where most do, it names
-// the others.
+// packed finds the records that are in all of some index ranges stored as bitmaps. If more than half are, it lists the
+// rest in the result's others instead.
 func (s *search) packed(bands []band) (*found, error) {
 	all, err := s.bitmapOf(bands)
 	if err != nil {
@@ -179,7 +179,7 @@ func (s *search) packed(bands []band) (*found, error) {
 	return &found{others: others}, err
 }
 
-// having returns the records that lie in a band, however many they are. Unlike all, it never names the others instead.
+// having returns the ids of all records in an index range. Unlike search.all, it never returns the complement.
 func (s *search) having(r band) ([]crdt.RecordID, error) {
 	if err := s.current(r.prefix); err != nil {
 		return nil, err
@@ -200,8 +200,8 @@ func (s *search) having(r band) ([]crdt.RecordID, error) {
 	return f.ids, nil
 }
 
-// inSlots finds the shown records of some slots. For many, one walk over all pages is quicker
-// than looking each up.
+// inSlots returns the ids of the visible records whose bits are set in m. For many, one walk over all pages of ids is
+// quicker than looking each up.
 func (s *search) inSlots(m bitmap) (*found, error) {
 	f := &found{ids: make([]crdt.RecordID, 0, m.count()), done: true}
 	take := func(page []byte, slot uint32) {

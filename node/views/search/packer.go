@@ -33,7 +33,7 @@ func (p *packer) put(c rowChange) error {
 	return p.setRows(slot, c.after, c.before, true)
 }
 
-// setRows adds or removes those rows that aren't among the unchanged ones.
+// setRows adds (if on is true) or removes the index rows of the record in a bitmap slot, except those in unchanged.
 func (p *packer) setRows(slot uint32, rows, unchanged [][]byte, on bool) (err error) {
 	for _, row := range rows {
 		switch {

@@ -25,7 +25,8 @@ type parts struct {
 // wordsVersion counts the changes to [schema.Words], so that an index with other words is rebuilt.
 const wordsVersion = 2
 
-// partsOf returns the parts of the index that a pack defines, each with the digest of its definition.
+// partsOf returns the parts of the index that a pack defines, each with the digest of its definition. byScope includes
+// the per-commune sort order (Config.ByScope).
 func partsOf(p *schema.Pack, byScope bool) (*parts, error) {
 	out := &parts{digests: map[string]views.Digest{}}
 	for _, c := range p.Collections {

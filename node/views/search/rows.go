@@ -77,7 +77,7 @@ func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 	return slices.CompactFunc(rows, bytes.Equal)
 }
 
-// addShown adds the rows by which lists find a record.
+// addShown calls add with each index row of a visible record: its sort keys, filter values, words, tags and so on.
 func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
 	for _, f := range c.Fields {

@@ -158,7 +158,7 @@ func (s *search) current(prefix []byte) error {
 		s.done)
 }
 
-// page finds the ids of a page, how many there are in all, and where the next one begins.
+// page returns the record ids on the query's page, and sets found's total count and next cursor.
 func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	if s.q.Text != "" && s.has(s.band(indexToken)) {
 		if s.anySpelling, err = s.respelled(); err != nil {
@@ -219,7 +219,8 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	return o.page(rows, found)
 }
 
-// sets returns the ids that match the conditions which aren't a single band, and the ids that one of them excludes.
+// sets evaluates the query's conditions that aren't a single index range. A match must be in each of sets, and not in
+// without.
 func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
 	if s.anySpelling != nil {
 		sets = append(sets, s.anySpelling)
@@ -317,7 +318,8 @@ func (s *search) words() (all []band) {
 	return all
 }
 
-// filter adds the index range that a filter selects. From and To filters on one field narrow a single range.
+// filter appends to all the index range that a filter selects. From and To narrow their field's range in ranges
+// instead.
 func (s *search) filter(f Filter, ranges map[*schema.Field]*band, all *[]band) error {
 	field, ok := s.c.Field(f.Field)
 	ranged := f.Op == From || f.Op == To

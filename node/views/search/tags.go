@@ -45,7 +45,7 @@ func (s *search) unseen(v *schema.Viewer) ([]crdt.RecordID, error) {
 	return sorted(slices.Concat(barred, those(secret, own, false))), err
 }
 
-// setsFor is sets, narrowed to the query's tags and to what its viewer may see.
+// setsFor returns the id sets and exclusions of search.sets, narrowed to the query's tags and what its viewer may see.
 func (s *search) setsFor() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
 	if sets, without, err = s.sets(); err != nil {
 		return nil, nil, err

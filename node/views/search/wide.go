@@ -55,8 +55,9 @@ func (o *ordered) narrowToScope() (narrowed bool) {
 // errLongGap ends a walk along the sort index that has met no match for too long.
 var errLongGap = errors.New("the matches lie elsewhere in the order")
 
-// widePage answers from the bitmap of some packed bands, without listing the records in it: it counts the bits, and
-// looks up the slot of each row along the sort index. It gives up, with ok false, where listing them is quicker.
+// widePage returns a page's sort index rows and the total count for the records in all packed bands and not in without.
+// It doesn't list the matches: it counts the bitmap's bits, and looks up the slot of each row along the sort index,
+// which is one commune's if byScope is set. It gives up, with ok false, where listing them is quicker.
 func (o *ordered) widePage(
 	bands []band, without []crdt.RecordID, byScope bool,
 ) (rows [][]byte, total int, ok bool, err error) {

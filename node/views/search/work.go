@@ -126,7 +126,8 @@ func (s *search) parts(w Work) (all []band) {
 	return all
 }
 
-// first returns the first limit wanted rows of a work queue's range, plus later urgent ones, and the total count.
+// first returns the first limit rows in a work queue's index range whose records wanted accepts, plus later ones that
+// are in urgent. total counts the accepted rows, up to about MaxCounted.
 func (s *search) first(
 	of band, limit int, wanted func(crdt.RecordID) bool, urgent map[crdt.RecordID]int,
 ) (rows []heapRow, total int, err error) {

@@ -46,7 +46,7 @@ func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
 	return x.put(tx.In(g.Records, g.Build.Number), x.today, slices.DeleteFunc(all, yetToCome))
 }
 
-// Load writes the rows of records into the generation that tx reads and writes.
+// Load writes the index rows of records that are being loaded, as from a snapshot, into the generation that tx uses.
 func (x *Index) Load(tx *store.Tx, changes []views.Change) error {
 	return x.put(tx, x.today, x.rowChanges(changes))
 }
