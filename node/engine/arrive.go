@@ -90,7 +90,7 @@ func compareWaits(a, b store.Wait) int {
 	return int(min(max(int64(a.For.Seq)-int64(b.For.Seq), -1), 1))
 }
 
-// putWaits writes which entries a record waits for, where that has changed.
+// putWaits updates a record's stored dependencies on missing log entries from the list before to the list after.
 func (b *batch) putWaits(before, after []store.Wait) error {
 	for _, w := range before {
 		if !slices.Contains(after, w) {

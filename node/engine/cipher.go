@@ -90,7 +90,8 @@ func (e *Engine) decrypt(r *crdt.Record, field uint32, value []byte) ([]byte, bo
 	return (*cipher).Decrypt(labelOf(r.Collection, field), v.Ciphertext)
 }
 
-// sameValue reports whether two values read as one. Two copies of one write do, on machines without the key as well.
+// sameValue reports whether two encoded field values count as equal, and so don't conflict. Two encrypted copies of one
+// write are equal, even on machines without the key.
 func sameValue(a, b []byte) bool {
 	x, _ := envelopeOf(a)
 	y, _ := envelopeOf(b)
@@ -206,7 +207,7 @@ func (w *writer) restrict(c *schema.Collection, t *touched, values map[string]an
 	return s, s.stored.err
 }
 
-// onlyNumbers reports whether a change is that of package numbering, which writes nothing that is encrypted.
+// onlyNumbers reports whether a change only gives a record its consecutive number, which involves no encrypted field.
 func onlyNumbers(c *schema.Collection, values map[string]any) bool {
 	n := c.Numbering
 	if n == nil || values[n.Series] == nil {

@@ -42,7 +42,7 @@ func originOfDot(d crdt.Dot) []byte {
 	return sum[:16]
 }
 
-// pastOf returns the operations of a record's FieldPast that this machine can read, by origin.
+// pastOf decrypts the readable operations in a record's encrypted history (FieldPast), keyed by pastOp.Origin.
 func (e *Engine) pastOf(r *crdt.Record) map[string]pastOp {
 	past := map[string]pastOp{}
 	for _, w := range r.Cells[FieldPast].Writes {
@@ -213,7 +213,8 @@ func (x *reader) toCopy(c *schema.Collection, f *schema.Field) (writes []crdt.Wr
 	return writes
 }
 
-// copyValues replaces each write by a copy that supersedes no other, so that differing values all survive.
+// copyValues saves an encrypted copy of each write in byField, which is indexed like the collection's fields. A copy
+// supersedes only its original, so that differing concurrent values all survive.
 func (k copier) copyValues(byField [][]crdt.Write) error {
 	for i, f := range k.collection.Fields {
 		for _, old := range byField[i] {

@@ -16,7 +16,8 @@ import (
 // minIdentifier is the length from which a number or an e-mail address is taken to mean one person.
 const minIdentifier = 8
 
-// draftMarks match a draft that has all the texts of any one mark, however they are spelled and divided.
+// draftMarks identifies the drafts about one person. Each mark is a list of texts, such as a name and a birth date; a
+// draft matches if it contains all texts of any one mark, however they are spelled and spaced.
 type draftMarks [][]string
 
 func (marks draftMarks) match(draft string) bool {

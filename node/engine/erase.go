@@ -333,8 +333,8 @@ func (e *Engine) ObeyInBackground(
 	return errors.Join(err, left)
 }
 
-// eraseDue applies these orders and the unfinished ones to records and logs, and returns those that now wait only for
-// a purge. The caller holds e.write.
+// eraseDue applies the erasure orders in due and the unfinished ones to records and logs. It returns those that now
+// wait only for a purge, and in left why others remain unfinished. The caller holds e.write.
 func (e *Engine) eraseDue(due []Erasure) (obeyed []Erasure, left, err error) {
 	if left, err = e.finishRules(); err != nil {
 		e.owe(jobErasures)

@@ -61,8 +61,8 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 	return false, nil
 }
 
-// tellsMaker reports whether the creating entry that an operation refers to belongs to the stored history. That is
-// always so for a local save in progress.
+// tellsMaker reports whether the entry that created the record of operation i belongs to the stored history of its log,
+// and not to the other side of a fork. That is always so for a local save in progress.
 func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	op := &entry.Ops[i]
 	if b.saving {

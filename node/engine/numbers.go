@@ -54,8 +54,8 @@ func (r run) count(number string) uint32 {
 	return uint32(n)
 }
 
-// counted returns the run from which this machine numbers a record, and the name of its stored counter. ok is false if
-// the machine has no digit.
+// counted returns the sequence from which this machine takes the number in field f of a record with these values, and
+// the name of its stored counter. ok is false if the machine has no digit, and so issues no numbers.
 func (e *Engine) counted(c *schema.Collection, f *schema.Field, values map[string]any) (r run, name string, ok bool, err error) {
 	if e.cfg.Series == nil {
 		return r, "", false, nil

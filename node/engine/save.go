@@ -156,7 +156,7 @@ func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
 	}}, nil
 }
 
-// compose makes one entry of this device's own log by build and applies it, in one
+// compose creates one entry in this device's log of a class, whose operations build adds, and applies it: in one
 // transaction if the store can take it. The caller holds e.write.
 func (e *Engine) compose(officer string, class crdt.Class, build func(*writer) error) error {
 	if err := e.ledger.DrawSalt(e.ownLog(class)); err != nil {

@@ -213,7 +213,7 @@ func (s *snapshot) batch(tx *store.Tx) (*batch, error) {
 	return b, nil
 }
 
-// write is batch.finish for the generation being loaded. It notifies nobody.
+// write stores a batch's changed records and their index rows in the generation being loaded. It notifies nobody.
 func (s *snapshot) write(b *batch) error {
 	for _, t := range b.order {
 		if !t.dirty {

@@ -20,7 +20,7 @@ const KindFloor = "floor"
 
 const floorName = "snapshots"
 
-// noteFloor adds the snapshot's floor to those of earlier ones.
+// noteFloor stores how far installed snapshots cover each log: the later of this snapshot's floor and the stored one.
 func (s *snapshot) noteFloor(tx *store.Tx) error {
 	if len(s.floor) == 0 {
 		return nil

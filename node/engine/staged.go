@@ -165,7 +165,7 @@ func (b *batch) takeNext(t *taking, n int, all bool) error {
 	return b.end(t)
 }
 
-// appendOnce appends an entry to its log, unless it was before a crash.
+// appendOnce appends entry i of t to its log and returns it. If it was appended before a crash, it only reads it.
 func (b *batch) appendOnce(t *taking, i int) (*crdt.Entry, error) {
 	e := b.engine
 	entry, err := t.entry(i)
@@ -193,8 +193,8 @@ func (b *batch) appendOnce(t *taking, i int) (*crdt.Entry, error) {
 	return entry, b.append(entry, raw, t.hash(i))
 }
 
-// applyLong applies the next entry where a transaction doesn't take it whole: the entry
-// first, and its records one by one.
+// applyLong applies the next entry when it is too large for one transaction: it appends the entry first, and then
+// merges it into its records one by one.
 func (e *Engine) applyLong(t *taking) error {
 	if !t.down {
 		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return t.begin(tx, true) }); err != nil {

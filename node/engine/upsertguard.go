@@ -83,7 +83,8 @@ func (w *writer) comparison(c *schema.Collection, stored, given map[string]any) 
 	return rowmark.Comparison{Pack: w.engine.cfg.Pack, Collection: c, Stored: stored, Given: given}
 }
 
-// concerns lists the newer work that an imported row without a usable export mark might undo.
+// concerns lists the newer work in record t that an imported row without a usable export mark might undo. given has the
+// values that the row would write.
 func (w *writer) concerns(
 	c *schema.Collection, row Row, from export, t *touched, given map[string]any,
 ) ([]Concern, error) {

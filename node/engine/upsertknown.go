@@ -56,7 +56,8 @@ func (w *writer) hasKey(c *schema.Collection, key string) (bool, error) {
 	return w.tx.HasRecord(c.ID, w.idOfKey(c, key))
 }
 
-// byNumber looks for an existing record whose key field has the given spelling of an imported row's key.
+// byNumber looks for an existing record whose number or title is spelling, a variant of an imported row's key. If there
+// is one, it returns the change redirected to that record, and true.
 func (w *writer) byNumber(c *schema.Collection, change Change, spelling string) (Change, bool, error) {
 	for _, name := range slices.Compact([]string{c.KeyField, c.CodeField, c.TitleField}) {
 		f, ok := c.Field(name)

@@ -13,7 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// eachMarked walks the records that carry a mark in the index. item may give nil to skip one.
+// eachMarked returns a function that visits, from a cursor, the inbox items of the records with a mark in the index.
+// item builds each of them, or returns nil to skip the record.
 func (in *Inbox) eachMarked(mark search.Mark, item func(*store.Tx, *schema.Collection, crdt.RecordID) (*Item, error)) func(*store.Tx, string, visit) error {
 	return func(tx *store.Tx, cursor string, f visit) error {
 		after, err := base64.RawURLEncoding.DecodeString(cursor)

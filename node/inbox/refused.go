@@ -51,7 +51,7 @@ func (in *Inbox) eachRefused(tx *store.Tx, stuck []Stuck, after string, f visit)
 
 func refusedPlace(log crdt.LogID, seq uint64) string { return fmt.Sprintf("%v#%016x", log, seq) }
 
-// behind returns the seq at which to resume reading a log after a cursor.
+// behind returns the seq, at least from, at which to resume reading a log after the page cursor after.
 func behind(log crdt.LogID, from uint64, after string) uint64 {
 	name, rest, ok := strings.Cut(after, "#")
 	switch {

@@ -127,7 +127,7 @@ func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*s
 	}, nil
 }
 
-// opens reports whether a salt gives the keys of all entries of its span.
+// opens reports whether a salt derives the keys of all those entries that lie in span, and there is at least one.
 func opens(salt wire.Salt, span uint64, entries []*crdt.Entry) bool {
 	any := false
 	for _, entry := range entries {

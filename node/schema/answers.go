@@ -47,7 +47,7 @@ type ApplicantRole struct {
 	Sex    string    `yaml:"sex"` // "female", "male", or empty for either
 }
 
-// Questions returns what a record's procedure asks.
+// Questions returns the questions that a citizen is asked for the administrative procedure of a record.
 func (c *Collection) Questions(values map[string]any) []Question {
 	if c.Answers == nil {
 		return nil

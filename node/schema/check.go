@@ -96,7 +96,7 @@ func (c *Collection) failing(severity string, values map[string]any) []Flag {
 	return out
 }
 
-// failingEach returns a flag for each field that fails. Its message begins with the field's label.
+// failingEach returns a flag for each field in k.Each that fails check k. Its message begins with the field's label.
 func (c *Collection) failingEach(k *Check, values map[string]any) (flags []Flag) {
 	for _, name := range k.Each {
 		if k.NotAfter != "" && c.inOrder(name, k.NotAfter, 0, values) || k.NotAfter == "" && k.matches(values[name]) {

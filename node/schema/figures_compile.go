@@ -122,7 +122,7 @@ func (f *Figure) summedField() (*Field, bool) {
 // figureID returns the id of a collection's figure, "collection.name", without hyphens: formulas read them as minus.
 func figureID(of, name string) string { return strings.ReplaceAll(of, "-", "_") + "." + name }
 
-// addUp makes the figure the sum of what its definition counts in each collection.
+// addUp turns f into the total for AllRegisters: a formula that adds up the figures that d defines per collection.
 func (f *Figure) addUp(d FigureDefinition) {
 	var parts []string
 	for _, of := range d.Of {

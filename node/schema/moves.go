@@ -77,7 +77,7 @@ func (c *Collection) Held(request string, values map[string]any) map[string]any 
 	return held
 }
 
-// Proposed returns the held values that a deciding move saves unless the leader gives others.
+// Proposed returns the values of a record's pending request that move m, a leader's decision on it, saves by default.
 func (c *Collection) Proposed(m *Move, values map[string]any) map[string]any {
 	proposed := c.Held(m.Decides, values)
 	for name := range proposed {
@@ -88,7 +88,8 @@ func (c *Collection) Proposed(m *Move, values map[string]any) map[string]any {
 	return proposed
 }
 
-// EndRequest adds to a change the emptying of a request's field and of all that the request holds.
+// EndRequest closes a pending request to a leader: in change, it empties the field named request and the fields that
+// hold the request's proposed values.
 func (c *Collection) EndRequest(request string, change map[string]any) {
 	change[request] = nil
 	for _, m := range c.Moves {

@@ -219,7 +219,7 @@ func (v *verifier) named(fields map[string]*Field, name, key string, types ...Ty
 	v.want(len(types) == 0 || slices.Contains(types, f.Type), key, "the field %s is a %s; want one of %v", name, f.Type, types)
 }
 
-// roles checks the keys that give fields special roles.
+// roles checks that a collection's keys such as title, code and status name existing fields of suitable types.
 func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 	v.named(fields, c.TitleField, key+".title", Text, Multiline, Code)
 	optional := func(name, part string, types ...Type) { v.optional(fields, name, key+"."+part, types...) }
@@ -321,7 +321,7 @@ func (v *verifier) next(key string, c *Collection, fields map[string]*Field) {
 	}
 }
 
-// statuses notes codes that the list of the status field doesn't have.
+// statuses records a mistake for each of codes that isn't in the code list of the collection's status field.
 func (v *verifier) statuses(key string, c *Collection, fields map[string]*Field, codes []string) {
 	if len(codes) == 0 {
 		return

@@ -121,8 +121,8 @@ func (i *inspection) empty() bool {
 	return err == nil || errors.Is(err, fs.ErrNotExist)
 }
 
-// checkRegistry puts Badger's key registry back if it isn't as it was made:
-// without it nothing could be read.
+// checkRegistry restores Badger's key registry from the tables file's copy if it has changed or is missing, because
+// nothing could be read without it.
 func (i *inspection) checkRegistry() error {
 	name := filepath.Join(i.gen, badger.KeyRegistryFileName)
 	now, err := os.ReadFile(name)

@@ -73,7 +73,7 @@ func removeOlder(dir string) error {
 	return err
 }
 
-// rewrite fills next with what the old store holds, in the format after it.
+// rewrite creates a store in the directory next, with the items of the one in dir converted to the following format.
 func (m migration) rewrite(dir, next string, opts Options) (err error) {
 	opts.format = m.from
 	old, err := openAs(dir, opts)

@@ -101,7 +101,8 @@ func (s *Store) followManifest() error {
 	return errors.New("it changes faster than it is read")
 }
 
-// readOn updates the tables file from the MANIFEST's new changes. gone means Badger changed the MANIFEST meanwhile.
+// readOn updates the tables file from the new changes in the MANIFEST, whose current file info is given. gone reports
+// that Badger changed the MANIFEST meanwhile.
 func (s *Store) readOn(info os.FileInfo) (gone bool, err error) {
 	wals := s.goneWALs() // a log that is gone by now is a table in what is read next
 	replaced := s.manifest.info != nil && !os.SameFile(info, s.manifest.info)
@@ -159,7 +160,8 @@ func (s *Store) noteSize() {
 	s.fitIndexCache()
 }
 
-// writeTables makes s.tables durable. Unless change is nil, it has the tables that came and went since the last time.
+// writeTables durably writes s.tables and the damage list to the tables file. Unless change is nil, it lists the tables
+// added and removed since the last write.
 func (s *Store) writeTables(change *tablesChange) error {
 	s.tables.Number++
 	s.state.Lock()

@@ -253,8 +253,8 @@ func Aside(dir string) (names []string, err error) {
 	return names, nil
 }
 
-// RemoveAside removes all copies beside a store but those to keep, and names them. The
-// store is whole: none of them is about to take its place.
+// RemoveAside removes the old copies beside a store (see Aside) except the paths in keep, and returns those removed.
+// The store must be complete, so that none of them is about to take its place.
 func RemoveAside(dir string, keep ...string) (removed []string, err error) {
 	names, err := Aside(dir)
 	if err != nil {

@@ -75,7 +75,7 @@ func finishReplace(dir string) error {
 	return nil
 }
 
-// switchStores puts the new store in the place of the old one.
+// switchStores renames the finished replacement store to dir, and returns the path to which the old one was moved.
 func switchStores(dir string) (was string, err error) {
 	if exists(dir) {
 		aside, err := os.ReadFile(filepath.Join(dir+nextSuffix, fileReady))

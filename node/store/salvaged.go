@@ -71,7 +71,7 @@ func (s *Salvaged) Pieces(f func(Piece) error) error {
 	})
 }
 
-// seals finds the seals over a piece's entries.
+// seals appends to p.Seals the salvaged seals (signatures) over p's entries. number identifies their log in the keys.
 func (s *Salvaged) seals(txn *badger.Txn, number uint32, p *Piece) error {
 	it := txn.NewIterator(badger.IteratorOptions{Prefix: numberKey(keySeal, number)})
 	defer it.Close()

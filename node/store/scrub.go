@@ -257,7 +257,7 @@ func (t *Tx) Restore(l Log, first uint64, entries [][]byte) error {
 	return t.fill(l, first, filled)
 }
 
-// fill writes entries into a hole, each with what it cites or inherits.
+// fill stores entries in a hole of a log from seq first on, each with the checkpoint that it cites or inherits.
 func (t *Tx) fill(l Log, first uint64, entries []Stored) error {
 	var cite crdt.Cite
 	if first > l.Dropped.Seq+1 {

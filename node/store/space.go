@@ -213,8 +213,8 @@ func (s *Store) Resting() bool {
 // Stirs returns a channel that signals when Badger's background compaction starts again.
 func (s *Store) Stirs() <-chan struct{} { return s.stirs }
 
-// settle detects that the compactors are idle, and records their work. Each polls twenty times a second, which
-// needlessly keeps a processor awake.
+// settle marks Badger's compactors as idle once nothing has been written for calmLooks checks, and records their work
+// in the heads file. Idle compactors are stopped, because each polls twenty times a second.
 func (s *Store) settle() error {
 	if s.db == nil || s.broken != nil || s.space.resting || s.pending || s.distrusted() {
 		return nil

@@ -54,7 +54,7 @@ type tablesChange struct {
 	Damage   []storedDamage // the whole list
 }
 
-// with returns the tables after a change, and leaves the former list as it is.
+// with returns a new list of tables: the given ones without c.Removed, followed by c.Added.
 func (c tablesChange) with(tables []tableMark) []tableMark {
 	after := make([]tableMark, 0, len(tables)+len(c.Added))
 	for _, mark := range tables {

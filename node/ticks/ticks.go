@@ -121,7 +121,7 @@ func (t *Tracker) Of(r *crdt.Record) node.Tick {
 
 const everything = 1 << 62 // more entries than any log has
 
-// received is how far receipts of a role vouch for a log. The caller holds t.state.
+// received returns the seq up to which receipts from machines of a role cover a log. The caller holds t.state.
 func (t *Tracker) received(role identity.Role, log crdt.LogID) uint64 {
 	if role == identity.RoleHub && log.Device != t.Device {
 		if wrote, _ := t.RoleOf(log.Device); wrote == role {

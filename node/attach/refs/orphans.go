@@ -120,7 +120,8 @@ func (s *orphanSearch) release(some []attach.Hash) (orphans []attach.Hash, err e
 	return slices.DeleteFunc(slices.Clone(some), func(h attach.Hash) bool { return s.kept[h] }), err
 }
 
-// remove catches up with the writers, removes the orphans among some attachments, and forgets their notes.
+// remove scans the entries written since the search began, passes those of some that nothing refers to any more to the
+// remove function, and clears their NoteErased marks.
 func (s *orphanSearch) remove(ctx context.Context, some []attach.Hash, remove func([]attach.Hash) error) error {
 	s.index.Write.Lock()
 	defer s.index.Write.Unlock()

@@ -180,7 +180,7 @@ func (s *Set) CheckAll(ctx context.Context, found func(Problem)) (backups int, e
 	return len(numbers), nil
 }
 
-// follows checks that a backup has the digest of its predecessor, if that still exists.
+// follows checks that m has the digest of the previous backup, if any. before lists the earlier backups' numbers.
 func (s *Set) follows(m *Manifest, before []uint64) error {
 	if len(before) == 0 {
 		return nil // older ones have expired

@@ -75,7 +75,8 @@ func decodeAll(b []byte) (blocks []*block) {
 	return blocks
 }
 
-// merge collects each slot of the newest revision once. It ignores older blocks, which may hold a removed password.
+// merge combines the blocks read from both copies of the key file, taking each slot of the newest revision once. It
+// ignores older blocks, which may hold a removed password.
 func merge(blocks []*block) *file {
 	if len(blocks) == 0 {
 		return nil

@@ -85,7 +85,8 @@ func x25519(scalar []byte) *ecdh.PrivateKey {
 	return key
 }
 
-// addRecipient completes the params of a new slot for the secret's recipient, and returns the slot's wrapping key.
+// addRecipient fills in p for a new slot that the secret's recovery sheet or province can open, with a tag for each of
+// keys, and returns the slot's wrapping key.
 func addRecipient(p *params, s Secret, keys []Keys, rand io.Reader) ([]byte, error) {
 	scalar := make([]byte, pointSize)
 	if _, err := io.ReadFull(rand, scalar); err != nil {

@@ -55,7 +55,7 @@ func (f *Figures) conditions(q Query, count *schema.Figure) (c search.Query, som
 	return c, c.Flagged || c.Conflicted || c.Scope != "" || c.Filters != nil
 }
 
-// candidates are the sets that a record must be in to count.
+// candidates is a list of sets of record ids from the index. A figure can count only records that are in all of them.
 type candidates []map[crdt.RecordID]struct{}
 
 func (c candidates) lack(id crdt.RecordID) bool {

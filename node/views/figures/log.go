@@ -54,7 +54,8 @@ func (f *Figures) Write(tx *store.Tx, changes []views.Change) error {
 	return tx.PutLocal(logKind, logName(position+1), item)
 }
 
-// replay brings a table from one position of the store to f.position.
+// replay applies the logged changes to a table that was stored at position at, to bring it up to f.position. It returns
+// errGap if the log doesn't have them all.
 func (f *Figures) replay(tx *store.Tx, table *tally.Table, at uint64) error {
 	if at == f.position {
 		return nil
@@ -95,7 +96,7 @@ func (f *Figures) keepSoon() {
 	})
 }
 
-// trimLog removes the items that a stored table contains.
+// trimLog deletes the logged changes up to a position, which the stored table of figures already includes.
 func (f *Figures) trimLog(position uint64) error {
 	var names []string
 	err := f.of.Store.View(func(tx *store.Tx) error {

@@ -27,7 +27,7 @@ type registerLayout struct {
 	Measures   int
 }
 
-// layouts describes the registers of today's pack.
+// layouts returns, for each register that the current pack counts, its collection, digest and number of measures.
 func (f *Figures) layouts() (map[string]registerLayout, error) {
 	all := map[string]registerLayout{}
 	for _, c := range f.of.Pack.Collections {

@@ -54,7 +54,7 @@ func (f *Figures) DailySums() (days map[string][]string, err error) {
 	return days, err
 }
 
-// counts returns the counts that go to the centre. It doesn't know those that a province has defined for itself.
+// counts returns the record-counting figures that are sent to the centre: all but those that a province has defined.
 func counts(p *schema.Pack) []*schema.Figure {
 	return slices.DeleteFunc(slices.Clone(p.Figures), func(f *schema.Figure) bool {
 		return f.Counted == nil || strings.Contains(f.ID, "."+schema.ProvincePrefix)

@@ -36,7 +36,7 @@ func (q Query) group(scope, key string) string {
 	return q.Regroup(scope, key)
 }
 
-// sumBy returns a count for each value of q.By.
+// sumBy adds up a measure over the query's period and the scopes, grouped by the values of the dimension q.By.
 func (q Query) sumBy(t *tally.Table, count *tally.Measure, scopes []string) map[string]int64 {
 	sums := map[string]int64{}
 	for _, scope := range scopes {
@@ -204,7 +204,7 @@ func (s *sums) count(figure *schema.Figure, takes func(string) bool) formula.Val
 	return formula.Between(n, max(0, n-float64(s.fall[figure])), n+doubt)
 }
 
-// Values returns figures by their ids. Those of a range that hasn't begun are unknown.
+// Values computes the figures with these ids for a query, in that order. For a future period they are unknown.
 func (f *Figures) Values(ctx context.Context, q Query, ids ...string) (values []formula.Value, err error) {
 	figures := make([]*schema.Figure, len(ids))
 	for i, id := range ids {

@@ -72,7 +72,8 @@ func (o *ordered) rows() ([][]byte, error) {
 	return rows, err
 }
 
-// walk collects a page of wanted rows along the sort index, from the cursor. found is false if it gives up after most.
+// walk scans the sort index from the cursor, and collects a page of the rows whose records wanted accepts. found is
+// false if it gives up after reading most rows.
 func (o *ordered) walk(most int, wanted func(crdt.RecordID) (bool, error)) (rows [][]byte, found bool, err error) {
 	for _, part := range []byte{schema.SortPresent, schema.SortMissing} {
 		scan, ok := o.scan(part)

@@ -64,7 +64,7 @@ func (p *packer) setBit(name string, slot uint32, on bool) (err error) {
 	return nil
 }
 
-// slot finds a record's slot or gives it one, and notes there whether the record is shown.
+// slot returns a record's position in the bitmaps, allocating one if needed, and notes there whether it is visible.
 func (p *packer) slot(c rowChange) (uint32, error) {
 	slot, has, err := readNumber(p.tx, slotName(c.Hit))
 	if err == nil && !has {

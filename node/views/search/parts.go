@@ -139,7 +139,7 @@ func checked(c *schema.Collection) (names []string) {
 	return names
 }
 
-// partOf is the name of the part that a row belongs to.
+// partOf returns the name of the index part that a row belongs to: its prefix of collection, kind and perhaps field.
 func partOf(row []byte) string {
 	n := bytes.IndexByte(row, 0) + 2
 	if n > len(row) {

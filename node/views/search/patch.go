@@ -53,7 +53,7 @@ func (p *patch) write(tx *store.Tx, g store.Generations) error {
 
 func (p *parts) digest() []byte { sum := sha256.Sum256(p.bytes); return sum[:] }
 
-// patching returns the patch that leads to today's parts, or nil if none is under way.
+// patching returns the unfinished in-place update of the index to the current pack, or nil if none is under way.
 func (x *Index) patching(tx *store.Tx, g store.Generations) (*patch, error) {
 	p, err := readPatch(tx, g)
 	if err != nil || p == nil || g.Build.Number != 0 || !bytes.Equal(p.Of, x.today.digest()) {
@@ -112,7 +112,7 @@ func (p *parts) mentions(collection string) bool {
 	return false
 }
 
-// advance does as much of a patch as one transaction may, and reports whether that has finished it.
+// advance does one transaction's share of updating the index in place, and reports whether that has finished p.
 func (x *Index) advance(tx *store.Tx, g store.Generations, p *patch) (done bool, err error) {
 	index, budget := tx.In(g.Records, g.Index), buildRows
 	for len(p.Stale) > 0 && budget > 0 {

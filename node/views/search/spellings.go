@@ -78,8 +78,8 @@ func (s *search) usablePieces(pieces []names.Piece) (usable []names.Piece, err e
 	return slices.DeleteFunc(usable, func(p names.Piece) bool { return !leadsToEnd[p.To] }), nil
 }
 
-// withChainOf returns the slots of the records that have all words of some chain of pieces. Numbers aren't packed, and
-// are left to their own bands.
+// withChainOf returns a bitmap of the records that contain all words of some way to divide the typed text into the
+// given pieces. Numbers aren't stored in bitmaps, and are left to their own index ranges.
 func (s *search) withChainOf(pieces []names.Piece) (bitmap, error) {
 	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)
 	if err != nil {

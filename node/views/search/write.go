@@ -84,7 +84,7 @@ func shown(r *views.Record) int {
 	return 0
 }
 
-// put writes changes into an index, for the parts that match the current pack.
+// put writes changed rows into the index whose definition is made, but only for the parts that match the current pack.
 func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
 	counts, p := map[string]int{}, newPacker(tx)
 	for _, c := range changes {
