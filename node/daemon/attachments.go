@@ -48,8 +48,8 @@ func (d *Daemon) attachmentsAt(dir string) (*attach.Store, error) {
 // Attachments returns the node's attachment store. Store an attachment before the save that refers to it.
 func (d *Daemon) Attachments() *attach.Store { return d.attachments }
 
-// forget carries an erasure beyond the records: to attachments, to older copies in the store's files, and to copies
-// of the store that were set aside.
+// forget completes an erasure of records. It deletes the erased attachments, the older copies of the data in the
+// store's files, and the copies of the store that were set aside.
 func (d *Daemon) forget(erased []attach.Hash) error {
 	if err := d.eraseAttachments(erased); err != nil {
 		return err

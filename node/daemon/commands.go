@@ -65,7 +65,8 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Res
 	return care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
 }
 
-// Rotate opens a stopped node and changes its data key. See [care.Node.Rotate].
+// Rotate opens a stopped node and changes its data key. drop allows removing the key slots that opts.Secrets don't
+// open. started is called once nothing prevents the change. See [care.Node.Rotate].
 func Rotate(
 	ctx context.Context, dir string, opts Options, drop bool, started func(),
 ) (p keyring.Protection, err error) {

@@ -17,8 +17,8 @@ import (
 // Control is control.json, by which the command line finds a running node. Only the user
 // who runs the node can read it.
 type Control struct {
-	URL    string `json:"url"`
-	Secret string `json:"secret"`
+	URL    string `json:"url"`    // the address of the node's page
+	Secret string `json:"secret"` // the bearer token of the command line's endpoint
 }
 
 func newSecret(rand io.Reader) (string, error) {

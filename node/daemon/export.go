@@ -14,7 +14,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// ExportList sends a list as the pieces of a file. At a province, the commune is added unless columns are chosen.
+// ExportList exports a list of records as a file, and passes it to tell in pieces. At a province, it adds a column for
+// the commune unless the request chooses the columns.
 func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any) error) (exports.Written, error) {
 	if err := d.engine.AwaitIndex(ctx); err != nil {
 		return exports.Written{}, err

@@ -48,7 +48,8 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 // Close closes the province's node that OpenPast opened.
 func (p *Past) Close() error { return p.d.Close() }
 
-// Join invites and certifies an office. machines are its certificates, beginning with that of the requesting machine.
+// Join makes the office o join the province, invited by the officer by. machines are the certificates of its machines,
+// the requesting one first.
 func (p *Past) Join(by string, o Office, machines [][]byte) error {
 	made, err := p.d.desk.Desk.Invite(by, []string{o.Commune.Code}, province.DaysDefault)
 	if err != nil {

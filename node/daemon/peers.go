@@ -45,7 +45,7 @@ func (d *Daemon) peers() ([]replica.Peer, error) {
 	return peers, nil
 }
 
-// Cut disconnects a peer, or reconnects it, for the demo. The choice survives a restart.
+// Cut disconnects a peer if cut is true, and otherwise reconnects it, for the demo. The choice survives a restart.
 func (d *Daemon) Cut(device string, cut bool) error {
 	id, err := crdt.ParseDevice(device)
 	if err != nil {

@@ -43,13 +43,13 @@ func (d *Daemon) Machines() ([]api.ProvinceMachine, error) { return d.revoker().
 // Ports returns the ports that a firewall has to let in to a province's server.
 func Ports(c *Config) []string { return authority.FirewallPorts(c) }
 
-// ProvinceKeyPage returns a page with the province's key, to be printed for the safe. The key is in the directory, in
-// the folder stick, or on a USB drive.
+// ProvinceKeyPage returns an HTML page with the province's key, to be printed for the safe. It looks for the key in
+// dir, in the folder stick and on USB drives, and decrypts it with passphrase.
 func ProvinceKeyPage(dir, stick, passphrase string, rand io.Reader) ([]byte, error) {
 	return authority.KeyPage(dir, stick, usbdrive.Mounted(), passphrase, rand)
 }
 
-// EnterProvinceKey restores a province's key from the printed page, under a new passphrase.
+// EnterProvinceKey restores a province's key in dir from the text typed off the printed page, under a new passphrase.
 func EnterProvinceKey(dir, typed, passphrase string, rand io.Reader) error {
 	return authority.RestoreKey(dir, typed, passphrase, rand)
 }

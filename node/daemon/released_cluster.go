@@ -19,7 +19,7 @@ type MemberOrder struct {
 // MemberInvited holds the invitation code with which a new server joins a province's cluster.
 type MemberInvited struct {
 	Code    string `json:"code"`
-	UntilMS int64  `json:"until_ms"`
+	UntilMS int64  `json:"until_ms"` // when the code expires
 }
 
 // MemberRemoved is the outcome of removing a member.

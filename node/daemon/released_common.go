@@ -29,7 +29,7 @@ func (d *Daemon) SignIn(officer string) (SignInLink, error) {
 	return d.signIn.NewLink(context.Background(), officer)
 }
 
-// Visit opens another node's page on this machine, and returns its address here.
+// Visit opens a tunnel to the web page of the node that to names, and returns the local address that serves it.
 func (d *Daemon) Visit(ctx context.Context, to string) (api.Visited, error) {
 	return d.remotePages.Visit(ctx, to)
 }
@@ -52,7 +52,7 @@ func (d *Daemon) NoteJob(ctx context.Context, job string) error {
 	return d.auditor().RecordJob(ctx, job)
 }
 
-// RunJob runs a job of the command line, and records it and any failure in the audit log.
+// RunJob calls run, and records it and any failure in the audit log as the command line's job with the request order.
 func (d *Daemon) RunJob(ctx context.Context, job string, order any, run func() error) error {
 	d.noteExportJob(ctx, job)
 	return d.auditor().RunJob(ctx, job, order, run)

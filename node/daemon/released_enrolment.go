@@ -9,7 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 )
 
-// JoinOrder is a request of `vungxa join`.
+// JoinOrder is the request of `vungxa join`, by which an office joins its province or a province joins the centre.
 type JoinOrder = provincejoin.Request
 
 // JoinBy does the work of `vungxa join`. An office joins its province, and a province joins the centre.

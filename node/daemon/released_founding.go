@@ -42,7 +42,8 @@ func FoundProvince(ctx context.Context, dir string, f ProvinceFounding, opts Opt
 	return founding.Province(ctx, foundingConfig(dir, opts), f)
 }
 
-// CertifyAnew gives an office that has lost its key a new one. Its machines must not be running.
+// CertifyAnew gives an office that has lost its key a new one, and certifies its machines with it: founder, which is
+// the main machine, and others. None of them may be running.
 func CertifyAnew(founder Machine, others []Machine, opts Options) error {
 	return founding.Recertify(founder, others, opts.Rand, opts.Secrets)
 }

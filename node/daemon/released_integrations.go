@@ -21,7 +21,7 @@ func (d *Daemon) Tokens(ctx context.Context, o TokenOrder, _ func(any) error) (T
 	return TokenList(list), err
 }
 
-// DatabaseRows returns the next rows for a PostgreSQL database.
+// DatabaseRows returns the next page of changed records, as rows for the export to PostgreSQL.
 func (d *Daemon) DatabaseRows(ctx context.Context, o postgres.Order, _ func(any) error) (postgres.Page, error) {
 	return d.newIntegrations().DatabaseRows(ctx, o)
 }

@@ -18,8 +18,8 @@ func ShelfOf(dir string, opts Options) *update.Shelf { return updater.OpenShelf(
 // StoreFormat returns the format of the store in a node's directory, even one that this program can't read.
 func StoreFormat(dir string) uint32 { return updater.StoreFormat(dir) }
 
-// FailTrial handles the error that kept a node from opening. If this program is on trial, it ends the trial and
-// returns [update.ErrAgain].
+// FailTrial handles the error why, which kept a node from opening. If this program is a new version that is still on
+// trial, it records the update as failed and returns [update.ErrAgain].
 func FailTrial(dir string, opts Options, why error) error {
 	return updater.FailTrial(ShelfOf(dir, opts), opts.Slots, dir, opts.Program, why)
 }

@@ -10,12 +10,12 @@ import (
 // ForCentre lists what a province sends to the centre, and the records that wait for approval.
 func (d *Daemon) ForCentre() (centre.List, error) { return d.uplink.ForCentre() }
 
-// SendToCentre sends the records that an administrator has approved.
+// SendToCentre sends the centre the records that an administrator has approved. by is her name.
 func (d *Daemon) SendToCentre(ctx context.Context, by string, o api.SendOrder) (api.SentUp, error) {
 	return d.uplink.SendToCentre(ctx, by, o)
 }
 
-// SendFromConsole is SendToCentre for the command line.
+// SendFromConsole sends approved records to the centre, as [Daemon.SendToCentre] does, for the command line.
 func (d *Daemon) SendFromConsole(ctx context.Context, o api.SendOrder, _ func(any) error) (api.SentUp, error) {
 	return d.SendToCentre(ctx, d.atConsole(), o)
 }

@@ -32,7 +32,8 @@ func CheckRestored(ctx context.Context, dir string, opts Options) (unconfirmed s
 	return d.provinceName(), nil
 }
 
-// askPeersAboutSelf calls each peer until one proves this machine's revocation, or a server of the province accepts it.
+// askPeersAboutSelf finds out whether this machine was revoked. It calls each peer until one proves the revocation, or
+// a server of the province takes the connection, which accepted reports.
 func (d *Daemon) askPeersAboutSelf(ctx context.Context) (accepted bool, err error) {
 	peers, err := d.peers()
 	if err != nil {

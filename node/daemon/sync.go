@@ -106,7 +106,7 @@ func (d *Daemon) commit(ctx context.Context, segments []*wire.Segment) (err erro
 	return d.cluster.Commit(ctx, segments)
 }
 
-// receipt signs what this node holds durably. A server adds the Raft index that it has applied.
+// receipt signs a receipt that this node durably holds a scope's logs up to heads. A server adds its Raft index.
 func (d *Daemon) receipt(_ context.Context, scope crdt.Scope, heads []identity.LogHead) (*identity.Receipt, error) {
 	r := &identity.Receipt{Signer: d.self.Claims.Device, Scope: scope, Heads: heads}
 	if d.hub != nil {

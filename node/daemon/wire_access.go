@@ -34,7 +34,7 @@ func (d *Daemon) noteExportJob(ctx context.Context, job string) {
 	}
 }
 
-// AuditAccess sends the lines of the access log's last days, or all lines if days is 0, and checks the whole log.
+// AuditAccess calls send with each access log line of the last days, or of all if days is 0, and verifies the log.
 func (d *Daemon) AuditAccess(ctx context.Context, days int, send func(any) error) (accesslog.Result, error) {
 	return d.accessLog().Print(ctx, accesslog.Request{Days: days}, send)
 }

@@ -12,13 +12,13 @@ import (
 // packagedDir is the data directory of the Debian package's service.
 const packagedDir = "/var/lib/vungxa"
 
-// checkBoxKey is the checklist's item about the key with which a box starts. A server has an item of its own.
+// checkBoxKey returns the protection checklist's item about the key that unlocks a box at startup, if this is a box.
 func (d *Daemon) checkBoxKey(context.Context) ([]protection.ChecklistItem, error) {
 	isBox := (d.opts.Slots != nil || d.dir == packagedDir) && d.self.Claims.Role != identity.RoleHub
 	return boxkey.At(d.dir).Checklist(isBox && d.self.Config.Protected)
 }
 
-// awaitBoxKey delivers a locked box's key once it is at hand. For any other node it delivers nothing.
+// awaitBoxKey returns a channel that delivers the key that unlocks a box, once it is found. Other nodes get nothing.
 func awaitBoxKey(ctx context.Context, dir string) <-chan []keyring.Secret {
 	found := make(chan []keyring.Secret, 1)
 	go func() {

@@ -36,7 +36,7 @@ func (d *Daemon) ShortenRaftLog(ctx context.Context) error {
 	return d.hub.Scrub(ctx)
 }
 
-// makeCluster constructs what every node with an engine needs to know its province's members and to obey them.
+// makeCluster constructs the follower of the province's checkpoints, the cluster, and the writer that saves through it.
 func (d *Daemon) makeCluster() {
 	d.checkpoints = &checkpoints.Follower{Self: d.self, Engine: d.engine, Disconnect: d.disconnect, Closing: d.closing}
 	d.self.Directory.ObeyCuts(d.checkpoints.IsRefused)

@@ -156,7 +156,7 @@ func (d *Daemon) auditPart() part.Part {
 	}
 }
 
-// dataPart has the jobs that hand records and figures to the command line.
+// dataPart returns the part with the jobs that hand records and figures to the command line.
 func (d *Daemon) dataPart() part.Part {
 	return part.Part{Name: "data", Jobs: []part.Job{
 		part.NewStreamingJob("export", d.ExportList),

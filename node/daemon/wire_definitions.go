@@ -26,7 +26,7 @@ func (d *Daemon) registerOverlays(context.Context, struct{}) ([]string, error) {
 	return d.registers.Overlays(), nil
 }
 
-// packWith returns the pack of this kind of office, with the overlays of the command line and some more.
+// packWith loads the pack for this kind of node, extended by the overlays in Options.Packs and then by overlays.
 func (d *Daemon) packWith(overlays ...fs.FS) (*schema.Pack, error) {
 	overlays = slices.Concat(d.opts.Packs, overlays)
 	switch {

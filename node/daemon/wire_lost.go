@@ -36,7 +36,7 @@ func (d *Daemon) revokedPart() part.Part {
 	return part.Part{Name: "revoked", Jobs: []part.Job{part.NewStreamingJob("rescue", d.Rescue)}}
 }
 
-// Rescue sends the work that no other machine has, as the pieces of a ZIP archive.
+// Rescue exports a revoked machine's work that no other machine has. It passes a ZIP archive to send, in pieces.
 func (d *Daemon) Rescue(ctx context.Context, r rescue.Request, send func(any) error) (rescue.Result, error) {
 	source := rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments, Decrypt: d.vault.OpenFile}
 	source.Main = d.self.Claims.Role == identity.RoleBox

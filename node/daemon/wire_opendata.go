@@ -26,7 +26,7 @@ func (d *Daemon) openDataArchive() opendata.Archive {
 	return opendata.Archive{Records: d.engine, Scope: d.self.Config.Scopes[0]}
 }
 
-// openDataLinks leads citizens to the open data while there is some.
+// openDataLinks returns the public look-up page's link to the open data, or nil if none is published.
 func openDataLinks(site *opendata.Site) []lookup.Link {
 	if !site.IsPublished() {
 		return nil

@@ -96,7 +96,7 @@ func convert(ctx context.Context, dir string, opts Options, c protection.Convers
 
 // ProtectRequest says what will open a node once it is protected.
 type ProtectRequest struct {
-	Sheet keyring.Secret
+	Sheet keyring.Secret // the code on the recovery sheet
 	// Officer is an administrator's handle, or empty for the first one. Password must be hers, and becomes hers if she
 	// has none. It is empty for a node that has no store yet.
 	Officer, Password string
@@ -121,7 +121,8 @@ func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, st
 	return convert(ctx, dir, opts, c)
 }
 
-// confirmAdministrator checks or sets the password of the administrator who protects the node, and returns its stamp.
+// confirmAdministrator checks or sets the password of the administrator who protects the node. It returns the
+// password's stamp, the digest by which a key slot refers to it.
 func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password string) (stamp string, err error) {
 	if err := d.openPart(d.signInPart()); err != nil {
 		return "", err

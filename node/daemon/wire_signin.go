@@ -62,7 +62,7 @@ func (d *Daemon) announceBackup(ctx context.Context, officer string) error {
 	return d.newGuard(func() *auth.Auth { return d.signIn.Auth }, nil).AnnounceBackup(ctx, officer)
 }
 
-// makerDisabled reports whether the officer who made a token has left. A running node asks the records.
+// makerDisabled reports whether the officer who made an API token has left. Only a running node can report true.
 func (d *Daemon) makerDisabled(t tokens.Token) (bool, error) {
 	if d.signIn == nil || d.signIn.Office == nil {
 		return false, nil
