@@ -41,11 +41,11 @@ var impersonalOperations = []string{
 type trail struct {
 	mu         sync.Mutex
 	operation  string
-	right      schema.Right
+	right      schema.Right       // the right that the operation needs
 	collection *schema.Collection // the collection that the path names
 	record     string             // the record ID that the path names
 	officer    auth.Officer
-	signingIn  bool
+	signingIn  bool // the request is an attempt to sign in
 	err        error
 	reason     string            // why the request was refused
 	listed     bool              // the engine returned a list of a register's records
@@ -99,7 +99,7 @@ func (t *trail) hid(id crdt.RecordID, reason string) {
 	})
 }
 
-// saw notes the records that are returned to the caller.
+// saw notes for the access log the records that are returned to the caller. inList is true if they are part of a list.
 func (t *trail) saw(pack *schema.Pack, inList bool, views ...*engine.View) {
 	t.update(func() {
 		for _, v := range views {

@@ -86,7 +86,7 @@ var deeds = map[string]deed{
 	}),
 }
 
-// note records an operation in the audit log, if it is listed in deeds.
+// note records an operation in the audit log, if deeds lists it. in and out are the operation's request and response.
 func (s *server) note(ctx context.Context, operation string, in, out any) error {
 	d, noted := deeds[operation]
 	if !noted || s.Acts == nil {

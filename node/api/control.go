@@ -29,7 +29,7 @@ type ImportBody struct {
 	Overwrite bool `json:"overwrite,omitempty" doc:"Also apply rows that would be held back."`
 }
 
-// ImportRow is a row of the file, with its values as in a record.
+// ImportRow is one row of an imported file, with its values by field name, as in a record.
 type ImportRow struct {
 	Number int            `json:"number" doc:"Which row of the file it is."`
 	Key    string         `json:"key" minLength:"1" maxLength:"512" doc:"The source's own key of the record; never a personal identifier."`

@@ -18,7 +18,8 @@ type EncryptedFiles interface {
 	OpenFile(file schema.File) (schema.File, io.ReadCloser, error)
 }
 
-// putFile stores the content of a file, encrypted if its record is restricted.
+// putFile stores an attachment's content, and returns file with its hash and size. If restricted is true, the content
+// is encrypted where the office does that.
 func (s *server) putFile(
 	ctx context.Context, file schema.File, content io.Reader, restricted bool,
 ) (schema.File, error) {
@@ -48,7 +49,7 @@ func (s *server) openFile(v *engine.View, file schema.File) (schema.File, io.Rea
 	return s.EncryptedFiles.OpenFile(file)
 }
 
-// describe returns a file with its own name and type, and reports whether it is encrypted and can't be read here.
+// describe returns an attachment with its original name and type. locked means it is encrypted and can't be read here.
 func (s *server) describe(v *engine.View, file schema.File) (described schema.File, locked bool, err error) {
 	if file.Type != schema.EncryptedType {
 		return file, false, nil

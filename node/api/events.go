@@ -74,7 +74,7 @@ func (s *server) registerEvents() {
 	s.api.OpenAPI().Paths[prefix+"/events"].Get.Responses["200"].Content = map[string]*huma.MediaType{"text/event-stream": content}
 }
 
-// stream is one reader's event stream.
+// stream is the state of one client's stream of server-sent events, which tell the page that records have changed.
 type stream struct {
 	*server
 	session *auth.Session
@@ -82,8 +82,8 @@ type stream struct {
 	w       http.ResponseWriter
 	control *http.ResponseController
 
-	position uint64
-	waiting  unsent
+	position uint64 // the engine's position at the last event
+	waiting  unsent // the unsent saves at the last event
 }
 
 // run sends change events until the client disconnects, the session ends or the node closes.
@@ -124,7 +124,7 @@ func (t *stream) run() {
 	}
 }
 
-// tell sends the changes since its last call.
+// tell sends an event if records have changed since its last call. It returns false if the stream has to end.
 func (t *stream) tell() bool {
 	p := t.Engine.Position()
 	if p == t.position {
@@ -153,7 +153,7 @@ func same(a, b unsent) bool {
 	return a.Count == b.Count && (a.OldestMS == nil) == (b.OldestMS == nil) && (a.OldestMS == nil || *a.OldestMS == *b.OldestMS) && slices.Equal(a.Carried, b.Carried)
 }
 
-// pause waits for eventGap, so that changes are batched.
+// pause waits for eventGap, so that changes are batched. It returns false if the stream has ended meanwhile.
 func (t *stream) pause() bool {
 	gap := time.NewTimer(eventGap)
 	defer gap.Stop()

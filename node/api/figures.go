@@ -49,7 +49,7 @@ func (s *server) overview() (desk *overview.Desk, err error) {
 	return desk, err
 }
 
-// contacts returns how the page of offices judges each commune, so that the overview agrees with that page.
+// contacts returns each commune's contact state by code, as the page of offices shows it, so that the overview agrees.
 func (s *server) contacts() (map[string]overview.Contact, error) {
 	all, err := s.Offices.Offices()
 	contacts := map[string]overview.Contact{}
@@ -154,7 +154,7 @@ func (s *server) figureRows(ctx context.Context, _ route.Caller, in *figureRowsI
 	return out, nil
 }
 
-// rowBehind describes why a figure counts a record, and offers the fields in which to correct it.
+// rowBehind returns the list row for a record that a figure counts: why it counts, and the fields that can correct it.
 func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, error) {
 	c := hit.Collection
 	v, err := s.Engine.Get(ctx, c.ID, hit.ID)

@@ -166,7 +166,7 @@ func (s *server) attach(ctx context.Context, _ route.Caller, in *attachInput) (r
 	return s.read(ctx, c, id)
 }
 
-// take checks an upload's name and content, and stores the content.
+// take checks an uploaded attachment's name and content, and stores it. restricted says that its record is restricted.
 func (s *server) take(ctx context.Context, in *attachInput, restricted bool) (file schema.File, err error) {
 	encoded, err := url.PathUnescape(in.EncodedName)
 	if err != nil {

@@ -61,7 +61,7 @@ func knownMethod(m string) string {
 	return "other"
 }
 
-// admit applies the checks that every request must pass.
+// admit refuses a request whose Host header isn't this node's, or that another site's page has caused.
 func (s *server) admit(r *http.Request) error {
 	at, ours := s.hosts[r.Host]
 	if !ours {
@@ -76,8 +76,8 @@ func (s *server) admit(r *http.Request) error {
 	return nil
 }
 
-// fromElsewhere reports whether a page from another origin caused the request. That includes reads of the API: they
-// need the session header anyway, but other pages may not even try. Links to our pages are allowed from anywhere.
+// fromElsewhere reports whether a page from an origin other than at caused the request. That includes reads of the API:
+// they need the session header anyway, but other pages may not even try. Links to our pages are allowed from anywhere.
 //
 // http.CrossOriginProtection isn't enough, because it passes every GET. A client that sends neither header is no
 // browser, or an old one. The only defence then is the session header, which a foreign page can't add without CORS.

@@ -28,7 +28,7 @@ type historyAnswer struct {
 	Damaged int         `json:"damaged" doc:"Saves that belong to this page and can't be read here."`
 }
 
-// saved is the part of one save that concerns a record, as its history shows it.
+// saved is the part of one save that concerns a record, as its history shows it. Tick is the save's delivery status.
 type saved struct {
 	ID          string      `json:"id"`
 	Officer     string      `json:"officer"`
@@ -43,7 +43,7 @@ type saved struct {
 	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
 }
 
-// wrote is what a save did to one field.
+// wrote is what a save did to one field of a record, with the values that it replaced, for the record's history.
 type wrote struct {
 	Said
 	Hidden   string     `json:"hidden,omitempty" enum:"device,officer,grant,rejected,built_on" doc:"Why it isn't shown: whose key was cut, or the province's ruling."`

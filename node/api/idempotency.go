@@ -61,8 +61,8 @@ func requestOf(ctx context.Context, operation string, in any) (*idempotency.Requ
 	return &r, err
 }
 
-// once runs a handler, or returns its earlier answer if the request is a repeat. Records need no cache, because
-// the engine stores their keys.
+// once runs the handler f, or returns its earlier answer if the request repeats an idempotency key. in is the request's
+// input. Records need no cache, because the engine stores their keys.
 func (s *server) once(
 	ctx context.Context, operation string, in any, f func(context.Context) (any, error),
 ) (any, error) {

@@ -95,8 +95,8 @@ func (s *server) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (
 	return inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}, err
 }
 
-// conflictsInSight takes the number of all conflicts, and leaves out those in registers that the caller can't open.
-// The other registers are counted again only if there are any, because the total stops at countTo.
+// conflictsInSight returns how many conflicts are in registers that the caller may open, given the number in all. It
+// counts them again only if other registers have any, because the total stops at countTo.
 func (s *server) conflictsInSight(ctx context.Context, all int) (int, error) {
 	count := func(hidden bool) (n int, err error) {
 		for _, c := range s.Pack().Collections {
@@ -240,7 +240,7 @@ func (s *server) allForks() (all []inboxItem, err error) {
 	return all, err
 }
 
-// waiting returns the source for one kind of item in the engine's inbox.
+// waiting returns a function that lists, page by page, the items of one kind in the engine's inbox.
 func (s *server) waiting(kind engine.InboxKind) func(context.Context, string, int) ([]inboxItem, string, error) {
 	return func(ctx context.Context, cursor string, limit int) (items []inboxItem, next string, err error) {
 		found, next, err := s.Engine.Inbox(ctx, kind, cursor, limit)

@@ -119,7 +119,7 @@ func (l *jobLines) write(line JobLine) error {
 	return err
 }
 
-// keepAlive writes now and then, so that a command that is gone is noticed.
+// keepAlive writes Alive lines until ctx ends, and then closes stopped. It calls cancel if the command is gone.
 func (l *jobLines) keepAlive(ctx context.Context, cancel func()) (stopped chan struct{}) {
 	stopped = make(chan struct{})
 	go func() {

@@ -248,7 +248,7 @@ func (s *server) devices() (all list[coveredDevice], err error) {
 	return all, nil
 }
 
-// hold adds what the engine has stored of the device's entries.
+// hold fills in the device's number of entries, newest entry and last contact from what the engine has stored.
 func (d *coveredDevice) hold(held engine.Device) {
 	d.Entries, d.NewestEntryMS = held.Entries, held.NewestEntryMS
 	if held.LastHeardMS != nil && (d.LastHeardMS == nil || *d.LastHeardMS < *held.LastHeardMS) {

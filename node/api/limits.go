@@ -95,7 +95,8 @@ func (s *server) findLimits(ctx context.Context) (callerLimits, error) {
 	return limits, err
 }
 
-// limitTo returns the limit to some fields of work. Each is an item of the code list, or the name of procedures' field.
+// limitTo returns the filter that limits an officer to the dossiers of some fields of work, and of their procedures.
+// Each field is an item of the code list, or the name by which procedures give their field.
 func (s *server) limitTo(fields []string) (*schema.Limit, error) {
 	names := map[string]bool{}
 	for _, field := range fields {

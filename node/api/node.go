@@ -65,7 +65,8 @@ type Commune struct {
 	SuccessorName string `json:"successor_name,omitempty"`
 }
 
-// Peer is another device, as this node sees it.
+// Peer is another device that this node syncs with, and the state of the connection to it. Cut means that the demo has
+// disconnected it, and Lost that the province has revoked it.
 type Peer struct {
 	Device        string  `json:"device"`
 	Name          string  `json:"name"`
@@ -164,7 +165,7 @@ type load struct {
 	SinceMS int64  `json:"since_ms" doc:"When a stick or a courier was given it; 0: unknown."`
 }
 
-// loadsOf describes the loads. It omits connected laptops, since this node has their saves too.
+// loadsOf lists who carries unsent saves, for the page. It omits connected laptops, whose saves are here too.
 func (s *server) loadsOf(all []engine.Load) (out []load) {
 	if len(all) == 0 {
 		return nil

@@ -33,7 +33,8 @@ type officeOfficer struct {
 	OfficerLimits
 }
 
-// OfficerFields is what an administrator enters about an officer.
+// OfficerFields is what an administrator enters about an officer. Fields are her fields of work, and StandIn is the
+// handle of the officer who covers for her.
 type OfficerFields struct {
 	Name    string   `json:"name" maxLength:"200"`
 	Roles   []string `json:"roles" maxItems:"16" nullable:"false"`
@@ -51,7 +52,7 @@ type officerChange struct {
 	Left string `json:"left,omitempty" maxLength:"10" doc:"As 2026-11-23; absent: they work here."`
 }
 
-// CodeAnswer is a one-time code for an officer.
+// CodeAnswer is the response with a one-time sign-in code for an officer, which expires at UntilMS.
 type CodeAnswer struct {
 	Code       string `json:"code" doc:"For one sign-in. Who signs in by it may set a password without the old one."`
 	UntilMS    int64  `json:"until_ms"`

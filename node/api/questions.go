@@ -13,7 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// reading is one interpretation of the text in the search bar as a question about a figure or a list of records.
+// reading is one interpretation of the search bar's text as a question. It asks either for a Figure, split as By and
+// Key say, or for the records of a Collection that match the filters from Equal to To.
 type reading struct {
 	Suggested sureness `json:"suggested" doc:"Its reason says how it was understood."`
 	Sure      bool     `json:"sure" doc:"It is the only reading, and uses every word."`

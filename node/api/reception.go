@@ -48,7 +48,7 @@ type wordsInput struct {
 
 func (in *wordsInput) limit() int { return cmp.Or(in.Limit, 10) }
 
-// FoundProcedure is a procedure as a search shows it.
+// FoundProcedure is an administrative procedure in search results. Field is its field of work.
 type FoundProcedure struct {
 	Code      string    `json:"code"`
 	Name      string    `json:"name"`

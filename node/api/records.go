@@ -383,7 +383,7 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 	return s.whole(ctx, c, v)
 }
 
-// whole returns a record with all the details that lists omit.
+// whole returns a record's full response, with the details that lists omit, such as its steps, files and conflicts.
 func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out recordAnswer, err error) {
 	out = s.recordOf(c, v)
 	if err := s.addWhose(ctx, c, v, &out); err != nil {

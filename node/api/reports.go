@@ -88,7 +88,8 @@ func (r reporting) scopes(codes []string) (all []crdt.Scope, err error) {
 	return all, err
 }
 
-// ReportTemplate is a workbook with the clerk's corrections.
+// ReportTemplate is the Excel workbook that defines a report, with the clerk's corrections to what its cells mean.
+// Marks give the cells' types, and Ties link cells to the records that fill them.
 type ReportTemplate struct {
 	Workbook []byte            `json:"workbook"`
 	Marks    map[string]string `json:"marks,omitempty" maxProperties:"2000" doc:"By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time."`

@@ -35,7 +35,8 @@ func (s *server) add(r route.Route) {
 	})
 }
 
-// serve runs a handler once for each idempotency key, and records it in the audit log.
+// serve runs a route's handler on the decoded input in, once for each idempotency key, and records it in the audit log
+// where required. It refuses a local-only operation that came through a proxy.
 func (s *server) serve(ctx context.Context, op route.Operation, in any, handle route.Handler) (any, error) {
 	if op.Local && isProxied(ctx) {
 		return nil, errOnlyAtMachine

@@ -39,7 +39,7 @@ func printedOf(c *schema.Collection, v *engine.View) *list[PrintedSlip] {
 	return out
 }
 
-// slipTitle returns the title of the last slip that is stored in a record.
+// slipTitle returns the Vietnamese title of the last slip in kept, the value of a record's field of slips, or nil.
 func slipTitle(kept any) any {
 	lines, _ := kept.([]string)
 	if len(lines) == 0 {

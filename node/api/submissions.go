@@ -20,7 +20,7 @@ func (s *server) registerSubmissions() {
 		"Set where dossiers go, and try to sign in there."), s.setSubmissions))
 }
 
-// submission is how far a dossier has got on its way to the authority.
+// submission is the status of a dossier's submission to the authority. Sendable means an officer may request it now.
 type submission struct {
 	State    string      `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
 	On       bool        `json:"on" doc:"The province takes submissions, as far as this machine has heard."`

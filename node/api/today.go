@@ -121,7 +121,7 @@ func (s *server) work(ctx context.Context, officer reception.Officer, in *todayI
 	return page, err
 }
 
-// official returns the step of entering the national portal's code.
+// official returns the to-do list's step that asks for a record's code on the national portal.
 func (s *server) official(collection string) *possibleMove {
 	c, _ := s.Pack().Collection(collection)
 	return &possibleMove{

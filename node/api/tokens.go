@@ -25,7 +25,7 @@ var forPrograms = []string{
 
 type bearerKey struct{}
 
-// bearer is a program that has authenticated with an API token.
+// bearer is a program that has authenticated with an API token. secret is the token as it was sent.
 type bearer struct {
 	*tokens.Token
 	secret string

@@ -11,18 +11,18 @@ import (
 type Watch interface {
 	// Announce enters a notice, or replaces the one with its ID.
 	Announce(Notice) error
-	Withdraw(id string) error
-	SetSite(commune string, s Site) error
+	Withdraw(id string) error             // deletes a notice
+	SetSite(commune string, s Site) error // sets a commune's region, power feeder and network line
 	// ImportSites imports a table of communes, either all rows or none.
 	ImportSites(file []byte) (SitesImported, error)
-	ReportLost(device string, lost bool) error
+	ReportLost(device string, lost bool) error // marks a machine as lost, or clears the mark
 
 	// Metrics returns the metrics in Prometheus's text format, if the token is right.
 	Metrics(token string) ([]byte, error)
-	MetricsOpen() (bool, error)
+	MetricsOpen() (bool, error) // reports whether a token for Metrics exists
 	// OpenMetrics creates a token for Metrics, which replaces the previous one.
 	OpenMetrics() (token string, err error)
-	CloseMetrics() error
+	CloseMetrics() error // revokes that token
 }
 
 type withdrawNoticeInput struct {
