@@ -23,7 +23,7 @@ type Alarm struct {
 	ID       string   `json:"id"` // stable for as long as the alarm is active
 	Kind     string   `json:"kind"`
 	Communes []string `json:"communes"`
-	Text     string   `json:"text"`
+	Text     string   `json:"text"` // in Vietnamese
 	English  string   `json:"text_en"`
 	Link     string   `json:"link,omitempty"` // to the page about it; the Sender sets it
 }
@@ -186,8 +186,8 @@ func (s *Sender) Test(ctx context.Context) error {
 	})
 }
 
-// each runs a round on every channel that is on. Its outcome is kept in memory even if it can't
-// be saved, so a full disk doesn't repeat alarms.
+// each calls round for every active channel, with the IDs of the alarms sent to it so far. round returns the new IDs
+// and its delivery, if any. They are kept in memory even if they can't be saved, so a full disk doesn't repeat alarms.
 func (s *Sender) each(round func(ch channel, sent []string) ([]string, *Delivery)) error {
 	s.sending.Lock()
 	defer s.sending.Unlock()

@@ -238,7 +238,7 @@ func (a *Auth) store(next []account) error {
 	return nil
 }
 
-// find returns the index at which id is or would be inserted. a.mu is held.
+// find returns the index in a.accounts at which id is or would be inserted, and whether it is there. a.mu is held.
 func (a *Auth) find(id string) (int, bool) {
 	return slices.BinarySearchFunc(a.accounts, id, func(c account, id string) int { return strings.Compare(c.ID, id) })
 }

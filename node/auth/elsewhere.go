@@ -36,8 +36,8 @@ const (
 
 // usedCode is a code that was redeemed. It is remembered until it would have expired.
 type usedCode struct {
-	Digest string `json:"digest"`
-	Day    int64  `json:"day"`
+	Digest string `json:"digest"` // the code's SHA-256, in hexadecimal
+	Day    int64  `json:"day"`    // when it was issued, in days since 1970
 }
 
 // NewCodeElsewhere creates a one-time code with which an officer signs in at the machine pair.To, and returns it with
@@ -68,7 +68,8 @@ func (p Pair) code(officer string, day int64, drawn string) string {
 	return drawn + spell(h.Sum(nil)[:codeSymbols-drawnSymbols])
 }
 
-// fromElsewhere redeems a code that another machine of the office has issued, and returns its officer. a.mu is held.
+// fromElsewhere redeems a code that another machine of the office has issued, and returns its officer and that machine.
+// fresh is false if the code is wrong or already used. a.mu is held.
 func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, fresh bool, err error) {
 	if a.Neighbours == nil || len(symbols) != codeSymbols {
 		return owner, from, false, nil
@@ -87,7 +88,7 @@ func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, f
 	return owner, from, false, nil
 }
 
-// useUp durably marks a code as used. It returns false if the code was used before.
+// useUp durably marks a code issued on day as used, and forgets expired ones. It returns false if it was used before.
 func (a *Auth) useUp(symbols string, day, today int64) (bool, error) {
 	sum := sha256.Sum256([]byte(symbols))
 	used := usedCode{hex.EncodeToString(sum[:]), day}

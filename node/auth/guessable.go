@@ -48,7 +48,7 @@ func RefuseCommon(password string, personal ...string) error {
 		"This password is too easy to guess. Avoid names, dates, telephone numbers and usual words; choose a phrase.")
 }
 
-// countPieces returns the least number of pieces that make up a text.
+// countPieces returns the least number of predictable pieces (see minPieces) in a password, given the known words.
 func countPieces(text []rune, words []string) int {
 	least := make([]int, len(text)+1) // for each prefix
 	for end := 1; end <= len(text); end++ {

@@ -41,7 +41,8 @@ func (a *Auth) observeEntered(hash, password string) {
 	}
 }
 
-// observeRemovals reports the passwords that next no longer has with the same roles. a.mu is held.
+// observeRemovals notifies the Observer for each officer whose password is gone, or whose roles differ, in the new list
+// of accounts next. a.mu is held.
 func (a *Auth) observeRemovals(next []account) {
 	for _, before := range a.accounts {
 		keepsOne := func(c account) bool {

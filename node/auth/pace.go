@@ -26,7 +26,7 @@ const (
 	byConsole = "command line"
 )
 
-// A step sets how many attempts are free of delay, and the longest delay. The delays are 1 s, 2 s, 4 s and so on.
+// A step is a rate limit for sign-ins: how many attempts are free of delay, and the longest delay (1 s, 2 s, 4 s, ...).
 type step struct {
 	free int
 	most time.Duration

@@ -132,8 +132,8 @@ var ErrSecondFactorNeeded = node.Errorf(node.Forbidden,
 	"Cần thêm mã trong ứng dụng xác thực, hoặc một mã dự phòng.",
 	"a code from the authenticator app, or a printed code, is needed too")
 
-// Identify returns the one among some officers who has a password, and checks her second factor if she has one. It
-// opens no session. It serves the command line, which asks for a password but not for a name.
+// Identify returns the officer, among the given handles, whose password this is, and checks her second factor if she
+// has one. It opens no session. It serves the command line, which asks for a password but not for a name.
 func (a *Auth) Identify(ctx context.Context, among []string, password, secondFactor string) (Officer, error) {
 	console := mark{byConsole, ""}
 	if _, err := a.tryPassword([]mark{console}, ""); err != nil {

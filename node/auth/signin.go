@@ -70,7 +70,7 @@ func spell(b []byte) string {
 
 func grouped(symbols string) string { return symbols[:4] + "-" + symbols[4:8] + "-" + symbols[8:] }
 
-// dropCodes keeps the newest of an officer's codes. a.mu is held.
+// dropCodes deletes an officer's oldest one-time codes until at most keep are left. a.mu is held.
 func (a *Auth) dropCodes(officer string, keep int) {
 	for {
 		var oldest digest
@@ -106,7 +106,7 @@ func (a *Auth) SignInByCode(source, typed string) (*Session, Proof, error) {
 	return a.openByCode(c.ID)
 }
 
-// redeem uses up a code, and returns whose it was and who made it.
+// redeem uses up the one-time code symbols, and returns whose it was and who made it. Failures count against source.
 func (a *Auth) redeem(source, symbols string) (account, Issuer, error) {
 	d := digest(sha256.Sum256([]byte(symbols)))
 	a.mu.Lock()
@@ -185,7 +185,7 @@ func (a *Auth) SignInByPassword(ctx context.Context, source, officer, password s
 	return s, p, err
 }
 
-// tryPassword counts an attempt, and returns the hash to compare with, or "" if there is none.
+// tryPassword counts a sign-in attempt against marks, and returns the officer's password hash, or "" if she has none.
 func (a *Auth) tryPassword(marks []mark, officer string) (string, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -84,7 +84,7 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 // restAfter is how many bytes a backup handles between two rests.
 const restAfter = 4 << 20
 
-// rester returns a function to call with each item of a backup, which rests from time to time.
+// rester returns a function to call with each item of a backup. It throttles by calling n.Rest every restAfter bytes.
 func (n *Node) rester(ctx context.Context) func(key, value []byte) error {
 	handled := 0
 	return func(key, value []byte) error {

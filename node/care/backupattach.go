@@ -61,7 +61,7 @@ type attachSink struct {
 
 	skip bool   // the current attachment isn't wanted
 	name string // of the current attachment; "" between two
-	at   uint64
+	at   uint64 // the offset of the next piece
 	pipe *io.PipeWriter
 	done chan error
 }

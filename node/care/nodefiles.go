@@ -94,7 +94,7 @@ func (n nodeFiles) vouchedFor(m *backup.Manifest, authority string) (claims iden
 	return claims, config, own, nil
 }
 
-// directory returns a directory of the other machines' certificates in the files, rooted in the authority's key.
+// directory returns the files' certificates as an identity.Directory that trusts the hexadecimal key authority.
 func (n nodeFiles) directory(authority string) (*identity.Directory, error) {
 	root, err := hex.DecodeString(authority)
 	if err != nil {

@@ -46,9 +46,9 @@ type Repaired struct {
 	Orders    int      `json:"orders"`     // erasure orders, which the old store may not have obeyed
 	Removed   []string `json:"removed"`    // stores set aside earlier, removed because of those orders
 
-	Certificates []string  `json:"certificates"` // taken from the backup
-	Attached     int       `json:"attached"`     // attachments taken from the additional source
-	AttachedLost []Finding `json:"attached_lost"`
+	Certificates []string  `json:"certificates"`  // taken from the backup
+	Attached     int       `json:"attached"`      // attachments taken from the additional source
+	AttachedLost []Finding `json:"attached_lost"` // attachments that are still damaged or missing
 }
 
 // Span is a range of entries in a log. From 0 to 0 means that its position is unknown.
@@ -277,8 +277,8 @@ func (m *mender) takeDisk() error {
 	return end()
 }
 
-// takeRun splits a run of entries at its seals, and ingests the segments. At the run's end, this device's unsealed
-// entries are sealed now. Other devices' unsealed entries can't be verified.
+// takeRun splits a run of entries at its seals, and ingests the segments. last says that the run ends here: this
+// device's unsealed entries are then sealed now. Other devices' unsealed entries can't be verified.
 func (m *mender) takeRun(run *store.Piece, last bool) error {
 	if len(run.Entries) == 0 {
 		return nil

@@ -26,7 +26,7 @@ type localItem struct {
 // smallPiece is the maximum number of local items that one transaction copies.
 const smallPiece = 512
 
-// loadSmall copies the local items, which are in no log.
+// loadSmall copies the local items, which are in no log, from the damaged store to the new store s.
 func (m *mender) loadSmall(s *store.Store) error {
 	whole, err := m.disk.Whole()
 	if err != nil {
@@ -55,7 +55,8 @@ func (m *mender) loadSmall(s *store.Store) error {
 	return m.takeAllSmall(s, items, whole)
 }
 
-// takeAllSmall copies items in batches, and halves a batch that is too large for a transaction.
+// takeAllSmall calls takeSmall for local items in batches, and halves a batch that is too large for a transaction.
+// whole says that the damaged store was read completely.
 func (m *mender) takeAllSmall(s *store.Store, items []localItem, whole bool) error {
 	for n := smallPiece; len(items) > 0; {
 		n = min(n, len(items))
@@ -110,8 +111,8 @@ func (m *mender) loadMeta(tx *store.Tx) error {
 	return nil
 }
 
-// takeSmall copies one item. It keeps the newer of the disk's and the backup's copy if that can be known. Otherwise it
-// keeps the disk's, and reports the item's kind as possibly out of date.
+// takeSmall copies one local item to the new store. It keeps the newer of the disk's and the backup's copy if that can
+// be known, as when the disk was read whole. Otherwise it keeps the disk's, and reports the kind as possibly stale.
 func (m *mender) takeSmall(tx *store.Tx, item localItem, whole bool) error {
 	value := item.value
 	if item.kind == engine.KindErasure {
@@ -221,7 +222,8 @@ var olderWords = map[string]node.Text{
 // olderRecords stands in Repaired.Older for records whose entries were compacted, and which therefore can't be rebuilt.
 const olderRecords = "records"
 
-// mendAttached copies damaged or missing attachments from the additional source, and reports those that it can't find.
+// mendAttached copies damaged or missing attachments from o.From, and reports those that it can't find. isSet and
+// isNode say whether o.From is a set of backups or another node's directory.
 func (m *mender) mendAttached(o RepairOrder, isSet, isNode bool) (err error) {
 	wrong := map[string]bool{}
 	look := func(f func(Finding)) error {

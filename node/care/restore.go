@@ -37,14 +37,14 @@ type RestoreOrder struct {
 
 // Restored is the result of a restore.
 type Restored struct {
-	Number    uint64 `json:"number"`
-	MadeMS    int64  `json:"made_ms"`
+	Number    uint64 `json:"number"`  // of the backup
+	MadeMS    int64  `json:"made_ms"` // when the backup was made
 	Device    string `json:"device"`
 	Name      string `json:"name"`      // of the device, by its certificate
 	Authority string `json:"authority"` // that certified it
 	Items     uint64 `json:"items"`
 	Bytes     uint64 `json:"bytes"`
-	Dir       string `json:"dir"`
+	Dir       string `json:"dir"` // the restored node's data directory
 }
 
 // Restore makes a node from a backup, in an empty directory. It is the same device with a
@@ -132,7 +132,7 @@ func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err
 	return false, err
 }
 
-// restoreStore fills the new store, and returns the backup's other files.
+// restoreStore creates the store and attachments in dir from the backup m, and returns the backup's other files.
 func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options) (files nodeFiles, err error) {
 	s, err := store.OpenAs(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: opts.Busy}, m.StoreFormat)
 	if err != nil {

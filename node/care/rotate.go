@@ -37,9 +37,9 @@ const (
 // underTheKey lists the files and directories of a node that the data key encrypts.
 var underTheKey = []string{home.DirStore, home.DirAttachments, home.DirRaft, home.FileSealKey, home.FilePeerKey, home.FileNoiseKey, home.FileNoiseBefore, home.FileHPKEKey, home.FileOfficeKey}
 
-// Rotate changes the data key of a node that isn't running. Its Secrets open the slots
-// that stay; drop allows it to remove the others. Meanwhile the disk needs room for a
-// second copy of the node. started is called once nothing prevents the change.
+// Rotate changes the data key of a node that isn't running, and re-encrypts its data. The key slots that n.Secrets open
+// stay; drop allows removing the others. Meanwhile the disk needs room for a second copy of the node. started is called
+// once nothing prevents the change.
 func (n *Node) Rotate(ctx context.Context, drop bool, started func()) (p keyring.Protection, err error) {
 	if err := n.mayDrop(drop); err != nil {
 		return p, err

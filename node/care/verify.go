@@ -19,14 +19,14 @@ type Finding struct {
 	Part  string    `json:"part"`  // "store", "records", "attachments", "certificates", "erasure", "backup"
 	Kind  string    `json:"kind"`  // the kind of problem within that part
 	Place string    `json:"place"` // only kinds and numbers, never personal data
-	What  node.Text `json:"what"`
-	Do    node.Text `json:"do"`
+	What  node.Text `json:"what"`  // the problem
+	Do    node.Text `json:"do"`    // the advice
 }
 
 // Verified counts what a verification has read, and the problems that it found.
 type Verified struct {
-	Keys     uint64 `json:"keys"`
-	Entries  uint64 `json:"entries"`
+	Keys     uint64 `json:"keys"`     // key-value pairs read from the store
+	Entries  uint64 `json:"entries"`  // log entries read
 	Records  bool   `json:"records"`  // whether the records were compared with the logs
 	Attached int    `json:"attached"` // attachments read
 	Backups  int    `json:"backups"`

@@ -51,7 +51,7 @@ func verifyFiles(ctx context.Context, set *backup.Set, number uint64) (*Finding,
 	return nil, nil
 }
 
-// verifyAllFiles reports the findings of verifyFiles for the backups that have none yet, and returns their number.
+// verifyAllFiles calls tell for each backup that lacks needed files and isn't in broken already, and counts them.
 func verifyAllFiles(
 	ctx context.Context, set *backup.Set, broken []brokenBackup, tell func(Finding) error,
 ) (int, error) {

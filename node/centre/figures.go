@@ -60,9 +60,9 @@ type Post struct {
 // statement is the record in which a province tells the centre what its daily sums cover.
 type statement struct {
 	overview.Cover
-	Unsent      int    `json:"unsent"`
-	Single      bool   `json:"single"`
-	Definitions string `json:"definitions"`
+	Unsent      int    `json:"unsent"`      // saves that haven't reached the province
+	Single      bool   `json:"single"`      // each of those changes at most one record
+	Definitions string `json:"definitions"` // a digest of the figures' definitions
 }
 
 // SendFigures saves the daily sums that differ from those already sent, and then a statement of what they cover.

@@ -36,7 +36,8 @@ type Marked struct {
 	Fields []node.Text `json:"fields" nullable:"false"`
 }
 
-// Item is a record that awaits approval, with the exact text that would be sent to the centre.
+// Item is a record that awaits approval, with the exact text that would be sent to the centre. Mark is the token by
+// which [Post.Send] names it.
 type Item struct {
 	Mark     string `json:"mark" doc:"Names the record with this very text."`
 	Commune  string `json:"commune"`

@@ -16,7 +16,7 @@ var above = map[string]string{
 	"commune": "province", "communes": "provinces", "Communes": "Provinces",
 }
 
-// A name (Tỉnh Cao Bằng) and a path are matched whole, so that they stay as they are.
+// parties matches the words that Raise looks up. Names (Tỉnh Cao Bằng) and paths match whole, and so stay unchanged.
 var parties = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`(?:Tỉnh|Xã) \p{Lu}|\S*[/\\]\S*|(?:[Aa]|another) province\b|an office\b|[Vv]ăn phòng|[\pL\pN_-]+`)
 })
@@ -34,7 +34,7 @@ func Raise(sentence string) string {
 	})
 }
 
-// Raised returns an error in those words.
+// Raised rewords an error about an office and its province for a province and the centre.
 //
 // Deprecated: See [Raise].
 func Raised(err error) error {

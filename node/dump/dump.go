@@ -53,7 +53,7 @@ type Entry struct {
 	Hash    string    `json:"hash"`
 	At      time.Time `json:"at"`
 	Officer string    `json:"officer"`
-	Pack    string    `json:"pack"`
+	Pack    string    `json:"pack"` // the pack that it was written with, as ID/VERSION
 	Ops     []Op      `json:"ops"`
 }
 
@@ -63,7 +63,7 @@ type Op struct {
 	Record     string   `json:"record"`
 	Field      string   `json:"field"`
 	Kind       string   `json:"kind"`
-	Element    any      `json:"element,omitempty"`
+	Element    any      `json:"element,omitempty"` // of a set
 	Value      any      `json:"value"`
 	Erased     bool     `json:"erased,omitempty"`
 	Over       []string `json:"over,omitempty"` // LOG/SEQ of what it replaced
@@ -207,7 +207,7 @@ func Entries(ctx context.Context, s *store.Store, pack *schema.Pack, tell func(E
 	})
 }
 
-// Raw decodes an entry from its wire format, and calls tell with it.
+// Raw decodes a log entry from its wire format, and calls tell with it. If it can't be decoded, skip gets the error.
 func Raw(pack *schema.Pack, raw []byte, tell func(Entry) error, skip func(error)) error {
 	e, err := wire.DecodeEntry(raw)
 	if err != nil {

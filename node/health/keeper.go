@@ -55,11 +55,11 @@ type Keeper struct {
 type self struct {
 	Number   uint64     `json:"number"` // of the newest heartbeat
 	Last     fleet.Beat `json:"last"`
-	Starts   uint64     `json:"starts"`
-	Cuts     uint64     `json:"cuts"`
-	OffMin   uint64     `json:"off_min"`
+	Starts   uint64     `json:"starts"`    // how often the program has started
+	Cuts     uint64     `json:"cuts"`      // starts after a power cut
+	OffMin   uint64     `json:"off_min"`   // minutes that it was off before this start
 	AliveMin uint64     `json:"alive_min"` // when it last ran for certain
-	Boot     string     `json:"boot"`
+	Boot     string     `json:"boot"`      // Config.Boot at the last start
 }
 
 // Kinds of local items: each machine's record, by device; a machine's heartbeats, by the first number of each run; and
@@ -173,8 +173,8 @@ func number(n uint64) string { return fmt.Sprintf("%012d", n) }
 // write is one write to the store, which Keeper.store runs in a transaction.
 type write = func(*store.Tx) error
 
-// store writes what has changed, and more. On a full disk it stays in memory, so that the machine can still say that
-// its disk is full. The caller holds mu.
+// store writes the changed state to the store, with the further writes more. On a full disk it stays in memory, so that
+// the machine can still say that its disk is full. The caller holds mu.
 //
 // A province's machines don't fit into one transaction. Their records come last, so that after a crash none claims
 // heartbeats that weren't stored.
@@ -224,15 +224,16 @@ func (k *Keeper) Together(f func() error) error {
 // kept is the stored form of a run of heartbeats.
 type kept struct {
 	_        struct{} `cbor:",toarray"`
-	GotMin   uint64
-	Direct   bool
-	AheadMin int64
-	Run      []byte
+	GotMin   uint64   // when it arrived, in minutes since 1970
+	Direct   bool     // AheadMin was measured on this run
+	AheadMin int64    // how far the machine's clock was ahead, in minutes
+	Run      []byte   // the signed run, as it was received
 }
 
 const maxKept = 2 * fleet.MaxWord
 
-// take durably stores a verified run, and reports whether any of it was new. The caller holds mu.
+// take durably stores a verified run of heartbeats, and reports whether any of it was new. direct says that it came
+// live from the machine itself. The caller holds mu.
 func (k *Keeper) take(r *fleet.Run, direct bool) (fresh bool, err error) {
 	m := k.machine(r.Device)
 	next, news := m.Take(r, k.cfg.Now(), direct)

@@ -51,8 +51,8 @@ type summary struct {
 type stamp struct {
 	From   uint64 `json:"from"`
 	To     uint64 `json:"to"`
-	GotMin uint64 `json:"got_min"`
-	Direct bool   `json:"direct,omitempty"`
+	GotMin uint64 `json:"got_min"`          // when it arrived, in minutes since 1970
+	Direct bool   `json:"direct,omitempty"` // the machine's clock offset was measured on this run
 }
 
 func (s stamp) span() [2]uint64 { return [2]uint64{s.From, s.To} }

@@ -16,7 +16,7 @@ import (
 type talk struct {
 	k       *Keeper
 	peer    crdt.Device
-	hub     bool
+	hub     bool                   // the peer is a province's hub
 	answers [][]byte               // replies to send
 	told    map[crdt.Device]uint64 // the newest heartbeat sent, by machine
 	wanted  []fleet.Held           // gaps that the peer wants to have filled
@@ -147,7 +147,8 @@ func (k *Keeper) fill(gap fleet.Held) ([]byte, error) {
 // mostLooked bounds a scan of heartbeats. It exceeds the number that a machine keeps.
 const mostLooked = fleet.KeepDays * 24
 
-// carried returns the first stored run of another machine that overlaps a range, or nil. The caller holds mu.
+// carried returns the message with the first stored run of machine d's heartbeats that overlaps the numbers first to
+// last, or nil. The caller holds mu.
 func (k *Keeper) carried(d crdt.Device, first, last uint64) (word []byte, err error) {
 	runs, err := k.storedRuns(d)
 	if err != nil {

@@ -28,7 +28,7 @@ type LogLine struct {
 	AtMS  int64  `json:"at_ms" doc:"When it last happened, by that machine's clock."`
 	Level string `json:"level"`
 	Text  string `json:"text"`
-	Times int    `json:"times"`
+	Times int    `json:"times"` // how often it was logged
 }
 
 // Store keeps the journal while the machine is off.

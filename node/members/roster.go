@@ -105,7 +105,8 @@ func (r Roster) With(m Member) (Roster, error) {
 	return Roster{Serial: r.Serial + 1, Members: append(slices.Clone(r.Members), m)}, nil
 }
 
-// Without returns the roster in which a member is leaving. A majority of the remaining members must be reachable.
+// Without returns the roster in which a member is leaving. It fails unless a majority of the remaining members is
+// reachable, which there reports for each.
 func (r Roster) Without(device string, there func(Member) bool) (Roster, error) {
 	if err := r.mayChange(device); err != nil {
 		return r, err
@@ -141,8 +142,9 @@ func (r Roster) Settled() Roster {
 	return next
 }
 
-// Certify signs the certificate of the group that succeeds g. Its epoch is at least the time in seconds, so that it
-// exceeds any epoch that a machine restored from an old backup has missed.
+// Certify signs, with the province's key, the certificate of the group that succeeds g, and stores it in r.Group. known
+// verifies the members. Its epoch is at least the time in seconds, so that it exceeds any epoch that a machine restored
+// from an old backup has missed.
 func (r *Roster) Certify(key ed25519.PrivateKey, known *identity.Directory, g identity.Group, now time.Time, rand io.Reader) (err error) {
 	g.Epoch, g.Members = max(g.Epoch+1, uint64(max(0, now.Unix()))), nil
 	for _, m := range r.Settled().Members {
@@ -172,7 +174,8 @@ const (
 	Settle       // the new certificate takes effect
 )
 
-// Next returns the next step for a member that is joining or leaving, given Raft's voters and whether it has caught up.
+// Next returns the next step for a member that is joining or leaving. votes has Raft's members by name, true for
+// voters, and filled says whether m has caught up.
 func (m Member) Next(votes map[string]bool, filled bool) Step {
 	voter, known := votes[m.Raft]
 	switch {
@@ -190,12 +193,12 @@ func (m Member) Next(votes map[string]bool, filled bool) Step {
 
 // Report is the status that a member sends to another member on request.
 type Report struct {
-	Program string        `json:"program"`
-	Index   uint64        `json:"index"`
-	Leads   bool          `json:"leads"`
-	Filling bool          `json:"filling"`
-	Stuck   bool          `json:"stuck"`
-	Serves  bool          `json:"serves"`
+	Program string        `json:"program"`          // its version
+	Index   uint64        `json:"index"`            // its position in Raft's log
+	Leads   bool          `json:"leads"`            // it is the leader
+	Filling bool          `json:"filling"`          // it is new or was wiped, and hasn't caught up
+	Stuck   bool          `json:"stuck"`            // its disk can't be written
+	Serves  bool          `json:"serves"`           // it accepts offices
 	Lines   []crdt.Device `json:"lines"`            // offices' machines that it has a session with
 	Roster  *Roster       `json:"roster,omitempty"` // set if the requester's is older
 	Envoy   bool          `json:"envoy"`            // it has the uplink to the centre

@@ -53,7 +53,7 @@ func (t *Turns) Dial(ctx context.Context, address string, peer ed25519.PublicKey
 	return own, nil
 }
 
-// take claims the turn to dial and returns nil, or returns a channel to wait on.
+// take claims the turn to dial for own and returns nil, or returns a channel that is closed when it is worth retrying.
 func (t *Turns) take(own *turn) <-chan struct{} {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -67,7 +67,7 @@ func (t *Turns) take(own *turn) <-chan struct{} {
 	return t.changed
 }
 
-// give releases the turn for the next dial, unless a member has answered.
+// give lets the next dial proceed, unless a member has answered on a live connection. ended says that own has closed.
 func (t *Turns) give(own *turn, ended bool) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
@@ -83,7 +83,7 @@ func (t *Turns) give(own *turn, ended bool) {
 	}
 }
 
-// wins reports whether a connection is the first on which a member has answered.
+// wins makes own the connection in use if it is the first that a member answers, and reports whether to keep it.
 func (t *Turns) wins(own *turn) bool {
 	t.mu.Lock()
 	defer t.mu.Unlock()

@@ -76,7 +76,7 @@ var (
 		"this is the last administrator; make someone else one first")
 )
 
-// save writes an officer's record, and updates the sign-in list. o.mu is held.
+// save validates c.After against all officers, writes her record, and updates the sign-in list. o.mu is held.
 func (o *Office) save(ctx context.Context, all []Officer, c Change) (Officer, error) {
 	f := c.After
 	if o.Province && o.OwnRecords == nil {
@@ -108,7 +108,7 @@ func (o *Office) write(ctx context.Context, by string, f Officer, values map[str
 	return ids[0], nil
 }
 
-// values returns the values of an officer's record. Validation errors use the API's field names.
+// values validates f against all officers, and returns the values of her record. Errors use the API's field names.
 func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 	c, _ := o.Pack().Collection(Collection)
 	values := map[string]any{fieldID: f.ID}
@@ -156,11 +156,11 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 // Code is a one-time code for an officer.
 type Code struct {
 	Code  string
-	Until time.Time
+	Until time.Time // when it expires
 }
 
-// NewCode makes a one-time code for an officer to sign in with, here or at another
-// machine of the office, and notes in the officer's record that there was one.
+// NewCode makes a one-time code with which the officer id signs in at device, or here if that is empty, and notes in
+// her record that there was one. by is the name of the officer who issues it.
 func (o *Office) NewCode(ctx context.Context, by, id, device string) (c Code, err error) {
 	return o.NewCodeAs(ctx, auth.Officer{Name: by}, id, device)
 }

@@ -37,7 +37,7 @@ func limitsOf(values map[string]any) (l Limits) {
 	return l
 }
 
-// addLimits adds an officer's limits to the values of her record, and reports what is wrong with them.
+// addLimits adds an officer's limits to the values of her record, and calls fault for each invalid request field.
 func (f Officer) addLimits(values map[string]any, fault func(place, vi, en string)) {
 	values[fieldWithheld], values[fieldFieldsOnly], values[fieldResidents] = nil, nil, nil
 	var withheld []string

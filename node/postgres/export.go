@@ -40,9 +40,9 @@ const stateTable = "_vungxa"
 type session struct {
 	*Export
 	*database
-	held state
+	held state // the bookmark that the database holds
 	done Done
-	told bool
+	told bool // InStep has been called since the last load
 }
 
 // Run connects and brings the database up to date. After node.Unavailable it may be run again.
@@ -123,8 +123,8 @@ func (s *session) readState(ctx context.Context) error {
 	return s.requireAllRows(ctx, s.held.tables)
 }
 
-// commit stores the position of the transaction's last page, and commits. It also detects a second export where session
-// locks don't work, as behind a connection pool.
+// commit stores the position of the transaction's last page, and commits. inStep records that the database has caught
+// up. It also detects a second export where session locks don't work, as behind a connection pool.
 func (s *session) commit(ctx context.Context, page Page, inStep bool) error {
 	tables, err := json.Marshal(page.Tables)
 	if err != nil {
@@ -198,7 +198,7 @@ func (s *session) upsert(ctx context.Context, t Table, rows []Row) error {
 	return nil
 }
 
-// insert returns the statement that upserts the rows of from. Unchanged rows aren't written.
+// insert returns the statement that upserts into t the rows of the SQL clause from. Unchanged rows aren't written.
 func (db *database) insert(t Table, from string) string {
 	set := Table{Columns: t.Columns[1:]}.each(func(_ int, c Column) string { return quoted(c.Name) + " = excluded." + quoted(c.Name) })
 	return fmt.Sprintf("INSERT INTO %s AS _t (%s) %s ON CONFLICT (id) DO UPDATE SET %s WHERE (%s) IS DISTINCT FROM (%s)",

@@ -158,7 +158,7 @@ func (db *database) retire(ctx context.Context, t Table) error {
 	return db.exec(ctx, "DROP TABLE "+db.table(t.Name))
 }
 
-// revive fills a table that retire has emptied. One with rows is somebody else's.
+// revive fills the existing table e, which retire has emptied, from t's new rows. It refuses one with rows as not ours.
 func (db *database) revive(ctx context.Context, e existing, t Table) error {
 	rows, err := db.query(ctx, "SELECT 1 FROM "+db.table(t.Name)+" LIMIT 1")
 	if err != nil {

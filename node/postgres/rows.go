@@ -18,7 +18,7 @@ import (
 
 // Order is a request to a node for the next page of changes.
 type Order struct {
-	Since    string `json:"since"`
+	Since    string `json:"since"`    // the last page's Position; empty starts from the beginning
 	Wait     bool   `json:"wait"`     // long poll: wait for a change or a timeout
 	Database string `json:"database"` // the destination, for the audit log
 }
@@ -27,10 +27,10 @@ type Order struct {
 type Page struct {
 	Source   string  `json:"source"` // the office or the province
 	Tables   []Table `json:"tables"`
-	Anew     bool    `json:"anew"`
+	Anew     bool    `json:"anew"` // the rows start from the beginning, and replace all earlier ones
 	Rows     []Row   `json:"rows"`
-	Position string  `json:"position"`
-	More     bool    `json:"more"`
+	Position string  `json:"position"` // the next Order's Since
+	More     bool    `json:"more"`     // further changes are waiting
 }
 
 // Table describes the database table for a collection. Its first column is the ID.

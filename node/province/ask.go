@@ -71,7 +71,7 @@ func (a *Answer) refusal() error {
 // letter is a message with a MAC that proves that its sender has the invitation.
 type letter struct {
 	_    struct{} `cbor:",toarray"`
-	ID   [4]byte
+	ID   [4]byte  // the invitation's ID
 	Body []byte
 	MAC  []byte
 }
@@ -121,7 +121,8 @@ func (l *letter) read(c join.Code, purpose string, message any) error {
 // open decodes a letter without authenticating it.
 func open(b []byte) (l letter, err error) { return l, wire.Unmarshal(b, maxMessage, &l) }
 
-// Ask encodes an office's request to join, authenticated with the invitation's code.
+// Ask encodes an office's request to join, signed with its key and authenticated with the invitation's code. timeMS and
+// certificates are as in [Request].
 func Ask(c join.Code, office ed25519.PrivateKey, timeMS int64, certificates [][]byte) ([]byte, error) {
 	r := Request{Format: format, TimeMS: timeMS, Certificates: certificates}
 	m, err := r.signed(c.ID)
@@ -143,7 +144,7 @@ type office struct {
 	device  crdt.Device
 }
 
-// read verifies all of a request's signatures, and returns its office.
+// read verifies all signatures of a request to join by the invitation id, and returns the requesting office.
 func (r *Request) read(id [4]byte) (o office, err error) {
 	if r.Format != format || len(r.Certificates) < 2 {
 		return o, fmt.Errorf("a request of format %d with %d certificates", r.Format, len(r.Certificates))

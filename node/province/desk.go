@@ -287,7 +287,8 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	return answer, a.Waiting() && a.Refused[0] == "", err
 }
 
-// admitted records which office has used an invitation, and certifies it if the province's key is unlocked.
+// admitted records that the office o has used an invitation with the request r. If the province's key is unlocked, it
+// certifies the office. Once the office is certified, it fills in the answer a.
 func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 	if i.Used == nil {
 		i.Used = &Used{Machine: o.machine, AskedMS: a.TimeMS, Key: o.Key, Certificates: r.Certificates[1:]}

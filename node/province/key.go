@@ -93,7 +93,7 @@ func ReplaceKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.R
 	return durable.SyncDir(dir)
 }
 
-// OpenKey decrypts a province's key from the first of dirs that has it: the hub's own directory, then USB drives.
+// OpenKey decrypts the province's key that matches public, from the first of dirs that has it.
 func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
 	for _, dir := range dirs {
 		if !HasKey(dir) {

@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/slips"
 )
 
+// lettersPage is the HTML template of the printed invitation letters.
+//
 //go:embed letters.html
 var lettersPage string
 

@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/slips"
 )
 
+// paperPage is the HTML template of the printed page with a province's key.
+//
 //go:embed paper.html
 var paperPage string
 

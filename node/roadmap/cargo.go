@@ -21,8 +21,8 @@ const (
 
 // cargo delivers one kind of rollout to communes. Its methods are idempotent.
 type cargo interface {
-	offer(ctx context.Context, by string, r *rollout, communes []string) error
-	takeBack(ctx context.Context, by string, r *rollout) error
+	offer(ctx context.Context, by string, r *rollout, communes []string) error // sends it to communes
+	takeBack(ctx context.Context, by string, r *rollout) error                 // withdraws it
 	// evidence returns the offices' reports about a rollout, by commune.
 	evidence(r *rollout) (map[string]waves.Evidence, error)
 }

@@ -31,8 +31,8 @@ type Map struct {
 type Phase struct {
 	Label node.Text    `json:"label" yaml:"label"`
 	Pages []string     `json:"-" yaml:"pages"`
-	Needs []PhaseCheck `json:"needs" yaml:"needs" nullable:"false"`
-	Proof []PhaseCheck `json:"proof" yaml:"proof" nullable:"false"`
+	Needs []PhaseCheck `json:"needs" yaml:"needs" nullable:"false"` // conditions for entering it
+	Proof []PhaseCheck `json:"proof" yaml:"proof" nullable:"false"` // conditions for completing it
 }
 
 // PhaseCheck is a condition for a phase: a minimum or maximum for a measure or a figure.

@@ -20,9 +20,9 @@ type Commune struct {
 	Code, Name string
 	Joined     bool
 	Region     int
-	Line       string // the cable or mast that it shares
-	HeardMS    int64
-	BackupMS   *int64
+	Line       string                        // the cable or mast that it shares
+	HeardMS    int64                         // the last contact
+	BackupMS   *int64                        // the newest backup; nil if none is known
 	Machines   map[crdt.Device]fleet.Machine // that aren't revoked
 }
 
@@ -72,7 +72,7 @@ func (o *observed) powerCuts() (int, bool) {
 	})
 }
 
-// contacts cuts the last four weeks into parts of some days, and counts those with a contact.
+// contacts divides the last four weeks into periods of the given number of days, and counts those with a contact.
 func (o *observed) contacts(days time.Duration) int {
 	parts := map[time.Duration]bool{}
 	for _, m := range o.Machines {

@@ -25,7 +25,8 @@ type Office struct {
 	Now  func() time.Time
 }
 
-// OfficePhase is what an office sees of the roadmap.
+// OfficePhase is what an office sees of the roadmap: all phases, its own and since when, the checks that it still
+// fails, and the rules and phases that waves have brought.
 type OfficePhase struct {
 	Phases []Phase      `json:"phases" nullable:"false"`
 	Phase  int          `json:"phase"`

@@ -106,7 +106,8 @@ func (p *Province) SendRule(ctx context.Context, by string, d rules.Draft) (stri
 	return letter.ID, p.begin(ctx, m, waves.RolloutEvent{By: by, Kind: Rule, Subject: letter.ID, Title: letter.Basis}, letter, chosen)
 }
 
-// begin plans a rollout, and opens its first wave.
+// begin plans a rollout to the communes in to, and opens its first wave. plan is its first event, which says what is
+// rolled out, and letter is the rule, if it carries one.
 func (p *Province) begin(ctx context.Context, m *Map, plan waves.RolloutEvent, letter rules.Letter, to []*CommunePhase) error {
 	list, errList := p.rollouts()
 	small, errSmall := p.smallMachines()

@@ -12,7 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 )
 
-// CommunePhase is a commune's phase on the roadmap, with the checks that keep it from the next.
+// CommunePhase is a commune's phase on the roadmap, with the checks that keep it from the next. Trained is its number
+// of trained officers.
 type CommunePhase struct {
 	Code    string `json:"code"`
 	Name    string `json:"name"`
@@ -115,8 +116,8 @@ func (c *CommunePhase) changed(m *Map) ([]fields.Value, error) {
 	return slices.DeleteFunc(values, func(v fields.Value) bool { return v.In(stored) }), err
 }
 
-// keepPhases measures all communes, and writes what has changed. Those that haven't joined get a
-// record too, so that an office that starts finds it at its first contact.
+// keepPhases assesses all communes, after applying change as stand does, writes what has changed, and returns those
+// that have joined. The others get a record too, so that an office that starts finds it at its first contact.
 func (p *Province) keepPhases(ctx context.Context, m *Map, by string, change func(*CommunePhase)) ([]*CommunePhase, error) {
 	list, err := p.stand(ctx, m, change)
 	if err != nil {

@@ -18,8 +18,8 @@ type Registers interface {
 
 // Outcome is what the machines of a commune have said of a register's version.
 type Outcome struct {
-	InUse bool
-	Fault string
+	InUse bool   // the commune uses the version
+	Fault string // what went wrong; empty if nothing did
 }
 
 // SendRegister begins the waves of a register's version, for some communes or for all that have joined.

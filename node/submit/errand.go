@@ -83,7 +83,8 @@ func (e *errand) step(ctx context.Context) error {
 	return nil
 }
 
-// follow handles a dossier that was sent and wasn't found. asking is nil if the authority says that it doesn't have it.
+// follow decides whether to wait, resend or leave to a person a dossier that was sent and wasn't found. over says that
+// the wait after the handover had passed. asking is the look-up's error, or nil if the authority doesn't have it.
 func (e *errand) follow(ctx context.Context, over bool, asking error) error {
 	unreached := asking != nil && !errors.Is(asking, ErrCannotAsk)
 	waits := !over || unreached && !e.over(2*e.set.wait())

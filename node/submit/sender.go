@@ -55,7 +55,7 @@ type Sender struct {
 // turn is when a dossier is looked at again, unless it changes.
 type turn struct {
 	at time.Time
-	as progress
+	as progress // the dossier's progress when the turn was set
 }
 
 // Contact is the result of the last request to the authority.

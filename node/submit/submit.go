@@ -46,8 +46,8 @@ type Records interface {
 // progress is what a dossier's fields say of its submission.
 type progress struct {
 	state            State
-	wish, made, atMS int64
-	official         string
+	wish, made, atMS int64  // the number of the requested handover, how many were begun, and when the last was
+	official         string // the authority's number for the dossier
 }
 
 func progressOf(values map[string]any) progress {

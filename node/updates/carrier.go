@@ -135,8 +135,8 @@ func firstLacked(shelf *update.Shelf, needed []update.Part, except map[[32]byte]
 	return nil, nil
 }
 
-// Append stores a piece of a part. It returns a *reconcile.Refusal for an invalid piece; other errors come from the
-// disk.
+// Append stores the bytes b at offset in a release's part, whose size the peer gives as total. It returns a
+// *reconcile.Refusal for an invalid piece; other errors come from the disk.
 func (c *Carrier) Append(p update.Part, offset, total uint64, b []byte) error {
 	if total != uint64(p.Size) || offset > total {
 		return reconcile.Refuse(reconcile.Malformed, "part %v of %d bytes", p.Hash, total)

@@ -53,7 +53,7 @@ type Node interface {
 	Reopens() bool
 	// Connected reports whether a peer has answered on a connection that is still open.
 	Connected() bool
-	// Greet is update.Shelf.Greet.
+	// Greet checks that a downloaded program starts and prints the right version.
 	Greet(context.Context, *update.Program) error
 	// Again exits the program, so that the launcher starts the one that the shelf names.
 	Again()
@@ -227,7 +227,7 @@ func (s *step) giveWay(unless error) error {
 	return unless
 }
 
-// pursue takes the next step towards a version, if this machine can run it at all.
+// pursue takes the next step of the update to o, one of all offers. fit is false if this machine can't install it.
 func (s *step) pursue(o offer, all []offer) (fit bool, err error) {
 	keys, err := s.trusted(all)
 	if err != nil {
@@ -252,7 +252,7 @@ func (s *step) pursue(o offer, all []offer) (fit bool, err error) {
 	return true, s.say(o, r)
 }
 
-// trusted returns the keys of the newest grant that this machine has ever seen.
+// trusted returns the keys that may sign releases: those of the newest grant that this machine has ever seen.
 func (s *step) trusted(all []offer) ([]ed25519.PublicKey, error) {
 	kept, err := s.shelf.Get(grantFile)
 	if err != nil {
@@ -321,7 +321,7 @@ func (s *step) approach(o offer, next update.Program, f update.File) (Report, er
 	return Report{}, s.giveWay(err)
 }
 
-// choose picks the download, full or delta, for a new program file: one that is already here, or else the smallest.
+// choose picks the download, full or delta, for a new program file: one that is complete (here), or else the smallest.
 func (s *step) choose(f update.File) (p update.Part, here bool, err error) {
 	if s.hash == (update.Hash{}) {
 		if s.hash, err = update.HashFile(s.File); err != nil {
@@ -371,7 +371,8 @@ func (s *step) stage(o offer, next update.Program, f update.File) (Report, error
 	return r, err
 }
 
-// build assembles the next program, and checks that it starts while this one keeps running.
+// build assembles the next program's file f from the download p, and checks that it starts while this one keeps
+// running. The Reason applies only if there is an error.
 func (s *step) build(next update.Program, f update.File, p update.Part) (Reason, error) {
 	running, err := os.Open(s.File)
 	if err != nil {
@@ -395,7 +396,8 @@ func Detail(err error, dir string) string {
 	return string(letters[:min(len(letters), 250)])
 }
 
-// sweep removes old parts. It keeps those of the newest offers, since another machine of the office may need them.
+// sweep removes old downloads, and a staged program other than the version next. It keeps the parts of the newest
+// offers, since another machine of the office may need them.
 func (s *step) sweep(offers []offer, next string) error {
 	if staged := s.state.Next; staged != nil && staged.Version != next {
 		if err := s.shelf.Unstage(); err != nil {

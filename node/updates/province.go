@@ -37,7 +37,8 @@ func (p *Province) put(name string, b []byte) error {
 	return p.Shelf.Put(name, b)
 }
 
-// Release describes a version of the program that a province has stored.
+// Release describes a version of the program that a province has stored. Minimum is the oldest version that may update
+// to it, and Systems are those that it is built for.
 type Release struct {
 	Version    string   `json:"version"`
 	Minimum    string   `json:"minimum"`

@@ -12,8 +12,8 @@ import (
 const meetWithin = update.TrialTime / 2
 
 // Prove runs the trial of a newly installed version, and is called as soon as the node is open. The program must save,
-// serve its page, and reach a peer if the former program had one. Otherwise it reports the failure and exits for the
-// former program. Prove also records an interrupted trial of another version.
+// serve its page (which page tests), and reach a peer if the former program had one. Otherwise it reports the failure
+// and exits for the former program, and goesOn is false. Prove also records an interrupted trial of another version.
 func (m *Machine) Prove(ctx context.Context, page func(context.Context) error) (goesOn bool, err error) {
 	s, err := m.begin(ctx)
 	if err != nil {

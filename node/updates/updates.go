@@ -63,9 +63,9 @@ type Records interface {
 // offer is a version for one commune. Each time that it is offered is a round, named by its time.
 type offer struct {
 	version           string
-	signed, grant     []byte
+	signed, grant     []byte // the signed manifest, and the grant that names its key
 	round             int64
-	atOnce, withdrawn bool
+	atOnce, withdrawn bool // atOnce: don't wait for the end of office hours
 	record            engine.Placed
 }
 

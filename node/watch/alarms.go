@@ -35,7 +35,7 @@ var sentences = map[string]node.Text{
 	"centre":          {VI: "không có gì lên trung ương; hãy xem Cài đặt → Trung ương", EN: "nothing goes to the centre; see Settings → The centre"},
 }
 
-// alarms returns the active alarms: one for each need, and one for a whole outage.
+// alarms returns the active alarms: one for each problem of an office or a server, and one for each shared outage.
 func (s *survey) alarms() (all []alarms.Alarm) {
 	raise := func(kind, of, where, name string, n int, communes []string) {
 		if text, known := sentences[kind]; known {

@@ -13,12 +13,12 @@ import (
 type office struct {
 	officestatus.Office
 	all      []Machine
-	alive    []*Machine // not revoked
-	known    fleet.Known
-	contract fleet.Contract
-	proposed *officestatus.Expected
-	reason   fleet.Reason
-	over     bool // the reason is only remembered
+	alive    []*Machine             // not revoked
+	known    fleet.Known            // its past contacts
+	contract fleet.Contract         // the contact schedule that it is held to
+	proposed *officestatus.Expected // the schedule that its habits suggest, or nil
+	reason   fleet.Reason           // why it is silent
+	over     bool                   // the reason is only remembered
 }
 
 func (o *office) is(s fleet.State) bool { return o.State == string(s) }
@@ -56,8 +56,8 @@ func (s *survey) office(c Commune, said expected) *office {
 	return o
 }
 
-// backupWarning judges the office's newest backup as of its latest heartbeat. An office that is closed for Tết or cut
-// off from the province isn't blamed for the days since.
+// backupWarning returns a warning if the office had no backup, or an old one, at its latest heartbeat, and otherwise
+// "". An office that is closed for Tết or cut off from the province isn't blamed for the days since.
 func (o *office) backupWarning() string {
 	var heardMS int64
 	for _, m := range o.alive {

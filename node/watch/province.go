@@ -87,8 +87,8 @@ const (
 	majorityCalm = 5 * time.Minute
 )
 
-// MajorityLoop returns the loop with which a member raises the alarm when it can't reach most of the members. There
-// is no leader then, so every member that runs sends its own.
+// MajorityLoop returns the loop with which the named member raises the alarm when it can't reach most of the members,
+// which lost reports. There is no leader then, so every member that runs sends its own.
 func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
 	alarm := alarms.Alarm{
 		ID: "majority/" + member, Kind: "majority", Communes: []string{},

@@ -120,7 +120,7 @@ func columnsOf(row sheet.Row) map[string]int {
 	return at
 }
 
-// take applies a row, or says what is wrong with it.
+// take applies a spreadsheet row to its commune's site. It returns what is wrong in both languages, or empty texts.
 func (t *table) take(row sheet.Row) (vi, en string) {
 	cell := func(column string) string {
 		if t.columns[column] == 0 {

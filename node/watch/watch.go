@@ -22,8 +22,8 @@ import (
 
 // Facts is what the province has observed up to a moment.
 type Facts struct {
-	Now      time.Time // in the offices' zone
-	Hub      fleet.Machine
+	Now      time.Time     // in the offices' zone
+	Hub      fleet.Machine // the record of the province's own server
 	DaysOff  map[string]bool
 	Communes []Commune
 

@@ -8,15 +8,15 @@ import (
 
 // Evidence is what an office has reported about a rollout, and when it was last in contact.
 type Evidence struct {
-	HeardMS  int64
-	TookMS   int64  // when it received the rollout; 0 if it hasn't confirmed that
-	WorkDays int    // on how many days it has worked since
-	Fault    string // what went wrong
-	Returned bool   // it has rolled back
-	Traits   []string
+	HeardMS  int64    // the last contact
+	TookMS   int64    // when it received the rollout; 0 if it hasn't confirmed that
+	WorkDays int      // on how many days it has worked since
+	Fault    string   // what went wrong
+	Returned bool     // it has rolled back
+	Traits   []string // properties that offices with faults may have in common
 }
 
-// Hear marks the silent communes, and returns the events for the communes whose state the evidence changes.
+// Hear takes the evidence by commune code, marks the silent communes, and returns events for changes of state.
 func (r *Rollout) Hear(of map[string]Evidence, now time.Time) (events []RolloutEvent) {
 	for i, c := range r.Recipients {
 		if !r.Offered(c) {
@@ -56,7 +56,8 @@ func (r *Rollout) changes(c Recipient, e Evidence, nowMS int64) (events []Rollou
 	return events
 }
 
-// Wave counts the offices of one wave by their state.
+// Wave counts the offices of one wave: all (Size), those with poor conditions (Hard), those where the rollout works
+// (Well), those with faults, and those not heard from (Silent).
 type Wave struct {
 	Size   int `json:"size"`
 	Hard   int `json:"hard"`

@@ -11,9 +11,9 @@ import (
 
 // Candidate is a commune to be assigned to a wave of a rollout.
 type Candidate struct {
-	Code   string
-	Hard   bool // its region, line, power or machines are poor
-	Silent bool // it hasn't been heard lately, so the first wave would learn nothing from it
+	Code   string // the commune's code
+	Hard   bool   // its region, line, power or machines are poor
+	Silent bool   // it hasn't been heard lately, so the first wave would learn nothing from it
 	Traits []string
 }
 

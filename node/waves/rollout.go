@@ -44,7 +44,8 @@ const (
 // Going is the state of a rollout that is neither Paused, Stopped, Done nor taken Back.
 const Going = "going"
 
-// RolloutEvent is one event in a rollout's history. Events are stored as JSON, and never changed.
+// RolloutEvent is one event in a rollout's history. Events are stored as JSON, and never changed. What is the kind of
+// event, and Count is out of Of offices. Kind, Subject, Title and Policy describe the rollout, in the Planned event.
 type RolloutEvent struct {
 	What    string   `json:"what"`
 	AtMS    int64    `json:"at_ms"`
@@ -63,7 +64,8 @@ type RolloutEvent struct {
 	Policy  *Policy `json:"policy,omitempty"`
 }
 
-// Recipient is a commune in a rollout.
+// Recipient is a commune in a rollout, with its wave and progress. Hard is as in [Candidate], Silent means that it
+// hasn't been heard from lately, and TookMS is when it received the rollout.
 type Recipient struct {
 	Code   string `json:"code"`
 	Wave   int    `json:"wave"`
@@ -189,7 +191,7 @@ func (r *Rollout) Offered(c Recipient) bool { return c.Wave <= r.Open }
 // Reached counts the communes that had received a rollout by the end of a day, and have had no fault since.
 type Reached struct {
 	All  int `json:"all"`
-	Hard int `json:"hard"`
+	Hard int `json:"hard"` // those with a poor region, connection, power supply or machines
 }
 
 const dayMS = 24 * 60 * 60 * 1000

@@ -39,7 +39,7 @@ type reply struct {
 	Message any             `json:"message"`
 	Session string          `json:"session"`
 	Result  json.RawMessage `json:"result"`
-	code    int
+	code    int             // Code as a number; 0 means success
 }
 
 func open(ctx context.Context, set submit.Settings) (submit.Authority, error) {
