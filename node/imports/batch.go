@@ -21,7 +21,8 @@ type batch struct {
 	size  int
 }
 
-// produce is the second pass: it converts rows into batches. The rows must match the first pass's checksum.
+// produce is the import's second pass: it converts rows and sends them in batches. The rows must match surveyed, the
+// first pass's checksum.
 func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed uint64) error {
 	var b batch
 	send := func() {

@@ -137,7 +137,7 @@ func (m *Mapping) lexicon() lexicon {
 	return l
 }
 
-// locate finds the mapping's columns in the table.
+// locate gives each cell reader the indexes of its columns in the table. It fails if a needed column is missing.
 func (v *converter) locate() error {
 	m, t := v.Mapping, v.table
 	needed := m.wanted()

@@ -90,7 +90,7 @@ func (v *converter) chooseColumn(column, field string) error {
 	return nil
 }
 
-// Value reads what a person typed for a field, as it would be read in a file.
+// Value parses text that a user typed for a field, by the same rules as a cell of an imported file.
 func (j Job) Value(f *schema.Field, text string) (any, error) {
 	v := j.converter()
 	value, finding := v.value(v.newCell(f), sheet.Cell{Text: strings.TrimSpace(text)}, false)

@@ -73,7 +73,7 @@ func passOver(row sheet.Row) judged {
 	return j
 }
 
-// convert turns a row into a record's values, or records why it is rejected.
+// convert turns a row into a record's values, or records why it is rejected. mark is an exported row's hidden cell.
 func (v *converter) convert(row sheet.Row, mark string) judged {
 	j := judged{Row: Row{Number: row.Number, Mark: mark, Values: make(map[string]any, len(v.cells)+len(v.constants)+1)}}
 	if v.isAside(row) {
@@ -251,7 +251,7 @@ func (v *converter) readUnits() {
 	}
 }
 
-// size is about how many bytes the row takes in an entry.
+// size estimates how many bytes the row takes in a log entry, so that a batch fits into one save.
 func (v *converter) size(r Row) int {
 	const structure = 48  // of an operation: collection, record, field, what it supersedes
 	const deadline = 1100 // that the sink may add, with its explanation

@@ -246,8 +246,8 @@ func (t *table) titleYear() (year string) {
 	return year
 }
 
-// dayOf is the office's day: web systems export its midnight as 17:00Z of the day before.
-// A mapping takes the day as it is written.
+// dayOf returns the date of a wall-clock time in zone, as seen at the office: web systems export the office's midnight
+// as 17:00Z of the day before. With a mapping, the day is taken as it is written.
 func (v *converter) dayOf(wall time.Time, zone *time.Location) string {
 	if zone != nil && v.Mapping == nil && !wall.Equal(wall.Truncate(24*time.Hour)) {
 		t, _ := moment(wall, zone)
@@ -258,7 +258,7 @@ func (v *converter) dayOf(wall time.Time, zone *time.Location) string {
 
 var oddClocks = map[clockOdd]cause{clockTwice: timeTwice, clockSkipped: timeSkipped}
 
-// earliestNow stands in for the year on a machine whose clock has been reset.
+// earliestNow is used as the current year when judging dates on a machine whose clock has been reset.
 const earliestNow = 2026
 
 // judgeYear completes a two-digit year, and checks that the year is plausible for the field.

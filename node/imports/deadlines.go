@@ -78,8 +78,8 @@ func deadlineInWords(text string, began time.Time) (string, *cause) {
 // withAccents restores the words of a date, which folding has stripped.
 var withAccents = strings.NewReplacer("ngay", "ngày", "thang", "tháng", "nam", "năm", "gio", "giờ", "phut", "phút")
 
-// periodOf returns the first and last day that a folded text names, or zero times. It is sure unless it had to count
-// from the day on which the work began.
+// periodOf returns the first and last day that a folded text names, or zero times. sure is false if it had to count
+// from began, the day on which the work began.
 func periodOf(text string, began time.Time) (first, last time.Time, sure bool) {
 	var month, months, day int
 	var year string
@@ -117,7 +117,8 @@ func periodOf(text string, began time.Time) (first, last time.Time, sure bool) {
 	}
 }
 
-// addDays counts working days as Monday to Friday. It knows no holidays, so its result is shown as a guess.
+// addDays returns the date n days after day. If working is true, only Monday to Friday count. It knows no holidays, so
+// its result is shown as a guess.
 func addDays(day time.Time, n int, working bool) time.Time {
 	for n > 0 {
 		if day = day.AddDate(0, 0, 1); !working || day.Weekday() != time.Saturday && day.Weekday() != time.Sunday {
@@ -145,7 +146,7 @@ func (v *converter) isDeadline(f *schema.Field) bool {
 	return v.Collection.IsDeadline(f.Name) || isDate(f) && f.Label.VI == "Hạn"
 }
 
-// deadline turns a deadline in words into a date. Other text stays as it is.
+// deadline turns a deadline in words into a date, and returns the finding to report. Other text stays as it is.
 func (v *converter) deadline(c *cell, from sheet.Cell, row sheet.Row) (sheet.Cell, *cause) {
 	text := cmp.Or(from.Shown, from.Text)
 	if _, isDate := c.dates.read(from); isDate && from.Shown == "" {

@@ -39,7 +39,7 @@ func layout(format string) (string, error) {
 	return out.String(), nil
 }
 
-// formatPart gives the layout of what s begins with and its length, or 0.
+// formatPart returns Go's layout for the part of a date format that s begins with, such as "dd", and its length or 0.
 func formatPart(s string) (string, int) {
 	for _, p := range formatParts {
 		if strings.HasPrefix(s, p.ours) {

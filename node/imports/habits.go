@@ -128,7 +128,7 @@ func shownText(c sheet.Cell) string {
 	return c.Text
 }
 
-// share counts a row's own filled cells, and those of them that pass a test.
+// share counts a row's own filled cells (all), and those of them for which is returns true (some).
 func share(row sheet.Row, is func(sheet.Cell) bool) (some, all int) {
 	for _, c := range row.Cells {
 		if c.Text != "" && !c.Repeated {
@@ -201,7 +201,8 @@ func (v *converter) serialOf(row sheet.Row) string {
 	return ""
 }
 
-// understand rewrites a value into a form that its field reads, by what its words, its format and its column say.
+// understand rewrites a cell into a form that its field can parse, going by its words, its format and its column. It
+// also returns the finding to report, if any.
 func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.Cell, *cause) {
 	_, taught := c.codes.find(from.Text)
 	switch f := c.field; {
@@ -237,7 +238,8 @@ func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.C
 var numberWasDate = cause{Doubtful, "became-date", "Excel đã đổi số này thành ngày; máy đã đổi lại, hãy so với sổ",
 	"Excel made a date of this number; it was changed back, so compare it with the register"}
 
-// yearlyNumber makes one form of "Số 12 / 2026" and "NV 12-1/2026", and undoes what Excel does to a typed 1/2026.
+// yearlyNumber normalises a register's number such as "Số 12 / 2026" or "NV 12-1/2026". If Excel has turned a typed
+// 1/2026 into a date, it undoes that and returns a warning.
 func (v *converter) yearlyNumber(from sheet.Cell) (sheet.Cell, *cause) {
 	if from.Kind == sheet.Date && from.Shown != "" {
 		return sheet.Cell{Text: from.Shown}, &numberWasDate

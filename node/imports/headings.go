@@ -65,8 +65,8 @@ func couldBeHeadings(row sheet.Row) bool {
 	return !slices.ContainsFunc(row.Filled(), isData)
 }
 
-// headsGroups reports whether a row names groups of the columns below it. Further up than the next row, it also has to
-// head some column alone.
+// headsGroups reports whether row names groups of the columns in the row below. next means that row is directly above
+// the header; one further up must also head some column alone.
 func headsGroups(row, below sheet.Row, next bool) bool {
 	texts := row.Filled()
 	if row.Number != below.Number-1 || len(texts) < 2 || !couldBeHeadings(row) ||
@@ -156,7 +156,7 @@ func isVague(heading string) bool {
 	return vagueDate.MatchString(name) || vagueName.MatchString(name) || vagueOther.MatchString(name)
 }
 
-// headingOf is what a column is called in the preview and the report.
+// headingOf returns a column's name for the preview and the report, given its stacked headings from the top down.
 func (l lexicon) headingOf(path []string) string {
 	group, leaf := split(path)
 	if group != "" && (l.knows(group+" "+leaf) || isVague(leaf)) {

@@ -70,7 +70,7 @@ func (j Job) numberFields() (fields []*schema.Field) {
 	return fields
 }
 
-// addYear keeps number 12 of this year's register from replacing last year's.
+// addYear adds the year to a row's number in field f, so that number 12 of this year doesn't replace last year's.
 func (v *converter) addYear(f *schema.Field, j *judged) {
 	countsByYear := f.Generated == schema.GeneratedYearly || v.isOwnNumber(f, j) && len(j.Key) <= 4
 	if !countsByYear || !isDigits(j.Key) {
@@ -92,7 +92,7 @@ func (v *converter) isOwnNumber(f *schema.Field, j *judged) bool {
 		code.Generated == schema.GeneratedYearly && j.Values[code.Name] == nil
 }
 
-// showSourceNumber gives a new record the number that people know it by, in place of a temporary code.
+// showSourceNumber makes a row's key the default number of its new record, in place of a temporary code.
 func (v *converter) showSourceNumber(f *schema.Field, j *judged) {
 	if !v.isOwnNumber(f, j) {
 		return
@@ -121,7 +121,8 @@ func (v *converter) contentKey(row sheet.Row, r Row) string {
 	return fmt.Sprintf("%s%x", contentPrefix, digestOf(v.says(r)+strings.Join(unread, "\x00")))
 }
 
-// says encodes a row's values without its key. The encoding must never change, because stored keys depend on it.
+// says encodes a row's values without its key, for comparing and hashing rows. The encoding must never change, because
+// stored keys depend on it.
 func (v *converter) says(r Row) string {
 	var b []byte
 	for _, name := range sortedKeys(r.Values) {
@@ -170,7 +171,7 @@ func (v *converter) countAlike(j *judged, seen map[digest]firstRow) {
 	}
 }
 
-// once rejects a row whose key an earlier row of the file already had.
+// once rejects a row whose key an earlier row of the file already had. seen holds the first row of each key.
 func (v *converter) once(j *judged, seen map[digest]firstRow) {
 	v.countAlike(j, seen)
 	key, says := v.identityOf(j.Key), digestOf(v.says(j.Row))
@@ -184,7 +185,7 @@ func (v *converter) once(j *judged, seen map[digest]firstRow) {
 	}
 }
 
-// keyColumn is the heading of the column that names records; empty if there is none.
+// keyColumn returns the heading of the column whose values identify records, or "" if there is none.
 func (v *converter) keyColumn() string {
 	if v.key != nil {
 		return v.key.name

@@ -10,11 +10,11 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// maxLookups bounds the different labels that one import looks up.
+// maxLookups limits how many different codes and labels one import looks up in code lists and procedures.
 const maxLookups = 2000
 
-// defaults are what a form would fill in for a new record: the code of a procedure that the
-// list only names, or the name of one that it only has the code of.
+// defaults returns the values that a form would fill in for a new record: the code of a procedure that the row only
+// names, or the name of one that it only has the code of.
 func (v *converter) defaults(values map[string]any) (filled map[string]any) {
 	for _, label := range v.Collection.Fields {
 		code, ok := v.Collection.Field(label.LabelOf)
@@ -54,7 +54,8 @@ func (v *converter) lookUp(f *schema.Field, given string) (item schema.Item) {
 	return item
 }
 
-// procedureCalled returns the one procedure whose full or short name is the given one, once both are spelt alike.
+// procedureCalled returns the only procedure whose full or short name equals name after spell has normalised both, or
+// else the zero Item.
 func procedureCalled(all *procedures.List, name string, spell func(string) string) (item schema.Item) {
 	wanted := spell(name)
 	for _, p := range all.Find(name, nil, maxLookups) {
@@ -68,8 +69,8 @@ func procedureCalled(all *procedures.List, name string, spell func(string) strin
 	return item
 }
 
-// procedureAbbreviations are usual in the names of procedures, beside those that package words knows, such as ĐK. Some
-// mean other things elsewhere. That does no harm, because the whole name has to match.
+// procedureAbbreviations writes out the abbreviations in procedures' names, beside those that package words knows, such
+// as ĐK. Some mean other things elsewhere. That does no harm, because the whole name has to match.
 var procedureAbbreviations = map[string]string{
 	"ct": "chung thuc", "ks": "khai sinh", "kh": "ket hon", "kt": "khai tu", "tthn": "tinh trang hon nhan",
 	"dkks": "dang ky khai sinh", "dkkh": "dang ky ket hon", "dkkt": "dang ky khai tu",

@@ -156,7 +156,7 @@ func IsDate(c sheet.Cell) bool {
 	return c.Kind == sheet.Date || ok && c.Kind == sheet.Text && len(nonDigits.FindAllString(c.Text, 2)) == 2
 }
 
-// Answer reads a text as yes or no, as an import does.
+// Answer parses a text such as "có", "x" or "không" as yes or no, as an import does. ok is false if it is neither.
 func Answer(text string) (answer, ok bool) {
 	answer, ok = answers[schema.Fold(text)]
 	return answer, ok

@@ -101,7 +101,7 @@ func unusable(err error) error {
 		"the mapping can't be used: %[1]w; node/imports/MAPPING.md describes this YAML file, and deploy/examples has examples", err)
 }
 
-// verify runs the checks that need no collection, and sets zone and comma.
+// verify runs those checks of a mapping that need no collection, and parses its time zone and delimiter.
 func (m *Mapping) verify() *yamlfile.Problem {
 	var err error
 	switch {
@@ -140,7 +140,7 @@ func (n Names) clean() {
 
 func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys(m)) }
 
-// wanted are the columns that the mapping reads, each once.
+// wanted returns the names of the source columns that the mapping reads, each once.
 func (m *Mapping) wanted() []string {
 	names := slices.Clone(m.Key.From)
 	for _, field := range sortedKeys(m.Columns) {

@@ -43,7 +43,7 @@ func (v *converter) onlyMarksName() bool {
 	return v.table.marks >= 0 && !hasIDs && v.cellOf(v.Collection.CodeField) == nil
 }
 
-// risks are the sentences for the ways in which a row might undo newer work. Their level depends on the outcome.
+// risks has the message for each way in which a row might undo newer work. Its level depends on the row's outcome.
 var risks = map[rowmark.Risk]cause{
 	rowmark.BothChanged: {
 		vi: "ô này đã sửa trong tệp, nhưng hồ sơ cũng đã được sửa ở đó sau lần xuất",
@@ -114,7 +114,7 @@ func (v *converter) labelOf(f *schema.Field, text string) string {
 	return text
 }
 
-// shownKey is a row's number, or empty if its key is none that a person knows.
+// shownKey returns a row's key for display, or "" if it is an internal key that would mean nothing to a person.
 func shownKey(row Row) string {
 	for _, value := range row.Values {
 		if text, ok := value.(string); ok && text == row.Key {

@@ -57,7 +57,7 @@ func (k *wholeKind) place(heading string) int {
 	return slices.IndexFunc(k.parts, func(p *regexp.Regexp) bool { return p.MatchString(bareName(heading)) })
 }
 
-// joinParts gives one field to the neighbouring columns that are parts of one value.
+// joinParts proposes one field for neighbouring columns that are parts of one value, such as day, month and year.
 func (v *converter) joinParts(l lexicon) {
 	paths := v.table.paths
 	for _, kind := range []*wholeKind{nameParts, dateParts, addressParts} {
@@ -119,8 +119,8 @@ func repeatsGivenName(run []Proposal) bool {
 		strings.HasSuffix(whole[0].Text, " "+given[0].Text)
 }
 
-// joinNeighbours joins a column with the one before it if they stand under one merged heading, if it has no heading and
-// ends a name, or if one of the two has the hour of the other's day.
+// joinNeighbours proposes the same field for column i and the one before it if they stand under one merged heading, if
+// column i has no heading and ends a name, or if one of the two has the hour of the other's day.
 func (v *converter) joinNeighbours(i int) {
 	left, right := &v.proposed[i-1], &v.proposed[i]
 	f, filled := v.Collection.Field(cmp.Or(left.Field, right.Field))
@@ -181,7 +181,7 @@ func (v *converter) findTicks() {
 	}
 }
 
-// ticked returns the heading of a ticked column in place of its tick.
+// ticked replaces a tick such as "x" by its column's heading, if findTicks found the column. Other cells are unchanged.
 func (v *converter) ticked(column int, c sheet.Cell) sheet.Cell {
 	switch {
 	case column >= len(v.proposed) || v.proposed[column].ticks == "":

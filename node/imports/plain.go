@@ -57,7 +57,7 @@ func (t *Table) Has(column string) bool {
 	return ok
 }
 
-// Rewrite changes each text of a column.
+// Rewrite replaces each text in the named column by f's result.
 func (t *Table) Rewrite(column string, f func(string) string) {
 	if i := slices.Index(t.rows[0], column); i >= 0 {
 		for _, row := range t.rows[1:] {
@@ -74,7 +74,7 @@ func (t *Table) Number(row int) int {
 	return t.numbers[row-1]
 }
 
-// Open gives the table as [Plan] and [Run] read it with the same mapping.
+// Open returns an Opener that serves the table as CSV, for [Plan] and [Run] to read with the same mapping.
 func (t *Table) Open(m *Mapping) Opener {
 	return func() (io.ReadCloser, error) {
 		var b bytes.Buffer

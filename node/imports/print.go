@@ -65,7 +65,8 @@ func (r *Report) at(level Level) []*Group {
 	return slices.DeleteFunc(slices.Clone(r.Groups), func(g *Group) bool { return g.First[0].Level != level })
 }
 
-// section returns the printed lines for one level of findings: all if they are few, or else the first of each kind.
+// section returns the printed lines for one level of findings: all of listed if they are few, or else the first of each
+// kind.
 func (r *Report) section(l language, level Level, listed []RowError) (lines []string) {
 	groups := r.at(level)
 	if len(groups) == 0 {
@@ -133,7 +134,7 @@ func (e RowError) line(l language) string {
 	return at + ": " + l.of(e.Reason)
 }
 
-// ReportFile writes every finding as a row of a table.
+// ReportFile writes an import's findings to a workbook or CSV file, one per row.
 type ReportFile struct {
 	rows    sheet.Writer
 	written int

@@ -47,7 +47,7 @@ const (
 	ByChoice  Basis = "choice"
 )
 
-// role is a part that a field plays in its collection: what offices call it, and how its values look.
+// role describes how to recognise a field's column: by the headings that offices use (names), or by its values (looks).
 type role struct {
 	field, names string
 	looks        func(string) bool // may be nil
@@ -227,7 +227,7 @@ func (v *converter) proposeByContent() {
 	}
 }
 
-// joinSplitName adds "Họ và tên đệm" to the "Tên" beside it.
+// joinSplitName proposes the field of a "Tên" (given name) column for the "Họ…" (family name) column before it too.
 func (v *converter) joinSplitName() {
 	for i, p := range v.proposed[1:] {
 		before := &v.proposed[i]

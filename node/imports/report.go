@@ -117,7 +117,7 @@ func newReport(c *schema.Collection) *Report {
 	return &Report{Flagged: map[string]int{}, Examples: map[string][]int{}, collection: c.ID}
 }
 
-// add counts a finding, and lists it while there is room.
+// add counts a finding in the report, and also lists it unless the list for its level is full.
 func (r *Report) add(e RowError) {
 	i := slices.IndexFunc(r.Groups, func(g *Group) bool { return g.First[0].Kind == e.Kind && g.First[0].Column == e.Column })
 	if i < 0 {

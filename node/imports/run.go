@@ -97,7 +97,7 @@ func (j Job) converter() *converter {
 	}
 }
 
-// open finds the list in the file, and the fields of its columns. The caller closes the book.
+// open opens the job's file, finds its table and assigns fields to its columns. The caller closes v.book.
 func (j Job) open() (v *converter, err error) {
 	if order := j.Choices.Dates; order != "" && usualFormats[order] == "" {
 		return nil, refuse("thứ tự ngày tháng là dmy hoặc mdy", "the order of dates is dmy or mdy")
@@ -120,7 +120,8 @@ func (j Job) open() (v *converter, err error) {
 	})
 }
 
-// openTable opens the file, finds its table and calls assign. It leaves the book open unless it fails.
+// openTable opens the file, finds its table by the headings in names, and calls assign to match columns to fields. It
+// leaves the book open unless it fails.
 func (v *converter) openTable(names lexicon, delimiter byte, assign func() error) (err error) {
 	if v.book, err = sheet.Open(v.File, sheet.Hint{Delimiter: delimiter, IsHeading: names.knows}); err != nil {
 		return err

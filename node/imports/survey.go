@@ -9,7 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// each calls f with every row below the header and its mark, and returns a checksum of the rows.
+// each calls f with every non-blank row below the header, and returns a checksum of the rows. mark is an exported row's
+// hidden cell, and isFrame means that the row is a total, a subheading or a signature.
 func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string, isFrame bool) error) (uint64, error) {
 	frame, sum := framing{table: v.table}, fnv.New64a()
 	for row, err := range v.table.sheet.Rows() {

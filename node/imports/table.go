@@ -78,7 +78,7 @@ func (l lexicon) claims(column int, heading string) (all []claim) {
 }
 
 // headed returns the table that results from taking row as the header. The row above may name groups of columns, and
-// the columns that this row leaves empty.
+// the columns that this row leaves empty. basic selects the first release's rules for matching headings.
 func (l lexicon) headed(row, above sheet.Row, basic bool) *table {
 	t := &table{header: row}
 	var claims []claim
@@ -113,12 +113,13 @@ func (t *table) settle(claims []claim) {
 	}
 }
 
-// asHeading makes a cell fit to be compared, and to be printed on a terminal.
+// asHeading normalises a cell's text as a heading, so that it can be compared and safely printed on a terminal.
 func asHeading(text string) string {
 	return clean(strings.Join(strings.FieldsFunc(fmt.Sprintf("%.300s", text), unicode.IsControl), " "))
 }
 
-// findTable chooses the sheet with the most known headings, unless a person has chosen one.
+// findTable returns the table of the sheet with the most known headings, unless a person has chosen a sheet. basic
+// selects the first release's rules for matching headings.
 func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table, error) {
 	var best *table
 	var names []string
@@ -157,8 +158,8 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table,
 
 func (t *table) worth() int { return 2*len(t.columns) + min(1, len(t.sample)) }
 
-// tableIn finds the header among a sheet's first rows: row number said if given, else the row with the most known
-// headings, else the first that fills most columns.
+// tableIn finds the table in head, a sheet's first rows. Its header is row number said if given, else the row with the
+// most known headings, else the first that fills most columns. basic selects the first release's rules.
 func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
 	widest := 0
 	for _, row := range head {
@@ -187,8 +188,8 @@ func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
 
 var dataLike = regexp.MustCompile(`^\d[\d/. :-]{5,}$`)
 
-// commonWidth is the width of most rows: some programs end every row with a delimiter but not
-// the header, or the other way round.
+// commonWidth returns the number of cells in most rows, or 0 if there is none or it is below least. Some programs end
+// every row with a delimiter but not the header, or the other way round.
 func commonWidth(rows []sheet.Row, least int) int {
 	counts := map[int]int{}
 	for _, row := range rows {
@@ -199,7 +200,7 @@ func commonWidth(rows []sheet.Row, least int) int {
 	return 0
 }
 
-// fits reports whether a row's values stand under their headings.
+// fits reports whether a delimited row has the expected width and no value beyond the headings. Other rows always fit.
 func (t *table) fits(row sheet.Row) bool {
 	beyond := sheet.Row{Cells: row.Cells[min(len(row.Cells), len(t.headings)):]}
 	return t.widths == nil || slices.Contains(t.widths, len(row.Cells)) && len(beyond.Filled()) == 0
@@ -233,7 +234,7 @@ func mostly(cells []sheet.Cell, is func(string) bool) bool {
 	return 2*n > len(cells)
 }
 
-// quoted lists the first names for a message, each bounded.
+// quoted joins up to 30 names for an error message, each quoted and truncated.
 func quoted(names []string) string {
 	const shown = 30
 	var out []string

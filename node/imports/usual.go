@@ -12,6 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
 
+// usualFile lists the headings and words that offices use in place of the pack's labels; see usualTerms.
+//
 //go:embed usual.yaml
 var usualFile []byte
 
@@ -127,7 +129,7 @@ func spelt(word string) string {
 	return normal.Text(strings.NewReplacer(" lí", " lý", " kí", " ký", "ð", "đ").Replace(strings.Join(words, " ")))
 }
 
-// usualWords returns the vocabulary of a list's labels and usual words, in the form that spelt gives.
+// usualWords maps the labels and usual synonyms of the code list with this id, normalised by spelt, to their codes.
 func usualWords(id string, list *schema.CodeList) (words vocabulary) {
 	terms, known := usual().Words[id]
 	for _, item := range list.Items {

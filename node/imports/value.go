@@ -96,7 +96,8 @@ func (v *vocabulary) find(word string) (string, bool) {
 	return word, false
 }
 
-// value converts a non-empty cell to its field's value.
+// value converts a non-empty cell to its field's value, with any finding about it. atEnd means that the file ends right
+// after the cell, so it may be truncated.
 func (v *converter) value(c *cell, from sheet.Cell, atEnd bool) (any, *RowError) {
 	t := c.field.Type
 	textual := c.dates == nil && !t.IsNumber() && t != schema.Bool
@@ -150,7 +151,7 @@ func (c *cell) translate(word string) string {
 	return ours
 }
 
-// meaning returns the code that a word stands for, or else the word itself.
+// meaning returns the code that a word stands for, or else the word itself and false.
 func (c *cell) meaning(word string) (string, bool) {
 	if ours, ok := c.codes.find(word); ok {
 		return ours, true
@@ -178,7 +179,7 @@ func oneLine(text string) string {
 	return text
 }
 
-// parse reads a text as the field's type.
+// parse converts a cell's text to the field's type, after translating its words into codes.
 func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
 	text := c.translate(from.Text)
 	if text == "" {
@@ -209,10 +210,10 @@ func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
 	return c.field.Parse(oneLine(text))
 }
 
-// typedNumber is a whole number, grouped in threes or not, perhaps with ",00" or a currency.
+// typedNumber matches a whole number, grouped in threes or not, perhaps with ",00" or a currency.
 var typedNumber = regexp.MustCompile(`(?i)^([+-]?)(?:(\d+)|([1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3})+|(?:[ ']\d{3})+)))(?:[.,]00?)?\s*(?:đ|₫|đồng|vn[dđ])?$`)
 
-// wholeNumber reads a typed 20.000 as twenty thousand: the field has no fractions.
+// wholeNumber parses a cell's text as an integer. A typed 20.000 is twenty thousand, since the field has no fractions.
 func wholeNumber(text string, kind sheet.Kind) (int64, bool) {
 	if kind == sheet.Number {
 		n, err := strconv.ParseFloat(text, 64)
