@@ -28,7 +28,7 @@ const (
 	fromNowhere  = "empty"
 )
 
-// filling is an office's report as it would be sent now.
+// filling is an office's report with all its cells filled in, as it would be sent now.
 type filling struct {
 	*report
 	counted
@@ -89,7 +89,7 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	return w, nil
 }
 
-// fillShares works percentages out from the report's own numbers, whoever gave those.
+// fillShares computes the percentage cells from the report's own numbers. sent has the values that were sent before.
 func (w *filling) fillShares(sent form.Values) {
 	w.shares = map[form.Ref]sources.Share{}
 	own := slices.DeleteFunc(slices.Clone(w.inputs), func(in *form.Input) bool { return !in.Concerns(w.office) })
@@ -156,7 +156,8 @@ func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
 	})
 }
 
-// count computes cells from the registers and the figures. A period that hasn't ended is counted up to now.
+// count computes cells from the registers and the figures. known has the values so far, which name the rows of lists. A
+// period that hasn't ended is counted up to now.
 func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Values) (counted, error) {
 	rows := form.Values{} // only these bear on what is counted
 	for _, in := range f.Inputs(known) {
@@ -177,7 +178,7 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 	})
 }
 
-// period returns the time that a report counts, and tells its plan when the period ends.
+// period returns the time span that a report counts, up to now at most, and sets plan.PeriodEnd.
 func (d *Desk) period(r *report, plan *sources.Plan) sources.Period {
 	from, _ := time.ParseInLocation(time.DateOnly, r.from, d.Pack().Zone())
 	to, _ := time.ParseInLocation(time.DateOnly, r.to, d.Pack().Zone())

@@ -39,7 +39,7 @@ type ReportFinding struct {
 // ReportText is a sentence in both languages.
 type ReportText node.Text
 
-// ReportBlock is a table, or the lines between tables.
+// ReportBlock is the view model of a part of a sheet: a table if Boxed is set, or else the lines between tables.
 type ReportBlock struct {
 	Sheet   string      `json:"sheet"`
 	Boxed   bool        `json:"boxed"`
@@ -47,12 +47,13 @@ type ReportBlock struct {
 	Rows    []ReportRow `json:"rows" nullable:"false"`
 }
 
-// ReportRow is the cells that begin in a row.
+// ReportRow is the view model of one row of a ReportBlock, with the cells that begin in it.
 type ReportRow struct {
 	Cells []ReportCell `json:"cells" nullable:"false"`
 }
 
-// ReportCell is a visible cell.
+// ReportCell is the view model of a visible cell, which spans Rows and Cols. Head marks a heading, Sum a formula or
+// total, Blocked a shaded cell, and Words left-aligned text. Input is nil unless a commune fills the cell in.
 type ReportCell struct {
 	Ref     string       `json:"ref"`
 	Text    string       `json:"text"`
@@ -82,7 +83,7 @@ type ReportInput struct {
 	Tie  *ReportTie `json:"tie,omitempty" doc:"In a preview."`
 }
 
-// ReportSending is one submission of a report, with its delivery status.
+// ReportSending is one submission of a report. Tick is its delivery status, and Final ends a disaster's daily reports.
 type ReportSending struct {
 	AtMS  int64  `json:"at_ms"`
 	By    string `json:"by"`
@@ -90,7 +91,8 @@ type ReportSending struct {
 	Final bool   `json:"final"`
 }
 
-// ReportCommune is one commune's progress in answering a report.
+// ReportCommune is one commune's progress in answering a report. Missing means that it owes an answer, and Final that
+// it has sent its last one on a disaster.
 type ReportCommune struct {
 	Code       string `json:"code"`
 	Name       string `json:"name"`
@@ -139,8 +141,8 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 	return p.book.Bytes()
 }
 
-// Open shows a report. An office sees its draft or else its latest answer; a province sees the
-// total, or the commune with the given code. Sending chooses an answer, counted from 1.
+// Open returns a report's page. An office sees its draft or else its latest answer; a province sees the total, or the
+// commune with the given code. sending, unless it is 0, selects an answer, counted from 1.
 func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
 	r, err := d.find(id)
 	if err != nil {
@@ -237,7 +239,8 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	return page, nil
 }
 
-// sentPage builds the page for a submitted answer. At the office, its counted cells still link to their records.
+// sentPage builds the page for a submitted answer. At the office, today has the cells as they are counted now, so that
+// they still link to their records.
 func (d *Desk) sentPage(ctx context.Context, r *report, p *part, a answer, today map[form.Ref]*ReportInput) (*ReportPage, error) {
 	f, err := d.form(ctx, r)
 	if err != nil {

@@ -146,7 +146,7 @@ func (t *tying) line(l *form.Line, inputs []*form.Input) ReportLine {
 	return out
 }
 
-// tryOut computes a preview's numbers from one commune's records, and stores each source's in its string in places.
+// tryOut computes a preview's numbers from one commune's records. places maps each source to where its number goes.
 func (d *Desk) tryOut(
 	ctx context.Context, trial *sources.Trial, r *report, commune crdt.Scope, places map[*sources.Source]*string,
 ) error {
@@ -165,8 +165,8 @@ func (d *Desk) tryOut(
 	return err
 }
 
-// tryShares replaces the figures that a commune works out from the report's own cells, and gives a line that is one
-// cell that cell's number.
+// tryShares recomputes a preview's percentages from its other cells, as a commune would. It also copies each cell's
+// number to the line that consists of that cell alone.
 func tryShares(trial *sources.Trial, f *form.Form, cells map[form.Ref]*ReportInput, lines []ReportLine) {
 	values, inputs, own := form.Values{}, f.Inputs(nil), map[string]*ReportTie{}
 	for r, c := range cells {
@@ -200,8 +200,8 @@ type trialRecords struct {
 	records   []engine.Placed
 }
 
-// trialPatience is how many times as long as it took to read them the trial's records are used while others arrive.
-// A province's records change all the time, and a large commune's take too long to read for each of the clerk's clicks.
+// trialPatience says how long a preview reuses outdated records: this many times as long as it took to read them. A
+// province's records change all the time, and a large commune's take too long to read for each of the clerk's clicks.
 const trialPatience = 30
 
 func (c communeRecords) EachRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {

@@ -134,7 +134,7 @@ func (d *Desk) Remind(ctx context.Context, officer, id string) error {
 	return d.tell(ctx, officer, id, requests.RemindedMS.Set(d.Now().UnixMilli()), d.owes)
 }
 
-// Close stops asking for a report, or asks for it again. Late answers still count.
+// Close stops asking the communes for a report, or asks for it again if closed is false. Late answers still count.
 func (d *Desk) Close(ctx context.Context, officer, id string, closed bool) error {
 	return d.tell(ctx, officer, id, requests.Closed.Set(closed), func(*report, *part) bool { return true })
 }
@@ -163,7 +163,8 @@ func (p *part) commune(pack *schema.Pack) (code, name string) {
 	return code, overview.OfficeName(pack, code)
 }
 
-// total adds up each commune's latest answer. One that can't be read counts as missing.
+// total adds up the communes' latest answers in one workbook, and also returns each commune's progress. An answer that
+// can't be read counts as missing.
 func (d *Desk) total(ctx context.Context, r *report, f *form.Form) (*form.Book, []ReportCommune, error) {
 	parts := map[string]form.Part{}
 	var missing []string

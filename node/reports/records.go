@@ -20,7 +20,7 @@ const (
 // forms is the collection that carries each report's template, in pieces, to every commune that was asked for it.
 var forms = downlink.DeclareFiles(formsCollection, Keeper)
 
-// requests has one record for each report and commune.
+// requests is the collection of the province's requests for reports, with one record for each report and commune.
 var requests = fields.Declare[struct {
 	fields.Collection
 	Report     fields.Text   `field:"Ma"`
@@ -37,7 +37,7 @@ var requests = fields.Declare[struct {
 	Closed     fields.Flag   `field:"Dong"`
 }]("report_requests", Keeper)
 
-// answers has one record for each time that a commune has sent a report.
+// answers is the collection of submitted reports, with one record for each time that a commune has sent one.
 var answers = fields.Declare[struct {
 	fields.Collection
 	Report fields.Text   `field:"Ma"`

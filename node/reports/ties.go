@@ -34,7 +34,8 @@ func decodeTies(encoded string) (ties []storedTie) {
 	return ties
 }
 
-// plan returns how a report's cells are filled. A request without ties is built in, or older than they are.
+// plan returns how a report's cells are filled from the registers: by its ties, or else by guessing from its headings.
+// A request without ties is built in, or older than they are.
 func (d *Desk) plan(r *report, f *form.Form) (*sources.Plan, error) {
 	if r.ties == "" {
 		return sources.Understand(f, d.Pack())
@@ -72,7 +73,8 @@ type tying struct {
 	kept   string                 // the title of the request from which the choices were taken over
 }
 
-// tie applies the clerk's choices to a template. With nil for them, it takes those of the last form of the same kind.
+// tie parses a template with the clerk's corrections (marks), applies her ties, and proposes ties for the other lines.
+// If given is nil, it takes the ties of the last form of the same kind.
 func (d *Desk) tie(template []byte, marks form.Values, given []sources.Tie) (*tying, error) {
 	base, err := cached(&d.kept, "template", downlink.Digest(template)+marks.Encode(), func() (*form.Form, error) {
 		return form.Read(template, marks)
@@ -153,7 +155,7 @@ func (d *Desk) earlierTies(f *form.Form) (ties []sources.Tie, title string, err 
 // maxChoices is the most bytes of corrections and ties that fit into a request's entry with room to spare.
 const maxChoices = 56_000
 
-// encode returns the corrections and the ties of a request. Of an unconfirmed choice only the type is sent.
+// encode serialises the clerk's corrections and ties for a request. Of an unconfirmed tie only the type is sent.
 func (t *tying) encode() (marks, ties string, err error) {
 	stored := []storedTie{}
 	for _, l := range t.lines {

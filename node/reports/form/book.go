@@ -89,7 +89,7 @@ func (b *Book) try(err error) {
 	}
 }
 
-// rowOf is where a row of the template is after lists have grown.
+// rowOf returns the number that a row of the template has in the book, after lists have grown.
 func (b *Book) rowOf(sheet, row int) int {
 	now := row
 	for t, n := range b.extra {
@@ -112,7 +112,8 @@ func (b *Book) moved(c *cell, own *sheet) string {
 	return b.moveReferences(c.formula, own, func(t *Table) bool { return !spansRows && b.form.tableAt(own.ref(c)) == t })
 }
 
-// moveReferences moves a formula's references. In one that is copied down a list, only a pinned range grows with it.
+// moveReferences adjusts a formula of sheet own for the rows that lists have gained. If copiedIn reports that the
+// formula is copied down a list, only a pinned range grows with that list.
 func (b *Book) moveReferences(formula string, own *sheet, copiedIn func(*Table) bool) string {
 	if len(b.extra) == 0 {
 		return formula
@@ -129,7 +130,7 @@ func (b *Book) moveReferences(formula string, own *sheet, copiedIn func(*Table) 
 	})
 }
 
-// grow adds rows like a list's last one. The lists above it have grown already.
+// grow adds the extra rows that a list needs, as copies of its last one. The lists above it must have grown already.
 func (b *Book) grow(t *Table) {
 	s, n, last := b.form.sheets[t.Sheet], b.extra[t], b.rowOf(t.Sheet, t.Last)
 	for _, in := range b.form.inputs {
@@ -157,7 +158,8 @@ func (b *Book) grow(t *Table) {
 	}
 }
 
-// copyLooks gives some rows of the book the height, styles and merged cells of a template's row, which is now at from.
+// copyLooks gives the rows first to last the height, styles and merged cells of the template's row model, which is now
+// at row from.
 func (b *Book) copyLooks(s *sheet, model, from, first, last int) {
 	height, err := b.file.GetRowHeight(s.name, from)
 	b.try(err)

@@ -81,7 +81,8 @@ func (c *calculator) valueAt(r Ref) any {
 	return c.results[r]
 }
 
-// cells returns the cells of a reference, row by row. Those beyond the sheet's end have the row 0.
+// cells returns the cells of reference u in the formula at at, row by row. Those beyond the sheet's end have the row 0.
+// ok is false if u is invalid or exceeds the limit on work.
 func (c *calculator) cells(u span, at Ref) (all []Ref, ok bool) {
 	sheet := at.Sheet
 	if u.sheet != "" {
@@ -107,7 +108,7 @@ func (c *calculator) cells(u span, at Ref) (all []Ref, ok bool) {
 	return all, true
 }
 
-// list returns the values of an argument that may be a range.
+// list evaluates an argument of the formula at at: to all values of a range, or else to a single value.
 func (c *calculator) list(e *expression, at Ref) (values []any, isRange bool) {
 	u, isRange := e.value.(span)
 	if !isRange {
@@ -272,7 +273,7 @@ func apply(op string, x, y any) any {
 
 var plainDigits = regexp.MustCompile(`^\d{1,9}$`)
 
-// joined writes values one after the other. How a fraction is written depends on the spreadsheet's language.
+// joined concatenates values, as the operator & does. How a fraction is written depends on the spreadsheet's language.
 func joined(values ...any) any {
 	var out string
 	for _, v := range values {

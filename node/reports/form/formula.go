@@ -11,7 +11,7 @@ import (
 var reference = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|` +
 	`((?:'[^']+'|[\pL\d_.]+)!)?(\$?\b[A-Z]{1,2})(\$?)(\d+)\b(?::(\$?[A-Z]{1,2})(\$?)(\d+)\b)?`)
 
-// span is a reference in a formula.
+// span is a reference to a cell or a range in a formula. A pinned row is absolute, as in A$1.
 type span struct {
 	area
 	sheet                   string // empty: the formula's own
@@ -19,7 +19,7 @@ type span struct {
 	topPinned, bottomPinned bool
 }
 
-// rewrite calls f with each reference of a formula, and keeps its changes to the rows.
+// rewrite returns a formula with the rows of its references changed by f, which is called with each reference.
 func rewrite(formula string, f func(*span)) string {
 	return reference.ReplaceAllStringFunc(formula, func(found string) string {
 		if found[0] == '"' || found[0] == '[' {

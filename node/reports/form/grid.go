@@ -18,13 +18,14 @@ type Block struct {
 	Rows    [][]Shown
 }
 
-// Shown is the view model of a visible cell.
+// Shown is the view model of a visible cell, which spans Rows and Cols. Head marks a heading, Sum a formula or total,
+// and Blocked a shaded cell.
 type Shown struct {
 	Ref
 	Text                     string
 	Rows, Cols               int
 	Head, Bold, Sum, Blocked bool
-	Words                    bool // it reads from the left
+	Words                    bool // its text is aligned to the left
 }
 
 // Blocks are the visible parts of the workbook, in order.

@@ -30,8 +30,8 @@ func (f *Form) meaningOf(in *Input, v Values) meaning {
 	return meaning{fmt.Sprint(table, " ", dated.ReplaceAllString(Plain(row), "$1")), dated.ReplaceAllString(Plain(strings.Join(in.Heads, " ")), "$1")}
 }
 
-// Carry maps the numbers of an earlier period's report to the cells of this one; v names the rows of its lists. An
-// opening balance is the earlier closing one, and a cell for "last month" is the earlier "this month".
+// Carry returns the numbers of an earlier period's report as values for this form's cells; v names the rows of its
+// lists. An opening balance is the earlier closing one, and a cell for "last month" is the earlier "this month".
 func (f *Form) Carry(earlier *Book, v Values) Values {
 	old := earlier.form
 	had, left := map[meaning][]string{}, map[string]string{}

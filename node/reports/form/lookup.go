@@ -50,8 +50,9 @@ func (c *calculator) lookUp(e *expression, at Ref) any {
 	return c.valueAt(cells[(row-1)*width+column-1])
 }
 
-// position returns where a value stands among every step-th cell, counted from 1. In a sorted table that is the last
-// number that isn't larger. Wildcards, sorted texts and tables that aren't in fact sorted are left to the spreadsheet.
+// position searches every step-th of cells for wanted, as VLOOKUP and MATCH do, and returns its place counted from 1.
+// If sorted is true, that is the last number that isn't larger. Wildcards, sorted texts and tables that aren't in fact
+// sorted are left to the spreadsheet.
 func (c *calculator) position(wanted any, cells []Ref, step int, sorted any) any {
 	text, isText := wanted.(string)
 	n, isNumber := wanted.(float64)

@@ -60,7 +60,7 @@ func changeRanges(list string, change func(area) area) string {
 	return strings.Join(refs, " ")
 }
 
-// replaceGroup changes the text of a pattern's only group in each match.
+// replaceGroup replaces the text of pattern's only capture group, in each match, by change's result.
 func replaceGroup(xml []byte, pattern *regexp.Regexp, change func(string) string) []byte {
 	return pattern.ReplaceAllFunc(xml, func(match []byte) []byte {
 		at := pattern.FindSubmatchIndex(match)

@@ -56,7 +56,8 @@ func (f *Form) addSurroundings(s *sheet, blocks []*block) {
 	}
 }
 
-// addQuestions makes an input of the cell after a label such as "Label:", or of two cells after "One / other:".
+// addQuestions makes an input of the cell after a label such as "Label:", or of two cells after "One / other:". It
+// skips the cells in taken, and adds those that it uses.
 func (f *Form) addQuestions(s *sheet, question *cell, taken map[*cell]bool) {
 	c := question
 	for name := range strings.SplitSeq(strings.TrimSuffix(oneLine(question.text), ":"), " / ") {

@@ -402,7 +402,7 @@ func namesLength(path []line, heads []string) (n int) {
 	return n
 }
 
-// nameRow returns the section and the labels of the last row of a path.
+// nameRow returns a table row's section heading and labels. path holds the rows that it is nested in, then the row.
 func nameRow(path []line) (section string, labels []string) {
 	for i, l := range path {
 		if l.depth == 1 && i < len(path)-1 {
@@ -421,7 +421,7 @@ var (
 
 func isRate(words string) bool { return rateHead.MatchString(classOfLoss.ReplaceAllString(words, "")) }
 
-// newInput is an input as far as its cell's format tells.
+// newInput returns the Input for a cell, with the kind that its number format and data validation suggest.
 func (s *sheet) newInput(c *cell) *Input {
 	in := &Input{Ref: s.ref(c), Kind: Number, Choices: c.choices, Hidden: s.hiddenCol[c.left], formatted: c.numeric(), percent: c.percent()}
 	in.whole = c.numeric() && !c.percent() && !strings.Contains(c.format, ".") || c.limit != nil && c.limit.whole

@@ -49,7 +49,7 @@ func height(s *sheet, top int) int {
 	return 0
 }
 
-// sameWords compares a table's headings and the names of its rows with those in a filled sheet.
+// sameWords returns an error if a filled-in sheet has other headings or row names than the template's table.
 func (b *Book) sameWords(t *Table, filled *sheet) error {
 	s := b.form.sheets[t.Sheet]
 	for row := t.top; row <= t.Last; row++ {

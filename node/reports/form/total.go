@@ -99,8 +99,8 @@ func combine(in *Input, parts []Part) string {
 	return strings.Join(named, "\n")
 }
 
-// tally counts answers: "Có: 2/3" for a yes or no, and "Tốt: 2; Khá: 1" for a choice. If the form only asks for a tick,
-// an empty cell is a no.
+// tally summarises the communes' answers: "Có: 2/3" for a yes or no, and "Tốt: 2; Khá: 1" for a choice. If the form
+// only asks for a tick, an empty cell is a no, so the ticks are counted out of all who were asked.
 func tally(in *Input, answers []string, asked int) string {
 	counts := map[string]int{}
 	for _, answer := range answers {
@@ -138,7 +138,7 @@ func (f *Form) rowsOf(t *Table, v Values) (rows [][]*Input) {
 	return rows
 }
 
-// stackRows gives a list the rows of all communes. It passes over printed rows that lack a cell for some value.
+// stackRows copies all communes' rows of list t into v. It skips printed rows that lack a cell for some value.
 func (f *Form) stackRows(t *Table, parts []Part, v Values) {
 	asked, next := map[Ref]bool{}, 0
 	for _, in := range f.inputs {
@@ -162,7 +162,8 @@ func (f *Form) stackRows(t *Table, parts []Part, v Values) {
 	}
 }
 
-// stack gives a table of hamlets, or of one row, a row for each commune.
+// stack writes one row for each commune into v, for a table of hamlets or of one row. It marks in atLeast the sums of
+// which a part isn't known yet.
 func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
 	for i, p := range parts {
 		columns, hamlets := map[int]*Input{}, map[int][]Part{}

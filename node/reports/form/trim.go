@@ -11,7 +11,8 @@ import (
 // emptyCell is a cell without a value or a formula, and its place among the bytes of its part.
 type emptyCell struct{ row, col, from, to int32 }
 
-// trim returns a workbook without its surplus cells. One that costs little stays as it is, with all its formatting.
+// trim returns a workbook without the empty, formatted cells that lie outside its form. One that costs little memory
+// stays as it is, with all its formatting.
 func (all parts) trim(content []byte) ([]byte, error) {
 	size := 0
 	for _, p := range all {

@@ -22,7 +22,7 @@ const (
 	NoInput    Type = MarkFixed
 )
 
-// types are in the order in which they prevail where a row's type meets a column's: what can't be added up wins.
+// types lists all Types by rising precedence, for where a row's type meets a column's: what can't be added up wins.
 var types = []Type{TypeCount, TypeAmount, TypeRate, TypeMoment, TypeYesNo, TypeChoice, TypeText, NoInput}
 
 // Known reports whether t is one of the types.

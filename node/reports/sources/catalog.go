@@ -14,7 +14,7 @@ import (
 // TieText is a text in both languages.
 type TieText node.Text
 
-// TieRegister is a register as the picker offers it.
+// TieRegister describes a register to the page on which the clerk chooses what a report's cells count.
 type TieRegister struct {
 	ID     string     `json:"id"`
 	Label  TieText    `json:"label"`

@@ -86,7 +86,7 @@ func (p *Plan) source(in *form.Input) *Source {
 	return nil
 }
 
-// column finds the field that a column of a list shows.
+// column returns the source for a list's column: the register's field that its heading names. It may return nil.
 func (r *register) column(in *form.Input) *Source {
 	if r == nil || len(in.Heads) == 0 {
 		return nil

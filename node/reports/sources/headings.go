@@ -44,7 +44,7 @@ func gist(name string) string {
 	return strings.Join(slices.Compact(words), " ")
 }
 
-// titled is the register that a title names first.
+// titled returns the register that a title mentions first, or nil.
 func (p *Plan) titled(title string) (found *register) {
 	title = form.Plain(title)
 	first := len(title)
@@ -60,7 +60,8 @@ func (p *Plan) titled(title string) (found *register) {
 
 func bySector(t *form.Table) bool { return strings.Contains(t.RowsAre, "linh vuc") }
 
-// add narrows the records that a source counts by one heading's phrases. Codes within a heading are alternatives.
+// add narrows the records that a source counts by one heading's phrases, and reports whether they make sense together.
+// Codes within a heading are alternatives.
 func (s *Source) add(phrases []phrase) bool {
 	first, stage := len(s.where), ""
 	var timing []string
@@ -98,8 +99,9 @@ func (s *Source) exclude(c condition) {
 	}
 }
 
-// keepApartFrom makes a source add up with its neighbour: "on time" leaves out "early" and "passed on" if those have
-// cells of their own, and a total over "carried over" includes it.
+// keepApartFrom adjusts s so that it adds up with o, the source of a neighbouring cell; the names are those cells'. "On
+// time" leaves out "early" and "passed on" if those have cells of their own, and a total over "carried over" includes
+// it.
 func (s *Source) keepApartFrom(o *Source, name, otherName string) {
 	if s.register == nil || s.register != o.register {
 		return

@@ -144,7 +144,8 @@ func (r *register) readList(title string) Tie {
 	return t
 }
 
-// readLine reads a row, a column or a cell for the register that it names, or else for its table's.
+// readLine infers from its headings what a row, a column or a cell counts: in the register that it names, or else in
+// inherited, its table's.
 func (p *Plan) readLine(l *form.Line, inherited *register) *reading {
 	in := l.Inputs[0]
 	switch t := cmp.Or(in.Table, &form.Table{}); {

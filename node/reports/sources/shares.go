@@ -57,7 +57,7 @@ func (p *Plan) Share(cell *form.Input, inputs []*form.Input, values form.Values)
 	return Share{form.FormatNumber(math.Round(10000*part.value/whole) / 100), says, part.cells}, true
 }
 
-// totals returns the report's numbers that bear on a share, those of a single cell first.
+// totals returns the report's numbers from which percentage d of register r can be computed, single cells first.
 func (p *Plan) totals(d share, r *register, inputs []*form.Input, values form.Values) []total {
 	var single, columns []total
 	summed := map[form.Ref]bool{}
@@ -119,7 +119,8 @@ func (d share) classes(s *Source) (classes []string, ok bool) {
 	return classes, true
 }
 
-// divide sums a report's totals into a percentage's numerator and denominator, counting no class of records twice.
+// divide sums a report's totals into a percentage's numerator and denominator, counting no class of records twice. ok
+// is false if the totals don't suffice.
 func (d share) divide(totals []total) (part total, whole float64, ok bool) {
 	var rest total
 	var all *total

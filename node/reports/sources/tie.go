@@ -172,7 +172,8 @@ func (s *Source) isRate() bool {
 	return s.whole != nil || s.Figure != nil && s.Figure.Unit == "percent"
 }
 
-// combine returns what all of some ties select. The first may be a table's, whose register the others can replace.
+// combine returns the source that selects what all of the ties select, or else the reason why there is none. The first
+// tie may be a table's, whose register the others can replace.
 func (p *Plan) combine(ties []Tie, table *form.Table) (*Source, *node.Text) {
 	all, agree := merge(ties)
 	if !agree {
@@ -216,7 +217,7 @@ func intersection(a, b []string) []string {
 	return slices.DeleteFunc(slices.Clone(b), func(s string) bool { return a != nil && !slices.Contains(a, s) })
 }
 
-// merge makes one tie of several, and reports whether they agree.
+// merge combines the ties that apply to one cell into a single tie. agree is false if they contradict each other.
 func merge(ties []Tie) (all Tie, agree bool) {
 	agree = true
 	same := func(into *string, value string) {

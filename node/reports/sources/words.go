@@ -17,6 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
 
+// wordsFile is the vocabulary that says what the headings of report templates mean.
+//
 //go:embed words.yaml
 var wordsFile []byte
 

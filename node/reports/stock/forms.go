@@ -10,6 +10,8 @@ import (
 // address, so it never changes: another layout needs another name.
 const DisasterName = "disaster-1"
 
+// disaster is the text sketch of the built-in disaster form, in the notation of [Draw].
+//
 //go:embed disaster-1.txt
 var disaster string
 
