@@ -99,8 +99,8 @@ func aiAccents(now func() time.Time, report Report) error {
 	return nil
 }
 
-// Accents strips lines of their accents and reports how many syllables come back right.
-// A name that is left for a person to spell counts as wrong; hoà and hòa count as the same.
+// Accents strips lines of their accents and reports how many syllables come back right, with aim as the budget. A name
+// that is left for a person to spell counts as wrong; hoà and hòa count as the same.
 func Accents(name string, lines []string, aim *float64, now func() time.Time, report Report) error {
 	m, err := accents.Shipped()
 	if err != nil {

@@ -49,7 +49,7 @@ func percentile(d []time.Duration, p float64, unit time.Duration) float64 {
 	return float64(s[max(i, 0)]) / float64(unit)
 }
 
-// spread reports the median and the 99th percentile.
+// spread reports the median and the 99th percentile of d, in unit. limit is the median's budget, or nil.
 func spread(report Report, name string, d []time.Duration, unit time.Duration, unitName string, limit *float64) {
 	report(Figure{Name: name + "_p50", Value: percentile(d, 50, unit), Unit: unitName, Budget: limit})
 	report(Figure{Name: name + "_p99", Value: percentile(d, 99, unit), Unit: unitName})

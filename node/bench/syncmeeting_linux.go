@@ -331,7 +331,7 @@ func (m *meeting) part(ctx context.Context) error {
 	return m.quiet(ctx)
 }
 
-// meet reconnects the nodes, and measures the sync.
+// meet reconnects the nodes, and reports the sync's cost under the name what. limit is its budget, or nil.
 func (m *meeting) meet(ctx context.Context, what string, limit *float64) error {
 	m.line.Cut(false)
 	return m.measure(ctx, what, limit, func() error { return m.setCut(ctx, false) })
@@ -346,7 +346,8 @@ func (m *meeting) setCut(ctx context.Context, cut bool) error {
 	return m.box.page.post(ctx, "/demo/lines/"+s.Peers[0].Device, map[string]any{"cut": cut}, nil)
 }
 
-// measure calls do, and reports the cost until the nodes are in sync and the link is idle.
+// measure calls do, and reports under the name what the traffic and time until the nodes are in sync and the link is
+// idle. limit is the budget, or nil.
 func (m *meeting) measure(ctx context.Context, what string, limit *float64, do func() error) error {
 	if err := m.quiet(ctx); err != nil {
 		return err

@@ -90,7 +90,8 @@ func Fits(dir string) error {
 // province. [Make] instead gives the province its own key.
 func Provision(dir string, rand io.Reader) error { return provision(dir, commune, Nodes, rand) }
 
-// provision makes some of the nodes, among them the founder.
+// provision founds the office and creates a data directory, keys and certificate for each of nodes, which must include
+// the founder.
 func provision(dir string, home daemon.Commune, nodes []Node, rand io.Reader) error {
 	if err := vacant(dir); err != nil {
 		return err
@@ -133,7 +134,8 @@ func provision(dir string, home daemon.Commune, nodes []Node, rand io.Reader) er
 	return nil
 }
 
-// enrol creates a node whose data key is stored beside its data, so that a demo starts without a prompt.
+// enrol creates a node's data directory with its own certificate and those of the others. Its data key is stored beside
+// its data, so that a demo starts without a prompt.
 func enrol(dir string, c *daemon.Config, k daemon.Keys, rand io.Reader, own []byte, others [][]byte) error {
 	ring, err := keyring.Create(dir, keyring.BesideSecret(), "", rand)
 	if err != nil {

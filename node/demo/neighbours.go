@@ -164,7 +164,7 @@ func (n *neighbour) lastContact() time.Time {
 	return slices.MinFunc([]time.Time{n.ends, day.Add(closes)}, time.Time.Compare)
 }
 
-// expected is what the administrator has noted of an office.
+// expected returns the administrator's notes on a simulated office, with a made-up telephone number.
 func (n *neighbour) expected(draw *rand.Rand) api.Expected {
 	return api.Expected{Usual: true, Phone: fmt.Sprintf("0000 %03d %03d", draw.IntN(1000), draw.IntN(1000)), Note: n.note}
 }

@@ -115,7 +115,7 @@ func (s *story) touch(m *machine, at time.Time) {
 	s.past.Touch(m.keys.Device())
 }
 
-// start notes that a machine is switched on.
+// start records that a simulated machine is switched on, after a power cut if cut is true.
 func (m *machine) start(at time.Time, cut bool) {
 	if m.starts++; cut {
 		m.cuts++
@@ -126,7 +126,7 @@ func (m *machine) start(at time.Time, cut bool) {
 	m.began = at.Add(-2 * time.Minute)
 }
 
-// say sends a machine's heartbeat to the province.
+// say sends a simulated machine's heartbeat to the province. bye is 1 if the machine is shutting down.
 func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	*s.clock = at
 	saved := 0

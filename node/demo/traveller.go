@@ -32,7 +32,8 @@ type traveller struct {
 	sent, got map[crdt.LogID]uint64
 }
 
-// set opens a simulated office. Offices differ in how busy they are, and only some keep petitions.
+// set opens the i-th simulated office, with a share of records to save. Offices differ in how busy they are, and only
+// some keep petitions.
 func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pack, random io.Reader) (t *traveller, err error) {
 	n.machines = n.machines[:1]
 	t = &traveller{neighbour: n, sent: map[crdt.LogID]uint64{}, got: map[crdt.LogID]uint64{}}
@@ -51,7 +52,7 @@ func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pa
 
 func (n *neighbour) scope() crdt.Scope { return daemon.ScopeOf(n.office.Commune.Code) }
 
-// work saves the day's records, and measures the machine.
+// work saves the simulated office's records that are due by now, and queues a heartbeat.
 func (t *traveller) work(ctx context.Context) (err error) {
 	now, m := t.road.Now(), t.machines[0]
 	var changes []engine.Change

@@ -75,7 +75,8 @@ func (m *maker) handle(v map[string]any, received, due tick) []time.Time {
 	return append(m.resolve(v, passed, due), m.hours.at(passed))
 }
 
-// turnAway ends a petition within a term, refused or forwarded for good.
+// turnAway ends petition v within term working days, as refused or forwarded for good. It returns the time of that
+// event, unless it is still to come.
 func (m *maker) turnAway(v map[string]any, received tick, term int, status, answer string) []time.Time {
 	t := min(m.later(received, float64(term)*dayMinutes/3), received+tick(term*dayMinutes))
 	if !m.been(t) {

@@ -90,7 +90,8 @@ func (o *office) meetings() {
 	}
 }
 
-// task generates a task with its progress up to now, and returns when it was last changed.
+// task generates a task for department d that is due in so many working days, with its progress up to now. It also
+// returns when the task was last changed.
 func (o *office) task(text string, d department, given tick, days int) (v map[string]any, last tick) {
 	dueTick, due := o.hours.closing(given, days)
 	v = map[string]any{"NoiDung": text, "BoPhan": d.name, "NguoiGiao": Chairman, "NgayGiao": o.ms(given), "Han": due.UnixMilli(), "TrangThai": "new"}
@@ -119,7 +120,8 @@ func (o *office) task(text string, d department, given tick, days int) (v map[st
 	return v, done
 }
 
-// workOn adds a letter or document with its task, and lets it end when the task does.
+// workOn adds the letter or document v to a collection, with a task whose field link refers to it. v gets the status
+// closed once the task is done.
 func (o *office) workOn(collection, link, closed string, v map[string]any, m matter, came tick, days int) {
 	task, last := o.task(m.text, m.of, came, days)
 	v["NguoiVaoSo"], v["TrangThai"], v["Han"] = "van-thu", "new", task["Han"]

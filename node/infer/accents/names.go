@@ -56,8 +56,8 @@ func (n *Names) In(sentence []Token, read []string) (names []Name) {
 	return names
 }
 
-// length is the number of syllables of the name that the tokens begin with, or 0. They may
-// follow a title, or stand alone as in the cell of a table.
+// length returns the number of syllables of the name that the tokens begin with, or 0. read has each token's likeliest
+// Key. titled means that they follow a title, and alone that they stand alone, as in the cell of a table.
 func (n *Names) length(tokens []Token, read []string, titled, alone bool) int {
 	words := leading(len(tokens), func(i int) bool { return strings.ContainsFunc(read[i], unicode.IsLetter) })
 	capitals := leading(words, func(i int) bool { return tokens[i].Capital() })

@@ -105,7 +105,8 @@ func yearOf(said string, today tally.Day) int {
 	return today.Start(time.UTC).Year()
 }
 
-// lately returns a period in its likeliest year: in January, "tháng 12" is last year's.
+// lately returns the period that in gives for the year said, or else for the likeliest year: in January, "tháng 12" is
+// last year's.
 func lately(said string, today tally.Day, in func(year int) tally.Range) tally.Range {
 	r := in(yearOf(said, today))
 	if said == "" && r.From > today+92 {

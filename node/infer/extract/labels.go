@@ -85,8 +85,8 @@ func (r *reader) addressed(at int) bool {
 	return title.MatchString(r.plain[at:]) && strings.HasSuffix(strings.TrimRight(r.plain[:at], " \t\n:-"), "kinh gui")
 }
 
-// fits reports whether some words begin with a label. In one of three words or more, a scanner
-// may have misread a letter.
+// fits reports whether the words at these offsets begin with label s, and counts the misread letters (slips). One is
+// allowed in a label of at least two words and seven letters, if a colon or a date of birth follows.
 func (r *reader) fits(words [][]int, s spelling) (slips int, fits bool) {
 	if len(words) < len(s.words) {
 		return 0, false

@@ -45,7 +45,7 @@ type weighed struct {
 	amount float64
 }
 
-// causes returns what was known of a record at a moment. Numbers are around 0 where they are usual.
+// causes returns a record's features at time t, from what was known then. Numbers are around 0 where they are usual.
 func (p *Past) causes(j job, t int, f *fit) []weighed {
 	gone := float64(t-j.received) / float64(j.due-j.received)
 	late, all := p.lately(j.register, t)
@@ -71,7 +71,8 @@ func (p *Past) causes(j job, t int, f *fit) []weighed {
 	return causes
 }
 
-// why names the feature that raises or lowers the probability most, among those that the office's own counts support.
+// why names the feature that raises the probability most, or lowers it most if raises is false, among those that the
+// office's own counts support.
 func (m *Model) why(j job, t int, causes []weighed, raises bool) node.Text {
 	var pushes [byLately + 1]float64
 	var of [len(pushes)]tally

@@ -32,9 +32,9 @@ const (
 
 var (
 	//go:embed models.bin
-	file string
+	file string // the trained models
 	//go:embed models.sha256
-	hash string
+	hash string // the file's SHA-256, in hexadecimal
 )
 
 // Sections are the parts of a model file by name, such as "accents/pairs".

@@ -103,7 +103,8 @@ func (p Case) isAbout(n neighbour) bool {
 	return n.likeness >= sameMatter
 }
 
-// ballot adds the votes of the nearest cases, and of the office's habit, to the model's.
+// ballot adds to the model's votes on a question those of the nearest cases among all, and of habit, which holds the
+// newest cases of the same kind.
 func (o Office) ballot(question int, r reading, all, habit []neighbour) ballot {
 	shipped, votes, classOf := r.ballot(question), map[string]float64{}, map[string]string{}
 	for _, class := range Classes[question] {

@@ -21,6 +21,8 @@ import (
 	procedure "github.com/vungxa/vungxa/node/infer/procedure/train"
 )
 
+// speechFile holds model-written sentences of everyday speech to train on.
+//
 //go:embed speech.txt
 var speechFile string
 

@@ -132,7 +132,7 @@ func prune(grams []gram, minGain float64, shorter func(key uint64) float64) {
 	}
 }
 
-// encode writes the rows that package accents reads.
+// encode serialises the unigrams, pairs and triples with their backoff weights, as the rows that package accents reads.
 func encode(one []float64, two, three []gram, wordRest, pairRest map[uint64]float64) (words, pairs, triples string) {
 	dropped := func(g gram) bool { return !g.kept }
 	two, three = slices.DeleteFunc(two, dropped), slices.DeleteFunc(three, dropped)

@@ -24,9 +24,9 @@ import (
 
 var (
 	//go:embed lexicon.txt
-	lexiconFile string
+	lexiconFile string // groups of synonyms
 	//go:embed examples.txt
-	examplesFile string
+	examplesFile string // petitions with their topics, and urgent calls for help
 )
 
 // sample is a text and its answers. Those that are empty teach nothing.

@@ -29,19 +29,19 @@ import (
 
 var (
 	//go:embed notions.txt
-	notionsFile string
+	notionsFile string // groups of synonyms
 	//go:embed phrases.txt
-	phrasesFile string
+	phrasesFile string // what citizens say to ask for each procedure
 	//go:embed social.txt
-	socialFile string
+	socialFile string // the same for social.json and more.jsonl
 	//go:embed events.txt
-	eventsFile string
+	eventsFile string // life events that ask for the plain procedure, not a benefit
 	//go:embed lacking.txt
-	lackingFile string
+	lackingFile string // requests that no procedure serves
 	//go:embed calibration.txt
-	calibrationFile string
+	calibrationFile string // questions for calibrating the scores
 	//go:embed *-heldout.txt
-	heldOutFiles embed.FS
+	heldOutFiles embed.FS // test questions
 )
 
 // heldOutSets name the files SET-heldout.txt.
@@ -152,7 +152,7 @@ func readQuestions(corpus fs.FS) (map[string][]string, error) {
 	return byCode, err
 }
 
-// holdOut removes one question of each procedure, and returns the held-out section.
+// holdOut removes one question of each procedure from questions, and returns the model's section of test questions.
 func holdOut(questions map[string][]string, list *procedures.List) (string, error) {
 	var out strings.Builder
 	for p := range list.Each {
