@@ -81,7 +81,8 @@ func (p *Province) Answer(ctx context.Context, by, id, words string) error {
 	return downlink.Amend(ctx, helpRequests, p.SaveIn, by, []engine.Placed{found[0].record}, values...)
 }
 
-// AskHelp sends an officer's request for help to the province, together with this machine's state.
+// AskHelp sends a request for help to the province, with this machine's state. officer is the sign-in name, name the
+// full name, page where the officer was, and words her text.
 func (o *Office) AskHelp(ctx context.Context, officer, name, page, words string) error {
 	if blank(words) {
 		return errNoText

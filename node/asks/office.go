@@ -94,8 +94,9 @@ func (o *Office) sendLog(ctx context.Context, a *Ask) error {
 	return o.report(ctx, a, replies.Outcome.Set(Logged), replies.Machine.Set(state))
 }
 
-// backUp carries out a province's request for a backup, and tries only once. After a failure it waits for a person to
-// make one, which it notices by the newest backup having changed, so that it needs no trust in the clock.
+// backUp carries out a province's request for a backup, unless failures shows an earlier attempt. After a failure it
+// waits for a person to make one, which it notices by the newest backup having changed, so that it needs no trust in
+// the clock.
 func (o *Office) backUp(ctx context.Context, a *Ask, failures []AskReply) error {
 	atMS, outcome, err := o.Machine.LastBackup()
 	last := strconv.FormatInt(atMS, 10)

@@ -10,7 +10,7 @@ const (
 	keeper         = "asks"
 )
 
-// requests has one record for each office that was asked. They share their Batch.
+// requests is the collection of the province's requests, one record for each office asked. They share their Batch.
 var requests = fields.Declare[struct {
 	fields.Collection
 	Batch     fields.Text `field:"Dot"`
@@ -21,7 +21,7 @@ var requests = fields.Declare[struct {
 	Withdrawn fields.Flag `field:"DaRut"`
 }](Collection, keeper)
 
-// replies has one record for each reply, so two officers or machines never conflict.
+// replies is the collection of offices' replies. Each is a record, so two officers or machines never conflict.
 var replies = fields.Declare[struct {
 	fields.Collection
 	Batch        fields.Text `field:"Dot"`

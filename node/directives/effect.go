@@ -33,7 +33,7 @@ type Effect struct {
 	Others   *Comparison    `json:"others,omitempty" doc:"The units that had no directive on this figure. Absent: there are none, or they aren't known here."`
 }
 
-// Comparison is a figure of some units before and after.
+// Comparison is a figure's value before and after a directive, for a group of units such as hamlets or communes.
 type Comparison struct {
 	Before overview.Amount `json:"before"`
 	After  overview.Amount `json:"after"`
@@ -65,7 +65,7 @@ func (d *Directive) communes() (codes []string) {
 	return codes
 }
 
-// follow fills in a directive's progress and effects.
+// follow fills in d's progress and effects. all has every directive, so that other directed units aren't compared with.
 func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error {
 	after := d.after(b.Clock.Today())
 	q := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())
@@ -123,7 +123,7 @@ func (b *Book) effect(ctx context.Context, d *Directive, q figures.Query, f *sch
 	return e, err
 }
 
-// others returns a query for the units that had none of the directives.
+// others returns a query for the units that none of the alongside directives addressed, and whether there are any.
 func (b *Book) others(ctx context.Context, d *Directive, q figures.Query, f *schema.Figure, alongside []*Directive) (_ figures.Query, found bool, err error) {
 	if d.Collection == OfProvince {
 		rest := slices.DeleteFunc(b.Communes(), func(code string) bool {

@@ -37,7 +37,7 @@ type Preview struct {
 
 func refuse(vi, en string) error { return node.Errorf(node.Invalid, "%[1]s", "%[2]s", vi, en) }
 
-// baseline returns the query for a draft's units in the days before it.
+// baseline returns the query for the figures of a draft's units in the days before it is issued.
 func (b *Book) baseline(d Draft) (q figures.Query, err error) {
 	issued := Directive{issued: dayOf(cmp.Or(d.Issued, b.Clock.Today().String()))}
 	if issued.issued <= window || issued.issued > b.Clock.Today() {

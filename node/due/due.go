@@ -288,7 +288,7 @@ func (a *account) between(from, to time.Time) (left int) {
 	return left
 }
 
-// since and until bound the part of a day that lies after from and before to.
+// since returns the time at which the part of day after from begins: from's own on the same day, or else midnight.
 func since(day, from time.Time) Clock {
 	if sameDay(day, from) {
 		return clockOf(from)

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
-// About names a figure and says how to read its values.
+// About describes a figure for display: its label, its unit, whether high or low is better, and any maximum.
 type About struct {
 	ID     string    `json:"id"`
 	Label  node.Text `json:"label"`

@@ -26,7 +26,7 @@ type Explanation struct {
 	Split      []Slice   `json:"split" nullable:"false"`
 }
 
-// Part is a figure with its definition.
+// Part is the explained figure, or one that it is computed from, with its value and its definition in the pack's File.
 type Part struct {
 	About
 	Now        Amount   `json:"now"`

@@ -14,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
+// list is the national list as text: a line with each province's code and name, then one for each of its communes.
+//
 //go:embed communes.txt
 var list string
 
@@ -163,8 +165,9 @@ func split(folded string) []string {
 	return strings.FieldsFunc(folded, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 }
 
-// distance scores a match; lower is better. It prefers whole words to prefixes, and the commune's words to the
-// province's. A prefix costs more than a word of the commune's name that wasn't typed.
+// distance scores how well search words match the words of a commune's name (own) and its province's; lower is better,
+// and ok is false for no match. It prefers whole words to prefixes, and the commune's words to the province's. A prefix
+// costs more than a word of the commune's name that wasn't typed.
 func distance(words, own, province []string) (far int, ok bool) {
 	province = slices.Clone(province)
 	for _, w := range words {

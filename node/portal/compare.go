@@ -18,7 +18,7 @@ import (
 // wordsCollection stores the office's translations of the portal's status texts into its own statuses.
 const wordsCollection = "portal_words"
 
-// statusColumn is the list's column that the words stand in, as list.yaml calls it.
+// statusColumn is the column with the status texts in the portal's list, as list.yaml calls it.
 const statusColumn = "Trạng thái"
 
 // maxCells bounds a list, all of which is held in memory. It is a busy commune's year: 20,000 rows of 20 columns.
@@ -134,7 +134,7 @@ func (p *comparing) all(ctx context.Context, rows []imports.Row) error {
 	return nil
 }
 
-// add adds a matched row and dossier to the comparison's result, unless they agree.
+// add adds a matched row and dossier to the result, unless they agree. first is listed before their other differences.
 func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, first []Change) {
 	changes := append(first, p.differences(row.Values, v.Values)...)
 	if len(changes) == 0 {

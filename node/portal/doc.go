@@ -18,6 +18,8 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 )
 
+// listMapping is the import mapping from the columns of the official system's list to a dossier's fields.
+//
 //go:embed list.yaml
 var listMapping []byte
 

@@ -135,8 +135,8 @@ func (p *comparing) asked(values map[string]any) string {
 	return ""
 }
 
-// sameProcedure compares the national part of the codes, such as 1.001193, or else the names, of which one may be
-// longer.
+// sameProcedure returns how surely a row (theirs) and a dossier (ours) are for the same procedure. It compares the
+// national part of the codes, such as 1.001193, or else the names, of which one may be longer.
 func (p *comparing) sameProcedure(theirs, ours map[string]any) answer {
 	code := func(values map[string]any) string {
 		parts := strings.SplitN(fields.Text(p.c.Clock.Procedure).Get(values), ".", 3)

@@ -135,18 +135,28 @@ type Replacement struct {
 	From string `json:"from"` // "" if the day isn't known
 }
 
+// mostUsed holds the most used procedures, with the papers for each case.
+//
 //go:embed data/most-used.json
 var mostUsed []byte
 
+// social holds more procedures in the format of mostUsed: for social assistance, people with merit and pupils.
+//
 //go:embed data/social.json
 var social []byte
 
+// more holds procedures that were transcribed from public lists. Most have only a name.
+//
 //go:embed data/more.jsonl
 var more []byte
 
+// replaced holds the codes of replaced procedures, with their successors.
+//
 //go:embed data/replaced.json
 var replaced []byte
 
+// others holds the procedures from the national portal's pages, as gzipped JSON lines.
+//
 //go:embed data/others.jsonl.gz
 var others []byte
 

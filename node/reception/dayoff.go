@@ -71,7 +71,8 @@ func (d *Desk) withoutOwnDaysOff(c *due.Calendar) *due.Calendar {
 	return usual
 }
 
-// redate returns a record's due time under a calendar with a new day off, or 0 if it is unchanged.
+// redate returns a record's due time under calendar, which has the new day off, or 0 if it is unchanged. usual is the
+// calendar without the office's own days off.
 func redate(c *schema.Collection, values map[string]any, off time.Time, calendar, usual *due.Calendar) (int64, error) {
 	ms, dated := fields.Number(c.KPI.Due).Lookup(values)
 	if !dated || c.Closed(values) {

@@ -80,8 +80,8 @@ func resumes(c *schema.Collection, m *schema.Move, values map[string]any) bool {
 	return m.To != "" && m.Clock != schema.ClockPause && c.Waiting(values) && !c.Closed(map[string]any{c.StatusField: m.To})
 }
 
-// Move returns the values that a move writes into a record: those in said, and those that follow. seen is the version
-// that the officer looked at. A slip that belongs to the move is stored with it.
+// Move returns the values that the move with this id writes into a record: the officer's input in said, and those that
+// follow. seen is the version that she looked at. A slip that belongs to the move is stored with it.
 func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]any) (map[string]any, error) {
 	c, ok := d.Pack().Collection(v.Collection)
 	i := -1
@@ -253,7 +253,7 @@ func unlessSaid(out map[string]any, name string, value any) {
 	}
 }
 
-// startTerm adds the due date that follows from the time of receipt.
+// startTerm adds to out the due date that follows from the time of receipt. before is the stored record.
 func (d *Desk) startTerm(c *schema.Collection, before, out map[string]any) error {
 	received := c.Moment(c.KPI.Received, out)
 	if received == nil {
@@ -302,7 +302,7 @@ func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 	return nil
 }
 
-// afterWait returns what becomes of a deadline of a waiting record when its papers come.
+// afterWait returns the new deadline of a waiting record that was due at was, and whose papers arrived at came.
 func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came int64) (due.Answer, error) {
 	paused := before[c.KPI.Waits].(int64) // set on every waiting record
 	began := paused
@@ -323,7 +323,7 @@ func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came 
 	return due.Resume(term, at(began), at(was), at(paused), at(came), calendar)
 }
 
-// extend checks the new due date of an extension, and keeps the date that the citizen was first promised.
+// extend checks an extension's new due date in out, and adds to out the date that the citizen was first promised.
 func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 	was := *cmp.Or(c.Moment(c.KPI.Due, before), new(int64))
 	until := *cmp.Or(c.Moment(c.KPI.Due, out), new(int64))
@@ -339,7 +339,8 @@ func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 	return nil
 }
 
-// explain appends steps to the explanation of the due date. Of a long explanation it keeps the end.
+// explain appends steps to the stored explanation of the due date, and writes it to out. Of a long one it keeps the
+// end.
 func (d *Desk) explain(c *schema.Collection, before, out map[string]any, steps ...string) {
 	if all := slices.Concat(fields.List(c.Clock.Steps).Get(before), steps); len(steps) > 0 && c.Clock.Steps != "" {
 		out[c.Clock.Steps] = all[max(0, len(all)-schema.MaxItems):]

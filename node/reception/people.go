@@ -17,7 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Person is a citizen who appears in the office's records, with the details from the newest one.
+// Person is a citizen who appears in the office's records. Times counts those records, and Last is the newest one, from
+// which the details come.
 type Person struct {
 	Name, Number, Phone, Address, Email string
 	Born                                string // "1996-12-23", or the year alone
@@ -44,7 +45,7 @@ type crowd struct {
 	people []Person
 }
 
-// first returns up to limit people.
+// first returns up to limit of the people, without years of birth that were read from a number which two of them share.
 func (w *crowd) first(limit int) []Person {
 	people := w.people[:min(limit, len(w.people))]
 	for i := range people {
@@ -254,7 +255,7 @@ func (p *Person) fill(old Person) {
 	}
 }
 
-// has reports whether all words match the person's own details.
+// has reports whether search words match the person's name, identity number, telephone, address or date of birth.
 func (p Person) has(words string) bool {
 	number := schema.Number(words)
 	if number != "" && (strings.HasPrefix(fold(p.Number), number) || strings.HasPrefix(fold(p.Phone), number)) {

@@ -161,7 +161,7 @@ func (d *Desk) Office() (map[string]string, error) {
 	return office, err
 }
 
-// letterhead adds what the office has set, and its own form where it has one.
+// letterhead adds the office's letterhead and contact details to a slip, and its own template if it has one.
 func (d *Desk) letterhead(s *slips.Slip) (err error) {
 	if s.Office, err = d.Office(); err != nil {
 		return err

@@ -73,7 +73,7 @@ func (o *Office) Children(ctx context.Context, link schema.Backlink, of crdt.Rec
 	return views, err
 }
 
-// Ordinal returns a child's number among its siblings, 0 if the link counts none.
+// Ordinal returns a record's number among those that link to the same origin, or 0 if the link doesn't number them.
 func Ordinal(link schema.Backlink, v *engine.View) int64 {
 	return fields.Number(link.Field.Link.Counts).Get(v.Values)
 }

@@ -143,7 +143,7 @@ const (
 	Concerning Whose = "concerning"
 )
 
-// Tags returns the tags for a query, nil for the whole office.
+// Tags returns the search tags that narrow a query to the records that whose selects, or nil for the whole office.
 func (o *Office) Tags(whose Whose) ([]schema.Tag, error) {
 	switch whose {
 	case Mine:

@@ -222,8 +222,8 @@ var errLeadersStep = node.Errorf(node.Forbidden,
 	"Bước này do lãnh đạo làm. Hãy chọn “Trình ký” hoặc “Xin gia hạn” để lãnh đạo duyệt.",
 	"this step is a leader's; submit the record for signature, or ask for an extension")
 
-// Move returns what a step of this officer writes into a record, including its line in the record's steps. seen is the
-// version that she looked at.
+// Move returns the values that the workflow move with this id writes into a record, including its line in the record's
+// steps. said has the officer's input, and seen is the version that she looked at.
 func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map[string]any, error) {
 	c := o.collection(v)
 	m, known := c.Move(id)
@@ -256,7 +256,7 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	return writes, nil
 }
 
-// assign adds to a move's writes whom it gives the record to. It returns her name, unless she took it herself.
+// assign adds to writes the officer to whom a move gives the record. It returns her name, unless she took it herself.
 func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map[string]any) (string, error) {
 	if m.Assigns {
 		specialist, err := o.specialist(c, before)

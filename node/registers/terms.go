@@ -15,8 +15,8 @@ import (
 
 const termsCollection = "terms"
 
-// term is how many working hours a record has. Zero hours to accept or finish mean no term.
-// urgent is the most that an urgent record has to finish.
+// term holds a record's time limits in working hours. Zero hours to accept or finish mean no term, and urgent is the
+// most that an urgent record has to finish. soon, head and chairman time the reminders and their escalation.
 type term struct{ accept, finish, urgent, soon, head, chairman int }
 
 // terms holds the terms that the pack, the province and the office have set, the most specific last.

@@ -81,7 +81,8 @@ func (b *Book) List() (all []*Rule, err error) {
 
 func listedID(values map[string]any) string { return idOf(values) + stored.Until.Get(values) }
 
-// ruleOf puts a rule together from its copies. It returns nil for a kind that waits for a newer program.
+// ruleOf builds a Rule from its per-commune records; own is the result of ownWords. It returns nil for a kind that
+// waits for a newer program.
 func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
 	first := copies[0]
 	kind, c, ok := b.kind(stored.Kind.Get(first.Values))

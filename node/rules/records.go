@@ -8,7 +8,7 @@ const (
 	Keeper     = "rules"
 )
 
-// stored has one record for each rule and commune.
+// stored is the collection of the province's rules, with one record for each rule and commune.
 var stored = fields.Declare[struct {
 	fields.Collection
 	Kind    fields.Text `field:"Loai"` // the collection of the settings that the rule speaks for

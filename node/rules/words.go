@@ -118,8 +118,8 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 	return all, err
 }
 
-// own reads an office's own setting. Without a first day it has always applied, and is sorted by the day on which it
-// was written.
+// own converts an office's own setting, written on the day made, to a Word. Without a first day it has always applied,
+// and is sorted by made.
 func (k Kind) own(values map[string]any, made string) Word {
 	w := Word{
 		Values: values, From: fields.Text(k.From).Get(values), Until: fields.Text(k.Until).Get(values),
@@ -129,7 +129,7 @@ func (k Kind) own(values map[string]any, made string) Word {
 	return w
 }
 
-// ruled reads a province's rule. It omits what only a newer program knows.
+// ruled converts a province's rule to a Word of collection c. It omits what only a newer program knows.
 func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok bool) {
 	w = Word{
 		Values: map[string]any{}, Province: true,

@@ -45,7 +45,7 @@ func (g *grid) addMerge(first, last, left, right int) error {
 	return nil
 }
 
-// restart begins another reading of the sheet.
+// restart resets the grid's state, so that the sheet can be read again from its first row.
 func (g *grid) restart() {
 	g.work.restart()
 	g.above, g.rowBytes = map[int]spanned{}, 0
@@ -98,7 +98,7 @@ func (g *grid) cellOf(s stored, text string) (cell Cell) {
 	return cell
 }
 
-// finish completes a row by the merged cells and passes it on, unless it has no cell of its own.
+// finish fills in a row's merged cells from above and passes it to emit, unless it has no cell of its own.
 func (g *grid) finish(row Row, emit func(Row) error) error {
 	if g.rowBytes = 0; len(row.Cells) == 0 {
 		return nil

@@ -42,7 +42,7 @@ func strikeOf(runs []run, cell bool) Strike {
 // isOn reads the value of a property such as strike, which is on unless it says otherwise.
 func isOn(value string) bool { return value != "0" && value != "false" }
 
-// readRuns reads the content of a cell or of a shared string, up to the end of that element.
+// readRuns reads the text of a cell or a shared string up to the end of element, and reports whether it has a formula.
 func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err error) {
 	var next run
 	var text []byte // of the open run, which comments may cut into any number of pieces

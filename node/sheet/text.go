@@ -172,7 +172,7 @@ func (s *splitter) cells() ([]Cell, error) {
 	return cells, nil
 }
 
-// quoted reads a value up to its closing quotation mark, over as many lines as it has.
+// quoted reads a quoted value, over as many lines as it has. inside follows its opening mark; column is for errors.
 func (s *splitter) quoted(inside string, column int) (string, error) {
 	var value strings.Builder
 	for {

@@ -102,8 +102,8 @@ func (b *budget) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// readDirectory lets a library read the directory of a file's parts, of which it keeps every entry in memory. What it
-// reads later isn't limited.
+// readDirectory calls read, a library's function that opens an archive, and fails if it reads more than limit bytes: it
+// keeps every entry of the directory in memory. What the library reads later isn't limited.
 func readDirectory[T any](file io.ReaderAt, limit int, read func(io.ReaderAt) (T, error)) (T, error) {
 	limited := &limitedReaderAt{file: file, left: limit}
 	directory, err := read(limited)

@@ -200,7 +200,8 @@ func (w *workbook) sheets() ([]*Sheet, error) {
 	return sheets, nil
 }
 
-// related reads styles and shared strings, and returns the worksheets' parts by their ids.
+// related loads the styles and shared strings that the main part refers to, and returns the names of the worksheets'
+// parts by their relationship IDs.
 func (w *workbook) related(main string) (map[string]string, error) {
 	var relations relations
 	err := w.unmarshal("_rels/"+path.Base(main)+".rels", &relations)

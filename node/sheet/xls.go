@@ -46,7 +46,7 @@ type oldWorkbook struct {
 	entries  []sheetEntry
 }
 
-// sheetEntry is a line in the list of sheets.
+// sheetEntry is an entry in an .xls file's list of sheets.
 type sheetEntry struct {
 	name   string
 	offset int  // in the stream
@@ -182,7 +182,7 @@ func (w *oldWorkbook) readGlobal(r *record) error {
 	return nil
 }
 
-// text reads a text whose length has been read, and that is shown in a font.
+// text reads a text of length characters from r. In Excel 95, font decides how its bytes are decoded.
 func (w *oldWorkbook) text(r *record, length int, font oldfont.Font) []run {
 	if w.version == excel97 {
 		return w.runsOf(r.unicodeText(length))

@@ -89,6 +89,8 @@ const (
 	maxForm = 32 << 10
 )
 
+// files holds the HTML templates of the built-in slips.
+//
 //go:embed forms
 var files embed.FS
 
