@@ -49,7 +49,7 @@ type Route struct {
 // Handler answers one request that is already decoded.
 type Handler func(context.Context, Caller) (any, error)
 
-// Middleware runs a handler for the decoded request in, and returns the handler's result.
+// Middleware runs a handler for the decoded request in, and returns the handler's own result or an error.
 type Middleware func(ctx context.Context, in any, handle Handler) (any, error)
 
 // New returns a route that answers with the handler's result as JSON. In is a huma input: a struct whose fields are
