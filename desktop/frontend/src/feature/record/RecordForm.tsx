@@ -5,13 +5,13 @@ import { petitions, SortingSuggestion } from '../../office/ai/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../../base/api/types'
 import { isEscapeTaken } from '../../base/ui/shortcuts'
 import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
-import { FieldInput } from '../fields/FieldInput'
+import { FormField } from './FormField'
 import { useWords } from '../../base/i18n'
 import { SharedNumber } from '../../people/households/SharedNumber'
 import { questionsOf } from '../../office/reception/answers'
 import { AnswerFields } from '../../office/reception/AnswerFields'
 import { fields, receives } from '../../office/reception/state'
-import { findField, layout, listOf, splitLines } from '../../base/schema/fields'
+import { findField, layout, splitLines } from '../../base/schema/fields'
 import { whenUncovered } from '../../base/ui/focus'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
@@ -191,14 +191,7 @@ function Section({ schema, collection, record, form, section }: FieldsProps & { 
                 error={form.errors[field.name]}
               />
             ) : (
-              <FieldInput
-                collection={collection}
-                field={field}
-                list={listOf(schema, field)}
-                typed={form.typed(field.name)}
-                onType={form.type}
-                error={form.errors[field.name]}
-              />
+              <FormField schema={schema} collection={collection} field={field} form={form} />
             )}
             {collection.id === petitions.register && field.name === petitions.text && (
               <SortingSuggestion

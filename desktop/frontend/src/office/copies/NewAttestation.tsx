@@ -2,10 +2,11 @@
 import { useState } from 'react'
 import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { useSession } from '../../base/ui/session'
-import { FieldInput, inputId } from '../../feature/fields/FieldInput'
+import { inputId } from '../../feature/fields/FieldInput'
+import { FormField } from '../../feature/record/FormField'
 import { FormErrors } from '../../feature/record/FormErrors'
 import { useRecordForm } from '../../feature/record/useRecordForm'
-import { findField, listOf } from '../../base/schema/fields'
+import { findField } from '../../base/schema/fields'
 import { Form } from '../../base/ui/Form'
 import { Card, Loaded } from '../../base/ui/Page'
 import css from './copies.module.css'
@@ -64,14 +65,12 @@ function Entry({ schema, collection, fields, fees, onSaved }: Props & { fees: Va
           {names
             .flatMap((name) => findField(collection, name) ?? [])
             .map((field) => (
-              <FieldInput
+              <FormField
                 key={field.name}
+                schema={schema}
                 collection={collection}
                 field={field}
-                list={listOf(schema, field)}
-                typed={form.typed(field.name)}
-                onType={type}
-                error={form.errors[field.name]}
+                form={{ ...form, type }}
               />
             ))}
         </div>

@@ -1,8 +1,8 @@
 // A dossier's answers in the form of the whole record. Choosing another procedure there changes the questions.
 import type { Collection, Field, Schema } from '../../base/api/types'
-import { FieldInput } from '../../feature/fields/FieldInput'
+import { FormField } from '../../feature/record/FormField'
 import type { FormState } from '../../feature/record/useRecordForm'
-import { findField, listOf } from '../../base/schema/fields'
+import { findField } from '../../base/schema/fields'
 import { procedureField, questionsOf } from './answers'
 import css from './reception.module.css'
 
@@ -16,15 +16,7 @@ export function AnswerFields({ schema, collection, form }: Props) {
   return (
     <div className={css.grid}>
       {fields.map((field) => (
-        <FieldInput
-          key={field.name}
-          collection={collection}
-          field={field}
-          list={listOf(schema, field)}
-          typed={form.typed(field.name)}
-          onType={form.type}
-          error={form.errors[field.name]}
-        />
+        <FormField key={field.name} schema={schema} collection={collection} field={field} form={form} />
       ))}
     </div>
   )
