@@ -105,7 +105,8 @@ func (c *Collection) ReadLines(values map[string]any, lines []string) map[string
 	return answers
 }
 
-// unreadLines returns those "question: answer" lines whose content can't be parsed into an answer's field.
+// unreadLines returns the "question: answer" lines that name no known question or whose answer can't be parsed,
+// except those that say "answer later". The record's values determine its questions.
 func (c *Collection) unreadLines(values map[string]any, lines []string) []string {
 	questions := c.labelled(values)
 	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {

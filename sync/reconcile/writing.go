@@ -130,7 +130,8 @@ type under struct {
 
 func (m *under) check() error { return nil }
 
-// least returns what all readers are remembered to have, or nil if one has no usable memory.
+// least returns the sync state that all of a bundle's recipients are known to hold, which the bundle can omit. It
+// returns nil if one has no usable memory.
 func (s *Session) least(readers []Reader) *Memory {
 	for _, r := range readers {
 		if !s.usable(r) {

@@ -103,8 +103,8 @@ func (p Case) isAbout(n neighbour) bool {
 	return n.likeness >= sameMatter
 }
 
-// ballot adds to the model's votes on a question those of the nearest cases among all, and of habit, which holds the
-// newest cases of the same kind.
+// ballot scores the answers to one question about a petition, such as its topic. It adds up the votes of the shipped
+// model (r), of the most similar earlier cases (all), and of the newest cases of the same kind (habit).
 func (o Office) ballot(question int, r reading, all, habit []neighbour) ballot {
 	shipped, votes, classOf := r.ballot(question), map[string]float64{}, map[string]string{}
 	for _, class := range Classes[question] {
