@@ -1,8 +1,8 @@
 package wire
 
-// dictionary is the sample text on which the compression model is trained before it codes a segment. It comes from
-// made-up data, and TestDictionaryIsWhatIsTrained writes this file with -update. It belongs to the format: another one
-// would be another coding.
+// dictionary is text that the predictor has read before it reads anything else. It was
+// trained on made-up data by TestDictionaryIsWhatIsTrained, whose -update writes this
+// file. It belongs to the format: another one would be another coding.
 var dictionary = []string{
 	"Giấy ủy quyền: người nộp xin rút hồ sơ",
 	"hongochung80@gmail.com",
