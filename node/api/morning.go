@@ -69,7 +69,7 @@ func (s *server) firstDeadline(c *schema.Collection, v *engine.View) list[label]
 		return nil
 	}
 	day := time.UnixMilli(*first).In(s.Pack().Zone()).Format("02/01/2006")
-	return list[label]{{"đã gia hạn, hạn ban đầu " + day, "extended, first due on " + day}}
+	return list[label]{{VI: "đã gia hạn, hạn ban đầu " + day, EN: "extended, first due on " + day}}
 }
 
 // markLateness says how far an open record is past its first deadline. In a list of late work, that replaces the
