@@ -20,8 +20,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
-	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/submit/dvcqg"
 	authority "github.com/vungxa/vungxa/node/submit/testauthority"
@@ -35,7 +33,6 @@ const (
 
 var (
 	monday   = time.Date(2026, 11, 23, 2, 30, 0, 0, time.UTC)
-	commune  = sync.OnceValues(func() (*schema.Pack, error) { return packs.Commune() })
 	adapters = submit.Adapters{dvcqg.Adapter()}
 )
 
