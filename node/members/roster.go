@@ -202,6 +202,7 @@ type Report struct {
 	Lines   []crdt.Device `json:"lines"`            // offices' machines that it has a session with
 	Roster  *Roster       `json:"roster,omitempty"` // set if the requester's is older
 	Envoy   bool          `json:"envoy"`            // it has the uplink to the centre
+	Kinds   []string      `json:"kinds,omitempty"`  // of the shared items that it knows; older programs don't say
 
 	// Its last dealing with the authority that takes submissions.
 	AuthorityMS      int64     `json:"authority_ms"`

@@ -96,6 +96,10 @@ var localKinds = map[string]LocalKind{
 	"scan-erasure":  {true, Kept, NoValues},
 	"scan-deleting": {true, Kept, NoValues},
 
+	// What a server's members share and a backup leaves out: the admission key, and the officers' ways to sign in.
+	"admission": {false, Dropped, NoValues}, // a restored server has forgotten which letters were used
+	"account":   {false, Dropped, NoValues}, // each member has taken them into its own list
+
 	// The access log.
 	"access":      {true, Kept, NoValues},
 	"access-ends": {true, Kept, NoValues},

@@ -118,6 +118,13 @@ func (a *Authority) rank() int { return slices.Index(authorityRoles, a.Role) }
 
 // mayCertify checks that the authority may sign for the scopes.
 func (a *Authority) mayCertify(scopes []crdt.Scope) error {
+	if a.isAdmission() {
+		return errAdmitsOnly
+	}
+	return a.covers(scopes)
+}
+
+func (a *Authority) covers(scopes []crdt.Scope) error {
 	for _, s := range scopes {
 		if _, found := slices.BinarySearch(a.Scopes, s); !found {
 			return fmt.Errorf("scope %s isn't one for which the key of the %s certifies", s, a.Role)
@@ -147,7 +154,7 @@ func (a *Authority) mayCertifyKey(other *Authority) error {
 	if other.rank() >= a.rank() {
 		return fmt.Errorf("the key of a %s certifies none of a %s", a.Role, other.Role)
 	}
-	return a.mayCertify(other.Scopes)
+	return a.covers(other.Scopes)
 }
 
 // IsAuthority reports whether a certificate has the type that AddAuthority takes. It doesn't verify it.
@@ -182,8 +189,9 @@ func ReadOwn(cert []byte) (Authority, error) {
 }
 
 type authorityRecord struct {
-	claims Authority
-	cert   []byte
+	claims   Authority
+	cert     []byte
+	admitted bool // an admission key has signed it; such records come after a key's others
 }
 
 // signer returns the key of the root or of a trusted authority by its id, or nil.
@@ -236,16 +244,22 @@ func (d *Directory) verifyAuthority(cert []byte) (a Authority, above []byte, err
 // AddAuthority verifies and stores an authority's certificate, so that what its key signs for its scopes is trusted.
 // All certificates of one key stay valid, so narrowing an authority takes a new key. Its errors wrap ErrCertificate.
 func (d *Directory) AddAuthority(cert []byte) (Authority, error) {
-	a, _, err := d.verifyAuthority(cert)
+	a, above, err := d.verifyAuthority(cert)
 	if err != nil {
 		return Authority{}, err
 	}
+	admitted := d.isAdmissionCertificate(above)
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	id := string(keyID(a.Key))
 	same := func(r authorityRecord) bool { return bytes.Equal(r.cert, cert) }
 	if !a.Key.Equal(d.root) && !slices.ContainsFunc(d.authorities[id], same) {
-		d.authorities[id] = append(d.authorities[id], authorityRecord{a, bytes.Clone(cert)})
+		all := d.authorities[id]
+		place := slices.IndexFunc(all, func(r authorityRecord) bool { return r.admitted })
+		if admitted || place < 0 {
+			place = len(all)
+		}
+		d.authorities[id] = slices.Insert(all, place, authorityRecord{a, bytes.Clone(cert), admitted})
 	}
 	return a, nil
 }
@@ -267,12 +281,12 @@ func (d *Directory) Authorities() (certs [][]byte) {
 	return certs
 }
 
-// Above returns the trusted authorities that have a role, other than the pinned root.
+// Above returns the trusted authorities that have a role, other than the pinned root and admission keys.
 func (d *Directory) Above(role AuthorityRole) (all []Authority) {
 	d.mu.RLock()
 	defer d.mu.RUnlock()
 	for _, records := range d.authorities {
-		if records[0].claims.Role == role {
+		if records[0].claims.Role == role && !records[0].claims.isAdmission() {
 			all = append(all, records[0].claims)
 		}
 	}
@@ -306,7 +320,8 @@ func (d *Directory) Learn(cert []byte) (err error) {
 }
 
 // Way returns the authorities' certificates between the root and a device's or group's certificate. They start at the
-// root's end, the order in which they must be added. The result is empty if the root itself signed cert.
+// root's end, the order in which they must be added. The result is empty if the root itself signed cert,
+// or if the only way leads through an admission key: no peer would accept it, and the office has pinned its own key.
 func (d *Directory) Way(cert []byte) (way [][]byte, err error) {
 	var above []byte
 	if IsGroup(cert) {
@@ -316,7 +331,10 @@ func (d *Directory) Way(cert []byte) (way [][]byte, err error) {
 	}
 	for err == nil && above != nil {
 		way = append(way, above)
-		_, above, err = d.verifyAuthority(above)
+		var a Authority
+		if a, above, err = d.verifyAuthority(above); a.isAdmission() {
+			return nil, nil
+		}
 	}
 	slices.Reverse(way)
 	return way, err

@@ -52,8 +52,12 @@ func (d *Directory) mayAdd(key []byte, held bool) error {
 
 // CheckFrom is like Check, for a certificate received from a peer. A thief of a revoked key could certify a known
 // device again with other peer keys. So a new certificate by a revoked key isn't accepted from an unknown peer, nor
-// from one certified by a revoked key, which may not have heard of the revocation.
+// from one certified by a revoked key, which may not have heard of the revocation. Nothing that an admission key has
+// signed is accepted.
 func (d *Directory) CheckFrom(peer crdt.Device, cert []byte) error {
+	if d.isByAdmissionKey(cert) {
+		return fmt.Errorf("%w: %w", ErrCertificate, errAdmittedByPeer)
+	}
 	if err := d.Check(cert); err != nil || !d.byCutKey(cert) {
 		return err
 	}

@@ -202,6 +202,9 @@ func (s *Session) greeted(m message) {
 // vouches adds an authority's certificate to the session, and reports whether it is valid and new to this node. A node
 // that has pinned a lower authority needs none of those above it.
 func (s *Session) vouches(cert []byte) bool {
+	if s.dir.CheckFrom(s.config.Peer, cert) != nil {
+		return false
+	}
 	a, err := s.dir.AddAuthority(cert)
 	return err == nil && !a.Key.Equal(s.config.Root) && !slices.ContainsFunc(s.config.Authorities, func(k []byte) bool { return bytes.Equal(k, cert) })
 }

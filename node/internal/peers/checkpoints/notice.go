@@ -194,7 +194,9 @@ func (n *Notices) accept(encoded []byte) error {
 		return fmt.Errorf("notice of revocation: %w", err)
 	}
 	for _, certificate := range received.Certificates {
-		_ = self.Directory.Learn(certificate) // If one that matters is refused, so is the chain.
+		if self.Directory.CheckFrom(crdt.Device{}, certificate) == nil {
+			_ = self.Directory.Learn(certificate) // If one that matters is refused, so is the chain.
+		}
 	}
 	chain, err := identity.DecodeChain(received.Chain)
 	if err != nil {
