@@ -35,6 +35,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/machine/integrations"
+	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -137,8 +139,13 @@ type Daemon struct {
 	revocation  *checkpoints.Notices
 	blocks      *blocklist.List
 	vault       *restricted.Vault
-	cluster     *cluster.Cluster
-	writer      *authority.Writer
+
+	protector    *protection.Service
+	officeSheet  *officesheet.Service
+	byOfficeCode bool // a code from the main machine has opened the key file
+
+	cluster *cluster.Cluster
+	writer  *authority.Writer
 
 	// The page.
 	front        *front

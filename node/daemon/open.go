@@ -140,6 +140,9 @@ func (d *Daemon) openEngine() (err error) {
 		return err
 	}
 	d.openVault()
+	if err := d.openOfficeSheet(); err != nil {
+		return err
+	}
 	d.transfer = d.newReleaseTransfer()
 	d.numbers = &reception.Numbers{
 		Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil,
@@ -169,10 +172,11 @@ func (d *Daemon) roleOf(device crdt.Device) (identity.Role, bool) {
 
 // openKeys opens the key file, without which nothing in the data directory can be read.
 func (d *Daemon) openKeys() (err error) {
-	d.ring, err = keyring.Open(d.dir, d.opts.Rand, slices.Concat(d.opts.Secrets, d.opts.unlockedBy)...)
-	if err != nil {
+	secrets := slices.Concat(d.opts.Secrets, d.opts.unlockedBy)
+	if d.ring, err = keyring.Open(d.dir, d.opts.Rand, secrets...); err != nil {
 		return err
 	}
+	_, d.byOfficeCode = d.ring.ByOfficeCode(secrets...)
 	p := d.ring.Protection()
 	d.opts.Log.Debug("the key file is open", "protection", p.Class, "slots", len(p.Slots))
 	if p.Damaged {

@@ -84,6 +84,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeAddressesPart(),
 		d.officeLookupPart(),
 		d.firstSyncPart(),
+		d.officeSheet.Part(),
 		d.blocks.Part(),
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),

@@ -39,7 +39,8 @@ func (d *Daemon) protectionPart() part.Part {
 			OpenKey: func(passphrase string) (ed25519.PrivateKey, error) { return d.desk.OpenKey("", passphrase) },
 		}
 	}
-	return protection.New(cfg).Part()
+	d.protector = protection.New(cfg)
+	return d.protector.Part()
 }
 
 // administrator returns the administrator with a handle, or the first one for "".

@@ -44,7 +44,7 @@ func IsRecoveryCode(dir, typed string) bool { return protection.IsRecoveryCode(d
 // can't be opened.
 func NeedsRecoveryCode(dir string) bool {
 	slots, err := keyring.Read(dir)
-	return err == nil && slots.Has(keyring.Sheet) && !slots.Has(keyring.Beside)
+	return err == nil && slots.HasSheet() && !slots.Has(keyring.Beside)
 }
 
 func (d *Daemon) guardPart() part.Part {

@@ -85,6 +85,9 @@ func (p Protection) Has(kind Kind) bool {
 	return slices.ContainsFunc(p.Slots, func(s Slot) bool { return s.Is(kind) })
 }
 
+// HasSheet reports whether a recovery sheet can open the store: the machine's own, or its office's.
+func (p Protection) HasSheet() bool { return p.Has(Sheet) || p.Has(OfficeSheet) }
+
 // Is reports whether the slot is of a kind.
 func (s Slot) Is(kind Kind) bool { return s.Kind == kind.String() }
 
@@ -98,7 +101,7 @@ func (f *file) rotating() bool {
 
 func (f *file) protection() Protection {
 	p := Protection{Class: ClassUnknown, StoreID: f.slots[0].StoreID, Damaged: !f.sound, Rotating: f.rotating()}
-	if slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == Sheet }) {
+	if slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == Sheet || b.Kind == OfficeSheet }) {
 		p.Class = ClassPassword // A person has to type it.
 	}
 	for _, k := range slices.Backward(weakest) {

@@ -31,7 +31,7 @@ const (
 	answerSize  = 16
 )
 
-// Subject names the machine that a province's slot belongs to. An answer is valid only for the subject in its request.
+// Subject names the machine that a slot belongs to. An answer is valid only for the subject in its request.
 type Subject [subjectSize]byte
 
 // recipientSlot holds the public-key parameters (params.Key) of a slot that a recovery sheet or the province opens.
@@ -43,7 +43,7 @@ type recipientSlot struct {
 
 const recipientHead = 2*pointSize + subjectSize
 
-func (k Kind) hasRecipient() bool { return k == Sheet || k == Escrow }
+func (k Kind) hasRecipient() bool { return k == Sheet || k == Escrow || k == OfficeSheet }
 
 func (s recipientSlot) head() []byte {
 	return slices.Concat(s.recipient[:], s.ephemeral[:], s.subject[:])
@@ -99,6 +99,9 @@ func addRecipient(p *params, s Secret, keys []Keys, rand io.Reader) ([]byte, err
 	answer, err := slot.answer(ephemeral, s.recipient)
 	if err != nil {
 		return nil, fmt.Errorf("wrap the data key for a recipient: %w", err)
+	}
+	if s.ephemeral != [pointSize]byte{} {
+		slot.ephemeral, answer = s.ephemeral, s.key[:answerSize]
 	}
 	p.Key = slot.head()
 	for _, k := range keys {
@@ -161,7 +164,7 @@ func SheetSecret(typed string) (Secret, error) {
 	return Secret{Kind: Sheet, key: [KeySize]byte(scalar), recipient: [pointSize]byte(public)}, nil
 }
 
-// RecoverySecrets reads a code that is either a sheet's or a province's answer. The two look alike.
+// RecoverySecrets reads a code that is a sheet's, or the answer of a province or a main machine. They look alike.
 func RecoverySecrets(typed string) ([]Secret, error) {
 	sheet, err := SheetSecret(typed)
 	if err != nil {
@@ -170,7 +173,7 @@ func RecoverySecrets(typed string) ([]Secret, error) {
 	code, err := parseDigits(typed, answerSize)
 	answer := Secret{Kind: Escrow}
 	copy(answer.key[:], code)
-	return []Secret{sheet, answer}, err
+	return []Secret{sheet, answer, {Kind: OfficeSheet, key: answer.key}}, err
 }
 
 // EscrowTo returns the secret from which a machine's slot for its province is made. It opens nothing.
@@ -197,14 +200,18 @@ func EscrowTo(province ed25519.PublicKey, machine Subject) (Secret, error) {
 
 // EscrowRequest returns the digits that a province needs to open the key file in a directory, or "" if the file has no
 // slot for a province. They are no secret.
-func EscrowRequest(dir string) (string, error) {
+func EscrowRequest(dir string) (string, error) { return request(dir, Escrow) }
+
+func request(dir string, kind Kind) (string, error) {
 	f, err := readFile(dir)
 	if err != nil {
 		return "", err
 	}
 	for _, b := range f.slots {
-		if b.Kind == Escrow {
-			slot := recipientOf(b.Params)
+		if b.Kind != kind {
+			continue
+		}
+		if slot := recipientOf(b.Params); kind == Escrow || slot.subject != (Subject{}) {
 			return formatDigits(slices.Concat(slot.subject[:], slot.ephemeral[:])), nil
 		}
 	}
@@ -213,20 +220,25 @@ func EscrowRequest(dir string) (string, error) {
 
 // AnswerEscrow answers a request with the province's key, and returns the machine that the answer opens.
 func AnswerEscrow(province ed25519.PrivateKey, request string) (answer string, machine Subject, err error) {
+	scalar := sha512.Sum512(province.Seed()) // RFC 8032, section 5.1.5
+	return answerRequest(x25519(scalar[:]), request)
+}
+
+var errNoRequest = node.Errorf(node.Invalid, "Đây không phải mã yêu cầu của một máy.",
+	"these digits aren't a machine's request")
+
+func answerRequest(private *ecdh.PrivateKey, request string) (answer string, machine Subject, err error) {
 	b, err := parseDigits(request, subjectSize+pointSize)
 	if err != nil {
 		return "", machine, err
 	}
-	scalar := sha512.Sum512(province.Seed()) // RFC 8032, section 5.1.5
-	private := x25519(scalar[:])
 	slot := recipientSlot{
 		recipient: [pointSize]byte(private.PublicKey().Bytes()), ephemeral: [pointSize]byte(b[subjectSize:]),
 		subject: Subject(b),
 	}
 	code, err := slot.answer(private, slot.ephemeral)
 	if err != nil {
-		return "", machine, node.Errorf(node.Invalid, "Đây không phải mã yêu cầu của một máy.",
-			"these digits aren't a machine's request")
+		return "", machine, errNoRequest
 	}
 	return formatDigits(code), slot.subject, nil
 }

@@ -156,6 +156,8 @@ func (f *file) closed(secrets []Secret) error {
 	given := func(k Kind) bool { return slices.ContainsFunc(secrets, func(s Secret) bool { return s.Kind == k }) }
 	has := func(k Kind) bool { return slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == k }) }
 	switch {
+	case given(Sheet) && has(OfficeSheet) && !has(Sheet):
+		return errNotOfficeCode
 	case given(Sheet):
 		return node.Errorf(node.Unauthenticated,
 			"Mã này không mở được dữ liệu của máy này. Có thể đó là tờ khôi phục cũ, hoặc của máy khác.",
@@ -176,6 +178,11 @@ func (f *file) closed(secrets []Secret) error {
 		return node.Errorf(node.Unauthenticated,
 			"Kho này mở bằng khóa trong biến môi trường hoặc systemd credential. Hãy đặt VUNGXA_KEY, hoặc chạy với --key-env TÊN.",
 			"this store opens with a key in an environment variable or a systemd credential; set VUNGXA_KEY, or run with --key-env NAME")
+	}
+	if has(OfficeSheet) && !has(Sheet) {
+		return node.Errorf(node.Unauthenticated,
+			"Hãy gõ mật khẩu của bạn, hoặc mã mà máy chính cấp cho máy này.",
+			"type your password, or a code that the main machine has made for this one")
 	}
 	if has(Sheet) {
 		return node.Errorf(node.Unauthenticated, "Chưa ai có mật khẩu mở được kho này. Hãy gõ mã trên tờ khôi phục.",
@@ -243,9 +250,11 @@ var errFull = node.Errorf(node.Conflict, "Tệp khóa đã đủ %d cách mở; 
 	"the key file has all its %d slots; remove one", SlotsMax)
 
 // free returns the lowest unused slot number, or 0 if there is none. A damaged slot's number counts as used.
-func (r *Ring) free() uint8 {
+func (r *Ring) free() uint8 { return lowestFree(r.file.mask) }
+
+func lowestFree(used uint16) uint8 {
 	for n := uint8(1); n <= SlotsMax; n++ {
-		if r.file.mask&(1<<(n-1)) == 0 {
+		if used&(1<<(n-1)) == 0 {
 			return n
 		}
 	}

@@ -27,6 +27,7 @@ const (
 	Beside      Kind = 4 // a key in the slot itself: opens for everyone who has the disk
 	Sheet       Kind = 5 // the code on a printed recovery sheet
 	Escrow      Kind = 6 // an answer from the province's key
+	OfficeSheet Kind = 7 // an answer that the main machine works out from the office's recovery sheet
 
 	// Opened is no kind of slot. It is the data key itself, which a process hands on in memory; see [Ring.Secret].
 	Opened Kind = 255
@@ -34,7 +35,7 @@ const (
 
 var kindNames = map[Kind]string{
 	Password: "password", KeyFile: "key-file", Environment: "environment", Beside: "none",
-	Sheet: "recovery-sheet", Escrow: "province",
+	Sheet: "recovery-sheet", Escrow: "province", OfficeSheet: "office-sheet",
 }
 
 // String is the kind as commands and the HTTP interface call it.
@@ -51,8 +52,9 @@ type Secret struct {
 	password string
 	key      [KeySize]byte
 
-	recipient [pointSize]byte // of a Sheet or Escrow slot
-	subject   Subject         // of an Escrow slot
+	recipient [pointSize]byte // of a Sheet, Escrow or OfficeSheet slot
+	subject   Subject         // of an Escrow or OfficeSheet slot
+	ephemeral [pointSize]byte // of the OfficeSheet slot that key answers; see [Ring.ByOfficeCode]
 
 	store  [16]byte // that an Opened key belongs to
 	number uint64   // of an Opened key
@@ -124,7 +126,7 @@ type params struct {
 	MemoryKiB uint32 // argon2id; 0 for other kinds
 	Passes    uint32
 	Lanes     uint8
-	Key       []byte // of a Beside slot the secret itself, of a Sheet or Escrow slot a recipientSlot; else empty
+	Key       []byte // of a Beside slot the secret itself, of a slot for a recipient a recipientSlot; else empty
 }
 
 // The password-hashing cost of a new slot, and the highest cost that a key file may ask for. More is refused before any
@@ -145,7 +147,7 @@ func (p params) check(kind Kind) bool {
 			p.Passes >= 1 && p.Passes <= passesMax && len(p.Key) == 0
 	case Beside:
 		return len(p.Key) == KeySize && p.MemoryKiB == 0 && p.Passes == 0 && p.Lanes == 0
-	case Sheet, Escrow:
+	case Sheet, Escrow, OfficeSheet:
 		tags := len(p.Key) - recipientHead
 		return (tags == tagSize || tags == 2*tagSize) && p.MemoryKiB == 0 && p.Passes == 0 && p.Lanes == 0
 	}
@@ -189,7 +191,7 @@ func (s Secret) wrappingKey(p params) ([]byte, error) {
 			return nil, err
 		}
 		secret = answer
-	case Escrow:
+	case Escrow, OfficeSheet:
 		secret = s.key[:answerSize]
 	}
 	return expand(secret, p)

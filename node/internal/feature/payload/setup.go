@@ -6,7 +6,8 @@ type Founding struct {
 	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
 	Officer FoundingOfficer `json:"officer" doc:"The first officer, who has every role."`
 
-	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
+	Sheet  *RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
+	Shared bool           `json:"shared,omitempty" doc:"The sheet serves all machines, which also share passwords."`
 }
 
 // RecoverySheet is a sheet that a person has printed and typed back. The node keeps only a public key for it.

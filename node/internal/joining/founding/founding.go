@@ -110,6 +110,7 @@ type firstNode struct {
 	authority   []byte         // the certificate that says what the authority's key or group may sign
 	secret      keyring.Secret // protects the store's key
 	password    string         // of the first officer; may be empty
+	shared      bool           // secret is a recovery sheet that becomes the office sheet
 }
 
 // write fills the directory. node.json comes last, because that file makes a directory a node.
@@ -118,6 +119,9 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 		return err
 	}
 	ring, err := c.CreateKeys(n.config, n.secret)
+	if err == nil && n.shared {
+		err = ring.SetOfficeSheet(n.secret, protection.SheetLabel(c.Now()))
+	}
 	if err != nil {
 		return err
 	}
@@ -138,7 +142,7 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 func (c Config) CreateKeys(config *home.Config, secret keyring.Secret) (*keyring.Ring, error) {
 	label := ""
 	switch secret.Kind {
-	case keyring.Sheet:
+	case keyring.Sheet, keyring.OfficeSheet:
 		config.Protected, label = true, protection.SheetLabel(c.Now())
 	case 0:
 		secret = keyring.BesideSecret()

@@ -34,6 +34,8 @@ type OfficeRequest struct {
 	Organisation string
 	// Sheet is the secret of a recovery sheet, which makes the office a protected one. It may be empty.
 	Sheet keyring.Secret
+	// Shared makes that sheet the office sheet, so that the office's machines share it and their passwords.
+	Shared bool
 }
 
 // OfficeResult describes an office that has been founded.
@@ -49,6 +51,10 @@ func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, err
 	if err != nil {
 		return OfficeResult{}, err
 	}
+	if r.Shared && r.Sheet.Kind != keyring.Sheet {
+		return OfficeResult{}, node.Errorf(node.Invalid, "Văn phòng dùng chung một tờ khôi phục thì phải có tờ đó.",
+			"an office whose machines share a recovery sheet needs that sheet")
+	}
 	machine := cmp.Or(r.Machine, defaultOfficeMachine)
 	officer, err := firstOfficer(r.Officer)
 	if err := errors.Join(err, CheckMachineName(machine)); err != nil {
@@ -59,7 +65,7 @@ func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, err
 		return OfficeResult{}, err
 	}
 	n.config.HTTP, n.config.Officers = r.HTTP, []home.Officer{officer}
-	n.secret, n.password = r.Sheet, r.Password
+	n.secret, n.password, n.shared = r.Sheet, r.Password, r.Shared
 	if err := Create(cfg.Dir, func() error { return cfg.write(ctx, n) }); err != nil {
 		return OfficeResult{}, err
 	}

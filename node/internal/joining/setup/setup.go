@@ -121,7 +121,7 @@ func (w *Wizard) FoundOffice(ctx context.Context, f payload.Founding) (officer s
 	}
 	result, err := founding.Office(context.WithoutCancel(ctx), w.cfg.Founding, founding.OfficeRequest{
 		Commune: f.Commune, Machine: f.Machine, Officer: f.Officer.Name, Password: f.Officer.Password, HTTP: w.cfg.Page,
-		Sheet: sheet,
+		Sheet: sheet, Shared: f.Shared,
 	})
 	w.finish(err == nil)
 	return result.Officer, err

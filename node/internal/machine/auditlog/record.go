@@ -143,7 +143,7 @@ func (r Recorder) CatchUp(dir string) error {
 	var slots []string
 	if protection, err := keyring.Read(dir); err == nil && !protection.Damaged { // The settings report a damaged file.
 		for _, slot := range protection.Slots {
-			if !protection.Has(keyring.Sheet) || !isAutomatic(slot) {
+			if !protection.HasSheet() || !isAutomatic(slot) {
 				slots = append(slots, strings.TrimSpace(slot.Kind+" "+slot.Label))
 			}
 		}
@@ -156,9 +156,11 @@ func (r Recorder) CatchUp(dir string) error {
 	)
 }
 
-// isAutomatic reports whether a protected node makes a slot by itself: for an officer's password, or for its province.
+// isAutomatic reports whether a protected node makes a slot by itself: for an officer's password, for its province, or
+// for its office's sheet.
 func isAutomatic(slot keyring.Slot) bool {
-	return slot.Is(keyring.Escrow) || slot.Is(keyring.Password) && strings.HasPrefix(slot.Label, "officer ")
+	return slot.Is(keyring.Escrow) || slot.Is(keyring.OfficeSheet) ||
+		slot.Is(keyring.Password) && strings.HasPrefix(slot.Label, "officer ")
 }
 
 func (r Recorder) recordPending() error {

@@ -162,7 +162,7 @@ func (s Service) HasRecoveryKey(folder string) bool {
 // sheetOpens reports whether the backups are those of a protected machine, which its recovery sheet opens.
 func (s Service) sheetOpens() bool {
 	slots, err := keyring.Read(s.Node.Dir)
-	return err == nil && s.Node.Self.Config.Protected && slots.Has(keyring.Sheet) && !slots.Has(keyring.Beside)
+	return err == nil && s.Node.Self.Config.Protected && slots.HasSheet() && !slots.Has(keyring.Beside)
 }
 
 // KeySlots returns the keys that open the store.

@@ -51,7 +51,7 @@ func Holds(config *home.Config, slots keyring.Protection) bool {
 func MayBeLocked(dir string) bool {
 	config, err := home.ReadConfig(dir)
 	slots, _ := keyring.Read(dir) // Opening the node reports a key file that can't be read.
-	return err == nil && (config.Protected || slots.Has(keyring.Sheet) || home.IsThere(dir, fileMarker))
+	return err == nil && (config.Protected || slots.HasSheet() || home.IsThere(dir, fileMarker))
 }
 
 // CheckConvertible returns the reason why the node in a directory can't be converted, if there is one.
@@ -141,7 +141,7 @@ func Settle(dir string, ring *keyring.Ring) error {
 	switch {
 	case ring.Protection().Rotating:
 		return nil
-	case errors.Is(err, fs.ErrNotExist) && ring.Protection().Has(keyring.Sheet):
+	case errors.Is(err, fs.ErrNotExist) && ring.Protection().HasSheet():
 		return markProtected(dir) // Any officer can edit node.json, which must not keep her slot from being removed.
 	case errors.Is(err, fs.ErrNotExist):
 		return nil

@@ -72,6 +72,6 @@ func (s *Service) renewSheet(ctx context.Context, caller route.Caller, in *struc
 		return done, err
 	}
 	return done, s.keeper.change(func(ring *keyring.Ring) error {
-		return ring.Swap(sheet, SheetLabel(s.cfg.Now()), isSheet)
+		return ring.Swap(sheet, SheetLabel(s.cfg.Now()), func(slot keyring.Slot) bool { return slot.Is(keyring.Sheet) })
 	})
 }

@@ -87,6 +87,9 @@ func unlockingStamps(accounts *auth.Auth, pack *schema.Pack, machine identity.Ro
 	return administrators
 }
 
+// ChangeKeys opens the key file and lets apply change it, while nothing else in this process does.
+func (s *Service) ChangeKeys(apply func(*keyring.Ring) error) error { return s.keeper.change(apply) }
+
 // Part returns what protection adds to a node. It must follow the part that signs officers in.
 func (s *Service) Part() part.Part {
 	p := part.Part{Name: "protection", Routes: Routes(s)}

@@ -40,7 +40,8 @@ func sheetDay(slots keyring.Protection) string {
 	return ""
 }
 
-func isSheet(slot keyring.Slot) bool { return slot.Is(keyring.Sheet) }
+// isSheet selects the slots of the machine's own sheet and of its office's.
+func isSheet(slot keyring.Slot) bool { return slot.Is(keyring.Sheet) || slot.Is(keyring.OfficeSheet) }
 
 // NewRecoveryCode is the code for a sheet. It opens nothing until it is sent back in a RecoverySheet.
 type NewRecoveryCode struct {
