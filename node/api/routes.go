@@ -16,6 +16,9 @@ import (
 // registerParts registers the routes that features declare themselves.
 func (s *server) registerParts() {
 	for _, r := range s.Routes {
+		if r.Guard.Scheme == route.SetupScheme {
+			r.Operation = s.atSetup(r.Method, r.Path, r.ID, r.Summary)
+		}
 		s.add(r)
 	}
 }

@@ -118,7 +118,7 @@ func (s *server) registerSetup() {
 // atSetup describes an operation that needs the setup link, and works only while there is no office.
 func (s *server) atSetup(method, path, id, summary string) route.Operation {
 	op := route.Open(method, path, id, summary)
-	op.MaxBodyBytes, op.Guard.Scheme = maxBody, "setup"
+	op.MaxBodyBytes, op.Guard.Scheme = maxBody, route.SetupScheme
 	op.Guard.Check = func(ctx huma.Context, next func(huma.Context)) {
 		r, w := humago.Unwrap(ctx)
 		switch {

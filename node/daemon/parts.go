@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
@@ -199,6 +200,7 @@ func describedRoutes() []route.Route {
 		residents.Routes(nil),
 		restricted.Routes(nil),
 		protection.Routes(nil),
+		setup.Routes(nil),
 	)
 }
 

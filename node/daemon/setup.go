@@ -6,10 +6,14 @@ import (
 	"net"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
-	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // Setup serves the wizard of the first start, and then opens the new node at the same address.
@@ -42,8 +46,29 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 	}
 	wizard := setup.New(setup.Config{
 		Page: l.Addr().String(), Founding: foundingConfig(dir, opts), Newcomer: newcomer, Log: opts.Log,
+		FirstSteps:   firstSteps(dir, opts),
+		BackupPlaces: func() []api.StickPlace { return backups.Places(dir, usbdrive.Disks(), home.SameDisk) },
 	})
 	return &Setup{dir: dir, opts: opts, front: newFront(l, opts.Log), secret: secret, wizard: wizard}, nil
+}
+
+// firstSteps returns what stores a new office's letter and its place for backups.
+func firstSteps(dir string, opts Options) func(context.Context, *home.Self, *keyring.Ring, api.Founding) error {
+	return func(ctx context.Context, self *home.Self, ring *keyring.Ring, f api.Founding) error {
+		d := unopened(dir, opts)
+		d.self, d.ring = self, ring
+		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine)
+		if err != nil {
+			return err
+		}
+		if f.Letter != "" {
+			err = provincejoin.FoundedBy(d.engine, f.Letter, opts.Now())
+		}
+		if err == nil && f.Backups != "" {
+			err = d.dailyBackups().Begin(ctx, self.Config.Officers[0].Name, f.Backups)
+		}
+		return errors.Join(err, d.Close())
+	}
 }
 
 // URL returns the wizard's address, with the secret that allows using it.
@@ -59,7 +84,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 		Setup: &api.Setup{
 			Secret: s.secret, Found: s.wizard.FoundOffice, FoundProvince: s.wizard.FoundProvince, Newcomer: s.wizard,
 		},
-		Routes: []route.Route{protection.SheetRoute(s.opts.Rand)},
+		Routes: append(setup.Routes(s.wizard), protection.SheetRoute(s.opts.Rand)),
 	}))
 	defer s.wizard.Close()
 	select {

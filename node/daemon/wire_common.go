@@ -124,7 +124,7 @@ func (d *Daemon) stuckLogsPart() part.Part {
 }
 
 func (d *Daemon) backups() backups.Service {
-	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Mounted}
+	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Disks}
 }
 
 // acts returns the audit log.

@@ -22,6 +22,7 @@ var lettersForm = template.Must(template.New("letters").Parse(lettersPage))
 // printed is the content of an invitation letter.
 type printed struct {
 	Commune, Address, Code, Until, By string
+	CommuneCode                       string
 	QR                                template.HTML
 }
 
@@ -38,6 +39,7 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		}
 		until := time.UnixMilli(i.UntilMS).In(due.Vietnam).Format("02/01/2006")
 		letter := printed{Commune: d.presentName(i.Commune), Address: address, Code: i.Code, Until: until, QR: qr}
+		letter.CommuneCode = i.Commune
 		if !strings.HasPrefix(i.By, "console:") { // an account on the server means nothing to the commune
 			letter.By = i.By
 		}

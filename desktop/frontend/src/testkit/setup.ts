@@ -28,3 +28,10 @@ Object.defineProperty(Element.prototype, 'scrollIntoView', {
 }) // as Chromium's
 Element.prototype.scrollTo = () => undefined
 Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true })
+Blob.prototype.text = function text() {
+  return new Promise((resolve) => {
+    const reader = new FileReader()
+    reader.addEventListener('load', () => resolve(typeof reader.result === 'string' ? reader.result : ''))
+    reader.readAsText(this)
+  })
+}

@@ -30,6 +30,11 @@ func (d drive) external(system volume) bool {
 	return d.kind == driveRemovable || d.kind == driveFixed && pluggable && !d.sharesDisk(system)
 }
 
+// secondary reports whether a drive lies on a built-in disk that the system doesn't run from.
+func (d drive) secondary(system volume) bool {
+	return d.kind == driveFixed && len(d.disks) > 0 && !d.external(system) && !d.sharesDisk(system)
+}
+
 // parseExtents returns the disks in a VOLUME_DISK_EXTENTS: a count, then from offset 8 extents of
 // 24 bytes, each of which begins with its disk's number.
 func parseExtents(b []byte) (disks []string) {

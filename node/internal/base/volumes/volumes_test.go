@@ -49,6 +49,9 @@ func TestAUSBHardDiskIsExternal(t *testing.T) {
 		if got := test.drive.external(system); got != test.want {
 			t.Errorf("%s is external: %v", test.name, got)
 		}
+		if got := test.drive.secondary(system); got != (test.name == "a second internal disk") {
+			t.Errorf("%s is a second built-in disk: %v", test.name, got)
+		}
 	}
 }
 

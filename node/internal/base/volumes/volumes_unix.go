@@ -10,6 +10,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// Secondary returns nothing, because a second disk is mounted where USB drives are.
+func Secondary() []string { return nil }
+
 func volumeOf(path string) volume {
 	var stat unix.Stat_t
 	if unix.Stat(path, &stat) != nil {

@@ -14,7 +14,12 @@ const (
 )
 
 // External returns the roots, such as `E:\`, of the USB drives, USB hard disks and memory cards.
-func External() (roots []string) {
+func External() []string { return rootsOf(drive.external) }
+
+// Secondary returns the roots of the built-in disks other than the system's.
+func Secondary() []string { return rootsOf(drive.secondary) }
+
+func rootsOf(wanted func(d drive, system volume) bool) (roots []string) {
 	letters, err := windows.GetLogicalDrives()
 	if err != nil {
 		return nil
@@ -24,7 +29,7 @@ func External() (roots []string) {
 		system = volumeOf(dir)
 	}
 	for i := range 26 {
-		if root := string(rune('A'+i)) + `:\`; letters&(1<<i) != 0 && driveAt(root).external(system) {
+		if root := string(rune('A'+i)) + `:\`; letters&(1<<i) != 0 && wanted(driveAt(root), system) {
 			roots = append(roots, root)
 		}
 	}

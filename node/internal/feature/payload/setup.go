@@ -8,6 +8,9 @@ type Founding struct {
 
 	Sheet  *RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
 	Shared bool           `json:"shared,omitempty" doc:"The sheet serves all machines, which also share passwords."`
+
+	Letter  string `json:"letter,omitempty" maxLength:"400" doc:"The province's invitation, by which it then joins."`
+	Backups string `json:"backups,omitempty" maxLength:"4096" doc:"A place for daily backups. It needs a sheet."`
 }
 
 // RecoverySheet is a sheet that a person has printed and typed back. The node keeps only a public key for it.

@@ -63,6 +63,16 @@ func Delete(path string, right schema.Right, id, summary string) Operation {
 	return Operation{Method: http.MethodDelete, Path: path, Right: right, ID: id, Summary: summary}
 }
 
+// SetupScheme names the secret in the link that a machine without a node prints. Package api checks it.
+const SetupScheme = "setup"
+
+// Setup describes a route of the first start's wizard, which needs that secret.
+func Setup(method, path, id, summary string) Operation {
+	op := Open(method, path, id, summary)
+	op.Guard.Scheme = SetupScheme
+	return op
+}
+
 // Open describes a public route. Its handler gets an empty Caller.
 func Open(method, path, id, summary string) Operation {
 	return Operation{Method: method, Path: path, ID: id, Summary: summary, Public: true}

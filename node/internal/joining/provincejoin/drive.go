@@ -80,6 +80,24 @@ func (j *Joiner) swapFiles(path string, code join.Code) (answer []byte, err erro
 	return nil, drive.Write(requestFile(code.ID), request)
 }
 
+// answerOnDrives returns the answer to a request that has travelled, if a drive that is plugged in has brought it.
+func (j *Joiner) answerOnDrives(p *pending, code join.Code) []byte {
+	if !p.OnDrive || j.cfg.Drives == nil {
+		return nil
+	}
+	for _, place := range j.cfg.Drives() {
+		drive, err := usbdrive.Open(j.cfg.Dir, place.Path)
+		if err != nil {
+			continue // The page's button says what is wrong with a drive.
+		}
+		answer, err := drive.Read(answerFile(code.ID))
+		if errors.Join(err, drive.Close()) == nil {
+			return answer
+		}
+	}
+	return nil
+}
+
 // The rest of this file is the province's half of the exchange of files.
 
 // RequestsOn returns the names of the requests on a drive.

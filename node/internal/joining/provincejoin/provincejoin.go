@@ -7,7 +7,7 @@
 //  2. The province certifies the office's key and answers. Its own key may be sealed, and the network may be down, so
 //     the office keeps the code as a local item and retries in the background, also after a restart.
 //  3. A person confirms the province's name, because whoever wrote the letter chose where it leads. Only then does the
-//     office trust the province's servers and sync with them.
+//     office trust the province's servers and sync with them. An office that was founded with the letter skips this.
 //
 // Package province has the messages and the province's rules, and sync/join has the channel.
 package provincejoin
@@ -54,9 +54,11 @@ type Config struct {
 	Revoked func() error
 	// Connect starts syncing with a server of the province.
 	Connect func(replica.Peer) error
-	Zone    *time.Location // for dates in messages
-	Now     func() time.Time
-	Rand    io.Reader
+	// Drives, unless nil, returns the USB drives that are plugged in. An answer on one of them is taken by itself.
+	Drives func() []payload.StickPlace
+	Zone   *time.Location // for dates in messages
+	Now    func() time.Time
+	Rand   io.Reader
 }
 
 // Items keeps a node's local items. The engine implements it.
@@ -268,6 +270,9 @@ func (j *Joiner) send(ctx context.Context, p *pending) error {
 	_, code, err := ParseLetter(p.Code)
 	if err != nil {
 		return errors.Join(err, j.setPending(nil))
+	}
+	if answer := j.answerOnDrives(p, code); answer != nil {
+		return j.receive(p, code, answer)
 	}
 	request, err := j.request(code)
 	if err != nil {

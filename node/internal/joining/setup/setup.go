@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
@@ -25,7 +26,11 @@ type Config struct {
 	Page     string // host:port of the wizard's page, which the new node keeps
 	Founding founding.Config
 	Newcomer *officejoin.Newcomer
-	Log      *slog.Logger
+	// FirstSteps stores the letter and the place for backups of an office whose store has just been made.
+	FirstSteps func(context.Context, *home.Self, *keyring.Ring, payload.Founding) error
+	// BackupPlaces returns the disks that could take this machine's backups.
+	BackupPlaces func() []payload.StickPlace
+	Log          *slog.Logger
 }
 
 // Wizard backs the routes of the first start. It implements api.Newcomer.
@@ -42,6 +47,7 @@ type Wizard struct {
 	verdict chan bool          // takes the verdict on the words that are shown; nil while none are
 	cancel  context.CancelFunc // ends the attempt to join over the network
 	drive   string
+	draft   SetupDraft
 	sheet   keyring.Secret // of the latest request that had one
 }
 
@@ -51,7 +57,7 @@ var errBusy = node.Errorf(node.Conflict, "Máy đang lập văn phòng hoặc đ
 // New returns a Wizard.
 func New(cfg Config) *Wizard {
 	w := &Wizard{cfg: cfg, done: make(chan struct{}), cancel: func() {}}
-	w.state = payload.Entering{State: "none"}
+	w.state, w.draft.Values = payload.Entering{State: "none"}, map[string]string{}
 	if code := officejoin.DriveCode(cfg.Newcomer); code != "" { // A request was written before this start.
 		w.state = payload.Entering{State: "stick", Code: code}
 	}
@@ -115,16 +121,35 @@ func (w *Wizard) finish(madeNode bool) {
 // FoundOffice creates an office, and returns its first officer's handle. It goes on
 // even if the browser disconnects.
 func (w *Wizard) FoundOffice(ctx context.Context, f payload.Founding) (officer string, err error) {
+	if f.Backups != "" && f.Sheet == nil {
+		return "", errBackupsNeedSheet
+	}
 	sheet, err := w.begin(f.Sheet)
 	if err != nil {
 		return "", err
 	}
-	result, err := founding.Office(context.WithoutCancel(ctx), w.cfg.Founding, founding.OfficeRequest{
+	result, err := founding.Office(context.WithoutCancel(ctx), w.withFirstSteps(f), founding.OfficeRequest{
 		Commune: f.Commune, Machine: f.Machine, Officer: f.Officer.Name, Password: f.Officer.Password, HTTP: w.cfg.Page,
 		Sheet: sheet, Shared: f.Shared,
 	})
 	w.finish(err == nil)
 	return result.Officer, err
+}
+
+var errBackupsNeedSheet = node.Errorf(node.Invalid, "Phải có tờ khôi phục thì mới mở lại được bản sao lưu.",
+	"backups need a recovery sheet, which opens them")
+
+// withFirstSteps makes the letter and the backups part of founding, so that a failure or a power cut leaves no office
+// without them.
+func (w *Wizard) withFirstSteps(f payload.Founding) founding.Config {
+	cfg := w.cfg.Founding
+	cfg.InitStore = func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
+		if err := w.cfg.Founding.InitStore(ctx, self, ring, password); err != nil || f.Letter+f.Backups == "" {
+			return err
+		}
+		return w.cfg.FirstSteps(ctx, self, ring, f)
+	}
+	return cfg
 }
 
 // FoundProvince creates a province's server, and returns its first administrator's handle. It goes on

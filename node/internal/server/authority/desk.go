@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -182,7 +183,7 @@ func (d *Desk) answerOver(ctx context.Context, conn *join.Conn) (err error) {
 	if invitation := d.cfg.MemberInvitation(conn.ID()); invitation != nil {
 		answer, err = invitation.Answer(ctx, request)
 	} else {
-		answer, _, err = d.Answer(request)
+		answer, err = provincejoin.Answer(d.Desk, conn.ID(), request)
 	}
 	if err != nil {
 		return err

@@ -25,6 +25,7 @@ import { definitionCalls } from './definitions'
 import { safetyCalls } from './safety'
 import { sheetCalls } from './sheets'
 import { signInCalls, stepCalls } from './signin'
+import { atSetup, wizardCalls } from './wizard'
 import { suggestionCalls } from './suggestions'
 import type {
   Comparison,
@@ -105,7 +106,6 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
   }
   // A wrong password is also a 401, but it is not the end of a session.
   const knock: Run = <T>(call: Promise<Answer>) => settle<T>(call, () => undefined)
-  const atSetup = (secret: string) => ({ headers: { 'X-Vungxa-Setup': secret } })
   return {
     /** Whether no office has been founded on this machine yet. */
     setupNeeded: async () => (await knock(anonymous.GET('/api/v0/setup'))).needed,
@@ -185,6 +185,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...firewallCalls(client, run),
     ...protectionCalls(client, run),
     ...unlockCalls(anonymous, knock),
+    ...wizardCalls(anonymous, knock),
     ...safetyCalls(client, run),
     ...definitionCalls(client, run),
     ...editorCalls(client, run),

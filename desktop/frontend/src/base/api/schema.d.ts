@@ -4326,6 +4326,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/setup/backup-places": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The other disks and the drives on which this machine could make daily backups. */
+        get: operations["setup-backup-places"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/setup/communes": {
         parameters: {
             query?: never;
@@ -4336,6 +4353,24 @@ export interface paths {
         /** Communes of the national list, the best first. */
         get: operations["setup-communes"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/setup/draft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What has been entered into the wizard so far. */
+        get: operations["setup-draft"];
+        /** Keep what has been entered, in memory, so that a reload loses nothing. */
+        put: operations["keep-setup-draft"];
         post?: never;
         delete?: never;
         options?: never;
@@ -4389,6 +4424,23 @@ export interface paths {
         /** Say whether the office's machine shows the same words. */
         put: operations["join-words"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/setup/letter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Ask the province which commune a letter of invitation is for. */
+        post: operations["setup-letter"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6460,12 +6512,18 @@ export interface components {
             officer: string;
         };
         Founding: {
+            /** @description A place for daily backups. It needs a sheet. */
+            backups?: string;
             /** @description Its code in the national list. */
             commune: string;
+            /** @description The province's invitation, by which it then joins. */
+            letter?: string;
             /** @description What people call this machine; never a person's name. Left out: a name for the first one. */
             machine?: string;
             /** @description The first officer, who has every role. */
             officer: components["schemas"]["FoundingOfficer"];
+            /** @description The sheet serves all machines, which also share passwords. */
+            shared?: boolean;
             /** @description With it, the office is a protected one. */
             sheet?: components["schemas"]["RecoverySheet"];
         };
@@ -10209,10 +10267,29 @@ export interface components {
             /** @description Why nobody can sign in: the province has revoked this machine. */
             revoked?: components["schemas"]["Label"];
         };
+        SetupAddressee: {
+            /** @description Empty: it isn't known, and a person has to choose. */
+            code: string;
+            name: string;
+            province: string;
+            /** @description The province has confirmed the letter. */
+            reached: boolean;
+        };
         SetupCommune: {
             code: string;
             name: string;
             province: string;
+        };
+        SetupDraft: {
+            values: {
+                [key: string]: string;
+            };
+        };
+        SetupLetter: {
+            /** @description Its code, if the letter's file names it. */
+            commune?: string;
+            /** @description The address and the code, as they are printed. */
+            letter: string;
         };
         SetupProvince: {
             code: string;
@@ -19452,6 +19529,35 @@ export interface operations {
             };
         };
     };
+    "setup-backup-places": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StickPlace"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "setup-communes": {
         parameters: {
             query?: {
@@ -19471,6 +19577,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SetupCommune"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "setup-draft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetupDraft"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "keep-setup-draft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetupDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetupDraft"];
                 };
             };
             /** @description A problem */
@@ -19599,6 +19767,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Entering"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "setup-letter": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetupLetter"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SetupAddressee"];
                 };
             };
             /** @description A problem */

@@ -10,6 +10,7 @@ import { folded } from '../../base/format/fold'
 import { showDay } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { printHtml } from '../../base/ui/print'
+import { saveFile } from '../../base/ui/saveFile'
 import dialog from '../../base/ui/dialog.module.css'
 import { FormDialog } from '../../base/ui/Form'
 import { Card, Page } from '../../base/ui/Page'
@@ -33,17 +34,17 @@ export function CommunesPage() {
   )
 }
 
-/** Makes invitations and prints their letters; without `days` it prints those that there are. */
+type LettersOrder = { communes: string[]; invite?: { days: number; address: string }; asFile?: boolean }
+
+/** Prints or saves the letters of some communes, or of all. With `invite` it makes new ones first. */
 function useLetters() {
   const api = useApi()
-  return useWrite(
-    ['province'],
-    async ({ communes, invite }: { communes: string[]; invite?: { days: number; address: string } }) => {
-      const invited = invite === undefined ? communes : (await api.invite({ communes, ...invite })).communes
-      return api.letters(invited)
-    },
-    { onSuccess: ({ html }) => printHtml(html) },
-  )
+  return useWrite(['province'], async ({ communes, invite, asFile = false }: LettersOrder) => {
+    const invited = invite === undefined ? communes : (await api.invite({ communes, ...invite })).communes
+    const { html } = await api.letters(invited)
+    if (asFile) saveFile(new Blob([html], { type: 'text/html' }), `thu-moi-${communes[0] ?? 'cac-xa'}.html`)
+    else printHtml(html)
+  })
 }
 
 /** How long codes last unless the province says otherwise, in days. */
@@ -90,6 +91,7 @@ function Communes({ province }: { province: ProvinceCommunes }) {
           busy={letters.isPending}
           invite={() => invite([commune.code])}
           print={() => letters.mutate({ communes: [commune.code] })}
+          save={atCentre ? undefined : () => letters.mutate({ communes: [commune.code], asFile: true })}
           lost={() => (atCentre ? setLost(commune) : navigate(machinesOf(commune.name)))}
         />
       ),
@@ -194,9 +196,16 @@ function stateText({ state, until_ms, joined_ms, machine }: ProvinceCommune, t: 
   return t(`invite.state.${state}`, { until: day(until_ms), joined: day(joined_ms), machine })
 }
 
-type ButtonsProps = { commune: ProvinceCommune; busy: boolean; invite: () => void; print: () => void; lost: () => void }
+type ButtonsProps = {
+  commune: ProvinceCommune
+  busy: boolean
+  invite: () => void
+  print: () => void
+  save: (() => void) | undefined
+  lost: () => void
+}
 
-function Buttons({ commune, busy, invite, print, lost }: ButtonsProps) {
+function Buttons({ commune, busy, invite, print, save, lost }: ButtonsProps) {
   const { t } = useWords()
   const { state, name } = commune
   const button = (words: string, onClick: () => void) => (
@@ -207,6 +216,7 @@ function Buttons({ commune, busy, invite, print, lost }: ButtonsProps) {
   return (
     <>
       {(state === 'invited' || state === 'invited-anew') && button(t('invite.letter'), print)}
+      {(state === 'invited' || state === 'invited-anew') && save !== undefined && button(t('invite.file'), save)}
       {(state === 'invited' || state === 'invited-anew') && button(t('invite.again'), invite)}
       {state === 'waits' && button(t('invite.refuse'), invite)}
       {(state === 'uninvited' || state === 'old') && button(t('invite.one'), invite)}

@@ -9,15 +9,16 @@ import { wideButton } from '../../machine/signin/Entrance'
 import { shortestPassword } from '../../machine/signin/PasswordDialog'
 import { Form } from '../../base/ui/Form'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { useDraft } from './draft'
 import { useFounding, type FoundingProps } from './useFounding'
 
 export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords()
   const provinces = useQuery({ queryKey: ['provinces'], queryFn: () => api.provinces(secret) })
-  const [province, setProvince] = useState<string | null>(null)
-  const [name, setName] = useState('')
-  const [password, setPassword] = useState('')
-  const [passphrase, setPassphrase] = useState('')
+  const [province, setProvince] = useDraft('province')
+  const [name, setName] = useDraft('name')
+  const [password, setPassword] = useDraft('password')
+  const [passphrase, setPassphrase] = useDraft('passphrase')
   const [tried, setTried] = useState(false)
   const short = (secretText: string) => countCharacters(secretText) < shortestPassword
   const officer = { name: name.trim(), password }
@@ -28,11 +29,11 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
     officer,
     machine: provinces.data?.find(({ code }) => code === province)?.name ?? '',
     submitLabel: t('foundProvince.submit'),
-    send: (sheet) => api.foundProvince(secret, { province: province ?? '', officer, passphrase, sheet }),
+    send: (sheet) => api.foundProvince(secret, { province, officer, passphrase, sheet }),
   })
   const submit = () => {
     setTried(true)
-    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) check.mutate(officer)
+    if (province !== '' && name.trim() !== '' && !short(password) && !short(passphrase)) check.mutate(officer)
   }
   if (sheetForm !== null) return sheetForm
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
@@ -47,9 +48,9 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
         searchable
         filter={byFolded}
         data={(provinces.data ?? []).map(({ code, name: label }) => ({ value: code, label }))}
-        value={province}
-        onChange={setProvince}
-        error={say(province === null, t('foundProvince.needed'))}
+        value={province === '' ? null : province}
+        onChange={(code) => setProvince(code ?? '')}
+        error={say(province === '', t('foundProvince.needed'))}
       />
       <TextInput
         label={t('setup.name')}

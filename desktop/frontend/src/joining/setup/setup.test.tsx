@@ -25,9 +25,10 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   })
   const onFounded = vi.fn()
   await draw(<SetupPage api={api} secret="xyz" onFounded={onFounded} onJoined={vi.fn()} />, { api })
-  await userEvent.keyboard('bao lam')
+  await screen.findByLabelText('Thư mời của tỉnh')
+  await userEvent.keyboard('{Tab}{Tab}bao lam')
   await screen.findByRole('option', { name: /Xã Bảo Lâm/ })
-  await userEvent.keyboard('{Enter}{Tab}{Tab}Nông Thị Hoa{Tab}mùa lúa chín vàng')
+  await userEvent.keyboard('{Enter}{Tab}Nông Thị Hoa{Tab}mùa lúa chín vàng')
   await userEvent.click(screen.getByLabelText('Nhập lại mật khẩu'))
   await userEvent.keyboard('mùa lúa chín vàng{Enter}')
   await screen.findAllByText('006697')
@@ -38,7 +39,9 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   await waitFor(() => expect(onFounded).toHaveBeenCalledWith(signedIn))
   expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', {
     commune: '01290',
-    machine: 'Máy một cửa',
+    shared: true,
+    letter: '',
+    backups: '',
     officer: { name: 'Nông Thị Hoa', password: 'mùa lúa chín vàng' },
     sheet: { code: '000014-006697', typed: '000014 006697' },
   })
@@ -51,9 +54,9 @@ it('refuses a guessable password before the sheet, until it is changed', async (
     checkFirstPassword: (_, { password }) => Promise.resolve({ guessable: password === 'matkhau1' }),
   })
   await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
-  await userEvent.keyboard('bao lam')
+  await userEvent.type(await screen.findByPlaceholderText('Gõ tên, không cần dấu'), 'bao lam')
   await screen.findByRole('option', { name: /Xã Bảo Lâm/ })
-  await userEvent.keyboard('{Enter}{Tab}{Tab}Hoa{Tab}matkhau1')
+  await userEvent.keyboard('{Enter}{Tab}Hoa{Tab}matkhau1')
   await userEvent.type(screen.getByLabelText('Nhập lại mật khẩu'), 'matkhau1{Enter}')
   await screen.findByText(/quá dễ đoán/)
   expect(screen.queryByText('006697')).toBeNull()
@@ -69,7 +72,7 @@ it('says what is missing before it asks the node, and how to open the page witho
     <SetupPage api={api} secret="xyz" onFounded={() => undefined} onJoined={() => undefined} />,
     { api },
   )
-  await userEvent.click(screen.getByRole('button', { name: 'Tiếp tục' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Tiếp tục' }))
   expect(screen.getByText(/Chọn xã trong danh sách/)).toBeDefined()
   expect(api.found).not.toHaveBeenCalled()
   unmount()
@@ -91,7 +94,7 @@ it('joins an office by its code once the four words are the same, and keeps what
   })
   const onJoined = vi.fn()
   await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={onJoined} />, { api })
-  await userEvent.click(screen.getByRole('button', { name: 'Thêm máy này vào văn phòng đã có' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Thêm máy này vào văn phòng đã có' }))
   await userEvent.type(await screen.findByLabelText('Mã'), 'hd3z-m5fg{Enter}')
   await screen.findByText('Mã gõ sai.')
   await userEvent.type(screen.getByLabelText('Mã'), '{Enter}')

@@ -1,12 +1,13 @@
 // What founding an office and founding a province share: the node is asked about the first officer's password, she
 // types the recovery sheet back, and then she is signed in.
 import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useEffect } from 'react'
 import type { Api } from '../../base/api/client'
 import type { RecoverySheet } from '../../base/api/protection'
 import type { SignedIn } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { SheetForm, useSheet } from '../../machine/protection/Sheet'
+import { SheetForm, type useSheet } from '../../machine/protection/Sheet'
+import { useDraft } from './draft'
 import { opened } from './opened'
 
 export type FoundingProps = { api: Api; secret: string; onFounded: (signedIn: SignedIn) => void }
@@ -20,11 +21,31 @@ type Options = FoundingProps & {
   send: (sheet: RecoverySheet) => Promise<{ officer: string }>
 }
 
+/** A recovery sheet whose code outlasts a reload, because it may be on paper already. */
+function useKeptSheet(api: Api): ReturnType<typeof useSheet> {
+  const [code, setCode] = useDraft('sheet')
+  const [printed, setPrinted] = useDraft('sheetPrinted')
+  const [typed, setTyped] = useDraft('sheetTyped')
+  const draw = useMutation({ mutationFn: () => api.newRecoveryCode(), onSuccess: setCode, gcTime: 0 })
+  const { mutate } = draw
+  useEffect(() => {
+    if (code === '') mutate()
+  }, [code, mutate])
+  return {
+    code: code === '' ? undefined : code,
+    draw,
+    printed: printed !== '',
+    setPrinted: (done) => setPrinted(done ? 'yes' : ''),
+    typed,
+    setTyped,
+  }
+}
+
 /** `sheetForm` takes the place of the first form once the password is accepted. Until then it is null. */
 export function useFounding({ api, secret, onFounded, officer, machine, submitLabel, send }: Options) {
   const { t } = useWords()
-  const [filledIn, setFilledIn] = useState(false)
-  const sheet = useSheet(api)
+  const [step, setStep] = useDraft('step')
+  const sheet = useKeptSheet(api)
   const found = useMutation({
     mutationFn: async (typedBack: RecoverySheet) => {
       const founded = await send(typedBack)
@@ -38,25 +59,26 @@ export function useFounding({ api, secret, onFounded, officer, machine, submitLa
     onSuccess: ({ guessable }) => {
       if (guessable) return
       found.reset()
-      setFilledIn(true)
+      setStep('sheet')
     },
     gcTime: 0,
   })
   const { data, variables } = check
   const refused =
     data?.guessable === true && variables?.name === officer.name && variables.password === officer.password
-  const sheetForm = filledIn ? (
-    <SheetForm
-      sheet={sheet}
-      machine={machine}
-      onSubmit={found.mutate}
-      mutation={found}
-      submitLabel={submitLabel}
-      busyLabel={t('setup.working')}
-      submitProps={{ size: 'sm' }}
-      onCancel={() => setFilledIn(false)}
-      cancelLabel={t('protect.sheet.back')}
-    />
-  ) : null
+  const sheetForm =
+    step === 'sheet' ? (
+      <SheetForm
+        sheet={sheet}
+        machine={machine}
+        onSubmit={found.mutate}
+        mutation={found}
+        submitLabel={submitLabel}
+        busyLabel={t('setup.working')}
+        submitProps={{ size: 'sm' }}
+        onCancel={() => setStep('')}
+        cancelLabel={t('protect.sheet.back')}
+      />
+    ) : null
   return { check, refusal: refused ? t('protect.guessable') : undefined, sheetForm }
 }

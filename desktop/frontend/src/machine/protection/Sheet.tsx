@@ -18,7 +18,14 @@ export function useSheet(api: Api) {
   useEffect(() => mutate(), [mutate])
   const [printed, setPrinted] = useState(false)
   const [typed, setTyped] = useState('')
-  return { draw, printed, setPrinted, typed, setTyped }
+  return {
+    code: draw.data,
+    draw,
+    printed,
+    setPrinted: (done: boolean) => setPrinted(done),
+    typed,
+    setTyped: (text: string) => setTyped(text),
+  }
 }
 
 type Props = Omit<ComponentProps<typeof Form>, 'onSubmit'> & {
@@ -30,8 +37,7 @@ type Props = Omit<ComponentProps<typeof Form>, 'onSubmit'> & {
 
 export function SheetForm({ sheet, machine, onSubmit, children, ...form }: Props) {
   const { t } = useWords()
-  const { draw, printed, setPrinted, typed, setTyped } = sheet
-  const code = draw.data
+  const { code, draw, printed, setPrinted, typed, setTyped } = sheet
   if (draw.isError)
     return (
       <ProblemNote error={draw.error}>

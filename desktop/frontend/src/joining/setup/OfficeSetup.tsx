@@ -1,0 +1,151 @@
+// Founds an office: the province's letter or the commune, who works here first, and where the backups go.
+// Nothing is written before the last button, and after it she is signed in.
+import { Autocomplete, PasswordInput, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { Api } from '../../base/api/client'
+import { useWords } from '../../base/i18n'
+import { countCharacters } from '../../base/schema/fields'
+import { Finder } from '../../base/ui/Finder'
+import { Form } from '../../base/ui/Form'
+import { navigate, paths } from '../../base/ui/router'
+import { wideButton } from '../../machine/signin/Entrance'
+import { shortestPassword } from '../../machine/signin/PasswordDialog'
+import css from '../../machine/signin/signin.module.css'
+import { useDraft } from './draft'
+import { LetterField, useLetter } from './LetterField'
+import { useFounding, type FoundingProps } from './useFounding'
+
+const plugMs = 3_000
+
+export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
+  const { t } = useWords()
+  const letter = useLetter(api, secret)
+  const [chosen, setChosen] = useDraft('commune')
+  const [chosenName, setChosenName] = useDraft('communeName')
+  const addressee = letter.asked.data?.code === '' ? undefined : letter.asked.data
+  const commune = addressee?.code ?? chosen
+  const communeName = addressee === undefined ? chosenName : `${addressee.name}, ${addressee.province}`
+  const [name, setName] = useDraft('name')
+  const [password, setPassword] = useDraft('password')
+  const [again, setAgain] = useDraft('again')
+  const places = useQuery({
+    queryKey: ['setup-backup-places'],
+    queryFn: () => api.backupPlaces(secret),
+    refetchInterval: plugMs,
+  }).data?.map(({ path }) => path)
+  const [backups, setBackups] = useDraft('backups', places?.[0])
+  const [tried, setTried] = useState(false)
+  const faults = {
+    letter: letter.unusable,
+    commune: commune === '',
+    name: name.trim() === '',
+    short: countCharacters(password) < shortestPassword,
+    different: password !== again,
+  }
+  const officer = { name: name.trim(), password }
+  const { check, refusal, sheetForm } = useFounding({
+    api,
+    secret,
+    onFounded: (signedIn) => {
+      onFounded(signedIn)
+      // Without a connection, the request has to travel on a USB drive.
+      if (letter.letter !== '' && letter.asked.data?.reached !== true) navigate(paths.setting('province'))
+    },
+    officer,
+    machine: communeName,
+    submitLabel: t('setup.submit'),
+    send: (sheet) =>
+      api.found(secret, { commune, officer, sheet, shared: true, letter: letter.letter, backups: backups.trim() }),
+  })
+  const submit = () => {
+    setTried(true)
+    if (Object.values(faults).some(Boolean)) return
+    // What she has seen counts, even if the line fails after a reload or another drive is plugged in.
+    setChosen(commune)
+    setChosenName(communeName)
+    setBackups(backups)
+    check.mutate(officer)
+  }
+  if (sheetForm !== null) return sheetForm
+  const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
+  return (
+    <Form onSubmit={submit} mutation={check} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
+      <LetterField state={letter} tried={tried} />
+      {addressee === undefined ? (
+        <CommuneField api={api} secret={secret} error={say(faults.commune, t('setup.communeNeeded'))} />
+      ) : (
+        <TextInput label={t('setup.commune')} name="commune" value={communeName} readOnly tabIndex={-1} />
+      )}
+      <TextInput
+        label={t('setup.name')}
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        name="officer"
+        autoComplete="name"
+        error={say(faults.name, t('form.required'))}
+      />
+      <div className={css.pair}>
+        <PasswordInput
+          label={t('signIn.password')}
+          description={t('password.rule', { min: shortestPassword })}
+          value={password}
+          onChange={(e) => setPassword(e.currentTarget.value)}
+          name="password"
+          autoComplete="new-password"
+          error={say(faults.short, t('password.short', { min: shortestPassword })) ?? refusal}
+        />
+        <PasswordInput
+          label={t('setup.again')}
+          description={' '}
+          value={again}
+          onChange={(e) => setAgain(e.currentTarget.value)}
+          name="again"
+          autoComplete="new-password"
+          error={say(!faults.short && faults.different, t('password.different'))}
+        />
+      </div>
+      <Autocomplete
+        label={t('setup.backups')}
+        description={t(places?.length === 0 ? 'setup.backupsNoDrive' : 'setup.backupsHint')}
+        name="backups"
+        data={places ?? []}
+        filter={({ options }) => options}
+        value={backups}
+        onChange={setBackups}
+      />
+    </Form>
+  )
+}
+
+function CommuneField({ api, secret, error }: { api: Api; secret: string; error: string | undefined }) {
+  const { t } = useWords()
+  const [, setCode] = useDraft('commune')
+  const [text, setText] = useDraft('communeName')
+  return (
+    <Finder
+      label={t('setup.commune')}
+      name="commune"
+      placeholder={t('setup.communeHint')}
+      text={text}
+      onText={(typed) => {
+        setText(typed)
+        setCode('')
+      }}
+      find={(typed, signal) => api.communes(secret, typed, signal)}
+      scope="communes"
+      keyOf={({ code }) => code}
+      show={({ name, province }) => (
+        <>
+          {name} <small>{province}</small>
+        </>
+      )}
+      onPick={({ code, name, province }) => {
+        setCode(code)
+        setText(`${name}, ${province}`)
+      }}
+      nothing={t('setup.noCommune')}
+      error={error}
+    />
+  )
+}

@@ -1,0 +1,94 @@
+import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import { Problem } from '../../base/api/problem'
+import type { DraftValues } from '../../base/api/wizard'
+import { draw, fakeApi } from '../../testkit/render'
+import { lettersIn } from './letterFile'
+import { SetupPage } from './SetupPage'
+
+const letter = 'https://tinh.example.org/D6JD-ZNFC-R6XK-A824-RGGG'
+const baoLam = { reached: true, code: '01290', name: 'Xã Bảo Lâm', province: 'Tỉnh Cao Bằng' }
+const password = 'mùa lúa chín vàng'
+
+const open = (api: Api) => draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
+
+async function paste(label: string, text: string) {
+  await userEvent.click(await screen.findByLabelText(label))
+  await userEvent.paste(text)
+}
+
+async function enterOfficer() {
+  await paste('Họ tên của bạn', 'Nông Thị Hoa')
+  await paste('Mật khẩu', password)
+  await paste('Nhập lại mật khẩu', password)
+  await userEvent.keyboard('{Enter}')
+}
+
+it('takes the commune from the letter, and keeps everything and the same sheet through a reload', async () => {
+  let kept: DraftValues = {}
+  const api = fakeApi({
+    setupDraft: () => Promise.resolve(kept),
+    keepSetupDraft: (_, values) => Promise.resolve({ values: (kept = values) }),
+    readLetter: vi
+      .fn()
+      .mockResolvedValueOnce(baoLam)
+      .mockReturnValue(new Promise(() => undefined)),
+    backupPlaces: () => Promise.resolve([{ path: '/media/usb', label: 'usb', free: 1 }]),
+    newRecoveryCode: vi.fn().mockResolvedValueOnce('000014-006697').mockResolvedValue('111111-222222'),
+  })
+  const { unmount } = await open(api)
+  await paste('Thư mời của tỉnh', letter)
+  await screen.findByDisplayValue('Xã Bảo Lâm, Tỉnh Cao Bằng')
+  await enterOfficer()
+  await screen.findAllByText('006697')
+  await waitFor(() => expect(kept.step).toBe('sheet'))
+  unmount()
+
+  await open(api)
+  await screen.findAllByText('006697')
+  await userEvent.click(screen.getByRole('button', { name: 'Tôi đã in hoặc chép xong' }))
+  await userEvent.keyboard('000014 006697{Control>}{Enter}{/Control}')
+  await waitFor(() =>
+    expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', {
+      commune: '01290',
+      officer: { name: 'Nông Thị Hoa', password },
+      sheet: { code: '000014-006697', typed: '000014 006697' },
+      shared: true,
+      letter,
+      backups: '/media/usb',
+    }),
+  )
+})
+
+it('founds nothing with half a letter, or with one that the province refuses', async () => {
+  const api = fakeApi({
+    setupDraft: () => Promise.resolve({ commune: '01290', communeName: 'Xã Bảo Lâm' }),
+    readLetter: () => Promise.reject(new Problem('forbidden', 403, 'Mã gõ sai.')),
+  })
+  await open(api)
+  await paste('Thư mời của tỉnh', letter.slice(0, -2))
+  await enterOfficer()
+  await screen.findByText(/gõ đủ địa chỉ/)
+  await paste('Thư mời của tỉnh', 'XX')
+  await screen.findByText(/Mã gõ sai/)
+  await userEvent.keyboard('{Enter}')
+  expect(api.checkFirstPassword).not.toHaveBeenCalled()
+})
+
+it('reads a letter from a file while the province cannot be reached', async () => {
+  const api = fakeApi({ readLetter: vi.fn(() => Promise.resolve({ ...baoLam, reached: false })) })
+  const { container } = await open(api)
+  await screen.findByLabelText('Thư mời của tỉnh')
+  const html = `<article data-commune="01290" data-name="Xã Bảo Lâm" data-letter="${letter}"></article>`
+  const input = container.querySelector<HTMLInputElement>('input[type="file"]')
+  await userEvent.upload(input ?? container, new File([html], 'thu-moi.html', { type: 'text/html' }))
+  await screen.findByDisplayValue('Xã Bảo Lâm, Tỉnh Cao Bằng')
+  expect(screen.getByText(/Tỉnh chưa xác nhận/)).toBeDefined()
+  expect(api.readLetter).toHaveBeenCalledWith('xyz', { letter, commune: '01290' })
+})
+
+it('finds no letter in another file', async () => {
+  expect(await lettersIn(new Blob(['<article>Báo cáo</article>']))).toEqual([])
+})

@@ -1,0 +1,84 @@
+package daemon_test
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// wizardAt serves the wizard of an empty directory. opened delivers the node that it makes, which doesn't run.
+func wizardAt(t *testing.T, dir string) (api, secret string, opened <-chan *daemon.Daemon) {
+	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	setup := testkit.Must(daemon.NewSetup(dir, foundingOptions()))
+	page, secret, _ := strings.Cut(setup.URL(), "#setup=")
+	ctx, stop := context.WithCancel(context.Background())
+	nodes, ended := make(chan *daemon.Daemon, 1), make(chan error, 1)
+	go func() {
+		d, err := setup.Run(ctx)
+		nodes <- d
+		if <-ctx.Done(); d != nil {
+			err = errors.Join(err, d.Close())
+		}
+		ended <- err
+	}()
+	t.Cleanup(func() { stop(); testkit.Check(t, <-ended) })
+	return page + "api/v0", secret, nodes
+}
+
+func TestTheWizardsDraftIsShownOnlyWithItsLink(t *testing.T) {
+	api, secret, _ := wizardAt(t, filepath.Join(t.TempDir(), "office"))
+	draft := map[string]any{"values": map[string]any{"sheet": "000014-006697"}}
+	if status, _ := call(t, "PUT", api+"/setup/draft", secret, draft); status != http.StatusOK {
+		t.Fatalf("keeping the draft: status %d", status)
+	}
+	if status, answer := call(t, "GET", api+"/setup/draft", "guess", nil); status != http.StatusUnauthorized {
+		t.Errorf("without the link: status %d, %v", status, answer)
+	}
+	_, answer := call(t, "GET", api+"/setup/draft", secret, nil)
+	if values, _ := answer["values"].(map[string]any); values["sheet"] != "000014-006697" {
+		t.Errorf("after a reload: %v", answer)
+	}
+}
+
+func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "office")
+	api, secret, opened := wizardAt(t, dir)
+	sheet := testkit.Must(keyring.NewSheet(rand.Reader))
+	found := func(letter, backups string) (int, map[string]any) {
+		return call(t, "POST", api+"/setup", secret, map[string]any{
+			"commune": "01290", "officer": map[string]any{"name": "Nông Thị Hoa", "password": "mùa lúa chín vàng"},
+			"sheet": map[string]any{"code": sheet, "typed": sheet}, "letter": letter, "backups": backups,
+		})
+	}
+	const letter = "127.0.0.1:1/D6JD-ZNFC-R6XK-A824-RGGG"
+	for _, wrong := range [][2]string{{"127.0.0.1/D6JD", ""}, {letter, t.TempDir()}} {
+		if status, answer := found(wrong[0], wrong[1]); status != 422 || daemon.MayFound(dir) != nil {
+			t.Fatalf("with %q: status %d, %v; or the directory isn't empty again", wrong, status, answer)
+		}
+	}
+	drive, err := os.MkdirTemp("/dev/shm", "drive")
+	if err != nil || home.SameDisk(drive, t.TempDir()) {
+		t.Skip("this machine has no second file system")
+	}
+	t.Cleanup(func() { testkit.Check(t, os.RemoveAll(drive)) })
+	if status, answer := found(letter, drive); status != http.StatusOK {
+		t.Fatalf("status %d: %v", status, answer)
+	}
+	d := <-opened
+	if state := testkit.Must(d.Joining()); state.SinceMS == nil {
+		t.Errorf("the office doesn't ask to join: %+v", state)
+	}
+	if markers := testkit.Must(filepath.Glob(filepath.Join(drive, "vungxa-daily", "*.txt"))); len(markers) != 1 {
+		t.Errorf("the drive isn't a place for backups: %v", markers)
+	}
+}

@@ -1,0 +1,33 @@
+package backups
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+)
+
+func TestPlacesAreOnOtherDisksWithKnownDrivesFirst(t *testing.T) {
+	home := t.TempDir()
+	partition, fresh, known := t.TempDir(), t.TempDir(), t.TempDir()
+	check(t, os.Mkdir(filepath.Join(known, dailyFolder), 0o700))
+	sameDisk := func(a, b string) bool { return a == home && b == partition }
+	got := Places(filepath.Join(home, "not", "made"),
+		[]payload.StickPlace{{Path: partition}, {Path: fresh}, {Path: known}}, sameDisk)
+	if want := []payload.StickPlace{{Path: known}, {Path: fresh}}; !slices.Equal(got, want) {
+		t.Errorf("got %v; want %v", got, want)
+	}
+}
+
+func TestBeginRefusesTheDatasOwnDiskAndLogsOnlyWhatItTakes(t *testing.T) {
+	p := newPC(t)
+	same, drive := filepath.Join(t.TempDir(), "same-disk"), t.TempDir()
+	check(t, os.Mkdir(same, 0o700))
+	wantCause(t, p.Begin(t.Context(), "Nông Thị Hoa", same), "same disk")
+	check(t, p.Begin(t.Context(), "Nông Thị Hoa", drive))
+	if d := p.destination(); d.Path != drive || !slices.Equal(p.audited, []string{"+ " + drive}) {
+		t.Errorf("the destination is %+v, and the audit log has %q", d, p.audited)
+	}
+}
