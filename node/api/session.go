@@ -117,10 +117,13 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 var errNoRight = node.Errorf(node.Forbidden, "Vai trò của bạn không có quyền làm việc này. Hãy hỏi người quản trị của văn phòng.",
 	"your role has no right to do this; ask the office's administrator")
 
+// keptPasswords keeps the officers' credentials, against which a reader could guess their passwords.
+const keptPasswords = "passwords"
+
 // may reports whether rights suffice for an operation that needs right, on the collection c unless that is nil. In the
 // settings, administrators see everything, and only they may write.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
-	if c != nil && (c.ID == access.Digests || c.ID == duplicates.Collection) {
+	if c != nil && (c.ID == access.Digests || c.ID == duplicates.Collection || c.KeptBy == keptPasswords) {
 		return false
 	}
 	if c != nil && c.Confidential && !slices.Contains(rights, schema.SeeResidents) {
@@ -150,6 +153,9 @@ type SessionAnswer struct {
 	NextStep     string `json:"next_step,omitempty" enum:"second_factor,password,enrol" doc:"To be done before any work."`
 	IdleSeconds  int    `json:"idle_seconds,omitempty" doc:"The session ends after this long without reported activity."`
 	PrintedCodes *int   `json:"printed_codes,omitempty" doc:"How many are unused. Absent without a second factor."`
+
+	Shared bool `json:"shared,omitempty" doc:"Her shared password or a slip has signed her in, and is what she changes."`
+	Reused bool `json:"reused,omitempty" doc:"Her password of this machine is also a shared one, and must be replaced."`
 }
 
 // as builds the response that describes a session's officer, with her current details and rights.
@@ -160,6 +166,7 @@ func (s *server) as(session *auth.Session) SessionAnswer {
 		Officer: officerBody{o.ID, o.Name}, PasswordSet: o.PasswordSet, ByCode: s.Auth.ByCode(session),
 		Roles: o.Roles, Rights: s.officerRights(o),
 		NextStep: string(s.Auth.NextStep(session)), IdleSeconds: int(policy.Idle.Seconds()),
+		Shared: s.Auth.UsesShared(session), Reused: s.Auth.IsReused(session),
 	}
 	if s.Office != nil {
 		officer, _ := s.Office.Find(o.ID) // If the officers can't be read, every later request says so.

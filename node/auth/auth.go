@@ -18,7 +18,8 @@
 // MiB. An unknown user costs a full hash too, so timing reveals nothing. A correct one-time code is never delayed, so
 // guessing can't lock out someone at the console.
 //
-// A machine that holds real data adds the rules of a [Policy], among them a second factor.
+// A machine that holds real data adds the rules of a [Policy], among them a second factor. It may
+// also take [SharedPasswords].
 //
 // The package's error messages and log lines never name an officer.
 package auth
@@ -82,6 +83,8 @@ type Auth struct {
 	Neighbours func() []Pair
 	// Observer is notified of password changes. It may be nil, and is set before the first sign-in.
 	Observer Observer
+	// Shared has the passwords that an office's machines share. It may be nil, and is set before the first sign-in.
+	Shared SharedPasswords
 	// BeforeReset is called under a policy, before a one-time code signs an officer in. An error refuses the sign-in.
 	// It may be nil, and is set before the first sign-in.
 	BeforeReset func(o Officer, source string, issuer Issuer) error
@@ -144,7 +147,7 @@ func (a *Auth) Officers() []Officer {
 func (a *Auth) officers() []Officer {
 	list := make([]Officer, len(a.accounts))
 	for i, c := range a.accounts {
-		list[i] = c.officer()
+		list[i] = a.describe(c)
 	}
 	return list
 }

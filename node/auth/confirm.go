@@ -10,12 +10,18 @@ func (a *Auth) Confirm(ctx context.Context, s *Session, password string) error {
 	if err != nil {
 		return err
 	}
-	ok, err := a.verify(ctx, hash, password)
+	var ok bool
+	shared := a.UsesShared(s)
+	if shared {
+		ok, err = a.isShared(ctx, s.Officer, password)
+	} else {
+		ok, err = a.verify(ctx, hash, password)
+	}
 	switch {
 	case err != nil:
 		a.undo(user)
 		return err
-	case hash == "":
+	case hash == "" && !shared:
 		a.undo(user)
 		return fieldError("password", "Bạn chưa đặt mật khẩu. Hãy bấm vào tên mình, chọn Đặt mật khẩu rồi làm lại.", "You have no password yet. Set one in the settings, then try again.")
 	case !ok:

@@ -64,7 +64,7 @@ func (a *Auth) nextStep(s *Session) Step {
 	switch c := a.accounts[i]; {
 	case c.Factor != nil && !s.verified:
 		return StepSecondFactor
-	case s.byCode || s.weakPassword:
+	case s.byCode || s.weakPassword || s.reused:
 		return StepPassword
 	case c.Factor == nil && a.needsSecondFactor(c):
 		return StepEnrol
@@ -143,10 +143,13 @@ func (a *Auth) Identify(ctx context.Context, among []string, password, secondFac
 	accounts := slices.Clone(a.accounts)
 	a.mu.Unlock()
 	for _, c := range accounts {
-		if c.Hash == "" || !slices.Contains(among, c.ID) {
+		if !slices.Contains(among, c.ID) {
 			continue
 		}
-		ok, err := a.verify(ctx, c.Hash, password)
+		ok, err := a.isShared(ctx, c.officer(), password)
+		if !ok && err == nil && c.Hash != "" {
+			ok, err = a.verify(ctx, c.Hash, password)
+		}
 		if err != nil {
 			a.undo(console)
 			return Officer{}, err

@@ -46,6 +46,11 @@ type Session struct {
 	weakPassword bool   // she signed in with a common password, and may replace it without typing it again
 	verified     bool   // she has given her second factor
 	enrolling    []byte // the key of the second factor that she is setting up
+
+	// These are guarded by Auth.mu too.
+	shared    *SharedKey // nil unless a shared password or a slip has opened the session
+	replacing bool       // that password is being replaced in this session
+	reused    bool       // her password of this machine is also a shared one, so she has to replace it
 }
 
 // Succeed takes over the sessions and unused codes of an earlier Auth, which had the same officers and was closed
@@ -161,8 +166,8 @@ func (a *Auth) SignOut(s *Session) {
 func (a *Auth) Officer(s *Session) Officer {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	if i, ok := a.find(s.Officer.ID); ok {
-		return a.accounts[i].officer()
+	if i, ok := a.find(s.Officer.ID); ok && a.stillAdmits(s) { // Otherwise a new role must not reach the session.
+		return a.describe(a.accounts[i])
 	}
 	return s.Officer
 }
@@ -184,7 +189,7 @@ func (a *Auth) lives(s *Session) bool {
 	if a.policy != nil {
 		idle = a.policy.Idle
 	}
-	return elapsed(now, s.used) <= idle && elapsed(now, s.begun) <= Absolute
+	return elapsed(now, s.used) <= idle && elapsed(now, s.begun) <= Absolute && a.stillAdmits(s)
 }
 
 // elapsed returns the longer of the monotonic and the wall-clock interval. The first stops while a laptop sleeps, and

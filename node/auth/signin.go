@@ -165,22 +165,45 @@ func (a *Auth) SignInByPassword(ctx context.Context, source, officer, password s
 	if err != nil {
 		return nil, Proof{}, err
 	}
-	ok, err := a.verify(ctx, hash, password)
+	s, p, err := a.signIn(ctx, source, officer, hash, password)
+	if s == nil && err == nil {
+		return nil, Proof{}, a.wrongPassword()
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if a.pace.undo(marks...); s != nil {
+		delete(a.pace, mark{byUser, officer})
+	}
+	return s, p, err
+}
+
+// signIn tries a password as that of this machine, which has the hash, and as a shared one. It returns no session and
+// no error if it is neither.
+func (a *Auth) signIn(ctx context.Context, source, officer, hash, password string) (*Session, Proof, error) {
+	isOwn, err := a.verify(ctx, hash, password)
+	reused := false
+	if isOwn {
+		reused, err = a.isReused(ctx, officer, password)
+	}
+	switch {
+	case err != nil:
+		return nil, Proof{}, err
+	case reused && !isAtMachine(source): // A colleague who has learned it must not get to replace it first.
+		return nil, Proof{}, errReusedElsewhere
+	case !isOwn || !reused && a.hasShared(officer):
+		if s, p, err := a.signInShared(ctx, officer, password); s != nil || err != nil || !isOwn {
+			return s, p, err
+		}
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	i, known := a.find(officer)
-	switch {
-	case err != nil:
-		a.pace.undo(marks...)
-		return nil, Proof{}, err
-	case !ok || !known || a.accounts[i].Hash != hash: // it may have changed in between
-		return nil, Proof{}, node.Errorf(node.Unauthenticated, "Tên đăng nhập hoặc mật khẩu không đúng.", "the officer or the password is wrong")
+	if !known || a.accounts[i].Hash != hash { // It may have changed in between.
+		return nil, Proof{}, nil
 	}
-	a.pace.undo(marks...)
-	delete(a.pace, mark{byUser, officer})
 	s, p, err := a.open(a.accounts[i])
 	if err == nil && a.policy != nil { // The password may be older than the policy.
-		s.weakPassword = RefuseCommon(password, s.Officer.Name, s.Officer.ID) != nil
+		s.weakPassword, s.reused = RefuseCommon(password, s.Officer.Name, s.Officer.ID) != nil, reused
 	}
 	return s, p, err
 }
@@ -225,6 +248,9 @@ func (a *Auth) SetPassword(ctx context.Context, s *Session, password, current st
 			return err
 		}
 	}
+	if key := a.sharedKey(s); key != nil {
+		return a.setShared(ctx, s, key, password, current)
+	}
 	user := mark{byUser, s.Officer.ID}
 	old, err := a.tryPassword([]mark{user}, s.Officer.ID)
 	if err != nil {
@@ -241,6 +267,9 @@ func (a *Auth) SetPassword(ctx context.Context, s *Session, password, current st
 		}
 	}
 	a.undo(user)
+	if err := a.refuseReused(ctx, s.Officer.ID, password); err != nil {
+		return err
+	}
 	return a.replace(ctx, s, old, password)
 }
 
@@ -271,7 +300,7 @@ func (a *Auth) replace(ctx context.Context, s *Session, old, password string) (e
 	if err := a.store(next); err != nil {
 		return err
 	}
-	s.byCode, s.weakPassword = false, false
+	s.byCode, s.weakPassword, s.reused = false, false, false
 	for _, other := range a.sessions {
 		if other.Officer.ID == s.Officer.ID && other != s {
 			a.end(other)

@@ -36,6 +36,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/machine/integrations"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
+	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
@@ -142,6 +143,7 @@ type Daemon struct {
 
 	protector    *protection.Service
 	officeSheet  *officesheet.Service
+	passwords    *passwords.Service
 	byOfficeCode bool // a code from the main machine has opened the key file
 
 	cluster *cluster.Cluster

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
@@ -86,6 +87,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeLookupPart(),
 		d.firstSyncPart(),
 		d.officeSheet.Part(),
+		d.passwordsPart(),
 		d.blocks.Part(),
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
@@ -143,6 +145,7 @@ func (d *Daemon) serverParts() []part.Part {
 		d.signerPart(),
 		d.serverHeartbeatsPart(),
 		d.scans.Part(),
+		passwords.Unavailable(),
 	}
 }
 
@@ -201,6 +204,7 @@ func describedRoutes() []route.Route {
 		restricted.Routes(nil),
 		protection.Routes(nil),
 		setup.Routes(nil),
+		passwords.Routes(nil),
 	)
 }
 

@@ -79,6 +79,7 @@ func (d *Daemon) signInPart() part.Part {
 		PageURL: d.linkURL, IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
+		Shares:   func() bool { return d.officeSheet.Shares() },
 	})
 	return d.signIn.Part()
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
@@ -85,6 +86,9 @@ func (d *Daemon) AdmitAtRest(ctx context.Context, r cmdguard.Request) (cmdguard.
 		}
 	}
 	accounts, err := signin.AtRest(d.self, d.store, d.pack, d.opts.Now, d.opts.Rand)
+	if err == nil {
+		err = passwords.AtRest(accounts, d.store)
+	}
 	if err != nil {
 		return cmdguard.Admission{}, err
 	}

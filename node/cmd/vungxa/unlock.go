@@ -67,7 +67,8 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 		return secrets, nil // who opens the node says it better
 	}
 	needsNone := p.Has(keyring.Beside) && !p.Rotating || len(secrets) > 0
-	if ask.silent || !p.Has(keyring.Password) && !p.Has(keyring.Sheet) || needsNone && !u.PasswordStdin {
+	takesPasswords := p.Has(keyring.Password) || p.Has(keyring.Shared)
+	if ask.silent || !takesPasswords && !p.Has(keyring.Sheet) || needsNone && !u.PasswordStdin {
 		return secrets, nil
 	}
 	vi, en := "Mật khẩu của kho: ", "The store's password: "

@@ -128,7 +128,12 @@ func writeCopies(dir string, raw []byte) error {
 }
 
 // Copy writes the key file of one directory into another, for a backup. It refuses one with a key in the clear.
-func Copy(from, to string) error {
+func Copy(from, to string) (err error) {
+	unlock, err := lock(from)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, unlock()) }()
 	f, err := readFile(from)
 	if err != nil {
 		return err
@@ -136,7 +141,7 @@ func Copy(from, to string) error {
 	if f.protection().Has(Beside) {
 		return errors.New("the key file opens without a secret, and must not be copied")
 	}
-	return write(to, f.revision, f.slots)
+	return f.readHolders(from).around(to, func() error { return write(to, f.revision, f.slots) })
 }
 
 // heal rewrites both copies of the key file if they differ or are damaged, provided that every slot is readable in one.

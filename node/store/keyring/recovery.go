@@ -43,7 +43,9 @@ type recipientSlot struct {
 
 const recipientHead = 2*pointSize + subjectSize
 
-func (k Kind) hasRecipient() bool { return k == Sheet || k == Escrow || k == OfficeSheet }
+func (k Kind) hasRecipient() bool {
+	return k == Sheet || k == Escrow || k == OfficeSheet || k == Shared
+}
 
 func (s recipientSlot) head() []byte {
 	return slices.Concat(s.recipient[:], s.ephemeral[:], s.subject[:])

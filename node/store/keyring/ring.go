@@ -77,7 +77,7 @@ func Open(dir string, rand io.Reader, secrets ...Secret) (_ *Ring, err error) {
 		return nil, err
 	}
 	r := &Ring{dir: dir, rand: rand, file: f}
-	if r.keys, err = f.open(secrets); err != nil {
+	if r.keys, err = f.openIn(dir, secrets); err != nil {
 		return nil, err
 	}
 	return r, errors.Join(f.heal(dir), sweep(dir))
@@ -89,7 +89,7 @@ func ReadOnly(dir string, secrets ...Secret) (*Ring, error) {
 	if err != nil {
 		return nil, err
 	}
-	keys, err := f.open(secrets)
+	keys, err := f.openIn(dir, secrets)
 	if err != nil {
 		return nil, err
 	}
@@ -155,6 +155,7 @@ func cost(k Kind) int {
 func (f *file) closed(secrets []Secret) error {
 	given := func(k Kind) bool { return slices.ContainsFunc(secrets, func(s Secret) bool { return s.Kind == k }) }
 	has := func(k Kind) bool { return slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == k }) }
+	takesPasswords := has(Password) || has(Shared)
 	switch {
 	case given(Sheet) && has(OfficeSheet) && !has(Sheet):
 		return errNotOfficeCode
@@ -162,11 +163,11 @@ func (f *file) closed(secrets []Secret) error {
 		return node.Errorf(node.Unauthenticated,
 			"Mã này không mở được dữ liệu của máy này. Có thể đó là tờ khôi phục cũ, hoặc của máy khác.",
 			"this code doesn't open this machine's data; it may be of an older recovery sheet, or of another machine")
-	case has(Password) && given(Password):
+	case takesPasswords && given(Password):
 		return node.Errorf(node.Unauthenticated, "Mật khẩu của kho không đúng. Hãy chạy lại và gõ lại.", "the store's password is wrong; try again")
 	case has(KeyFile) && given(KeyFile), has(Environment) && given(Environment):
 		return node.Errorf(node.Unauthenticated, "Khóa được đưa không phải của kho này. Hãy tìm đúng tệp hoặc biến giữ khóa; `vungxa keys list` cho thấy các cách mở.", "the key given is not this store's; look for the right file or variable (`vungxa keys list` shows what opens it)")
-	case has(Password):
+	case takesPasswords:
 		return node.Errorf(node.Unauthenticated,
 			"Kho này mở bằng mật khẩu. Hãy chạy lệnh ở cửa sổ dòng lệnh để được hỏi, hoặc đưa mật khẩu qua --password-stdin.",
 			"this store opens with a password; run the command in a terminal to be asked, or pass it with --password-stdin")
@@ -309,6 +310,11 @@ func (r *Ring) SlotOf(s Secret) (int, error) {
 		}
 		if !errors.Is(err, errSecret) {
 			return 0, err
+		}
+	}
+	if s.Kind == Password {
+		if shared, ok := r.file.readHolders(r.dir).secretOf(s); ok {
+			return r.SlotOf(shared)
 		}
 	}
 	return 0, nil

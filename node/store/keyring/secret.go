@@ -28,6 +28,7 @@ const (
 	Sheet       Kind = 5 // the code on a printed recovery sheet
 	Escrow      Kind = 6 // an answer from the province's key
 	OfficeSheet Kind = 7 // an answer that the main machine works out from the office's recovery sheet
+	Shared      Kind = 8 // an office's shared passwords and slips, through a file beside the key file
 
 	// Opened is no kind of slot. It is the data key itself, which a process hands on in memory; see [Ring.Secret].
 	Opened Kind = 255
@@ -35,7 +36,7 @@ const (
 
 var kindNames = map[Kind]string{
 	Password: "password", KeyFile: "key-file", Environment: "environment", Beside: "none",
-	Sheet: "recovery-sheet", Escrow: "province", OfficeSheet: "office-sheet",
+	Sheet: "recovery-sheet", Escrow: "province", OfficeSheet: "office-sheet", Shared: "shared-passwords",
 }
 
 // String is the kind as commands and the HTTP interface call it.
@@ -50,6 +51,7 @@ func (k Kind) String() string {
 type Secret struct {
 	Kind     Kind
 	password string
+	name     string // of whoever has typed the password, if that is known
 	key      [KeySize]byte
 
 	recipient [pointSize]byte // of a Sheet, Escrow or OfficeSheet slot
@@ -147,7 +149,7 @@ func (p params) check(kind Kind) bool {
 			p.Passes >= 1 && p.Passes <= passesMax && len(p.Key) == 0
 	case Beside:
 		return len(p.Key) == KeySize && p.MemoryKiB == 0 && p.Passes == 0 && p.Lanes == 0
-	case Sheet, Escrow, OfficeSheet:
+	case Sheet, Escrow, OfficeSheet, Shared:
 		tags := len(p.Key) - recipientHead
 		return (tags == tagSize || tags == 2*tagSize) && p.MemoryKiB == 0 && p.Passes == 0 && p.Lanes == 0
 	}
@@ -184,7 +186,7 @@ func (s Secret) wrappingKey(p params) ([]byte, error) {
 		secret = argon2.IDKey([]byte(s.password), p.Salt[:], p.Passes, p.MemoryKiB, p.Lanes, KeySize)
 	case Beside:
 		secret = p.Key
-	case Sheet:
+	case Sheet, Shared:
 		slot := recipientOf(p)
 		answer, err := slot.answer(x25519(s.key[:]), slot.ephemeral)
 		if err != nil {

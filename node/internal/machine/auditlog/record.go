@@ -159,7 +159,7 @@ func (r Recorder) CatchUp(dir string) error {
 // isAutomatic reports whether a protected node makes a slot by itself: for an officer's password, for its province, or
 // for its office's sheet.
 func isAutomatic(slot keyring.Slot) bool {
-	return slot.Is(keyring.Escrow) || slot.Is(keyring.OfficeSheet) ||
+	return slot.Is(keyring.Escrow) || slot.Is(keyring.OfficeSheet) || slot.Is(keyring.Shared) ||
 		slot.Is(keyring.Password) && strings.HasPrefix(slot.Label, "officer ")
 }
 

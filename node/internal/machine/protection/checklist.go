@@ -65,6 +65,12 @@ func lockItem(protected bool, slots keyring.Protection) ChecklistItem {
 	item.Title = node.Text{VI: "Đã khóa dữ liệu", EN: "The data are locked"}
 	item.Detail = node.Textf("%d cán bộ mở được máy này bằng mật khẩu của mình",
 		"officers whose password unlocks this machine: %d", n)
+	if slots.Has(keyring.Shared) {
+		item.Detail = node.Text{
+			VI: "cán bộ mở máy này bằng mật khẩu chung hoặc phiếu của mình",
+			EN: "officers unlock this machine with their shared passwords or slips",
+		}
+	}
 	return item
 }
 

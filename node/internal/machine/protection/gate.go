@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -48,6 +49,7 @@ func (g *Gate) Routes() []route.Route {
 type UnlockRequest struct {
 	Password string `json:"password,omitempty" maxLength:"256" doc:"An officer's password, or"`
 	Code     string `json:"code,omitempty" maxLength:"200" doc:"the recovery sheet's code, or the province's answer."`
+	Officer  string `json:"officer,omitempty" maxLength:"200" doc:"Whose password it is. That saves trying everybody's."`
 }
 
 func unlockRoute(unlock func(UnlockRequest) error) route.Route {
@@ -69,7 +71,7 @@ func (g *Gate) Unlock(r UnlockRequest) (err error) {
 	if r.Code != "" {
 		secrets, err = openByCode(g.dir, r.Code)
 	} else {
-		secrets, err = g.openByPassword(r.Password)
+		secrets, err = g.openByPassword(keyring.TypedPassword(r.Password).Of(schema.Fold(r.Officer)))
 	}
 	if err == nil && len(g.opened) == 0 {
 		g.opened <- secrets
@@ -77,12 +79,12 @@ func (g *Gate) Unlock(r UnlockRequest) (err error) {
 	return err
 }
 
-func (g *Gate) openByPassword(password string) ([]keyring.Secret, error) {
+func (g *Gate) openByPassword(password keyring.Secret) ([]keyring.Secret, error) {
 	if since := g.now().Sub(g.failedAt); g.failures >= freeTries && since >= 0 && since < pause {
 		return nil, node.Errorf(node.RateLimited, "Đã gõ sai nhiều lần. Hãy chờ %d giây rồi thử lại.",
 			"too many wrong passwords; wait %d seconds and try again", int((pause-since).Seconds())+1)
 	}
-	secrets, err := open(g.dir, keyring.TypedPassword(password))
+	secrets, err := open(g.dir, password)
 	if node.CodeOf(err) != node.Unauthenticated {
 		return secrets, err
 	}
@@ -99,11 +101,20 @@ func (g *Gate) wrongPassword() error {
 			"this password doesn't unlock the machine. Type it again, or use the recovery sheet. Only "+
 				"administrators who have signed in here since it was protected can unlock a server")
 	}
+	if slots, err := keyring.Read(g.dir); err == nil && slots.Has(keyring.Shared) {
+		return node.Errorf(node.Unauthenticated,
+			"Họ tên hoặc mật khẩu không đúng. Phiếu mới hay mật khẩu vừa đổi chỉ mở được máy này sau khi nó đồng bộ: "+
+				"hãy dùng mật khẩu trước đó, hoặc nhờ một đồng nghiệp mở trước.",
+			"the name or the password is wrong. A new slip or password unlocks this machine only once it has synced: "+
+				"use your previous password, or ask a colleague to unlock it first")
+	}
 	return node.Errorf(node.Unauthenticated,
-		"Mật khẩu này không mở được máy. Hãy gõ lại. Nếu bạn chưa đăng nhập ở máy này từ khi nó được bảo vệ, hãy "+
-			"nhờ một đồng nghiệp mở trước, hoặc dùng tờ khôi phục.",
-		"this password doesn't unlock the machine. Type it again. If you haven't signed in here since it was "+
-			"protected, ask a colleague to unlock it first, or use the recovery sheet")
+		"Mật khẩu này không mở được máy. Máy chính và máy đã đánh dấu chỉ mở bằng mật khẩu riêng của máy, không bằng "+
+			"mật khẩu chung hay phiếu. Nếu bạn chưa đăng nhập ở máy này từ khi nó được bảo vệ, hãy nhờ một đồng nghiệp "+
+			"mở trước, hoặc dùng tờ khôi phục.",
+		"this password doesn't unlock the machine. The main machine and a marked one take only passwords of their own, "+
+			"and no shared password or slip. If you haven't signed in here since it was protected, ask a colleague to "+
+			"unlock it first, or use the recovery sheet")
 }
 
 // IsRecoveryCode reports whether a text is the sheet's code, or the province's answer, for the node in a directory.

@@ -229,6 +229,7 @@ type KeyHolders struct {
 	Province    bool        `json:"province" doc:"The province's key can recover the store."`
 	Others      []int       `json:"others" nullable:"false" doc:"The numbers of the key file's other slots."`
 	Required    bool        `json:"required" doc:"The province requires protection of its offices."`
+	Shared      bool        `json:"shared,omitempty" doc:"Shared passwords and unused slips unlock it, however many there are."`
 }
 
 // KeyHolder is an officer who has a password on a machine.
@@ -248,14 +249,16 @@ func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders,
 		Province: slots.Has(keyring.Escrow), Others: []int{},
 	}
 	stamps, unlocking := s.keeper.cfg.Stamps(), officerSlots(slots)
+	holders.Shared = slots.Has(keyring.Shared)
 	for _, officer := range s.cfg.Auth().Officers() {
-		if stamp, ok := stamps[officer.ID]; ok {
-			holder := KeyHolder{officer.ID, officer.Name, slices.Contains(unlocking, stamp)}
+		stamp, hasOwn := stamps[officer.ID]
+		if byShared := holders.Shared && officer.PasswordSet && !hasOwn; hasOwn || byShared {
+			holder := KeyHolder{officer.ID, officer.Name, byShared || slices.Contains(unlocking, stamp)}
 			holders.Officers = append(holders.Officers, holder)
 		}
 	}
 	for _, slot := range slots.Slots {
-		if !isOfficer(slot) && !isSheet(slot) && !slot.Is(keyring.Escrow) {
+		if !isOfficer(slot) && !isSheet(slot) && !slot.Is(keyring.Escrow) && !slot.Is(keyring.Shared) {
 			holders.Others = append(holders.Others, slot.Number)
 		}
 	}

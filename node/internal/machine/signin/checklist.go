@@ -40,8 +40,8 @@ func (s *Service) passwordsItem(state SignInState) protection.ChecklistItem {
 	default:
 		item.Done = true
 		item.Title = node.Text{VI: "Đã bắt buộc mật khẩu", EN: "Passwords are required"}
-		item.Detail = node.Textf("%d trên %d cán bộ đã đặt ở máy này; tự khóa sau %d phút",
-			"%d of %d officers have one here; locks after %d minutes",
+		item.Detail = node.Textf("%d trên %d cán bộ có mật khẩu dùng được ở máy này; tự khóa sau %d phút",
+			"%d of %d officers have one that works here; locks after %d minutes",
 			len(all)-len(state.WithoutPassword), len(all), state.IdleMinutes)
 	}
 	return item

@@ -27,9 +27,11 @@ func (s *Service) isColleague(c identity.Claims) bool {
 }
 
 // takesCodes reports whether one machine accepts the codes that another makes. Whoever owns a PC can make a code in a
-// leader's name, so a machine that reads restricted records trusts only its like and the main machine.
+// leader's name, so a machine that reads restricted records trusts only its like and the main machine. So does the main
+// machine once the office shares its access, since a code there leads to a password that unlocks it.
 func (s *Service) takesCodes(to, from identity.Claims) bool {
-	return !s.cfg.IsMarked(to.Device) || s.cfg.IsMarked(from.Device) || from.Role == identity.RoleBox
+	isGuarded := s.cfg.IsMarked(to.Device) || to.Role == identity.RoleBox && s.cfg.Shares != nil && s.cfg.Shares()
+	return !isGuarded || s.cfg.IsMarked(from.Device) || from.Role == identity.RoleBox
 }
 
 // pairTo returns the key with which this machine makes codes for another one.
@@ -42,6 +44,11 @@ func (s *Service) pairTo(device string) (auth.Pair, error) {
 	claims, ok := self.Directory.ByDevice(id)
 	if !ok || !s.isColleague(claims) {
 		return auth.Pair{}, errNoMachine
+	}
+	if !s.takesCodes(claims, self.Claims) && !s.cfg.IsMarked(id) {
+		return auth.Pair{}, node.Errorf(node.Conflict,
+			"Máy chính không nhận mã của máy thường. Hãy lấy mã ngay trên máy chính, hoặc trên một máy đã được đánh dấu.",
+			"the main machine takes no codes from ordinary PCs; get one on the main machine itself, or on a marked one")
 	}
 	if !s.takesCodes(claims, self.Claims) {
 		return auth.Pair{}, node.Errorf(node.Conflict,

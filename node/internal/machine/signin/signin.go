@@ -49,10 +49,12 @@ type Config struct {
 	IsMember func(crdt.Device) bool
 	// IsMarked reports whether a machine of this office may read restricted records.
 	IsMarked func(crdt.Device) bool
-	Notices  *notices.Board
-	Acts     *acts.Log
-	Now      func() time.Time
-	Rand     io.Reader
+	// Shares reports whether the office shares its access. It must not block, and may be nil.
+	Shares  func() bool
+	Notices *notices.Board
+	Acts    *acts.Log
+	Now     func() time.Time
+	Rand    io.Reader
 }
 
 // Service holds a machine's sessions and officers. Its exported fields are set when its part is opened.

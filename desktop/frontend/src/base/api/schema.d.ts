@@ -2414,6 +2414,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/passwords": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Where the officer's shared password works, and for an administrator who has one. */
+        get: operations["shared-passwords"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/province": {
         parameters: {
             query?: never;
@@ -2484,6 +2501,26 @@ export interface paths {
          */
         put: operations["set-sign-in-rules"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/slips": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make sign-in slips, on the main machine. Their codes are shown only now.
+         * @description Needs the right manage.
+         */
+        post: operations["sign-in-slips"];
         delete?: never;
         options?: never;
         head?: never;
@@ -6962,6 +6999,8 @@ export interface components {
             province: boolean;
             /** @description The province requires protection of its offices. */
             required: boolean;
+            /** @description Shared passwords and unused slips unlock it, however many there are. */
+            shared?: boolean;
             /** @description When the recovery sheet was printed. */
             sheet_day?: string;
         };
@@ -8280,6 +8319,15 @@ export interface components {
             /** @description Needed if a password is set. */
             current?: string;
             password: string;
+        };
+        PasswordMachine: {
+            device: string;
+            here: boolean;
+            main: boolean;
+            marked: boolean;
+            name: string;
+            /** @description It is an ordinary PC that has reported that it takes shared passwords. */
+            shared: boolean;
         };
         PasswordVerdict: {
             /** @description A protected machine refuses it. */
@@ -10244,9 +10292,13 @@ export interface components {
              * @description How many are unused. Absent without a second factor.
              */
             printed_codes?: number;
+            /** @description Her password of this machine is also a shared one, and must be replaced. */
+            reused?: boolean;
             /** @description What needs another one is refused, and needn't be shown. */
             rights: ("read" | "write" | "figures" | "manage" | "residents")[];
             roles: string[];
+            /** @description Her shared password or a slip has signed her in, and is what she changes. */
+            shared?: boolean;
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
@@ -10294,6 +10346,22 @@ export interface components {
         SetupProvince: {
             code: string;
             name: string;
+        };
+        SharedPasswordsState: {
+            /** @description The machines that may still take an older password of hers. */
+            behind: string[];
+            machines: components["schemas"]["PasswordMachine"][];
+            /**
+             * Format: int64
+             * @description How many shared ones she has. Changes made apart give more than one.
+             */
+            passwords: number;
+            /** @description The office's ordinary PCs share passwords. If not, the rest is empty. */
+            shares: boolean;
+            /** @description The officers who have a shared password. */
+            with_password: string[];
+            /** @description The officers who have an unused slip. */
+            with_slip: string[];
         };
         ShownColumn: {
             heading: string;
@@ -10348,6 +10416,17 @@ export interface components {
              */
             idle_minutes: number;
         };
+        SignInSlip: {
+            code: string;
+            name: string;
+            /** @description Her sign-in name. */
+            officer: string;
+            /** Format: int64 */
+            until_ms: number;
+        };
+        SignInSlips: {
+            slips: components["schemas"]["SignInSlip"][];
+        };
         SignInState: {
             /** @description This machine is protected, so the rules apply. */
             enforced: boolean;
@@ -10381,11 +10460,15 @@ export interface components {
              * @description How many are unused. Absent without a second factor.
              */
             printed_codes?: number;
+            /** @description Her password of this machine is also a shared one, and must be replaced. */
+            reused?: boolean;
             /** @description What needs another one is refused, and needn't be shown. */
             rights: ("read" | "write" | "figures" | "manage" | "residents")[];
             roles: string[];
             /** @description For the header X-Vungxa-Session; keep it in this tab only. */
             secret: string;
+            /** @description Her shared password or a slip has signed her in, and is what she changes. */
+            shared?: boolean;
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
@@ -10445,6 +10528,10 @@ export interface components {
             /** @description It was printed before, and the record says something else by now: anew prints that. */
             outdated: boolean;
             title: components["schemas"]["Label"];
+        };
+        SlipsRequest: {
+            /** @description Their sign-in names. */
+            officers: string[];
         };
         Sort: {
             desc: boolean;
@@ -10942,6 +11029,8 @@ export interface components {
         UnlockRequest: {
             /** @description the recovery sheet's code, or the province's answer. */
             code?: string;
+            /** @description Whose password it is. That saves trying everybody's. */
+            officer?: string;
             /** @description An officer's password, or */
             password?: string;
         };
@@ -15823,6 +15912,35 @@ export interface operations {
             };
         };
     };
+    "shared-passwords": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SharedPasswordsState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     joining: {
         parameters: {
             query?: never;
@@ -16029,6 +16147,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SignInState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "sign-in-slips": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SlipsRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInSlips"];
                 };
             };
             /** @description A problem */

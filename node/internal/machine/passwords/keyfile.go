@@ -1,0 +1,159 @@
+package passwords
+
+import (
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// This file lets the credentials unlock an ordinary PC, also one that is only just being added.
+
+// usable returns the credentials with which an officer can get in now. working lists the office's officers.
+func (s *Service) usable(officer string, working []auth.Officer) []*credential {
+	a := s.account(officer)
+	if a.slip == nil || s.hasLapsed(a.slip, working) {
+		return a.passwords
+	}
+	return append(slices.Clone(a.passwords), a.slip)
+}
+
+// hasLapsed reports whether a slip is too old, or comes from a machine that is lost or an administrator who has left.
+func (s *Service) hasLapsed(slip *credential, working []auth.Officer) bool {
+	_, issuerWorks := findOfficer(working, slip.Issuer)
+	return s.cfg.Now().UnixMilli()-slip.MadeMS > slipLifetime.Milliseconds() || s.isLost(slip.Machine) ||
+		slip.Issuer != "" && !issuerWorks
+}
+
+func findOfficer(all []auth.Officer, handle string) (auth.Officer, bool) {
+	if i := slices.IndexFunc(all, func(o auth.Officer) bool { return o.ID == handle }); i >= 0 {
+		return all[i], true
+	}
+	return auth.Officer{}, false
+}
+
+// administratorsFirst orders officers for commands, which try a password against everybody's, and need one of theirs.
+func (s *Service) administratorsFirst(officers []auth.Officer) (ordered []auth.Officer) {
+	for _, wanted := range []bool{true, false} {
+		for _, o := range officers {
+			if isAdministrator(s.cfg.Pack, o) == wanted {
+				ordered = append(ordered, o)
+			}
+		}
+	}
+	return ordered
+}
+
+func holderOf(c *credential, name string) keyring.Holder {
+	return keyring.Holder{
+		Names: [2]string{c.Officer, schema.Fold(name)}, IsSlip: c.isSlip(), Salt: c.Salt, Key: c.Unlock,
+	}
+}
+
+// followKeyFile lets the officers' credentials unlock this machine if it is an ordinary PC, and none otherwise. It
+// reports false if that has to wait. The caller holds s.mu.
+func (s *Service) followKeyFile(officers []auth.Officer) (bool, error) {
+	if !s.protected {
+		return true, nil
+	}
+	if s.kind() != kindOrdinary {
+		s.memory.Superseded = nil
+		return s.cfg.KeyFile().Share(nil, nil)
+	}
+	if caughtUp, err := s.hasCaughtUp(); !caughtUp || len(officers) == 0 {
+		return false, err
+	}
+	var holders []keyring.Holder
+	var withPassword []string
+	for _, o := range s.administratorsFirst(officers) {
+		for _, c := range s.usable(o.ID, officers) {
+			holders = append(holders, holderOf(c, o.Name))
+		}
+		if len(s.account(o.ID).passwords) > 0 {
+			withPassword = append(withPassword, o.ID)
+		}
+	}
+	if done, err := s.cfg.KeyFile().Share(holders, withPassword); !done || err != nil {
+		return false, err
+	}
+	for ; len(s.memory.Superseded) > 0; s.memory.Superseded = s.memory.Superseded[1:] {
+		if err := s.cfg.Auth().ForgetPassword(s.memory.Superseded[0]); err != nil {
+			return false, err
+		}
+	}
+	return true, nil
+}
+
+// hasCaughtUp reports whether the records have brought all that [Install] was given. Until then the key file knows more
+// than they do, and a power cut during the first sync must leave a PC that the officers can unlock.
+func (s *Service) hasCaughtUp() (bool, error) {
+	if s.memory.CaughtUp {
+		return true, nil
+	}
+	installed, err := s.cfg.KeyFile().SharedKeys()
+	for _, c := range s.history.Load().byID() {
+		installed = slices.DeleteFunc(installed, func(key [32]byte) bool { return key == c.Unlock })
+	}
+	s.memory.CaughtUp = err == nil && len(installed) == 0
+	return s.memory.CaughtUp, err
+}
+
+// handover is what the main machine gives a PC that is being added. The main machine signs it, so the PC needs neither
+// the credentials' history nor the certificates of former main machines.
+type handover struct {
+	_         struct{} `cbor:",toarray"`
+	Holders   []byte
+	Signature []byte
+}
+
+const (
+	handoverContext = "vungxa shared passwords for a new PC 1"
+	maxHandover     = 1 << 20
+)
+
+// Handover returns the passwords and slips that unlock the office's ordinary PCs now, for [Install] on a new one. It
+// holds no private key, but passwords can be guessed against it, so it must be sent encrypted.
+func (s *Service) Handover() ([]byte, error) {
+	var holders []keyring.Holder
+	officers := s.cfg.Auth().Officers()
+	for _, o := range s.administratorsFirst(officers) {
+		for _, c := range s.usable(o.ID, officers) {
+			holders = append(holders, holderOf(c, o.Name))
+		}
+	}
+	encoded, err := wire.Marshal(holders)
+	if err != nil {
+		return nil, err
+	}
+	return wire.Marshal(handover{Holders: encoded, Signature: s.cfg.Self.Sign(append([]byte(handoverContext), encoded...))})
+}
+
+// Install lets the passwords and slips of a [Service.Handover] unlock a node that has never run. main is the verified
+// certificate of the machine that it comes from.
+func Install(ring *keyring.Ring, main identity.Claims, handed []byte) error {
+	var h handover
+	var holders []keyring.Holder
+	if wire.Unmarshal(handed, maxHandover, &h) != nil || main.Role != identity.RoleBox ||
+		!ed25519.Verify(main.SealKey, append([]byte(handoverContext), h.Holders...), h.Signature) {
+		return errors.New("the officers' passwords aren't signed by the office's main machine")
+	}
+	if err := wire.Unmarshal(h.Holders, maxHandover, &holders); err != nil {
+		return fmt.Errorf("read the officers' passwords: %w", err)
+	}
+	return ring.Share(holders, func(keyring.Slot) bool { return false })
+}
+
+// machines returns the office's machines that aren't lost.
+func (s *Service) machines() []identity.Claims {
+	return slices.DeleteFunc(s.cfg.Self.Directory.All(), func(c identity.Claims) bool {
+		_, revoked := s.cfg.Engine.Authority(s.scope()).Cut(crdt.LogID{Device: c.Device, Scope: s.scope()})
+		return c.Role == identity.RoleHub || !c.Covers(s.scope()) || revoked || s.isLost(c.Device)
+	})
+}
