@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -81,6 +82,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Hear: contactRecorder{d.engine, d.health}, Asides: d.peerClocks, Notes: d.engine,
 		Files: d.transfer.Beside(d.files), Checkpoints: d.checkpoints, Carrier: carrier, Meets: d.acceptPeer,
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
+		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },
 
 		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
 		// A link's permitted hours are in office time.

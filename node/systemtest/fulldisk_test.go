@@ -3,6 +3,7 @@
 package systemtest
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -105,4 +107,49 @@ func (c *commune) fillsDisk(name string) {
 	if err = errors.Join(err, f.Close()); !errors.Is(err, syscall.ENOSPC) {
 		c.t.Fatal(err)
 	}
+}
+
+// TestFullDiskOfASingleServer checks that the server, its administrator's requests and an office all name the cause,
+// and that all go on by themselves when there is room.
+func TestFullDiskOfASingleServer(t *testing.T) {
+	t.Parallel()
+	disk := smallDisk(t, "600m")
+	province := &place{name: "province", dir: filepath.Join(disk, "province")}
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", province.dir, "--province", "04",
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	province.begun(t)
+	office := founded(t, t.TempDir(), "office", "01290")
+	told(t, passphrase+"\n", "province", "certify", "--dir", province.dir, "--password-stdin")
+	command(t, "join", province.invited(t, "01290"), "--yes", "--dir", office.dir).says(t, 0, "")
+	province.has(t, office.dossier(t, "Nông Văn Mẫu"))
+
+	neighbour := filepath.Join(disk, "neighbour")
+	var room syscall.Statfs_t
+	testkit.Check(t, syscall.Statfs(disk, &room))
+	run(t, "fallocate", "-l", fmt.Sprint(int64(room.Bavail)*room.Bsize-48<<20), neighbour)
+	unsent := office.dossier(t, "Hoàng Thị Mẫu")
+	direct := func() error {
+		return province.page.ask("POST", "directives", values{
+			"text": "Giảm hồ sơ quá hạn", "owner": "Văn phòng", "units": []string{},
+			"deadline": time.Now().AddDate(0, 1, 0).Format(time.DateOnly),
+			"aims":     []values{{"figure": "dossiers.on_time", "target": 95}},
+		}, nil)
+	}
+	if err := direct(); err == nil || !strings.Contains(err.Error(), "full") {
+		t.Errorf("sending a directive: %v", err)
+	}
+	command(t, "province", "member", "status", "--dir", province.dir, "--lang", "en").says(t, 0, "A full disk keeps")
+	eventually(t, "the office's doctor to name the cause", func() error {
+		var diagnosis json.RawMessage
+		err := office.page.ask("POST", "node/doctor", nil, &diagnosis)
+		if said := string(diagnosis); !strings.Contains(said, "is full, so it takes nothing") ||
+			strings.Contains(said, "accepts this machine") {
+			return errors.Join(err, errors.New(said))
+		}
+		return nil
+	})
+
+	testkit.Check(t, os.Remove(neighbour))
+	province.has(t, unsent)
+	eventually(t, "the province to send again", direct)
 }

@@ -35,6 +35,9 @@ const (
 	Revoked     Code = 23 // the refused device is revoked
 )
 
+// WhereDiskFull is the place of an [Unavailable] refusal whose cause is the refuser's full disk.
+const WhereDiskFull = "disk full"
+
 // Text is a message for people, in Vietnamese and English.
 type Text struct {
 	VI, EN string

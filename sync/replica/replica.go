@@ -34,6 +34,8 @@ type Config struct {
 	Asides      Asides                                  // nil: no asides, such as heartbeats
 	Checkpoints Checkpoints                             // nil: none is taken or passed on
 	Cut         func(crdt.LogID) (seq uint64, cut bool) // where a revocation ends a log; may be nil
+	// DiskFull reports whether a failure to store is due to a full disk, which the peer is then told. It may be nil.
+	DiskFull func(error) bool
 	// Incarnation returns the incarnation under which this device writes now. If it is nil, bundles omit that.
 	Incarnation func() crdt.Incarnation
 	// Meets decides whether a device that isn't in Peers, and connects or is found nearby, becomes a peer. Nil accepts

@@ -459,7 +459,11 @@ func (d *drive) trouble(err error) {
 		d.own = fmt.Errorf("%w: %w", errLocal, err)
 	}
 	d.changed, d.urgent, d.delayed = nil, nil, nil // nothing is read again
-	d.s.Refuse(reconcile.Refuse(reconcile.Unavailable, "store"))
+	where := "store"
+	if full := d.r.cfg.DiskFull; full != nil && full(err) {
+		where = reconcile.WhereDiskFull
+	}
+	d.s.Refuse(reconcile.Refuse(reconcile.Unavailable, "%s", where))
 }
 
 // timer returns a channel that fires when the session's time is up, or nil if there is no limit.

@@ -90,6 +90,12 @@ var groupStates = map[string]node.Text{
 		VI: "Có máy chủ không làm việc; các máy khác vẫn phục vụ các xã. Hãy bật nó lại; nếu đã mất hẳn: vungxa province member remove, rồi add.",
 		EN: "A member isn't at work; the others serve the offices. Bring it back; if it is gone for good: vungxa province member remove, then add.",
 	},
+	"full": {
+		VI: "Ổ đĩa đầy nên tỉnh không nhận gì; các xã vẫn giữ những gì đã lưu. Hãy xóa bớt tệp khác hoặc tăng " +
+			"dung lượng ổ. Sau đó máy chủ tự làm việc tiếp.",
+		EN: "A full disk keeps the province from taking anything; offices keep what they save. Remove other files " +
+			"or enlarge the disk. The server then goes on by itself.",
+	},
 	"lost": {
 		VI: "Từ máy này không thấy đa số máy chủ, nên nó không nhận gì; các xã vẫn giữ những gì đã lưu. Hãy bật lại các máy kia; nếu đã mất hẳn: vungxa province member recover.",
 		EN: "This machine reaches no majority, so it takes nothing; offices keep what they save. Bring the others back; if they are gone for good: vungxa province member recover.",

@@ -64,6 +64,10 @@ var (
 		EN: "The other machine refuses this one. It may have been revoked as lost: then nothing that is saved here " +
 			"reaches another machine. Call the administrator at once.",
 	}
+	whyDiskFull = node.Text{
+		VI: "Ổ đĩa của máy kia đã đầy nên nó không nhận gì. Hãy báo cho người quản trị máy đó.",
+		EN: "The other machine's disk is full, so it takes nothing. Tell its administrator.",
+	}
 	whyNoAnswer = node.Text{
 		VI: "Máy kia không trả lời: nó đang tắt, mất mạng, hoặc không nhận máy này.",
 		EN: "The other machine doesn't answer: it is off, or out of reach, or doesn't accept this one.",
@@ -90,6 +94,8 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 		p.State = Paused
 	case standing.HangsUp || refusedAsRevoked(s.Err):
 		p.State, why = Refuses, whyRefused
+	case p.diskFull():
+		why = whyDiskFull
 	case errors.Is(s.Err, thin.ErrNoAnswer):
 		why = whyNoAnswer
 	}
@@ -102,6 +108,12 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 		p.Why = &why
 	}
 	return p
+}
+
+// diskFull reports whether the peer has ended the latest session because its disk is full.
+func (p PeerStatus) diskFull() bool {
+	refusal, ok := errors.AsType[*reconcile.Refusal](p.err)
+	return ok && refusal.Remote && refusal.Code == reconcile.Unavailable && refusal.Where == reconcile.WhereDiskFull
 }
 
 func refusedAsRevoked(err error) bool {
@@ -126,6 +138,11 @@ func checkConnections(d *Diagnosis) (checks []HealthCheck) {
 			checks = append(checks, check("connection", Warning, "%s không nhận một phần dữ liệu: %s",
 				"%s doesn't take some of the data: %s", p.Name, *p.Why).
 				advise("Hãy mở Việc cần xem để lưu lại phần đó.", "Open Needs a decision to save them again."))
+		case p.State == Down && p.diskFull() && needed:
+			checks = append(checks, check("connection", Failed, "Ổ đĩa của %s đã đầy nên nó không nhận gì.",
+				"The disk of %s is full, so it takes nothing.", p.Name).advise(
+				"Hãy báo cho người quản trị máy đó. Việc đã lưu vẫn còn trên máy này; đừng nhập lại.",
+				"Tell its administrator. What was saved is safe on this machine; don't enter it again."))
 		case p.State == Connected && needed:
 			checks = append(checks, check("connection", OK, "Đang kết nối với %s.", "Connected to %s.", p.Name))
 		case needed && p.State != Revoked && p.Why != nil:

@@ -165,6 +165,10 @@ func (s *Service) checkMembers(ctx context.Context) []HealthCheck {
 		found = check(id, Note, "Một máy chủ đang được thêm hoặc bỏ.", "A server is being added or removed.")
 	case "short":
 		found = check(id, Warning, "Có máy chủ không làm việc.", "One of the servers isn't at work.")
+	case "full":
+		return []HealthCheck{check(id, Failed, "Ổ đĩa của máy chủ đã đầy, nên không nhận gì từ các nơi gửi lên.",
+			"A server's disk is full, so nothing that is sent here is taken.").advise(
+			"Hãy xóa bớt tệp khác hoặc tăng dung lượng ổ.", "Remove other files, or enlarge the disk.")}
 	case "removed":
 		found = check(id, Failed, "Máy này không còn là máy chủ của tỉnh.", "This machine is no member any more.")
 	default:

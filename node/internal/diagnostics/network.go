@@ -141,6 +141,10 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 	}
 	found := check(id, Failed, "Không tới được %s.", "%s can't be reached.", where).because(p.err)
 	switch {
+	case p.err == nil && slices.ContainsFunc(d.Peers, func(peer PeerStatus) bool {
+		return peer.Device == p.Server && peer.diskFull()
+	}):
+		return check(id, Note, "%s trả lời, nhưng ổ đĩa của nó đầy.", "%s answers, but its disk is full.", where)
 	case p.err == nil:
 		return check(id, OK, "%s trả lời và nhận máy này.", "%s answers, and accepts this machine.", where)
 	case isAny(link.ErrRefused) && (!d.StoreRead || d.RevokedMS != 0): // A probe without the key is always refused.

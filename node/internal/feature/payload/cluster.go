@@ -4,7 +4,7 @@ import "github.com/vungxa/vungxa/node/internal/base/jsontype"
 
 // ProvinceMembers is the state of a province's servers, as the answering one sees it now.
 type ProvinceMembers struct {
-	State   string                        `json:"state" enum:"alone,whole,changing,short,lost,removed" doc:"short: a member doesn't serve, the others do. lost: no majority is reached from here. removed: this machine is no member any more."`
+	State   string                        `json:"state" enum:"alone,whole,changing,short,full,lost,removed" doc:"short: a member doesn't serve, the others do. full: nothing is taken, because disks are full. lost: no majority is reached from here. removed: this machine is no member any more."`
 	Spare   int                           `json:"spare" doc:"How many more may fail before offices aren't served."`
 	Dir     string                        `json:"dir" doc:"This machine's directory, for commands."`
 	Members jsontype.List[ProvinceMember] `json:"members" doc:"This one first."`

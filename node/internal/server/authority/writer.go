@@ -103,8 +103,8 @@ func (w *Writer) commitRound(ctx context.Context, b batch) error {
 	if len(segments) == 0 {
 		return nil
 	}
-	if _, err := w.Raft().Propose(ctx, segments); err != nil {
-		return cluster.Explain(err)
+	if err := w.Cluster.Propose(ctx, segments); err != nil {
+		return err
 	}
 	for n, i := range indexes {
 		b.pending[i]++

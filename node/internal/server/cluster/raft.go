@@ -93,7 +93,7 @@ func (c *Cluster) CatchUp(ctx context.Context) error {
 	if raft == nil {
 		return ErrNotRunning
 	}
-	return Explain(raft.Ready(ctx))
+	return c.unlessFull(ctx, raft.Ready)
 }
 
 // AwaitReady is like CatchUp, but waits however long the other members are away.
@@ -120,8 +120,8 @@ func (c *Cluster) Commit(ctx context.Context, segments []*wire.Segment) error {
 			return Explain(err)
 		}
 	}
-	if _, err := c.cfg.Raft().Propose(ctx, segments); err != nil {
-		return Explain(err)
+	if err := c.Propose(ctx, segments); err != nil {
+		return err
 	}
 	return c.CheckApplied(segments)
 }

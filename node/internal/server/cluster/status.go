@@ -85,9 +85,17 @@ func (c *Cluster) clusterState(all []payload.ProvinceMember, voters, able int) s
 	anyIs := func(state string) bool {
 		return slices.ContainsFunc(all, func(m payload.ProvinceMember) bool { return m.State == state })
 	}
+	full := 0
+	for _, m := range all {
+		if m.State == "full" {
+			full++
+		}
+	}
 	switch {
 	case c.Clustered() && c.removed():
 		return "removed"
+	case able <= voters/2 && able+full > voters/2 && !c.Outdated():
+		return "full"
 	case able <= voters/2, c.Outdated():
 		return stateLost
 	case len(all) == 1 && !c.Clustered():

@@ -8972,10 +8972,10 @@ export interface components {
              */
             spare: number;
             /**
-             * @description short: a member doesn't serve, the others do. lost: no majority is reached from here. removed: this machine is no member any more.
+             * @description short: a member doesn't serve, the others do. full: nothing is taken, because disks are full. lost: no majority is reached from here. removed: this machine is no member any more.
              * @enum {string}
              */
-            state: "alone" | "whole" | "changing" | "short" | "lost" | "removed";
+            state: "alone" | "whole" | "changing" | "short" | "full" | "lost" | "removed";
         };
         ProvinceNeed: {
             communes: string[];

@@ -22,6 +22,7 @@ const groupTones = {
   whole: 'plain',
   changing: 'wait',
   short: 'wait',
+  full: 'bad',
   lost: 'bad',
   removed: 'bad',
 } as const
@@ -111,7 +112,7 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
   const all: Guide[] = [
     {
       title: t('members.add.title'),
-      fits: state !== 'lost' && state !== 'short' && members.length < 3,
+      fits: state !== 'lost' && state !== 'short' && state !== 'full' && members.length < 3,
       steps: [
         [t('members.add.code'), `province member add ${here}`],
         [t('members.add.join'), `province member join ${t('members.code')} ${there} --machine ${t('members.name')}`],
