@@ -233,6 +233,10 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     finishSecondFactor: vi.fn(refuse),
     reportActivity: vi.fn(() => Promise.resolve(undefined)),
     signInRules: vi.fn(refuse),
+    sharedPasswords: vi.fn(() =>
+      Promise.resolve({ shares: false, passwords: 0, behind: [], machines: [], with_password: [], with_slip: [] }),
+    ),
+    signInSlips: vi.fn(refuse),
     setIdleMinutes: vi.fn(refuse),
     unreadNotices: vi.fn(() => Promise.resolve([])),
     readNotices: vi.fn(refuse),

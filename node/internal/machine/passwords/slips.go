@@ -22,7 +22,7 @@ type SignInSlip struct {
 }
 
 var errNotMain = node.Errorf(node.Conflict,
-	"Phiếu đăng nhập chỉ in được trên trang của máy chính ở văn phòng. Hãy mở trang đó ở Cài đặt › Máy và kết nối.",
+	"Phiếu đăng nhập chỉ in được trên trang của máy chính ở văn phòng. Hãy mở trang đó ở Cài đặt › Các máy.",
 	"sign-in slips are printed only on the page of an office's main machine; open it under Settings › Machines")
 
 // whyNoSlips returns the reason why this machine makes no slips, or nil.

@@ -24,6 +24,9 @@ export const signInCalls = (client: Http, run: Run) => ({
   reportActivity: () => run(client.POST('/api/v0/session/activity')),
   signInRules: () => run(client.GET('/api/v0/office/sign-in')),
   setIdleMinutes: (minutes: number) => run(client.PUT('/api/v0/office/sign-in', { body: { idle_minutes: minutes } })),
+  sharedPasswords: () => run(client.GET('/api/v0/office/passwords')),
+  signInSlips: async (officers: string[]) =>
+    (await run(client.POST('/api/v0/office/slips', { body: { officers } }))).slips,
   unreadNotices: async () => (await run(client.GET('/api/v0/notices'))).notices,
   readNotices: (ids: string[]) => run(client.POST('/api/v0/notices/read', { body: { ids } })),
 })

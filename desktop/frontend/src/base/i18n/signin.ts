@@ -14,11 +14,12 @@ export const signInVi = {
     expired:
       'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục; những gì đang nhập dở vẫn còn nếu cùng một cán bộ đăng nhập lại.',
     noOfficers: 'Máy này chưa có cán bộ nào. Hãy mở đường dẫn đăng nhập mà chương trình hiện khi khởi động.',
-    hint: 'Chưa có hoặc quên mật khẩu? Xin người quản trị một mã đăng nhập và gõ vào ô dưới đây.',
+    hint: 'Chưa có hoặc quên mật khẩu? Hãy hỏi người quản trị. Mã trên phiếu thì gõ vào ô Mật khẩu; mã đăng nhập thì gõ vào ô dưới đây.',
     hintKeep:
       'Quên mật khẩu? Xin người quản trị mã hoặc đường dẫn đăng nhập (vungxa signin) rồi dán vào ô dưới đây. Đừng mở đường dẫn trong thẻ này, kẻo mất nội dung đang nhập dở.',
     codeLabel: 'Mã hoặc đường dẫn đăng nhập',
     useCode: 'Dùng mã',
+    isSlip: 'Đây là mã trên phiếu đăng nhập. Hãy gõ họ tên ở trên, và gõ mã này vào ô Mật khẩu.',
     signedOut: 'Đã đăng xuất.',
     locked: 'Màn hình đã khóa. Những gì đang nhập dở vẫn còn.',
   },
@@ -41,8 +42,51 @@ export const signInVi = {
     password: 'Đặt mật khẩu',
     passwordByCode: 'Bạn vào bằng mã một lần. Hãy đặt mật khẩu trước khi làm việc.',
     passwordCommon: 'Mật khẩu hiện tại quá dễ đoán. Hãy đặt mật khẩu khác trước khi làm việc.',
+    passwordBySlip:
+      'Hãy đặt mật khẩu chung của bạn. Nó dùng được ở mọi máy thường của văn phòng, sau khi máy đó đồng bộ. Nếu bạn có mật khẩu riêng ở máy chính hay máy đã đánh dấu, hãy chọn mật khẩu khác với mật khẩu đó.',
+    passwordReused:
+      'Mật khẩu của bạn ở máy này trùng với mật khẩu chung, mà máy này cần một mật khẩu riêng. Hãy đặt mật khẩu khác cho máy này. Mật khẩu chung vẫn giữ nguyên.',
     second_factor: 'Xác thực hai bước',
     enrol: 'Bật xác thực hai bước',
+  },
+  whichPassword: {
+    shared: 'Bạn đang đổi mật khẩu chung cho các máy thường. Mỗi máy vẫn nhận mật khẩu cũ cho tới khi nó đồng bộ.',
+    own: 'Bạn đang đổi mật khẩu riêng của máy này. Nó phải khác mật khẩu chung của bạn.',
+    ownAtPC:
+      'Bạn đang đổi mật khẩu riêng của máy này. Muốn đặt hay đổi mật khẩu chung, hãy đăng nhập bằng phiếu hoặc bằng mật khẩu chung.',
+    several:
+      'Mật khẩu chung đã được đổi ở nhiều máy khi chúng chưa đồng bộ, nên hiện có {{count}} mật khẩu cùng dùng được. Hãy đổi lần nữa để chỉ còn một.',
+    behind:
+      'Các máy sau có thể vẫn nhận một mật khẩu cũ của bạn: {{names}}. Máy đó chưa đồng bộ, chưa được cập nhật hay bảo vệ, hoặc bạn chưa dùng mật khẩu chung ở đó.',
+  },
+  slips: {
+    title: 'Phiếu đăng nhập',
+    lacking_one: '{{count}} cán bộ chưa đặt mật khẩu chung',
+    lacking_other: '{{count}} cán bộ chưa đặt mật khẩu chung',
+    open: 'In phiếu đăng nhập…',
+    forWhom: 'Cấp phiếu cho',
+    hasOne: 'Đã có phiếu chưa dùng. Cấp phiếu mới thì phiếu cũ hết giá trị.',
+    make: 'Cấp phiếu',
+    print: 'In',
+    onlyNow: 'Các mã chỉ hiện lần này. Hãy in, cắt rời và đưa tận tay từng người.',
+    signInName: 'tên đăng nhập: {{name}}',
+    how: 'Ở một máy thường của văn phòng, hãy gõ họ tên, gõ mã trên vào ô Mật khẩu, rồi đặt mật khẩu của mình. Phiếu dùng một lần, trước ngày {{day}}. Đừng cho ai xem; dùng xong hãy hủy phiếu.',
+    choice: 'Mọi máy thường (phiếu đăng nhập)',
+    replaces: 'Mật khẩu chung hiện có vẫn dùng được cho tới khi phiếu mới được dùng.',
+    own: {
+      main: '{{name}} (máy chính, mật khẩu riêng)',
+      marked: '{{name}} (đã đánh dấu, mật khẩu riêng)',
+      other: '{{name}} (chưa nhận mật khẩu chung)',
+    },
+    elsewhere: 'Phiếu đăng nhập được in trên trang của máy chính, {{name}}.',
+    noMain: 'Phiếu đăng nhập được in trên máy chính, mà văn phòng hiện không có máy chính. Hãy lập máy thay thế.',
+    unlock: 'Mọi cán bộ có mật khẩu chung hoặc phiếu chưa dùng đều mở được máy này.',
+    marked: {
+      before:
+        'Máy đã đánh dấu không nhận mật khẩu chung hay phiếu. Ai làm việc ở đó cần một mã đăng nhập để đặt mật khẩu riêng của máy.',
+      title: 'Đã đánh dấu {{name}}',
+      next: 'Hãy để lãnh đạo dùng mã ở máy đó trước khi tắt máy; nếu chưa ai có mật khẩu riêng ở đó, chỉ tờ khôi phục mới mở lại được. Mã cho người khác lấy ở Cài đặt › Cán bộ.',
+    },
   },
   factor: {
     code: 'Mã trong ứng dụng, hoặc mã dự phòng',
@@ -93,11 +137,12 @@ export const signInEn: typeof signInVi = {
     expired:
       'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
     noOfficers: 'No officer is known on this device. Open it with the one-time link that the program prints.',
-    hint: 'No password, or forgotten? Ask an administrator for a sign-in code and type it below.',
+    hint: 'No password, or forgotten? Ask an administrator. Type a slip’s code as the password, and a sign-in code below.',
     hintKeep:
       'Password forgotten? Ask an administrator for a code, or get a one-time link (vungxa signin), and paste it below; opening it in this tab would lose what you were entering.',
     codeLabel: 'Sign-in code or link',
     useCode: 'Use code',
+    isSlip: 'This is the code of a sign-in slip. Type your name above, and this code as the password.',
     signedOut: 'Signed out.',
     locked: 'The screen is locked. What you were typing is still there.',
   },
@@ -120,8 +165,51 @@ export const signInEn: typeof signInVi = {
     password: 'Set a password',
     passwordByCode: 'You signed in by a one-time code. Set a password before you start work.',
     passwordCommon: 'Your password is too easy to guess. Set another one before you start work.',
+    passwordBySlip:
+      'Set your shared password. It works on each of the office’s ordinary PCs once that has synced. If you have a password of the main or a marked machine, choose a different one here.',
+    passwordReused:
+      'Your password of this machine is also your shared one, but this machine needs one of its own. Set another for this machine. The shared one stays as it is.',
     second_factor: 'Second factor',
     enrol: 'Set up the second factor',
+  },
+  whichPassword: {
+    shared: 'You are changing your shared password for the ordinary PCs. Each takes the old one until it has synced.',
+    own: 'You are changing your password of this machine alone. It must differ from your shared one.',
+    ownAtPC:
+      'You are changing your password of this machine alone. To set or change the shared one, sign in with your slip or with that password.',
+    several:
+      'Your shared password was changed on machines that were apart, so {{count}} passwords work now. Change it again to leave one.',
+    behind:
+      'These machines may still take an older password of yours: {{names}}. They haven’t synced, aren’t updated or protected, or you haven’t used the shared password there yet.',
+  },
+  slips: {
+    title: 'Sign-in slips',
+    lacking_one: '{{count}} officer has no shared password yet',
+    lacking_other: '{{count}} officers have no shared password yet',
+    open: 'Print sign-in slips…',
+    forWhom: 'Make slips for',
+    hasOne: 'Has an unused slip. A new one ends it.',
+    make: 'Make slips',
+    print: 'Print',
+    onlyNow: 'The codes are shown only now. Print the slips, cut them apart, and hand each to its officer.',
+    signInName: 'sign-in name: {{name}}',
+    how: 'At one of the office’s ordinary PCs, type your name, type this code as the password, and set your own password. The slip works once, before {{day}}. Show it to nobody, and destroy it afterwards.',
+    choice: 'All ordinary PCs (a sign-in slip)',
+    replaces: 'Her present shared password works until the new slip is used.',
+    own: {
+      main: '{{name}} (main machine, own password)',
+      marked: '{{name}} (marked, own password)',
+      other: '{{name}} (takes no shared passwords yet)',
+    },
+    elsewhere: 'Sign-in slips are printed on the page of the main machine, {{name}}.',
+    noMain: 'Sign-in slips are printed on the main machine, and the office has none now. Set up a replacement.',
+    unlock: 'Every officer with a shared password or an unused slip can unlock this machine.',
+    marked: {
+      before:
+        'A marked machine takes no shared password or slip. Whoever works there needs a sign-in code, to set a password of that machine.',
+      title: '{{name}} is marked',
+      next: 'Have a leader use her code there before that machine is switched off. While nobody has a password of its own, only the recovery sheet unlocks it. Codes for others are under Settings › Officers.',
+    },
   },
   factor: {
     code: 'The app’s code, or a printed code',

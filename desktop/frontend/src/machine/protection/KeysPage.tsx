@@ -162,7 +162,11 @@ function Holders({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
         columns={columns}
         rows={keys.officers}
         rowKey={({ id }) => id}
-        footer={t(atProvince ? 'protect.holders.howAtProvince' : 'protect.holders.how', { max: keys.max_officers })}
+        footer={
+          keys.shared === true
+            ? t('slips.unlock')
+            : t(atProvince ? 'protect.holders.howAtProvince' : 'protect.holders.how', { max: keys.max_officers })
+        }
       />
       <Card title={t('protect.sheet.title')}>
         <p>

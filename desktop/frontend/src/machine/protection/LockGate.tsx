@@ -89,7 +89,7 @@ function UnlockForm({ api, onEnter, officer, onRefused }: UnlockProps) {
   const [tried, setTried] = useState(false)
   const enter = useMutation({
     mutationFn: async () => {
-      await unlock(api, { password })
+      await unlock(api, { password, officer: name.trim() })
       return api.signIn({ officer: name.trim(), password }).catch((error: unknown) => {
         onRefused({ officer: name.trim(), error })
         throw error

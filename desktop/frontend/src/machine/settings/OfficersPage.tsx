@@ -1,12 +1,12 @@
 // Who works at the office. Nobody is taken away: who leaves keeps their name beside what they saved.
 import { Button, Checkbox, Select, TextInput } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useNode } from '../../base/api/queries'
 import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
-import { officeDay, showDate, showMoment } from '../../base/format/time'
+import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
@@ -16,7 +16,8 @@ import { OfficerLimits, type Limits } from './OfficerLimits'
 import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import { withheldAtFirst } from './rights'
-import css from './settings.module.css'
+import { CodeForm } from './CodeForm'
+import { SlipsNote } from './Slips'
 
 type Open = { what: 'form' | 'leave' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
 
@@ -35,6 +36,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
         </Button>
       }
     >
+      <SlipsNote officers={officers.data ?? []} />
       <Officers schema={schema} officers={officers.data} error={officers.error} open={setOpen} />
       <Dialog
         opened={open !== null}
@@ -54,7 +56,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
         )}
         {open?.what === 'leave' && open.officer !== null && <Leave officer={open.officer} onDone={close} />}
         {open?.what === 'code' && open.officer !== null && (
-          <Code officer={open.officer} first={open.code} onDone={close} />
+          <CodeForm officer={open.officer} first={open.code} onDone={close} />
         )}
       </Dialog>
     </Part>
@@ -230,79 +232,5 @@ function Leave({ officer, onDone }: { officer: OfficeOfficer; onDone: () => void
     >
       {officer.left === null && <p>{t('officers.leaving', { name })}</p>}
     </Form>
-  )
-}
-
-/** A code for the first sign-in or a forgotten password, at this machine or another one of the office. */
-function Code({
-  officer,
-  first,
-  onDone,
-}: {
-  officer: OfficeOfficer
-  first: SignInCode | undefined
-  onDone: () => void
-}) {
-  const { t } = useWords()
-  const api = useApi()
-  const node = useNode().data
-  const [device, setDevice] = useState('')
-  const made = useMutation({ mutationFn: () => api.officerCode(officer.id, device) })
-  const code = made.data ?? first
-  // A server's peers are the offices' machines. Its fellow members have a list of their own.
-  const atServer = node?.role === 'province'
-  const cluster = useQuery({
-    queryKey: ['office', 'provinceMembers'],
-    queryFn: () => api.provinceMembers(),
-    enabled: atServer,
-  }).data
-  const others = atServer
-    ? cluster?.members.filter(({ here }) => !here)
-    : node?.peers.filter(({ role, lost }) => role !== 'province' && lost !== true)
-  const machines = [
-    { value: '', label: `${node?.name ?? ''} (${t('officers.here')})` },
-    ...(others ?? []).map((other) => ({ value: other.device, label: other.name })),
-  ]
-  if (code === undefined)
-    return (
-      <Form
-        onSubmit={() => made.mutate()}
-        mutation={made}
-        submitLabel={t('officers.codeMake')}
-        submitProps={{ 'data-autofocus': true }}
-        onCancel={onDone}
-      >
-        <Select
-          label={t('officers.codeAt')}
-          data={machines}
-          value={device}
-          onChange={(value) => setDevice(value ?? '')}
-          allowDeselect={false}
-        />
-      </Form>
-    )
-  return (
-    <>
-      <p className={css.code} data-code>
-        {code.code}
-      </p>
-      <p>
-        {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
-      </p>
-      {device === '' && <p>{t('officers.codeRestart')}</p>}
-      {code.link !== undefined && (
-        <TextInput
-          label={t('officers.codeLink')}
-          readOnly
-          value={code.link}
-          onFocus={(event) => event.currentTarget.select()}
-        />
-      )}
-      <div>
-        <Button onClick={onDone} autoFocus>
-          {t('app.close')}
-        </Button>
-      </div>
-    </>
   )
 }

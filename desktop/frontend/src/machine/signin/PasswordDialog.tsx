@@ -1,13 +1,14 @@
 // Setting a password after a one-time sign-in, or changing it.
 import { PasswordInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useApi } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { countCharacters } from '../../base/schema/fields'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
+import { WhichPassword } from './WhichPassword'
 
 /** The shortest password that a node takes. */
 export const shortestPassword = 8
@@ -24,7 +25,9 @@ export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) 
       onClose={onLater}
       title={passwordSet ? t('password.changeTitle') : t('password.offerTitle')}
     >
-      <PasswordForm passwordSet={passwordSet} send={send} onDone={onDone} onLater={onLater} />
+      <PasswordForm passwordSet={passwordSet} send={send} onDone={onDone} onLater={onLater}>
+        <WhichPassword />
+      </PasswordForm>
     </Dialog>
   )
 }
@@ -33,9 +36,10 @@ type FormProps = Omit<Props, 'opened'> & {
   send: (password: string, current: string) => Promise<unknown>
   /** Why she must set one now. Without a reason, it can wait. */
   reason?: string
+  children?: ReactNode
 }
 
-export function PasswordForm({ passwordSet, send, reason, onDone, onLater }: FormProps) {
+export function PasswordForm({ passwordSet, send, reason, onDone, onLater, children }: FormProps) {
   const { t } = useWords()
   const notice = useNotice()
   const [current, setCurrent] = useState('')
@@ -63,6 +67,7 @@ export function PasswordForm({ passwordSet, send, reason, onDone, onLater }: For
       cancelLabel={t(passwordSet || reason !== undefined ? 'form.cancel' : 'password.later')}
     >
       {!passwordSet && <p>{reason ?? t('password.offer')}</p>}
+      {children}
       {passwordSet && (
         <PasswordInput
           label={t('password.current')}

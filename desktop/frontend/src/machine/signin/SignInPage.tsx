@@ -154,9 +154,10 @@ function onlyOne(officers: Officer[] | undefined): string | null {
 function CodeForm({ send }: { send: (code: string) => void }) {
   const { t } = useWords()
   const [typed, setTyped] = useState('')
+  const isSlip = /^(\w{4}[ -]?){4}$/.test(typed.trim()) // A one-time code has three groups.
   const submit = () => {
     const code = (codeOfLink(typed) ?? typed).trim()
-    if (code !== '') send(code)
+    if (code !== '' && !isSlip) send(code)
   }
   return (
     <Form
@@ -171,6 +172,7 @@ function CodeForm({ send }: { send: (code: string) => void }) {
         placeholder="XXXX-XXXX-XXXX"
         value={typed}
         onChange={(e) => setTyped(e.currentTarget.value)}
+        error={isSlip && t('signIn.isSlip')}
         name="code"
         autoComplete="one-time-code"
       />

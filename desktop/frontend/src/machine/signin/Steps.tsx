@@ -41,7 +41,7 @@ export function Steps({ pending, reloaded, onStep, onCancel }: Props) {
       {step === 'password' && (
         <PasswordForm
           passwordSet={false}
-          reason={t(pending.by_code ? 'steps.passwordByCode' : 'steps.passwordCommon')}
+          reason={t(`steps.${whyPassword(pending)}`)}
           send={(password) => api.setFirstPassword(secret, password)}
           onDone={done}
           onLater={onCancel}
@@ -51,6 +51,12 @@ export function Steps({ pending, reloaded, onStep, onCancel }: Props) {
       {next.isError && <ProblemNote error={next.error} />}
     </Entrance>
   )
+}
+
+function whyPassword({ shared, reused, by_code }: SignedIn) {
+  if (shared === true) return 'passwordBySlip'
+  if (reused === true) return 'passwordReused'
+  return by_code ? 'passwordByCode' : 'passwordCommon'
 }
 
 function SecondFactorForm({ secret, onDone, onCancel }: { secret: string; onDone: () => void; onCancel: () => void }) {

@@ -13,6 +13,8 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { useSetting } from '../../base/api/settings'
+import { MarkedCodes } from './MarkedCodes'
 import { Waiting } from './Waiting'
 
 type Office = Schemas['MarkingOffice']
@@ -135,7 +137,13 @@ function MarkDialog({ office, machine, close }: { office: Office; machine: Machi
   const api = useApi()
   const [password, setPassword] = useState('')
   const marked = atProvince(office) || !machine.marked
-  const change = useWrite([], () => api.markMachine(machine.device, { marked, password }), { onSuccess: close })
+  const needsCodes = useSetting('sharedPasswords').data?.shares === true && marked
+  const change = useWrite([], () => api.markMachine(machine.device, { marked, password }), {
+    onSuccess: () => {
+      if (!needsCodes) close()
+    },
+  })
+  if (change.isSuccess && needsCodes) return <MarkedCodes machine={machine} close={close} />
   const wrong = passwordError(change.error)
   const effect = atProvince(office) ? 'markProvince' : marked ? 'markEffect' : 'unmarkEffect'
   return (
@@ -150,6 +158,7 @@ function MarkDialog({ office, machine, close }: { office: Office; machine: Machi
     >
       <p>{t(`restricted.${effect}`)}</p>
       {!office.encrypts && <p>{t('restricted.markFirst')}</p>}
+      {needsCodes && <p>{t('slips.marked.before')}</p>}
       <PasswordInput
         label={t('lost.password')}
         name="password"

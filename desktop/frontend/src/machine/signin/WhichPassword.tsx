@@ -1,0 +1,26 @@
+// In an office that shares passwords an officer may have several, so the dialog says which one it changes.
+import { useQuery } from '@tanstack/react-query'
+import { useApi } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+
+export function WhichPassword() {
+  const { t } = useWords()
+  const api = useApi()
+  const session = useQuery({ queryKey: ['session'], queryFn: api.session }).data
+  const state = useQuery({ queryKey: ['office', 'sharedPasswords'], queryFn: api.sharedPasswords }).data
+  if (state?.shares !== true || session === undefined) return null
+  if (session.shared !== true) {
+    const mustDiffer = state.machines.some(({ here, main, marked }) => here && (main || marked))
+    return <p>{t(mustDiffer ? 'whichPassword.own' : 'whichPassword.ownAtPC')}</p>
+  }
+  return (
+    <>
+      <p>{t('whichPassword.shared')}</p>
+      {state.passwords > 1 && <Note tone="wait">{t('whichPassword.several', { count: state.passwords })}</Note>}
+      {state.behind.length > 0 && (
+        <Note tone="wait">{t('whichPassword.behind', { names: state.behind.join(', ') })}</Note>
+      )}
+    </>
+  )
+}

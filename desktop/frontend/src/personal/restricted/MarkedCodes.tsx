@@ -1,0 +1,42 @@
+// A marked machine takes no shared password, so its officers need codes for it before it is next switched off.
+import { Button, Group, Stack } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useApi } from '../../base/api/queries'
+import { useSetting } from '../../base/api/settings'
+import type { Officer } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Dialog } from '../../base/ui/Dialog'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { MadeCode } from '../../machine/settings/CodeForm'
+
+type Props = { machine: { device: string; name: string; self: boolean }; close: () => void }
+
+export function MarkedCodes({ machine, close }: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  const officers = useSetting('officeOfficers').data ?? []
+  const leaders = officers.filter(({ roles, left }) => left === null && roles.includes('lanh-dao'))
+  const make = useMutation({ mutationFn: (officer: Officer) => api.officerCode(officer.id, machine.device), gcTime: 0 })
+  return (
+    <Dialog onClose={close} title={t('slips.marked.title', { name: machine.name })} closeOnClickOutside={false}>
+      {make.isSuccess ? (
+        <MadeCode officer={make.variables} code={make.data} forHere={machine.self} onDone={make.reset} />
+      ) : (
+        <Stack>
+          <p>{t('slips.marked.next')}</p>
+          {make.isError && <ProblemNote error={make.error} />}
+          <Group>
+            {leaders.map((leader) => (
+              <Button key={leader.id} disabled={make.isPending} onClick={() => make.mutate(leader)}>
+                {t('officers.codeFor', { name: leader.name })}
+              </Button>
+            ))}
+            <Button variant="default" onClick={close}>
+              {t('app.close')}
+            </Button>
+          </Group>
+        </Stack>
+      )}
+    </Dialog>
+  )
+}
