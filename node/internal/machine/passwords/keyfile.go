@@ -51,10 +51,16 @@ func (s *Service) administratorsFirst(officers []auth.Officer) (ordered []auth.O
 	return ordered
 }
 
-func holderOf(c *credential, name string) keyring.Holder {
-	return keyring.Holder{
-		Names: [2]string{c.Officer, schema.Fold(name)}, IsSlip: c.isSlip(), Salt: c.Salt, Key: c.Unlock,
+// holders returns what unlocks an ordinary PC.
+func (s *Service) holders(officers []auth.Officer) (holders []keyring.Holder) {
+	for _, o := range s.administratorsFirst(officers) {
+		for _, c := range s.usable(o.ID, officers) {
+			holders = append(holders, keyring.Holder{
+				Names: [2]string{o.ID, schema.Fold(o.Name)}, IsSlip: c.isSlip(), Salt: c.Salt, Key: c.Unlock,
+			})
+		}
 	}
+	return holders
 }
 
 // followKeyFile lets the officers' credentials unlock this machine if it is an ordinary PC, and none otherwise. It
@@ -70,17 +76,13 @@ func (s *Service) followKeyFile(officers []auth.Officer) (bool, error) {
 	if caughtUp, err := s.hasCaughtUp(); !caughtUp || len(officers) == 0 {
 		return false, err
 	}
-	var holders []keyring.Holder
 	var withPassword []string
-	for _, o := range s.administratorsFirst(officers) {
-		for _, c := range s.usable(o.ID, officers) {
-			holders = append(holders, holderOf(c, o.Name))
-		}
+	for _, o := range officers {
 		if len(s.account(o.ID).passwords) > 0 {
 			withPassword = append(withPassword, o.ID)
 		}
 	}
-	if done, err := s.cfg.KeyFile().Share(holders, withPassword); !done || err != nil {
+	if done, err := s.cfg.KeyFile().Share(s.holders(officers), withPassword); !done || err != nil {
 		return false, err
 	}
 	for ; len(s.memory.Superseded) > 0; s.memory.Superseded = s.memory.Superseded[1:] {
@@ -121,18 +123,12 @@ const (
 // Handover returns the passwords and slips that unlock the office's ordinary PCs now, for [Install] on a new one. It
 // holds no private key, but passwords can be guessed against it, so it must be sent encrypted.
 func (s *Service) Handover() ([]byte, error) {
-	var holders []keyring.Holder
-	officers := s.cfg.Auth().Officers()
-	for _, o := range s.administratorsFirst(officers) {
-		for _, c := range s.usable(o.ID, officers) {
-			holders = append(holders, holderOf(c, o.Name))
-		}
-	}
-	encoded, err := wire.Marshal(holders)
+	encoded, err := wire.Marshal(s.holders(s.cfg.Auth().Officers()))
 	if err != nil {
 		return nil, err
 	}
-	return wire.Marshal(handover{Holders: encoded, Signature: s.cfg.Self.Sign(append([]byte(handoverContext), encoded...))})
+	signature := s.cfg.Self.Sign(append([]byte(handoverContext), encoded...))
+	return wire.Marshal(handover{Holders: encoded, Signature: signature})
 }
 
 // Install lets the passwords and slips of a [Service.Handover] unlock a node that has never run. main is the verified

@@ -210,8 +210,12 @@ func (s *Service) follow(ctx context.Context) error {
 		return nil
 	}
 	recorded, err := s.takeRecords()
-	if err != nil || !s.Shares() {
+	if err != nil {
 		return err
+	}
+	if !s.Shares() {
+		s.followed = from
+		return nil
 	}
 	done, err := s.followKeyFile(officers)
 	if err == nil {
