@@ -23,6 +23,12 @@ type Newcomer interface {
 	EnterByStick(context.Context, EnterByStick) (Entering, error)
 }
 
+type showCodeInput struct {
+	Body struct {
+		Address *string `json:"address,omitempty" maxLength:"255" doc:"Of the main machine, or empty to search for it."`
+	}
+}
+
 func (s *server) registerNewcomer() {
 	answer := func(err error) (Entering, error) {
 		if err != nil {
@@ -34,6 +40,11 @@ func (s *server) registerNewcomer() {
 		"Have this machine join an office that is there, by a code that the office's machine shows."),
 		func(_ context.Context, _ route.Caller, in *struct{ Body EnterOrder }) (Entering, error) {
 			return answer(s.Setup.Newcomer.Enter(in.Body))
+		}))
+	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join/code", "show-code",
+		"The code to type on an office's main machine. From the first request on, this machine looks for that one."),
+		func(_ context.Context, _ route.Caller, in *showCodeInput) (Entering, error) {
+			return s.Setup.ShowCode(in.Body.Address)
 		}))
 	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "Sticks that are plugged in."),
 		func(context.Context, route.Caller, *struct{}) (list[StickPlace], error) {

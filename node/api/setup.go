@@ -26,6 +26,8 @@ type Setup struct {
 	Found func(context.Context, Founding) (officer string, err error)
 	// Newcomer joins an existing office instead.
 	Newcomer Newcomer
+	// ShowCode returns the code by which an office can add this machine. address is nil unless it has changed.
+	ShowCode func(address *string) (Entering, error)
 	// FoundProvince creates a province's server, and returns its first administrator's handle.
 	FoundProvince func(context.Context, ProvinceFounding) (officer string, err error)
 }

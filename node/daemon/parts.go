@@ -11,10 +11,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
@@ -203,6 +205,8 @@ func describedRoutes() []route.Route {
 		residents.Routes(nil),
 		restricted.Routes(nil),
 		protection.Routes(nil),
+		officesheet.Routes(nil),
+		officejoin.Routes(nil),
 		setup.Routes(nil),
 		passwords.Routes(nil),
 	)

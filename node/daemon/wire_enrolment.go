@@ -54,6 +54,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 		e.inviter = officejoin.NewInviter(officejoin.InviterConfig{
 			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note,
 			Revoked: func(id crdt.Device) bool { return d.checkpoints.IsRevoked(id) || d.blocks.IsBlocked(id) },
+			Sheet:   d.officeSheet.Current, Credentials: d.credentialsForNewcomer,
 			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.Reopen,
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)

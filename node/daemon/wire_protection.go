@@ -28,7 +28,7 @@ func (d *Daemon) protectionPart() part.Part {
 	cfg := protection.Config{
 		Dir: d.dir, Self: d.self, Key: d.ring.Secret(), Pack: d.pack, Records: d.engine, Changed: d.engine.Changed,
 		Audit: d.acts(), Auth: func() *auth.Auth { return d.signIn.Auth }, Administrator: d.administrator,
-		Convert: d.convertRunning, ConvertError: d.opts.convertError, Checks: d.checklist(),
+		Convert: d.convertRunning, ConvertError: d.opts.convertError, Checks: d.checklist(), Office: d.officeSheet,
 		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	}
 	if d.desk != nil && !d.isCentre() {
@@ -82,7 +82,7 @@ func (d *Daemon) convertRunning(ctx context.Context, c protection.Conversion) er
 		if d.opts.convertError != nil {
 			d.opts.Log.Error("the node can't be protected", "error", d.opts.convertError)
 		}
-		d.opts.unlockedBy = append(slices.Clone(d.opts.unlockedBy), c.Sheet)
+		d.opts.unlockedBy = append(slices.Clone(d.opts.unlockedBy), c.Sheet, keyring.TypedPassword(c.Password))
 		return nil
 	})
 }
@@ -97,7 +97,10 @@ func convert(ctx context.Context, dir string, opts Options, c protection.Convers
 
 // ProtectRequest says what will open a node once it is protected.
 type ProtectRequest struct {
-	Sheet keyring.Secret // the code on the recovery sheet
+	// Sheet is the code on the recovery sheet. It may be empty on a PC whose office has a sheet.
+	Sheet keyring.Secret
+	// Shared makes a main machine's sheet the office's, so that its machines share that and their passwords.
+	Shared bool
 	// Officer is an administrator's handle, or empty for the first one. Password must be hers, and becomes hers if she
 	// has none. It is empty for a node that has no store yet.
 	Officer, Password string
@@ -107,13 +110,20 @@ type ProtectRequest struct {
 
 // Protect makes a stopped node a protected one, with a new data key. It calls started once the password is accepted.
 func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, started func()) (err error) {
-	c := protection.Conversion{Sheet: r.Sheet, Password: r.Password, Credential: r.Credential}
+	c := protection.Conversion{Sheet: r.Sheet, Password: r.Password, Credential: r.Credential, Shared: r.Shared}
 	if r.Password != "" {
 		d, err := OpenOffice(dir, opts)
 		if err != nil {
 			return err
 		}
-		c.Stamp, err = d.confirmAdministrator(ctx, r.Officer, r.Password)
+		if r.Sheet.Kind == 0 {
+			c.Sheet, err = d.officeSheet.Slot(ctx)
+		} else {
+			c.Shared, err = d.officeSheet.Takes(ctx, r.Shared)
+		}
+		if err == nil {
+			c.Stamp, err = d.confirmAdministrator(ctx, r.Officer, r.Password)
+		}
 		if err := errors.Join(err, d.Close()); err != nil {
 			return err
 		}

@@ -33,6 +33,7 @@ func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdgua
 	return cmdguard.New(cmdguard.Config{
 		Auth: accounts, Pack: d.pack, Tokens: book, Revoked: func() error { return checkpoints.CheckRevoked(d.store) },
 		IsRecoveryCode: func(typed string) bool { return IsRecoveryCode(d.dir, typed) },
+		IsOfficeCode:   func(typed string) bool { return protection.IsOfficeCode(d.dir, typed) },
 		Record:         d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
 		Machine: d.self.Claims.Name, Now: d.opts.Now, Rand: d.opts.Rand,
 	})

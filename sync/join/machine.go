@@ -33,8 +33,12 @@ type MachineRequest struct {
 
 // NewMachineRequest returns the signed request for the device that has these keys.
 func NewMachineRequest(k identity.Keys, name string) (r MachineRequest, err error) {
-	r = MachineRequest{
-		Format: MachineFormat, Name: name, Seal: identity.Public(k.Seal), Peer: identity.Public(k.Peer),
+	return newRequest(k, name, MachineFormat)
+}
+
+func newRequest(k identity.Keys, name string, format uint64) (MachineRequest, error) {
+	r := MachineRequest{
+		Format: format, Name: name, Seal: identity.Public(k.Seal), Peer: identity.Public(k.Peer),
 		Noise: k.Noise.PublicKey().Bytes(), HPKE: k.HPKE.PublicKey().Bytes(),
 	}
 	signed, err := r.signed()
@@ -83,7 +87,7 @@ type MachineAnswer struct {
 	Refused     uint64   // a Refused constant; 0 if the other fields are set
 	Office      Office
 	Certificate []byte   // the machine's
-	Others      [][]byte // certificates of the office's machines, the sender's first
+	Others      [][]byte // certificates of the office's machines, the sender's first; see also [MachineAnswer.AddAccess]
 	Port        uint64   // the port on which the sender listens
 	Entries     uint64   // how many entries the machine will receive
 }

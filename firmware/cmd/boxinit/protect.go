@@ -103,7 +103,7 @@ func (b *box) protect() {
 	}
 	b.stopNode()
 	defer b.startNode()
-	b.talk(b.password, keyed("protect", place, "--password-stdin")...)
+	b.talk(b.password, keyed("protect", place, "--shared", "--password-stdin")...)
 	b.hideSheet() // It may be on the screen after a failure too.
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 )
 
 // This file gets a command past the guard of a protected node. Other nodes ask for nothing.
@@ -82,16 +83,23 @@ func (c *console) admitOnly(ctx context.Context, dir string, opts daemon.Options
 		}
 	}
 	c.warn("%s", "%s", c.text(node.Reason(err))) // The node is locked, or its store can't be opened.
-	return c.admitBySheet(dir)
+	return c.admitBySheet(dir, job)
 }
 
 // admitBySheet wants the recovery sheet on a protected machine whose passwords, which are in the store, can't be read.
-func (c *console) admitBySheet(dir string) error {
-	if !daemon.NeedsRecoveryCode(dir) || daemon.IsRecoveryCode(dir, c.typedPassword) {
+func (c *console) admitBySheet(dir, command string) error {
+	admits := func(code string) bool {
+		return daemon.IsRecoveryCode(dir, code) || cmdguard.MayUseOfficeCode(command) && protection.IsOfficeCode(dir, code)
+	}
+	if !daemon.NeedsRecoveryCode(dir) || admits(c.typedPassword) {
 		return nil
 	}
-	code, err := c.askCredential("Mã trên tờ khôi phục: ", "The recovery sheet's code: ")
-	if err == nil && !daemon.IsRecoveryCode(dir, code) {
+	vi, en := "Mã trên tờ khôi phục: ", "The recovery sheet's code: "
+	if c.showOfficeRequest(dir) {
+		vi, en = "Mã khôi phục của máy này: ", "This machine's recovery code: "
+	}
+	code, err := c.askCredential(vi, en)
+	if err == nil && !admits(code) {
 		err = node.Errorf(node.Forbidden, "Đó không phải mã trên tờ khôi phục.", "that is not the recovery sheet's code")
 	}
 	return err

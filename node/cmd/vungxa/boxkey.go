@@ -32,11 +32,11 @@ func (b boxKey) store(dir string) (*boxkey.Key, error) {
 }
 
 // addBoxKey gives a stored key its slot on a machine that has just been protected. It does nothing for a nil key.
-func addBoxKey(dir string, key *boxkey.Key, sheet keyring.Secret) error {
+func addBoxKey(dir string, key *boxkey.Key, secrets ...keyring.Secret) error {
 	if key == nil {
 		return nil
 	}
-	ring, err := keyring.Open(dir, rand.Reader, sheet)
+	ring, err := keyring.Open(dir, rand.Reader, secrets...)
 	if err != nil {
 		return err
 	}

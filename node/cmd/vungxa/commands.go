@@ -34,6 +34,7 @@ type cli struct {
 	Verify  verifyCmd  `cmd:"" group:"care" help:"Read everything that a node has stored, or a directory of backups, and say what is wrong." vi:"Đọc mọi thứ nút đã lưu, hoặc một thư mục sao lưu, và nói chỗ nào hỏng."`
 	Repair  repairCmd  `cmd:"" group:"care" help:"Rebuild a damaged store from what can be read of it, a backup, or another node." vi:"Dựng lại kho hỏng từ phần còn đọc được, bản sao lưu, hoặc một nút khác."`
 	Protect protectCmd `cmd:"" group:"care" help:"Make a stopped node fit for real data: a new data key, which never lies beside the data." vi:"Bảo vệ một nút đang dừng để dùng cho dữ liệu thật: khóa dữ liệu mới, không bao giờ nằm cạnh dữ liệu."`
+	Sheet   sheetCmd   `cmd:"" group:"care" help:"The office's one recovery sheet, on its main machine." vi:"Tờ khôi phục chung của văn phòng, trên máy chính."`
 	Keys    keysCmd    `cmd:"" group:"care" help:"What opens a node's store: passwords, key files, the environment." vi:"Các cách mở kho của nút: mật khẩu, tệp khóa, môi trường."`
 	Rescue  rescueCmd  `cmd:"" group:"care" help:"Take the unsent work out of a revoked or blocked machine. Not encrypted." vi:"Lấy những việc chưa gửi ra khỏi một máy đã bị cắt hoặc chặn. Không mã hóa."`
 

@@ -58,7 +58,7 @@ func (r dumpCmd) salvaged(ctx context.Context, c *console, tell func(any) error)
 	if err != nil {
 		return daemon.Dumped{}, err
 	}
-	if err := c.admitBySheet(r.Dir); err != nil {
+	if err := c.admitBySheet(r.Dir, "rescue"); err != nil {
 		return daemon.Dumped{}, err
 	}
 	c.warn("Kho không mở được; đây là những gì còn đọc được từ đĩa.", "The store can't be opened; this is what can be read from the disk.")

@@ -181,6 +181,10 @@ func (i inviteCmd) end(c *console, last api.Invitation) error {
 		return json.NewEncoder(c.out).Encode(last)
 	}
 	c.say("%s đã vào văn phòng. Hồ sơ đang được chép sang.", "%s has joined the office. The records are on their way.", last.Machine)
+	if last.Slip != nil {
+		c.say("Ở máy đó, %s đăng nhập lần đầu bằng mã: %s", "There, %s signs in for the first time with: %s",
+			last.Slip.Officer, last.Slip.Code)
+	}
 	return nil
 }
 

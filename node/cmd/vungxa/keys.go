@@ -126,6 +126,7 @@ var slotNames = map[string]node.Text{
 	"environment":    {VI: "môi trường hoặc systemd", EN: "environment or systemd"},
 	"none":           {VI: "khóa nằm cạnh đĩa", EN: "key beside the disk"},
 	"recovery-sheet": {VI: "tờ khôi phục", EN: "recovery sheet"},
+	"office-sheet":   {VI: "tờ khôi phục của văn phòng", EN: "the office's recovery sheet"},
 	"province":       {VI: "khóa của tỉnh", EN: "the province's key"},
 	"damaged":        {VI: "hỏng", EN: "damaged"},
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/join"
 )
 
 type newCmd struct {
@@ -145,7 +146,10 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "commune": answer.Office.Commune, "entries": answer.Entries})
 	}
 	c.say("Máy này đã vào văn phòng %s.", "This machine has joined the office of %s.", answer.Office.Name)
-	if protection.MayBeLocked(n.Dir) {
+	if answer.Office.Format == join.SharedFormat {
+		c.say("Máy mở bằng mật khẩu chung hoặc phiếu đăng nhập của cán bộ.",
+			"An officer's shared password or slip unlocks it.")
+	} else if protection.MayBeLocked(n.Dir) {
 		c.say("Cho tới khi có cán bộ đặt mật khẩu ở đây, máy chỉ mở bằng tờ khôi phục.",
 			"Until an officer has set a password here, only the recovery sheet unlocks it.")
 	}

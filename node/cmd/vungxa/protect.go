@@ -12,14 +12,18 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 type protectCmd struct {
 	Dir     string `required:"" type:"path" help:"The node's directory." vi:"Thư mục của nút."`
 	Officer string `placeholder:"ID" help:"The administrator whose password is asked for; without it, the first one." vi:"Người quản trị sẽ gõ mật khẩu (tên đăng nhập); không có thì là người đầu tiên."`
 	Server  bool   `help:"Also make a key for systemd, so that the machine starts without a person. A province's server always gets one." vi:"Tạo thêm khóa cho systemd, để máy tự khởi động không cần người. Máy chủ tỉnh luôn có khóa này."`
+	Shared  bool   `help:"Use one recovery sheet and shared passwords for the whole office. The main machine prints that sheet, and its other machines then need none." vi:"Cả văn phòng dùng chung một tờ khôi phục và mật khẩu. Máy chính in tờ đó; sau đó các máy khác không cần tờ riêng."`
 	JSON    bool   `help:"Print JSON objects: the recovery code, and then the result." vi:"In các đối tượng JSON: mã khôi phục, rồi kết quả."`
 	boxKey
 	unlock
@@ -55,11 +59,17 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	err = daemon.Protect(ctx, p.Dir, opts, request, func() {
+	started := func() {
 		c.warn("Đang ghi lại toàn bộ dữ liệu dưới khóa mới…", "Encrypting all data again with a new key…")
-	})
+	}
+	if err = daemon.Protect(ctx, p.Dir, opts, request, started); errors.Is(err, officesheet.ErrNeedsOwn) {
+		c.warn("%s", "%s", c.text(node.Reason(err)))
+		if request.Sheet, err = c.typeSheetBack(p.JSON); err == nil {
+			err = daemon.Protect(ctx, p.Dir, opts, request, started)
+		}
+	}
 	if err == nil {
-		err = addBoxKey(p.Dir, box, request.Sheet)
+		err = addBoxKey(p.Dir, box, request.Sheet, keyring.TypedPassword(request.Password))
 	}
 	if err != nil {
 		return err
@@ -83,8 +93,14 @@ func (p protectCmd) request(ask *asker) (r daemon.ProtectRequest, key string, er
 	if err != nil {
 		return r, "", err
 	}
-	if r.Sheet, err = ask.console.typeSheetBack(p.JSON); err != nil {
+	self, err := home.ReadPublic(p.Dir)
+	if err != nil {
 		return r, "", err
+	}
+	if r.Shared = p.Shared && self.Claims.Role == identity.RoleBox; r.Shared || !p.Shared {
+		if r.Sheet, err = ask.console.typeSheetBack(p.JSON); err != nil {
+			return r, "", err
+		}
 	}
 	if p.Server || serverIn(p.Dir) != "" {
 		key, r.Credential, err = newCredential()
@@ -101,6 +117,15 @@ func (protectCmd) stopped() node.Text {
 
 // typeSheetBack shows a new recovery code, and returns its secret once a person has typed it back.
 func (c *console) typeSheetBack(asJSON bool) (keyring.Secret, error) {
+	sheet, err := c.printSheet(asJSON)
+	if err != nil {
+		return keyring.Secret{}, err
+	}
+	return protection.SheetSecret(sheet)
+}
+
+// printSheet shows a new recovery code, and returns it once a person has typed it back.
+func (c *console) printSheet(asJSON bool) (api.RecoverySheet, error) {
 	code, err := keyring.NewSheet(rand.Reader)
 	if err == nil {
 		err = c.showSheet(code, asJSON)
@@ -111,13 +136,14 @@ func (c *console) typeSheetBack(asJSON bool) (keyring.Secret, error) {
 		if typed, err = c.readLine(); err != nil {
 			break
 		}
-		sheet, mistake := protection.SheetSecret(api.RecoverySheet{Code: code, Typed: typed})
+		sheet := api.RecoverySheet{Code: code, Typed: typed}
+		_, mistake := protection.SheetSecret(sheet)
 		if mistake == nil {
 			return sheet, nil
 		}
 		c.warn("%s", "%s", c.text(node.Reason(mistake)))
 	}
-	return keyring.Secret{}, err
+	return api.RecoverySheet{}, err
 }
 
 // readLine reads the recovery code that is typed back.

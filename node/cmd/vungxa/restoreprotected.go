@@ -52,6 +52,9 @@ func (r restoreCmd) openKeyFile(ask *asker, order *daemon.RestoreOrder) (more []
 		ask.console.warn("Nếu mất cả mật khẩu lẫn tờ khôi phục, hãy gửi tỉnh mã yêu cầu này:\n%s",
 			"If both the passwords and the recovery sheet are lost, send the province this request:\n%s", request)
 	}
+	if !r.JSON {
+		ask.console.showOfficeRequest(r.From)
+	}
 	secrets, err := r.secrets(ask, r.From)
 	if err != nil {
 		return nil, err
@@ -61,6 +64,9 @@ func (r restoreCmd) openKeyFile(ask *asker, order *daemon.RestoreOrder) (more []
 		return nil, err
 	}
 	order.Who = []age.Identity{backup.Own(ring.Keys())}
+	if code, ok := ring.ByOfficeCode(secrets...); ok {
+		secrets = []keyring.Secret{code}
+	}
 	opened := 0
 	for _, secret := range secrets {
 		if opened, err = ring.SlotOf(secret); err != nil {

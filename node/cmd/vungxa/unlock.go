@@ -68,12 +68,14 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 	}
 	needsNone := p.Has(keyring.Beside) && !p.Rotating || len(secrets) > 0
 	takesPasswords := p.Has(keyring.Password) || p.Has(keyring.Shared)
-	if ask.silent || !takesPasswords && !p.Has(keyring.Sheet) || needsNone && !u.PasswordStdin {
+	if ask.silent || !takesPasswords && !p.HasSheet() || needsNone && !u.PasswordStdin {
 		return secrets, nil
 	}
 	vi, en := "Mật khẩu của kho: ", "The store's password: "
 	if p.Has(keyring.Sheet) {
 		vi, en = "Mật khẩu của bạn, hoặc mã khôi phục: ", "Your password, or the recovery code: "
+	} else if p.HasSheet() {
+		vi, en = "Mật khẩu của bạn, hoặc mã do máy chính cấp: ", "Your password, or a code from the main machine: "
 	}
 	line := ask.console.typedPassword
 	if !u.again || line == "" {
@@ -86,7 +88,7 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 		return nil, err
 	}
 	ask.console.typedPassword = line
-	if p.Has(keyring.Sheet) && isRecoveryCode(line) {
+	if p.HasSheet() && isRecoveryCode(line) {
 		recovery, err := keyring.RecoverySecrets(line)
 		return append(secrets, recovery...), err
 	}

@@ -191,6 +191,9 @@ func (v verifyCmd) who(c *console) ([]age.Identity, error) {
 			"Hãy nói bằng gì mở bản sao lưu: --identity TỆP (khóa khôi phục), hoặc --dir THƯ_MỤC của nút đã sao lưu.",
 			"say what opens the backups: --identity FILE (a recovery key), or --dir DIR, the node that they belong to")
 	}
+	if v.Identity == "" && !v.JSON {
+		ask.console.showOfficeRequest(keys)
+	}
 	return identities(ask, v.unlock, v.Identity, keys)
 }
 

@@ -13,6 +13,15 @@ type Invitation struct {
 	Agreed    bool                     `json:"agreed" doc:"The person here has said that the words are the same."`
 	Device    string                   `json:"device" doc:"The new machine, once it has joined."`
 	Problem   jsontype.Optional[Label] `json:"problem" doc:"Why it failed, or why the last try did; and what to do."`
+
+	Shared bool       `json:"shared,omitempty" doc:"The machine that has joined takes the office's passwords and slips."`
+	Slip   *FirstSlip `json:"slip,omitempty" doc:"For an administrator who has no shared password yet."`
+}
+
+// FirstSlip lets an administrator sign in at a machine that has just been added.
+type FirstSlip struct {
+	Officer string `json:"officer" doc:"Her name."`
+	Code    string `json:"code"`
 }
 
 // StickInvite is a request to admit a new machine by USB drive.

@@ -142,7 +142,7 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 func (c Config) CreateKeys(config *home.Config, secret keyring.Secret) (*keyring.Ring, error) {
 	label := ""
 	switch secret.Kind {
-	case keyring.Sheet, keyring.OfficeSheet:
+	case keyring.Sheet:
 		config.Protected, label = true, protection.SheetLabel(c.Now())
 	case 0:
 		secret = keyring.BesideSecret()

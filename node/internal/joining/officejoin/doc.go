@@ -1,7 +1,10 @@
 // Package officejoin adds a machine to an existing office. It has both sides: the [Inviter] runs on the machine that
 // holds the office's key, and the [Newcomer] on the new machine, which has no node yet.
 //
-// Over the network, the inviter shows a short code that is valid for ten minutes, and a person types it on the
+// Usually the newcomer shows a code of 20 letters, and an administrator types it on the inviter. That code is too long
+// to be guessed, so it authenticates both machines.
+//
+// Instead, the inviter can show a short code that is valid for ten minutes, which a person types on the
 // newcomer. Both machines then show four words that are derived from the encrypted channel. If the people at both
 // machines say that the words match, nobody is in between, and the inviter certifies the newcomer's keys.
 //

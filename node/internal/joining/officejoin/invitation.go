@@ -1,6 +1,7 @@
 package officejoin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -24,6 +25,7 @@ type invitation struct {
 	inviter *Inviter
 	officer string // who invites
 	code    join.Code
+	name    string // of the machine, if the code is one that it shows; there are no words to compare then
 	stop    context.CancelFunc
 	serving sync.WaitGroup
 
@@ -52,25 +54,29 @@ func (v *Inviter) startInvitation(officer string) (*invitation, error) {
 	if err != nil {
 		return nil, err
 	}
+	i := &invitation{officer: officer, code: code, state: payload.Invitation{Code: text}}
+	return i, v.start(i)
+}
+
+// start completes an invitation, and serves it.
+func (v *Inviter) start(i *invitation) error {
 	l, err := v.listen()
 	if err != nil {
-		return nil, err
+		return err
 	}
 	ctx, stop := context.WithTimeout(context.Background(), invitationLifetime)
-	i := &invitation{inviter: v, officer: officer, code: code, stop: stop, changed: make(chan struct{})}
-	i.state = payload.Invitation{
-		State: stateWaiting, Code: text, Addresses: ports.Advertised(l.Addr()),
-		UntilMS: v.cfg.Now().Add(invitationLifetime).UnixMilli(),
-	}
+	i.inviter, i.stop, i.changed = v, stop, make(chan struct{})
+	i.state.State, i.state.Addresses = stateWaiting, ports.Advertised(l.Addr())
+	i.state.UntilMS = v.cfg.Now().Add(invitationLifetime).UnixMilli()
 	i.serving.Go(func() { i.serve(ctx, l) })
 	if port, announce := discovery.AnnouncedPort(l.Addr().String(), v.cfg.Self.Config.MDNSOff); announce {
 		i.serving.Go(func() {
-			if err := join.Announce(ctx, code.ID, port, v.cfg.Rand, v.cfg.Log); err != nil {
+			if err := join.Announce(ctx, i.code.ID, port, v.cfg.Rand, v.cfg.Log); err != nil {
 				v.cfg.Log.Debug("the invitation can't be announced", "error", err)
 			}
 		})
 	}
-	return i, nil
+	return nil
 }
 
 // finishedInvitation returns an invitation that only reports a result.
@@ -124,13 +130,17 @@ func (i *invitation) giveVerdict(same bool) bool {
 func (i *invitation) serve(ctx context.Context, l net.Listener) {
 	defer i.stop()
 	secret := func(id [4]byte) ([]byte, bool) { return i.code.Secret, id == i.code.ID }
-	if err := join.Serve(ctx, l, secret, join.Tries, i.handle); err != nil {
+	tries, expired := join.Tries, errExpired
+	if i.name != "" {
+		tries, expired = 0, errNoCall
+	}
+	if err := join.Serve(ctx, l, secret, tries, i.handle); err != nil {
 		i.fail(err)
 		return
 	}
 	i.update(func(s *payload.Invitation) {
 		if isOpen(*s) {
-			s.State, s.Problem = stateFailed, payload.Trouble(errExpired)
+			s.State, s.Problem = stateFailed, payload.Trouble(expired)
 		}
 	})
 }
@@ -139,7 +149,9 @@ func (i *invitation) serve(ctx context.Context, l net.Listener) {
 func (i *invitation) handle(ctx context.Context, conn *join.Conn) {
 	verdict := make(chan bool, 1)
 	err := i.converse(ctx, conn, verdict)
-	if errors.Is(err, errDisconnected) && i.inviter.cfg.Self.Config.Protected {
+	if errors.Is(err, errDisconnected) && i.name != "" {
+		err = errHungUp
+	} else if errors.Is(err, errDisconnected) && i.inviter.cfg.Self.Config.Protected {
 		err = errMayReturn // A newcomer hangs up when it learns that it needs a recovery sheet.
 	}
 	i.update(func(s *payload.Invitation) {
@@ -162,7 +174,9 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 	if err != nil {
 		return err
 	}
+	claims.Name = cmp.Or(i.name, claims.Name)
 	welcome, answer := i.welcome(claims, conn.Words(), verdict)
+	welcome.Office = i.inviter.describeOffice(request.Format)
 	if err := conn.Send(welcome); err != nil || welcome.Refused != 0 {
 		return errors.Join(errDisconnected, err)
 	}
@@ -170,12 +184,14 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 		if err := i.awaitVerdicts(ctx, conn, verdict); err != nil {
 			return err
 		}
-		if answer, err = i.inviter.admit(ctx, i.officer, claims); err != nil {
+		var slip *payload.FirstSlip
+		if answer, slip, err = i.inviter.admit(ctx, i.officer, claims, welcome.Office); err != nil {
 			i.fail(err)
 			return errors.Join(conn.Send(join.MachineAnswer{Refused: join.RefusedFailed}), err)
 		}
 		i.update(func(s *payload.Invitation) {
-			i.answer, s.State, s.Device = answer, stateJoined, claims.Device.String()
+			i.answer, s.State, s.Device, s.Slip = answer, stateJoined, claims.Device.String(), slip
+			s.Shared = answer.Office.Format == join.SharedFormat
 		})
 	}
 	if err := conn.Send(answer); err != nil {
@@ -193,7 +209,6 @@ func (i *invitation) converse(ctx context.Context, conn *join.Conn, verdict chan
 func (i *invitation) welcome(
 	caller identity.Claims, words [4]string, verdict chan bool,
 ) (welcome join.Welcome, earlier *join.MachineAnswer) {
-	welcome.Office = i.inviter.describeOffice()
 	i.update(func(s *payload.Invitation) {
 		switch {
 		case i.answer != nil && s.Device == caller.Device.String():
@@ -204,6 +219,10 @@ func (i *invitation) welcome(
 			s.State, s.Machine, s.Words = stateWords, caller.Name, words[:]
 			s.Agreed, s.Problem = false, payload.Trouble(nil)
 			i.verdict, i.caller = verdict, caller.Device
+			if i.name != "" { // The administrator has agreed by typing the code.
+				s.Words, s.Agreed = nil, true
+				verdict <- true
+			}
 		default:
 			welcome.Refused = join.RefusedBusy
 		}

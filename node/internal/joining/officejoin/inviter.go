@@ -1,6 +1,7 @@
 package officejoin
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"log/slog"
@@ -17,7 +18,9 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -30,6 +33,11 @@ type InviterConfig struct {
 	Digits  Digits
 	Audit   func(context.Context, acts.Act) error
 	Revoked func(crdt.Device) bool
+	// Sheet returns the key of the office's sheet and its day, if the office shares its access. It may be nil.
+	Sheet func() (key keyring.OfficeKey, day string, ok bool)
+	// Credentials returns the officers' shared credentials. If the administrator who invites has no password among them,
+	// it first makes her a slip, so that somebody can unlock the new machine.
+	Credentials func(ctx context.Context, officer string) ([]byte, *payload.FirstSlip, error)
 
 	Network     string        // this machine's address on the office's network; empty for all of its addresses
 	SyncAddress func() string // where the node listens for its peers
@@ -86,7 +94,7 @@ type WordsRequest struct {
 // Part returns what inviting adds to a node. On a machine without an office's key, its routes and jobs say so.
 func (v *Inviter) Part() part.Part {
 	return part.Part{
-		Name: "officejoin.invite",
+		Name: "officejoin.invite", Routes: Routes(v),
 		Jobs: []part.Job{
 			part.NewStreamingJob("invite", v.inviteFromConsole),
 			part.NewJob("invite-words", func(_ context.Context, r WordsRequest) (struct{}, error) {
@@ -210,7 +218,7 @@ func (v *Inviter) latest() *invitation {
 // inviteFromConsole invites a machine, sends each state to the command, and returns the last one. The invitation ends
 // if the command goes away.
 func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(any) error) (payload.Invitation, error) {
-	state, err := v.Invite(ctx, v.cfg.ConsoleUser)
+	state, err := v.Invite(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, v.cfg.ConsoleUser))
 	i := v.latest()
 	if err != nil || i == nil {
 		return state, err
@@ -233,11 +241,16 @@ func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(a
 	}
 }
 
-// describeOffice returns what a newcomer is told about the office.
-func (v *Inviter) describeOffice() join.Office {
+// describeOffice returns what a newcomer is told about the office, given the format of its request.
+func (v *Inviter) describeOffice(asked uint64) join.Office {
 	self, format := v.cfg.Self, uint64(join.MachineFormat)
 	if self.Config.Protected {
 		format = join.ProtectedFormat
+	}
+	if self.Config.Protected && asked >= join.SharedFormat && v.cfg.Sheet != nil {
+		if _, _, shares := v.cfg.Sheet(); shares {
+			format = join.SharedFormat
+		}
 	}
 	return join.Office{
 		Format: format, NowMS: v.cfg.Now().UnixMilli(), Authority: self.Authority,
@@ -245,9 +258,28 @@ func (v *Inviter) describeOffice() join.Office {
 	}
 }
 
-// admit certifies a machine, and returns what it needs to become a node. From here on it belongs to the office, even
-// if the answer never reaches it.
-func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Claims) (*join.MachineAnswer, error) {
+// admit certifies a machine, and returns what it needs to become a node, with the slip that was made for it if any.
+func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Claims, office join.Office) (
+	answer *join.MachineAnswer, slip *payload.FirstSlip, err error,
+) {
+	var access join.Access
+	if office.Format == join.SharedFormat {
+		access.SheetKey, access.SheetDay, _ = v.cfg.Sheet()
+		if access.Credentials, slip, err = v.cfg.Credentials(ctx, officer); err != nil {
+			return nil, nil, err
+		}
+	}
+	if answer, err = v.certify(ctx, officer, claims); err != nil {
+		return nil, nil, err
+	}
+	if answer.Office = office; office.Format == join.SharedFormat {
+		err = answer.AddAccess(access, claims.HPKEKey)
+	}
+	return answer, slip, err
+}
+
+// certify makes a machine one of the office's, even if the answer never reaches it.
+func (v *Inviter) certify(ctx context.Context, officer string, claims identity.Claims) (*join.MachineAnswer, error) {
 	if v.cfg.Revoked(claims.Device) {
 		return nil, errRevoked
 	}
@@ -272,7 +304,7 @@ func (v *Inviter) admit(ctx context.Context, officer string, claims identity.Cla
 	}
 	entries, err := countEntries(v.cfg.Records)
 	return &join.MachineAnswer{
-		Office: v.describeOffice(), Certificate: cert, Others: [][]byte{self.Certificate},
+		Certificate: cert, Others: [][]byte{self.Certificate},
 		Port: uint64(ports.Number(v.cfg.SyncAddress())), Entries: entries,
 	}, err
 }

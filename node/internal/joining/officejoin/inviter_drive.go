@@ -85,7 +85,7 @@ func (v *Inviter) answerRequest(
 	if err != nil {
 		return none, err
 	}
-	answer, err := v.admit(ctx, officer, claims)
+	answer, slip, err := v.admit(ctx, officer, claims, v.describeOffice(request.Format))
 	if err != nil {
 		return none, err
 	}
@@ -104,6 +104,7 @@ func (v *Inviter) answerRequest(
 	if err := drive.Write(answerFile(name), b); err != nil {
 		return none, err
 	}
-	joined := payload.Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String()}
+	joined := payload.Invitation{State: stateJoined, Machine: claims.Name, Device: claims.Device.String(), Slip: slip}
+	joined.Shared = answer.Office.Format == join.SharedFormat
 	return joined, drive.Remove(name)
 }

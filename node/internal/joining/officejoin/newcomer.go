@@ -17,6 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/passwords"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -49,8 +51,9 @@ type Newcomer struct {
 	cfg       NewcomerConfig
 	keys      home.Keys
 	sheet     keyring.Secret
-	sent      *sentRequest // nil until the keys are saved
-	confirmed *join.Office // the office whose words a person has confirmed; nil before that
+	opens     []keyring.Secret // the node that has been made, if it is protected
+	sent      *sentRequest     // nil until the keys are saved
+	confirmed *join.Office     // the office whose words a person has confirmed; nil before that
 }
 
 // NewNewcomer generates a machine's keys, or reads those of a request that is on a USB drive. Nothing is written until
@@ -132,17 +135,21 @@ type attempt struct {
 	address  string
 	code     join.Code
 	machine  string
-	compare  func(context.Context, Comparison) (bool, error)
+	compare  func(context.Context, Comparison) (bool, error) // nil if the code is this machine's own
 }
 
 func (a attempt) run(ctx context.Context) (*join.MachineAnswer, error) {
-	n := a.newcomer
 	conn, err := join.Dial(ctx, a.address, a.code)
 	if err != nil {
 		return nil, err
 	}
 	defer conn.Close()
-	request, err := join.NewMachineRequest(n.keys, a.machine)
+	return a.converse(ctx, conn)
+}
+
+func (a attempt) converse(ctx context.Context, conn *join.Conn) (*join.MachineAnswer, error) {
+	n := a.newcomer
+	request, err := join.NewSharedRequest(n.keys, a.machine)
 	if err != nil {
 		return nil, err
 	}
@@ -196,13 +203,14 @@ func (n *Newcomer) checkWelcome(w join.Welcome) error {
 	return nil
 }
 
-// UseSheet gives the machine a recovery sheet, without which it can't join a protected office.
+// UseSheet gives the machine a recovery sheet, which it needs in a protected office that doesn't share one.
 func (n *Newcomer) UseSheet(sheet keyring.Secret) { n.sheet = sheet }
 
-// secretFor returns what protects the machine's store in an office. It is empty if the office isn't protected.
+// secretFor returns what protects the machine's store in an office. It is empty if the office isn't protected,
+// or sends that with its answer.
 func (n *Newcomer) secretFor(office join.Office) (keyring.Secret, error) {
 	switch {
-	case office.Format == join.MachineFormat:
+	case office.Format == join.MachineFormat, office.Format == join.SharedFormat:
 		return keyring.Secret{}, nil
 	case office.Format != join.ProtectedFormat:
 		return keyring.Secret{}, join.ErrFormat
@@ -214,6 +222,10 @@ func (n *Newcomer) secretFor(office join.Office) (keyring.Secret, error) {
 
 // confirm asks the person at this machine about the words, and sends her verdict.
 func (a attempt) confirm(ctx context.Context, conn *join.Conn, office join.Office) error {
+	if a.compare == nil { // Nothing is saved, so this machine's keys are never on its disk unprotected.
+		a.newcomer.confirmed = &office
+		return conn.Send(join.Agreed{Same: true})
+	}
 	same, err := a.compare(ctx, Comparison{Office: office.Name, Words: conn.Words()})
 	if err != nil {
 		return err
@@ -238,8 +250,14 @@ func (a attempt) confirm(ctx context.Context, conn *join.Conn, office join.Offic
 }
 
 // enrol writes the data directory of a machine that has been admitted. inviterHost is empty after joining by USB drive.
-func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, inviterHost string) error {
-	config, err := n.configFrom(office, answer, inviterHost)
+func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, inviterHost string) (err error) {
+	var access join.Access
+	if answer.Office.Format == join.SharedFormat {
+		if access, err = answer.TakeAccess(n.keys.HPKE); err != nil {
+			return err
+		}
+	}
+	config, inviter, err := n.configFrom(office, answer, inviterHost)
 	if err != nil {
 		return err
 	}
@@ -253,10 +271,18 @@ func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, invite
 	if err != nil {
 		return err
 	}
-	return founding.Create(n.Dir, func() error {
-		ring, err := founding.Config{Dir: n.Dir, Now: n.cfg.Now, Rand: n.cfg.Rand}.CreateKeys(config, secret)
+	return founding.Create(n.Dir, func() (err error) {
+		var ring *keyring.Ring
+		if answer.Office.Format == join.SharedFormat {
+			ring, err = n.createSharedKeys(config, access, inviter)
+		} else {
+			ring, err = founding.Config{Dir: n.Dir, Now: n.cfg.Now, Rand: n.cfg.Rand}.CreateKeys(config, secret)
+		}
 		if err != nil {
 			return err
+		}
+		if config.Protected {
+			n.opens = []keyring.Secret{ring.Secret()}
 		}
 		if err := writeExpected(n.Dir, answer.Entries); err != nil {
 			return err
@@ -265,25 +291,46 @@ func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, invite
 	})
 }
 
-// configFrom checks that an answer comes from the office and is for this machine, and derives node.json from it.
-func (n *Newcomer) configFrom(office *join.Office, a *join.MachineAnswer, inviterHost string) (*home.Config, error) {
-	directory, err := identity.New(office.Authority)
+// createSharedKeys creates a key file that the office's sheet and passwords open. A sheet that a person has given the
+// machine anyway opens it too.
+func (n *Newcomer) createSharedKeys(config *home.Config, access join.Access, inviter identity.Claims) (
+	*keyring.Ring, error,
+) {
+	config.Protected = true
+	machine := protection.SubjectOf(identity.DeviceOf(identity.Public(n.keys.Seal)))
+	ring, err := keyring.Create(n.Dir, keyring.OfficeKey(access.SheetKey).For(machine), access.SheetDay, n.cfg.Rand)
+	if err == nil && n.sheet.Kind == keyring.Sheet {
+		_, err = ring.Add(n.sheet, protection.SheetLabel(n.cfg.Now()))
+	}
 	if err != nil {
 		return nil, err
+	}
+	return ring, passwords.Install(ring, inviter, access.Credentials)
+}
+
+// Secrets returns what opens the node that the newcomer has become, if that is a protected one.
+func Secrets(n *Newcomer) []keyring.Secret { return n.opens }
+
+// configFrom checks that an answer comes from the office and is for this machine, and derives node.json from it.
+func (n *Newcomer) configFrom(office *join.Office, a *join.MachineAnswer, inviterHost string) (
+	_ *home.Config, inviter identity.Claims, err error,
+) {
+	directory, err := identity.New(office.Authority)
+	if err != nil {
+		return nil, inviter, err
 	}
 	own, err := directory.Add(a.Certificate)
 	if err != nil {
-		return nil, err
+		return nil, inviter, err
 	}
 	if !n.keys.Fit(&own) || len(own.Scopes) == 0 || len(a.Others) == 0 {
-		return nil, errors.New("the office's answer is for another machine, or lacks something")
+		return nil, inviter, errors.New("the office's answer is for another machine, or lacks something")
 	}
 	if own.Scopes[0] != downlink.ScopeOf(office.Commune) {
-		return nil, errors.New("the office's answer is for another commune")
+		return nil, inviter, errors.New("the office's answer is for another commune")
 	}
-	inviter, err := directory.Add(a.Others[0])
-	if err != nil {
-		return nil, err
+	if inviter, err = directory.Add(a.Others[0]); err != nil {
+		return nil, inviter, err
 	}
 	peer := home.Peer{Device: inviter.Device.String()}
 	if inviterHost != "" {
@@ -292,5 +339,5 @@ func (n *Newcomer) configFrom(office *join.Office, a *join.MachineAnswer, invite
 	return &home.Config{
 		Scopes: own.Scopes[:1:1], Commune: &home.Commune{Code: office.Commune, Name: office.Name},
 		Authority: hex.EncodeToString(office.Authority), Peers: []home.Peer{peer},
-	}, nil
+	}, inviter, nil
 }

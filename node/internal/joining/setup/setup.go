@@ -41,6 +41,7 @@ type Wizard struct {
 	// busy is held while a node is being made, and is never released after one has been. It guards cfg.Newcomer.
 	busy    sync.Mutex
 	joining sync.WaitGroup // the attempt to join over the network
+	lookout lookout
 
 	mu      sync.Mutex // guards the rest
 	state   payload.Entering
@@ -79,7 +80,7 @@ func (w *Wizard) Secrets() []keyring.Secret {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.sheet.Kind != keyring.Sheet {
-		return nil
+		return officejoin.Secrets(w.cfg.Newcomer)
 	}
 	return []keyring.Secret{w.sheet}
 }
@@ -106,6 +107,7 @@ func (w *Wizard) Close() {
 	cancel := w.cancel
 	w.mu.Unlock()
 	cancel()
+	w.lookout.close()
 	w.joining.Wait()
 }
 

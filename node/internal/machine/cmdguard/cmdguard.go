@@ -57,11 +57,15 @@ var commandOfJob = map[string]string{
 	"code-lists": "import", "import-words": "import", "database": "postgres", "invite-words": "invite",
 	"register-overlays": "import",
 	"audit-access":      "audit", "backup-daily": "backup", "backup-stop-daily": "backup", TrustReleases: "update",
-	"province-letters": "province-invite",
+	"province-letters": "province-invite", "sheet-new": "sheet", "sheet-code": "sheet",
 }
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.
 var copyingCommands = []string{"backup", "dump", "export", "rescue"}
+
+// MayUseOfficeCode reports whether a code from the main machine admits a command. It does so only for those that save a
+// damaged machine's data, since others could let its holder into an account.
+func MayUseOfficeCode(command string) bool { return command == "repair" || command == "rescue" }
 
 // IsGuarded reports whether a job needs credentials on a protected node.
 func IsGuarded(job string) bool { return !slices.Contains(openJobs, job) }
@@ -133,6 +137,8 @@ type Config struct {
 	Tokens *tokens.Book
 	// IsRecoveryCode reports whether a text is the code on the recovery sheet.
 	IsRecoveryCode func(typed string) bool
+	// IsOfficeCode, unless nil, reports whether a text is the main machine's code for this one.
+	IsOfficeCode func(typed string) bool
 	// Revoked, unless nil, returns why this machine takes no tokens any more, or nil.
 	Revoked func() error
 	// Record writes an event about a job to the audit log, in the name of the context's operator.
@@ -209,6 +215,9 @@ func (g *Guard) identify(ctx context.Context, command string, c Credentials) (Op
 		return g.checkToken(c.Token, command)
 	}
 	if g.cfg.IsRecoveryCode(c.Password) {
+		return recoverySheet, nil
+	}
+	if MayUseOfficeCode(command) && g.cfg.IsOfficeCode != nil && g.cfg.IsOfficeCode(c.Password) {
 		return recoverySheet, nil
 	}
 	officer, err := g.cfg.Auth().Identify(ctx, g.administrators(), c.Password, c.SecondFactor)

@@ -10,6 +10,7 @@ package officesheet
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/base64"
 	"encoding/hex"
@@ -26,6 +27,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -50,6 +52,7 @@ type Config struct {
 	Dir    string
 	Self   *home.Self
 	Engine *engine.Engine
+	Pack   *schema.Pack
 	// Ring is the key file as the node has opened it, and ByCode says that a code from the main machine did that.
 	Ring   *keyring.Ring
 	ByCode bool
@@ -67,11 +70,11 @@ type Service struct {
 	cfg    Config
 	shares atomic.Bool
 
-	mu      sync.Mutex  // held during a pass; guards the rest
-	known   []statement // verified, and never forgotten
-	stored  int         // how many of them the local item has
-	unspent bool        // the code that has unlocked this machine still opens it
-	saved   map[string]bool
+	mu      sync.Mutex      // held during a pass; guards the rest
+	known   []statement     // verified, and never forgotten
+	stored  int             // how many of them the local item has
+	unspent bool            // the code that has unlocked this machine still opens it
+	saved   map[string]bool // the statements and requests that were saved since the start
 }
 
 // Open reads what this machine knows of the office's sheet. It writes nothing.
@@ -95,7 +98,13 @@ func (s *Service) Shares() bool { return s.shares.Load() }
 
 // IsMain reports whether this is an office's main machine.
 func (s *Service) IsMain() bool {
-	return s.cfg.Self.Claims.Role == identity.RoleBox && s.cfg.Self.Config.Commune != nil
+	return s.cfg.Self.Claims.Role == identity.RoleBox
+}
+
+// inOffice is false for a server, which holds its offices' records, and for a province's node at the centre.
+func (s *Service) inOffice() bool {
+	_, ok := s.cfg.Pack.Collection(collection)
+	return ok && s.cfg.Self.Claims.Role != identity.RoleHub
 }
 
 // Current returns the key of the office's sheet and the day on which it was printed. There is none before the office
@@ -185,6 +194,9 @@ func (s *Service) follow(ctx context.Context, confirmed string) error {
 // can write a record, so one that isn't valid is skipped.
 func (s *Service) learn() (map[crdt.RecordID]map[string]any, error) {
 	recorded := map[crdt.RecordID]map[string]any{}
+	if !s.inOffice() {
+		return recorded, nil
+	}
 	err := s.cfg.Engine.EachPlaced(collection, func(p engine.Placed) error {
 		recorded[p.ID] = p.Values
 		raw, _ := base64.StdEncoding.DecodeString(records.Statement.Get(p.Values))
@@ -231,12 +243,20 @@ func (s *Service) renewSlot(ctx context.Context, ring *keyring.Ring, confirmed s
 			return err
 		}
 	}
-	day := s.dayOf(keyText(key))
-	err := ring.Swap(key.For(subjectOf(self.Device)), day, func(slot keyring.Slot) bool {
-		return slot.Is(keyring.OfficeSheet)
-	})
+	day := cmp.Or(s.dayOf(keyText(key)), SlotDay(ring.Protection()))
+	err := ring.Swap(key.For(subjectOf(self.Device)), day, isSlot)
 	s.unspent = s.unspent && err != nil
 	return err
+}
+
+func isSlot(slot keyring.Slot) bool { return slot.Is(keyring.OfficeSheet) }
+
+// SlotDay returns when the office sheet that a key file has a slot for was printed, or "" if it has no such slot.
+func SlotDay(slots keyring.Protection) string {
+	if i := slices.IndexFunc(slots.Slots, isSlot); i >= 0 {
+		return slots.Slots[i].Label
+	}
+	return ""
 }
 
 func (s *Service) announceUse(ctx context.Context) error {

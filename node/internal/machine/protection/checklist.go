@@ -1,12 +1,14 @@
 package protection
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -41,13 +43,22 @@ func (s *Service) checklist(ctx context.Context, _ route.Caller, _ *struct{}) (l
 	return list, nil
 }
 
-func (s *Service) checkKeys(context.Context) ([]ChecklistItem, error) {
+func (s *Service) checkKeys(ctx context.Context) ([]ChecklistItem, error) {
 	slots, err := keyring.Read(s.cfg.Dir)
 	if err != nil {
 		return nil, err
 	}
 	protected := Holds(s.cfg.Self.Config, slots)
 	items := []ChecklistItem{lockItem(protected, slots), sheetItem(slots)}
+	if protected && s.cfg.Office.Shares() {
+		state, err := s.cfg.Office.State(ctx)
+		if err != nil {
+			return nil, err
+		}
+		if state.Todo != "" {
+			items[1] = officeSheetItem(state.Todo)
+		}
+	}
 	if protected && s.cfg.Self.Claims.Role == identity.RoleHub {
 		items = append(items, serverItem(slots))
 	}
@@ -76,7 +87,7 @@ func lockItem(protected bool, slots keyring.Protection) ChecklistItem {
 
 func sheetItem(slots keyring.Protection) ChecklistItem {
 	item := ChecklistItem{ID: "sheet", Page: settingsPage}
-	day, err := time.Parse(time.DateOnly, sheetDay(slots))
+	day, err := time.Parse(time.DateOnly, cmp.Or(sheetDay(slots), officesheet.SlotDay(slots)))
 	if item.Done = err == nil; !item.Done {
 		item.Title = node.Text{VI: "In tờ khôi phục", EN: "Print the recovery sheet"}
 		item.Detail = node.Text{VI: "dùng khi quên hết mật khẩu", EN: "for when all passwords are forgotten"}
@@ -86,6 +97,21 @@ func sheetItem(slots keyring.Protection) ChecklistItem {
 	item.Detail = node.Text{
 		VI: "ngày " + day.Format("02/01/2006") + "; dùng khi quên hết mật khẩu",
 		EN: "on " + day.Format("02/01/2006") + "; for when all passwords are forgotten",
+	}
+	return item
+}
+
+func officeSheetItem(todo string) ChecklistItem {
+	item := ChecklistItem{ID: "sheet", Page: settingsPage}
+	if todo == officesheet.TodoConfirm {
+		item.Title = node.Text{VI: "Xác nhận tờ khôi phục của văn phòng", EN: "Confirm the office's recovery sheet"}
+		item.Detail = node.Text{VI: "máy đã đánh dấu không tự nhận tờ mới", EN: "a marked machine takes none by itself"}
+		return item
+	}
+	item.Title = node.Text{VI: "In tờ khôi phục mới cho văn phòng", EN: "Print a new recovery sheet for the office"}
+	item.Detail = node.Text{
+		VI: "tờ của máy chính này không phải tờ mà các máy khác dùng",
+		EN: "this main machine's sheet isn't the one that the other machines take",
 	}
 	return item
 }

@@ -35,7 +35,10 @@ const (
 
 // Conversion holds the secrets that will open a machine. Those that it was opened with stay too.
 type Conversion struct {
+	// Sheet is the machine's own, or what its slot for the office's sheet is made from.
 	Sheet keyring.Secret
+	// Shared makes a main machine's sheet the office's.
+	Shared bool
 	// Password is an administrator's, and Stamp is its stamp in package auth. Both may be empty.
 	Password, Stamp string
 	// Credential is the key that systemd hands to a server, or nil.
@@ -118,6 +121,11 @@ func addSlots(n *care.Node, c Conversion) error {
 	}
 	if err := add(c.Sheet, SheetLabel(n.Now()), isSheet); err != nil {
 		return err
+	}
+	if c.Shared {
+		if err := n.Ring.SetOfficeSheet(c.Sheet, SheetLabel(n.Now())); err != nil {
+			return err
+		}
 	}
 	if c.Password != "" {
 		if err := add(keyring.TypedPassword(c.Password), officerPrefix+c.Stamp, isOfficer); err != nil {

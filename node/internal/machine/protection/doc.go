@@ -4,7 +4,7 @@
 // secret:
 //
 //   - one for the password of each of up to [MaxOfficers] officers, which a [Keeper] keeps in step with package auth;
-//   - one for the machine's printed recovery sheet;
+//   - one for the machine's printed recovery sheet, for its office's (package officesheet), or one for each;
 //   - one for the province's key, once the office has joined a province;
 //   - on a server, one for the key that systemd hands over.
 //

@@ -48,7 +48,7 @@ func (g *Gate) Routes() []route.Route {
 // UnlockRequest has a password or a recovery code.
 type UnlockRequest struct {
 	Password string `json:"password,omitempty" maxLength:"256" doc:"An officer's password, or"`
-	Code     string `json:"code,omitempty" maxLength:"200" doc:"the recovery sheet's code, or the province's answer."`
+	Code     string `json:"code,omitempty" maxLength:"200" doc:"the recovery sheet's code, or an answer of the province or the main machine."`
 	Officer  string `json:"officer,omitempty" maxLength:"200" doc:"Whose password it is. That saves trying everybody's."`
 }
 
@@ -120,6 +120,15 @@ func (g *Gate) wrongPassword() error {
 // IsRecoveryCode reports whether a text is the sheet's code, or the province's answer, for the node in a directory.
 func IsRecoveryCode(dir, typed string) bool {
 	_, err := openByCode(dir, typed)
+	return err == nil && !IsOfficeCode(dir, typed)
+}
+
+// IsOfficeCode reports whether a text is the main machine's answer for the node in a directory.
+func IsOfficeCode(dir, typed string) bool {
+	secrets, err := keyring.RecoverySecrets(typed)
+	if err == nil {
+		_, err = open(dir, slices.DeleteFunc(secrets, func(s keyring.Secret) bool { return s.Kind != keyring.OfficeSheet })...)
+	}
 	return err == nil
 }
 

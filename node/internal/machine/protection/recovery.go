@@ -4,24 +4,42 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // RecoveryRequest is what an office reads out to its province when its passwords and its sheet are lost.
 type RecoveryRequest struct {
 	Request string `json:"request" doc:"No secret. Empty if no province can recover this machine."`
+
+	Office    string `json:"office,omitempty" doc:"The request for the main machine, if the office's sheet recovers this one."`
+	OfficeDay string `json:"office_day,omitempty" doc:"When that sheet was printed."`
+	OwnSheet  bool   `json:"own_sheet,omitempty" doc:"This machine has a sheet that may be typed on this page."`
 }
 
 func requestRoute(dir string) route.Route {
 	return route.New(route.Operation{
 		Method: http.MethodGet, Path: "/recovery/request", Public: true, Local: true,
 		ID: "recovery-request", Summary: "The digits from which the province makes a recovery code for this machine.",
-	}, func(context.Context, route.Caller, *struct{}) (RecoveryRequest, error) {
-		request, err := keyring.EscrowRequest(dir)
-		return RecoveryRequest{request}, err
+	}, func(ctx context.Context, _ route.Caller, _ *struct{}) (r RecoveryRequest, err error) {
+		slots, err := keyring.Read(dir)
+		if err != nil {
+			return r, err
+		}
+		if r.Office, err = keyring.OfficeRequest(dir); err != nil {
+			return r, err
+		}
+		isOfficeSheet := slots.Has(keyring.OfficeSheet) && r.Office == ""
+		r.OfficeDay = officesheet.SlotDay(slots)
+		r.OwnSheet = slots.Has(keyring.Sheet) && !(isOfficeSheet && route.IsVisit(ctx))
+		r.Request, err = keyring.EscrowRequest(dir)
+		return r, err
 	})
 }
 
@@ -31,15 +49,26 @@ type Recovery struct {
 	Officer string `json:"officer,omitempty" maxLength:"64" doc:"Her handle. Left out: the first administrator."`
 }
 
+// errOnlyUnlocks keeps whoever is told a code for one PC from becoming the administrator of all.
+var errOnlyUnlocks = node.Errorf(node.Forbidden,
+	"Mã của máy chính chỉ mở khóa máy này. Để có mật khẩu mới, hãy xin phiếu hoặc mã đăng nhập ở máy chính.",
+	"a code from the main machine only unlocks this one; for a new password, get a slip or a sign-in code there")
+
 // Recovered lets her sign in once, and choose a new password.
 type Recovered struct {
 	SignInCode string `json:"sign_in_code"`
 }
 
 func (s *Service) recover(ctx context.Context, _ route.Caller, in *struct{ Body Recovery }) (Recovered, error) {
+	if _, err := s.cfg.Office.Takes(ctx, false); err != nil {
+		return Recovered{}, err
+	}
 	secrets, err := openByCode(s.cfg.Dir, in.Body.Code)
 	if err != nil {
 		return Recovered{}, err
+	}
+	if IsOfficeCode(s.cfg.Dir, in.Body.Code) {
+		return Recovered{}, errOnlyUnlocks
 	}
 	administrator, err := s.cfg.Administrator(ctx, in.Body.Officer)
 	if err != nil {
@@ -62,16 +91,43 @@ func (s *Service) recover(ctx context.Context, _ route.Caller, in *struct{ Body 
 
 // renewSheet replaces the machine's sheet. The old one then opens only older copies of the key file.
 func (s *Service) renewSheet(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionChange }) (
-	done Acknowledged, err error,
+	Acknowledged, error,
 ) {
+	return Acknowledged{}, s.replaceSheet(ctx, in.Body, func(what string) error {
+		return s.confirm(ctx, caller, in.Body.Password, what)
+	})
+}
+
+// ShareJob is the job that gives an office a new sheet. Its request is a payload.RecoverySheet.
+const ShareJob = "sheet-new"
+
+func (s *Service) shareFromConsole(ctx context.Context, sheet payload.RecoverySheet) (Acknowledged, error) {
+	return Acknowledged{}, s.replaceSheet(ctx, ProtectionChange{Sheet: sheet, Shared: true}, func(what string) error {
+		return s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: cmdguard.OperatorOf(ctx).Name, About: what})
+	})
+}
+
+// replaceSheet checks a new sheet, has confirm allow and record the change, and makes it.
+func (s *Service) replaceSheet(ctx context.Context, c ProtectionChange, confirm func(what string) error) error {
 	if !s.cfg.Self.Config.Protected {
-		return done, errUnprotected
+		return errUnprotected
 	}
-	sheet, err := s.confirm(ctx, caller, in.Body, "tờ khôi phục mới")
+	sheet, err := SheetSecret(c.Sheet)
 	if err != nil {
-		return done, err
+		return err
 	}
-	return done, s.keeper.change(func(ring *keyring.Ring) error {
-		return ring.Swap(sheet, SheetLabel(s.cfg.Now()), func(slot keyring.Slot) bool { return slot.Is(keyring.Sheet) })
+	shared, err := s.cfg.Office.Takes(ctx, c.Shared)
+	if err != nil {
+		return err
+	}
+	label := SheetLabel(s.cfg.Now())
+	if shared {
+		return s.cfg.Office.Replace(ctx, sheet, label, func() error { return confirm("tờ khôi phục mới của văn phòng") })
+	}
+	if err := confirm("tờ khôi phục mới"); err != nil {
+		return err
+	}
+	return s.keeper.change(func(ring *keyring.Ring) error {
+		return ring.Swap(sheet, label, func(slot keyring.Slot) bool { return slot.Is(keyring.Sheet) })
 	})
 }

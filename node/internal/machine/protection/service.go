@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -42,6 +43,8 @@ type Config struct {
 	ConvertError error
 	// Checks are other features' items of the checklist, in the order in which they are shown.
 	Checks []Check
+	// Office is what the machine knows of its office's sheet.
+	Office *officesheet.Service
 	// Province is nil except on a province's server.
 	Province *Province
 
@@ -92,7 +95,7 @@ func (s *Service) ChangeKeys(apply func(*keyring.Ring) error) error { return s.k
 
 // Part returns what protection adds to a node. It must follow the part that signs officers in.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "protection", Routes: Routes(s)}
+	p := part.Part{Name: "protection", Routes: Routes(s), Jobs: []part.Job{part.NewJob(ShareJob, s.shareFromConsole)}}
 	if slots, _ := keyring.Read(s.cfg.Dir); Holds(s.cfg.Self.Config, slots) { // The node has just opened that file.
 		p.Open = func() error {
 			s.cfg.Auth().Observer = s.keeper
@@ -187,24 +190,19 @@ func (s *Service) announce(ctx context.Context) error {
 // ProtectionChange is a new recovery sheet, with the password of the administrator who has printed it.
 type ProtectionChange struct {
 	Password string                `json:"password" maxLength:"256"`
-	Sheet    payload.RecoverySheet `json:"sheet"`
+	Sheet    payload.RecoverySheet `json:"sheet,omitzero" required:"false" doc:"Not needed to protect a PC whose office has a sheet."`
+	Shared   bool                  `json:"shared,omitempty" doc:"On a main machine: the sheet serves all machines, which share passwords."`
 }
 
 var errUnprotected = node.Errorf(node.Conflict, "Máy này chưa được bảo vệ. Hãy bật bảo vệ trước.",
 	"this machine isn't protected; protect it first")
 
-// confirm checks the sheet and the caller's password, and records what she is about to do.
-func (s *Service) confirm(ctx context.Context, caller route.Caller, c ProtectionChange, what string) (
-	keyring.Secret, error,
-) {
-	sheet, err := SheetSecret(c.Sheet)
-	if err != nil {
-		return sheet, err
+// confirm checks the caller's password, and records what she is about to do.
+func (s *Service) confirm(ctx context.Context, caller route.Caller, password, what string) error {
+	if err := caller.Confirm(ctx, password); err != nil {
+		return err
 	}
-	if err := caller.Confirm(ctx, c.Password); err != nil {
-		return sheet, err
-	}
-	return sheet, s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: caller.Officer.Name, About: what})
+	return s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: caller.Officer.Name, About: what})
 }
 
 func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionChange }) (
@@ -213,12 +211,19 @@ func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ 
 	if err := CheckConvertible(s.cfg.Dir); err != nil {
 		return begun, err
 	}
-	sheet, err := s.confirm(ctx, caller, in.Body, "bật bảo vệ")
+	c := Conversion{Password: in.Body.Password, Stamp: s.cfg.Auth().PasswordStamps()[caller.Officer.ID]}
+	if in.Body.Sheet == (payload.RecoverySheet{}) {
+		c.Sheet, err = s.cfg.Office.Slot(ctx)
+	} else if c.Sheet, err = SheetSecret(in.Body.Sheet); err == nil {
+		c.Shared, err = s.cfg.Office.Takes(ctx, in.Body.Shared)
+	}
+	if err == nil {
+		err = s.confirm(ctx, caller, in.Body.Password, "bật bảo vệ")
+	}
 	if err != nil {
 		return begun, err
 	}
-	stamp := s.cfg.Auth().PasswordStamps()[caller.Officer.ID]
-	return begun, s.cfg.Convert(ctx, Conversion{Sheet: sheet, Password: in.Body.Password, Stamp: stamp})
+	return begun, s.cfg.Convert(ctx, c)
 }
 
 // KeyHolders says who and what can unlock a machine.

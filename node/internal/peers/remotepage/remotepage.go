@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/peers/carrier"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -90,7 +91,9 @@ func (s *Service) open() (err error) {
 		cfg.Proxy, cfg.Control, cfg.Visit = "", api.Control{}, nil
 		return api.New(cfg)
 	})
-	handler := func(w http.ResponseWriter, r *http.Request) { page().ServeHTTP(w, r) }
+	handler := func(w http.ResponseWriter, r *http.Request) {
+		page().ServeHTTP(w, r.WithContext(route.WithVisit(r.Context())))
+	}
 	s.own = api.Server(http.HandlerFunc(handler), s.cfg.Log)
 	return nil
 }

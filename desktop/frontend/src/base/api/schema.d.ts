@@ -2230,6 +2230,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/invitation/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add the machine that shows a code, as soon as it calls. While the state is opening, ask again.
+         * @description Needs the right manage.
+         */
+        post: operations["add-machine"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/invitation/stick": {
         parameters: {
             query?: never;
@@ -3091,6 +3111,50 @@ export interface paths {
         get: operations["protection-keys"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/protection/office-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether the office has one recovery sheet, and which machines take it.
+         * @description Needs the right manage.
+         */
+        get: operations["office-sheet"];
+        /**
+         * On a marked machine: let the office's newest recovery sheet open it.
+         * @description Needs the right manage.
+         */
+        put: operations["confirm-office-sheet"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/protection/office-sheet/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * On the main machine: make the code that unlocks one other machine, with the office's recovery sheet.
+         * @description Needs the right manage.
+         */
+        post: operations["machine-recovery-code"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4433,6 +4497,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/setup/join/code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The code to type on an office's main machine. From the first request on, this machine looks for that one. */
+        post: operations["show-code"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/setup/join/stick": {
         parameters: {
             query?: never;
@@ -5422,6 +5503,16 @@ export interface components {
             link?: string;
             /** Format: int64 */
             until_ms: number;
+        };
+        CodeInputBody: {
+            /** @description Its device or its name. */
+            machine: string;
+            /** @description The caller's own. */
+            password: string;
+            /** @description As that machine or its backup shows it. Left out: the last one that it has sent. */
+            request?: string;
+            /** @description The code on the office's recovery sheet. */
+            sheet: string;
         };
         CodeItem: {
             code: string;
@@ -6518,6 +6609,11 @@ export interface components {
             name: string;
             password: string;
         };
+        FirstSlip: {
+            code: string;
+            /** @description Her name. */
+            officer: string;
+        };
         Flag: {
             check: string;
             fields: string[];
@@ -6925,6 +7021,10 @@ export interface components {
             machine: string;
             /** @description Why it failed, or why the last try did; and what to do. */
             problem: components["schemas"]["Label"] | null;
+            /** @description The machine that has joined takes the office's passwords and slips. */
+            shared?: boolean;
+            /** @description For an administrator who has no shared password yet. */
+            slip?: components["schemas"]["FirstSlip"];
             /**
              * @description opening: this machine is opening its port for others; ask again. words: compare them with those on the new machine.
              * @enum {string}
@@ -7009,7 +7109,7 @@ export interface components {
              * @description none: a key beside the disk, which opens the store without asking.
              * @enum {string}
              */
-            kind: "password" | "key-file" | "environment" | "none" | "unknown" | "damaged" | "recovery-sheet" | "province";
+            kind: "password" | "key-file" | "environment" | "none" | "unknown" | "damaged" | "recovery-sheet" | "office-sheet" | "province";
             /** @description What people call it. */
             label: string;
             /** Format: int64 */
@@ -7438,6 +7538,13 @@ export interface components {
              */
             unsent: number;
         };
+        MachineRecovery: {
+            code: string;
+            /** @description It was reported lost, so a thief may be asking. */
+            lost: boolean;
+            /** @description Its name. */
+            machine: string;
+        };
         MachineState: {
             /**
              * Format: int64
@@ -7611,6 +7718,12 @@ export interface components {
             new_key?: boolean;
             /** @description A drive, or an existing directory on another disk. */
             path: string;
+        };
+        NewMachine: {
+            /** @description The 20 letters that it shows. */
+            code: string;
+            /** @description What people will call it; never a person's name. */
+            machine: string;
         };
         NewNumber: {
             /** @description Absent: the next one of its series. */
@@ -7938,6 +8051,25 @@ export interface components {
             full: number;
             /** Format: int64 */
             unsent: number;
+        };
+        OfficeSheet: {
+            /** @description When its present sheet was printed, if it has one. */
+            day?: string;
+            /** @description That sheet's public key. */
+            key?: string;
+            /** @description The office's PCs. */
+            machines: components["schemas"]["SheetMachine"][];
+            /** @description This is the office's main machine. */
+            main: boolean;
+            /** @description The office has had one sheet for all machines, and shares its passwords. */
+            shares: boolean;
+            /**
+             * @description What this machine needs to take the sheet.
+             * @enum {string}
+             */
+            todo?: "print" | "confirm";
+            /** @description The page is open on another machine, so it must not show or take a sheet. */
+            visited: boolean;
         };
         OfficeSpan: {
             /** @description Such as 7:30. */
@@ -8842,7 +8974,10 @@ export interface components {
         };
         ProtectionChange: {
             password: string;
-            sheet: components["schemas"]["RecoverySheet"];
+            /** @description On a main machine: the sheet serves all machines, which share passwords. */
+            shared?: boolean;
+            /** @description Not needed to protect a PC whose office has a sheet. */
+            sheet?: components["schemas"]["RecoverySheet"];
         };
         ProtectionPolicy: {
             /** @description Unprotected machines ask everyone who signs in to have them converted. */
@@ -9265,6 +9400,12 @@ export interface components {
             officer?: string;
         };
         RecoveryRequest: {
+            /** @description The request for the main machine, if the office's sheet recovers this one. */
+            office?: string;
+            /** @description When that sheet was printed. */
+            office_day?: string;
+            /** @description This machine has a sheet that may be typed on this page. */
+            own_sheet?: boolean;
             /** @description No secret. Empty if no province can recover this machine. */
             request: string;
         };
@@ -10363,6 +10504,27 @@ export interface components {
             /** @description The officers who have an unused slip. */
             with_slip: string[];
         };
+        SheetConfirmation: {
+            /** @description That of the sheet which the page has shown. */
+            key: string;
+            /** @description The caller's own. */
+            password: string;
+        };
+        SheetMachine: {
+            /** @description That is the present sheet. */
+            current: boolean;
+            /** @description When the sheet that it takes was printed. Left out: it takes none. */
+            day?: string;
+            device: string;
+            /** @description It is revoked or blocked. */
+            lost: boolean;
+            marked: boolean;
+            name: string;
+        };
+        ShowCodeInputBody: {
+            /** @description Of the main machine, or empty to search for it. */
+            address?: string;
+        };
         ShownColumn: {
             heading: string;
             /** @description Its numbers are milliseconds since 1970. */
@@ -11027,7 +11189,7 @@ export interface components {
             rule: components["schemas"]["RuleDraft"];
         };
         UnlockRequest: {
-            /** @description the recovery sheet's code, or the province's answer. */
+            /** @description the recovery sheet's code, or an answer of the province or the main machine. */
             code?: string;
             /** @description Whose password it is. That saves trying everybody's. */
             officer?: string;
@@ -15583,6 +15745,39 @@ export interface operations {
             };
         };
     };
+    "add-machine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewMachine"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Invitation"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "invite-by-stick": {
         parameters: {
             query?: never;
@@ -17196,6 +17391,101 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["KeyHolders"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "office-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficeSheet"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "confirm-office-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SheetConfirmation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficeSheet"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "machine-recovery-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CodeInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MachineRecovery"];
                 };
             };
             /** @description A problem */
@@ -19842,6 +20132,39 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["EnterOrder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Entering"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "show-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShowCodeInputBody"];
             };
         };
         responses: {
