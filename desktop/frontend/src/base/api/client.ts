@@ -126,6 +126,14 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     arriving: async () => (await knock(anonymous.GET('/api/v0/setup'))).arriving ?? null,
     enterOffice: (secret: string, body: EnterOrder) =>
       knock(anonymous.POST('/api/v0/setup/join', { body, ...atSetup(secret) })),
+    /** Returns the code that this machine shows. An address, or '' for none, changes where it calls. */
+    joinCode: (secret: string, address?: string) =>
+      knock(
+        anonymous.POST('/api/v0/setup/join/code', {
+          body: address === undefined ? {} : { address },
+          ...atSetup(secret),
+        }),
+      ),
     entering: (secret: string) => knock(anonymous.GET('/api/v0/setup/join', atSetup(secret))),
     sameWords: (secret: string, same: boolean) =>
       knock(anonymous.PUT('/api/v0/setup/join/words', { body: { same }, ...atSetup(secret) })),
@@ -163,6 +171,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       run(client.PUT('/api/v0/office/machines/{id}/digit', { ...at({ id: device }), body: { digit } })),
     visit: (to: string) => run(client.POST('/api/v0/visits', { body: { to } })),
     inviteMachine: () => run(client.POST('/api/v0/office/invitation')),
+    addMachine: (body: { code: string; machine: string }) =>
+      run(client.POST('/api/v0/office/invitation/code', { body })),
     invitation: () => run(client.GET('/api/v0/office/invitation')),
     agreeWords: (same: boolean) => run(client.PUT('/api/v0/office/invitation/words', { body: { same } })),
     inviteByStick: (code: string) => run(client.POST('/api/v0/office/invitation/stick', { body: { code } })),

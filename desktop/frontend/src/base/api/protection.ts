@@ -3,6 +3,7 @@ import type { Http, Run, Schemas } from './calls'
 
 export type RecoverySheet = Schemas['RecoverySheet']
 export type ProtectionChange = Schemas['ProtectionChange']
+export type OfficeSheet = Schemas['OfficeSheet']
 export type KeyHolders = Schemas['KeyHolders']
 
 export const protectionCalls = (client: Http, run: Run) => ({
@@ -11,6 +12,11 @@ export const protectionCalls = (client: Http, run: Run) => ({
   checklist: () => run(client.GET('/api/v0/protection/checklist')),
   keyHolders: () => run(client.GET('/api/v0/protection/keys')),
   renewSheet: (body: ProtectionChange) => run(client.PUT('/api/v0/protection/sheet', { body })),
+  officeSheet: () => run(client.GET('/api/v0/protection/office-sheet')),
+  confirmOfficeSheet: (body: Schemas['SheetConfirmation']) =>
+    run(client.PUT('/api/v0/protection/office-sheet', { body })),
+  machineRecoveryCode: (body: { machine: string; sheet: string; request: string; password: string }) =>
+    run(client.POST('/api/v0/protection/office-sheet/code', { body })),
   requireProtection: (required: boolean) => run(client.PUT('/api/v0/province/protection', { body: { required } })),
   answerRecovery: (body: Schemas['EscrowQuestion']) => run(client.POST('/api/v0/province/recovery', { body })),
 })
@@ -24,6 +30,6 @@ export const unlockCalls = (anonymous: Http, knock: Run) => ({
   },
   unlock: (body: Schemas['UnlockRequest']) => knock(anonymous.POST('/api/v0/unlock', { body })),
   newRecoveryCode: async () => (await knock(anonymous.GET('/api/v0/recovery/new-code'))).code,
-  recoveryRequest: async () => (await knock(anonymous.GET('/api/v0/recovery/request'))).request,
+  recoveryRequest: () => knock(anonymous.GET('/api/v0/recovery/request')),
   recover: (body: Schemas['Recovery']) => knock(anonymous.POST('/api/v0/recovery', { body })),
 })

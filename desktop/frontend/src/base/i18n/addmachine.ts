@@ -3,6 +3,19 @@ export const addMachineVi = {
   addMachine: {
     open: 'Thêm máy',
     opening: 'Đang chuẩn bị kết nối…',
+    typeCode: 'Mở Vùng Xa trên máy mới, rồi gõ vào đây mã 20 chữ và số mà nó hiện.',
+    keyboard: 'Nếu chữ bị thêm dấu, hãy tạm tắt bộ gõ tiếng Việt.',
+    name: 'Tên của máy mới',
+    proposedName: 'Máy số {{number}}',
+    add: 'Thêm máy này',
+    awaiting: 'Đang chờ {{name}} gọi tới…',
+    notCalling: 'Nếu chờ lâu, ở máy mới hãy bấm “Máy chính không tìm thấy máy này?” và gõ địa chỉ: {{address}}',
+    retype: 'Gõ lại mã',
+    otherWays: 'Cách khác: mã ngắn hoặc USB',
+    notSharing:
+      'Máy mới sẽ cần tờ khôi phục riêng. Để thêm máy chỉ bằng một mã, hãy chuyển sang dùng chung trong Cài đặt › Khóa dữ liệu.',
+    signInShared: 'Ở máy đó, cán bộ đăng nhập bằng mật khẩu chung hoặc phiếu đăng nhập của mình.',
+    slip: 'Bạn chưa có mật khẩu chung. Ở máy đó, hãy đăng nhập bằng tên {{name}} và gõ mã này vào ô mật khẩu. Mã sẽ không hiện lại.',
     onNew: 'Trên máy mới, mở Vùng Xa, bấm “Thêm máy này vào văn phòng đã có” rồi gõ mã này:',
     address: 'Nếu máy mới không tự tìm thấy máy này, gõ thêm địa chỉ: {{address}}',
     until: 'Mã dùng được đến {{until}}.',
@@ -40,7 +53,13 @@ export const addMachineVi = {
     choose: 'Thêm máy này vào văn phòng đã có',
     found: 'Lập văn phòng mới',
     title: 'Thêm máy vào văn phòng',
-    about: 'Trên máy chính của văn phòng, mở Cài đặt › Các máy, bấm “Thêm máy”, rồi gõ mã hiện ở đó vào đây.',
+    about:
+      'Trên máy chính của văn phòng, mở Cài đặt › Các máy, bấm “Thêm máy” rồi “Cách khác”, và gõ mã hiện ở đó vào đây.',
+    showCode: 'Nếu văn phòng đã có máy chính: ở đó, mở Cài đặt › Các máy, bấm “Thêm máy” và gõ mã này.',
+    notFound: 'Máy chính không tìm thấy máy này?',
+    addressShown: 'Máy chính hiện địa chỉ của nó sau khi bạn gõ mã.',
+    call: 'Gọi địa chỉ này',
+    calling: 'Đang gọi {{address}}. Máy chính chỉ trả lời sau khi mã được gõ ở đó.',
     code: 'Mã',
     codeNeeded: 'Mã gồm 8 chữ và số.',
     machineFirst: 'Máy số 2',
@@ -54,13 +73,14 @@ export const addMachineVi = {
     failed: 'Chưa kết nối được',
     byStick: 'Máy chính ở nơi khác, không cùng mạng? Hãy cắm USB vào máy này.',
     useStick: 'Dùng {{stick}}',
-    stickOut: 'Mang USB này sang máy chính. Ở đó, mở Cài đặt › Các máy › Thêm máy, bấm “Dùng USB” và gõ mã:',
+    stickOut:
+      'Mang USB này sang máy chính. Ở đó, mở Cài đặt › Các máy › Thêm máy › Cách khác, bấm “Dùng USB” và gõ mã:',
     stickBack: 'Khi mang USB về, cắm vào đây rồi bấm nút hiện ra. Có thể tắt máy này trong lúc chờ.',
     stickEnter: 'Kết nối bằng {{stick}}',
     stickNotYet: 'USB chưa có xác nhận của văn phòng. Hãy mang USB sang máy chính trước.',
     arriving: 'Đang nhận hồ sơ của văn phòng: {{percent}} %',
     arrivingHow:
-      'Hãy để máy chính bật, hoặc cắm USB mang từ đó về. Bạn có thể đăng nhập bằng mã do máy chính cấp và làm việc ngay.',
+      'Hãy để máy chính bật, hoặc cắm USB mang từ đó về. Bạn có thể đăng nhập bằng mật khẩu chung, phiếu hoặc mã do máy chính cấp và làm việc ngay.',
   },
 }
 
@@ -68,6 +88,20 @@ export const addMachineEn: typeof addMachineVi = {
   addMachine: {
     open: 'Add a machine',
     opening: 'Getting ready to connect…',
+    typeCode: 'Open Vùng Xa on the new machine, and type the 20 letters and digits that it shows.',
+    keyboard: 'If letters get accents, switch the Vietnamese input method off for a moment.',
+    name: 'Name of the new machine',
+    proposedName: 'Machine {{number}}',
+    add: 'Add this machine',
+    awaiting: 'Waiting for {{name}} to call…',
+    notCalling:
+      'If that takes long, press “The main machine doesn’t find this one?” on the new machine, and type this address: {{address}}',
+    retype: 'Type the code again',
+    otherWays: 'Other ways: a short code or a USB drive',
+    notSharing:
+      'The new machine will need a recovery sheet of its own. To add machines by one code, move to one sheet under Settings › Data keys.',
+    signInShared: 'Officers sign in there with their shared passwords or their slips.',
+    slip: 'You have no shared password yet. Sign in there as {{name}}, with this code as the password. It won’t be shown again.',
     onNew: 'On the new machine, open Vùng Xa, choose “Add this machine to an office”, and type this code:',
     address: 'If the new machine doesn’t find this one by itself, type its address too: {{address}}',
     until: 'The code is good until {{until}}.',
@@ -107,7 +141,13 @@ export const addMachineEn: typeof addMachineVi = {
     found: 'Set up a new office',
     title: 'Join an office',
     about:
-      'On the office’s main machine, open Settings › Machines and press “Add a machine”. Type the code that appears there.',
+      'On the office’s main machine, open Settings › Machines and press “Add a machine”, then “Other ways”. Type the code that appears there.',
+    showCode:
+      'If the office has its main machine: there, open Settings › Machines, press “Add a machine”, and type this code.',
+    notFound: 'The main machine doesn’t find this one?',
+    addressShown: 'The main machine shows it once you have typed the code.',
+    call: 'Call this address',
+    calling: 'Calling {{address}}. The main machine answers only once the code is typed there.',
     code: 'Code',
     codeNeeded: 'A code has 8 letters and digits.',
     machineFirst: 'Second machine',
@@ -122,13 +162,13 @@ export const addMachineEn: typeof addMachineVi = {
     byStick: 'The other machine is elsewhere, on no common network? Plug a USB drive in here.',
     useStick: 'Use {{stick}}',
     stickOut:
-      'Take this USB drive to the machine that founded the office. There open Settings, Machines, Add a machine, press “Use a USB drive” and type the code:',
+      'Take this USB drive to the machine that founded the office. There open Settings, Machines, Add a machine, Other ways, press “Use a USB drive” and type the code:',
     stickBack:
       'When the USB drive is back, plug it in here and press the button that appears. You can turn this machine off meanwhile.',
     stickEnter: 'Join the office from {{stick}}',
     stickNotYet: 'The office’s answer isn’t on the USB drive yet. Take it to the other machine first.',
     arriving: 'The office’s records are coming: {{percent}} %',
     arrivingHow:
-      'The office’s machine has to be on, or the USB drive from there plugged in here. Sign in by a code from there; you can start to work at once.',
+      'The office’s machine has to be on, or the USB drive from there plugged in here. Sign in with a shared password, a slip or a code from there; you can start to work at once.',
   },
 }

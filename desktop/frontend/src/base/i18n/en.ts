@@ -15,6 +15,7 @@ import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { mergersEn } from './mergers'
 import { openDataEn, postersEn } from './opendata'
+import { officeSheetEn } from './officeSheet'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
@@ -419,6 +420,7 @@ export const en: typeof vi = {
   posters: postersEn,
   definitions: definitionsEn,
   protect: protectionEn,
+  officeSheet: officeSheetEn,
   access: accessEn,
   privacy: privacyEn,
   restricted: restrictedEn,

@@ -187,6 +187,7 @@ export const officeVi = {
       unknown: 'không rõ',
       damaged: 'hỏng',
       'recovery-sheet': 'tờ khôi phục',
+      'office-sheet': 'tờ khôi phục của văn phòng',
       province: 'khóa của tỉnh',
     },
     keysHow: 'Để đổi khóa, chạy lệnh vungxa keys trên máy này.',
@@ -452,6 +453,7 @@ export const officeEn = {
     kind: {
       password: 'a password',
       'recovery-sheet': 'the recovery sheet',
+      'office-sheet': 'the office’s recovery sheet',
       province: 'the province’s key',
       'key-file': 'a key file',
       environment: 'the machine’s environment',

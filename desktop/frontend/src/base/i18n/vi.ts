@@ -15,6 +15,7 @@ import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { mergersVi } from './mergers'
 import { openDataVi, postersVi } from './opendata'
+import { officeSheetVi } from './officeSheet'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
@@ -408,6 +409,7 @@ export const vi = {
   posters: postersVi,
   definitions: definitionsVi,
   protect: protectionVi,
+  officeSheet: officeSheetVi,
   access: accessVi,
   privacy: privacyVi,
   restricted: restrictedVi,

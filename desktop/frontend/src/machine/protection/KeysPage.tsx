@@ -1,5 +1,5 @@
 // The settings' page about this machine's key: protecting the machine, who unlocks it, and its recovery sheet.
-import { Button, PasswordInput } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Api } from '../../base/api/client'
@@ -16,9 +16,17 @@ import type { Column } from '../../base/ui/columns'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'
+import { Form } from '../../base/ui/Form'
+import { Link, paths } from '../../base/ui/router'
 import { useProtection } from './notices'
+import { OwnPassword, SheetAtMain, SheetAtPC } from './OfficeSheet'
 import { ProvinceCards } from './ProvinceCards'
 import { SheetForm, useSheet } from './Sheet'
+
+/** What an administrator can begin, and what the page says when it is done. */
+const after = { convert: 'converted', renew: 'renewed', move: 'moved', replace: 'replaced' } as const
+type Change = keyof typeof after
+const isChange = (stage: string): stage is Change => stage in after
 
 export function KeysPage() {
   const { t, label } = useWords()
@@ -27,23 +35,39 @@ export function KeysPage() {
   const atCentre = useAtCentre()
   const status = useProtection()
   const holders = useQuery({ queryKey: ['office', 'keyHolders'], queryFn: api.keyHolders })
-  const [stage, setStage] = useState<'list' | 'convert' | 'renew' | 'converted' | 'renewed'>('list')
+  const inOffice = node !== undefined && node.role !== 'province'
+  const officeQuery = useQuery({ queryKey: ['office', 'sheet'], queryFn: api.officeSheet, enabled: inOffice })
+  const office = officeQuery.data
+  const [stage, setStage] = useState<Change | (typeof after)[Change] | 'list'>('list')
   const isProtected = status.data?.protected === true
+  const hasOwnSheet = (keys: KeyHolders) =>
+    office?.main === true ? !office.shares : keys.sheet_day !== undefined || office?.day === undefined
   return (
     <Part title={t('settings.keys')} hint={t('settings.keysHint')} narrow>
-      {stage === 'convert' || stage === 'renew' ? (
+      {isChange(stage) ? (
         <Card>
-          <NewSheet
-            converts={stage === 'convert'}
-            onDone={() => setStage(stage === 'renew' ? 'renewed' : 'converted')}
-            onCancel={() => setStage('list')}
-          />
+          {stage === 'convert' && office?.main === false && office.day !== undefined ? (
+            <WithoutSheet onDone={() => setStage('converted')} onCancel={() => setStage('list')} />
+          ) : (
+            <NewSheet
+              change={stage}
+              shared={stage !== 'renew' && office?.main === true && !office.visited}
+              onDone={() => setStage(after[stage])}
+              onCancel={() => setStage('list')}
+            />
+          )}
         </Card>
       ) : (
         <Loaded query={holders}>
           {(keys) => (
             <>
               {stage === 'renewed' && <Note tone="plain" title={t('protect.renewed')} alert />}
+              {stage === 'replaced' && <Note tone="plain" title={t('officeSheet.renewed')} alert />}
+              {stage === 'moved' && (
+                <Note tone="plain" title={t('officeSheet.moved')} alert>
+                  <Link to={paths.setting('officers')}>{t('officeSheet.toSlips')}</Link>
+                </Note>
+              )}
               {stage === 'converted' && isProtected && (
                 <Note tone="plain" title={t('protect.converted')} alert>
                   {t('protect.oldBackups')}
@@ -54,10 +78,19 @@ export function KeysPage() {
                   {label(status.data.failure)}
                 </Note>
               )}
-              {status.data?.protected === false && (
+              {status.data?.protected === false && !officeQuery.isLoading && (
                 <Unprotected demo={status.data.demo} onProtect={() => setStage('convert')} />
               )}
-              {isProtected && <Holders keys={keys} onRenew={() => setStage('renew')} />}
+              {isProtected && <Holders keys={keys} />}
+              {isProtected && !officeQuery.isLoading && hasOwnSheet(keys) && (
+                <OwnSheet keys={keys} onRenew={() => setStage('renew')} />
+              )}
+              {isProtected && office?.main === true && (
+                <SheetAtMain office={office} onPrint={() => setStage(office.shares ? 'replace' : 'move')} />
+              )}
+              {isProtected && office?.main === false && office.day !== undefined && (
+                <SheetAtPC office={office} day={office.day} />
+              )}
               <OtherSlots numbers={keys.others} />
               {node?.role === 'province' && !atCentre && <ProvinceCards required={keys.required} />}
             </>
@@ -105,14 +138,12 @@ async function convert(api: Api, change: ProtectionChange) {
   }
 }
 
-function NewSheet({ converts, onDone, onCancel }: { converts: boolean; onDone: () => void; onCancel: () => void }) {
-  const { t } = useWords()
+type StepProps = { onDone: () => void; onCancel: () => void }
+
+function useChange(converts: boolean, onDone: () => void) {
   const api = useApi()
   const client = useQueryClient()
-  const node = useNode().data
-  const sheet = useSheet(api)
-  const [password, setPassword] = useState('')
-  const send = useMutation({
+  return useMutation({
     mutationFn: async (change: ProtectionChange) => {
       await (converts ? convert(api, change) : api.renewSheet(change))
     },
@@ -121,29 +152,54 @@ function NewSheet({ converts, onDone, onCancel }: { converts: boolean; onDone: (
       void client.invalidateQueries()
     },
   })
+}
+
+/** Protects a PC whose office has a sheet. */
+function WithoutSheet({ onDone, onCancel }: StepProps) {
+  const { t } = useWords()
+  const [password, setPassword] = useState('')
+  const send = useChange(true, onDone)
   return (
-    <SheetForm
-      sheet={sheet}
-      machine={`${node?.commune?.name ?? node?.province ?? ''} · ${node?.name ?? ''}`}
-      onSubmit={(typedBack) => send.mutate({ password, sheet: typedBack })}
+    <Form
+      onSubmit={() => send.mutate({ password })}
       mutation={send}
-      submitLabel={t(converts ? 'protect.protect' : 'protect.replaceSheet')}
+      submitLabel={t('protect.protect')}
       busyLabel={t('protect.working')}
       onCancel={onCancel}
     >
-      <PasswordInput
-        label={t('protect.yourPassword')}
-        name="password"
-        autoComplete="current-password"
-        value={password}
-        onChange={(event) => setPassword(event.currentTarget.value)}
-      />
+      <p>{t('officeSheet.noSheetNeeded')}</p>
+      <OwnPassword value={password} onChange={setPassword} />
+      <p>{t('protect.pause')}</p>
+    </Form>
+  )
+}
+
+function NewSheet({ change, shared, onDone, onCancel }: StepProps & { change: Change; shared: boolean }) {
+  const { t } = useWords()
+  const node = useNode().data
+  const sheet = useSheet(useApi())
+  const [password, setPassword] = useState('')
+  const converts = change === 'convert'
+  const send = useChange(converts, onDone)
+  const replaces = change === 'move' ? 'officeSheet.use' : 'protect.replaceSheet'
+  return (
+    <SheetForm
+      sheet={sheet}
+      shared={shared}
+      machine={`${node?.commune?.name ?? node?.province ?? ''} · ${node?.name ?? ''}`}
+      onSubmit={(typedBack) => send.mutate({ password, sheet: typedBack, ...(shared && { shared }) })}
+      mutation={send}
+      submitLabel={t(converts ? 'protect.protect' : replaces)}
+      busyLabel={t('protect.working')}
+      onCancel={onCancel}
+    >
+      <OwnPassword value={password} onChange={setPassword} />
       {converts && <p>{t('protect.pause')}</p>}
     </SheetForm>
   )
 }
 
-function Holders({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
+function Holders({ keys }: { keys: KeyHolders }) {
   const { t } = useWords()
   const atProvince = useNode().data?.role === 'province'
   const full = keys.officers.filter(({ unlocks }) => unlocks).length >= keys.max_officers
@@ -156,34 +212,38 @@ function Holders({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
     },
   ]
   return (
-    <>
-      <Table
-        label={t('protect.holders.title')}
-        columns={columns}
-        rows={keys.officers}
-        rowKey={({ id }) => id}
-        footer={
-          keys.shared === true
-            ? t('slips.unlock')
-            : t(atProvince ? 'protect.holders.howAtProvince' : 'protect.holders.how', { max: keys.max_officers })
-        }
-      />
-      <Card title={t('protect.sheet.title')}>
-        <p>
-          {keys.sheet_day === undefined ? (
-            <Chip tone="wait">{t('protect.noSheet')}</Chip>
-          ) : (
-            t('protect.sheetOf', { day: showDate(keys.sheet_day) })
-          )}{' '}
-          {keys.province && t('protect.provinceToo')}
-        </p>
-        <div>
-          <Button variant="default" onClick={onRenew}>
-            {t('protect.renew')}
-          </Button>
-        </div>
-      </Card>
-    </>
+    <Table
+      label={t('protect.holders.title')}
+      columns={columns}
+      rows={keys.officers}
+      rowKey={({ id }) => id}
+      footer={
+        keys.shared === true
+          ? t('slips.unlock')
+          : t(atProvince ? 'protect.holders.howAtProvince' : 'protect.holders.how', { max: keys.max_officers })
+      }
+    />
+  )
+}
+
+function OwnSheet({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
+  const { t } = useWords()
+  return (
+    <Card title={t('protect.sheet.title')}>
+      <p>
+        {keys.sheet_day === undefined ? (
+          <Chip tone="wait">{t('protect.noSheet')}</Chip>
+        ) : (
+          t('protect.sheetOf', { day: showDate(keys.sheet_day) })
+        )}{' '}
+        {keys.province && t('protect.provinceToo')}
+      </p>
+      <div>
+        <Button variant="default" onClick={onRenew}>
+          {t('protect.renew')}
+        </Button>
+      </div>
+    </Card>
   )
 }
 

@@ -5,6 +5,7 @@ import { useState, type ReactNode } from 'react'
 import type { Api } from '../../base/api/client'
 import type { Schemas } from '../../base/api/calls'
 import type { SignedIn } from '../../base/api/types'
+import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Entrance, useWhose, wideButton } from '../signin/Entrance'
 import entrance from '../signin/signin.module.css'
@@ -37,6 +38,7 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
     gcTime: 0,
     refetchInterval: busy ? false : lookMs,
   })
+  const ways = useRecoveryWays(api, state.data?.protected === true && !state.data.proxied)
   const [recovering, setRecovering] = useState(false)
   const [refusal, setRefusal] = useState<Refusal | null>(null)
   if (!state.isFetched && officer === null) return null // The end of a session is shown without waiting.
@@ -44,12 +46,19 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
   const proxied = state.data?.proxied === true // The sheet then only unlocks: a password is reset at the machine.
   const recovery = (
     <button type="button" className={entrance.other} onClick={() => setRecovering(true)}>
-      {t('protect.recovery.open')}
+      {t(ways.own_sheet === true && ways.office === undefined ? 'protect.recovery.open' : 'officeSheet.recovery.open')}
     </button>
   )
   if (recovering)
     return (
-      <Recovery api={api} onEnter={onEnter} locked={locked} proxied={proxied} onClose={() => setRecovering(false)} />
+      <Recovery
+        api={api}
+        onEnter={onEnter}
+        ways={ways}
+        locked={locked}
+        proxied={proxied}
+        onClose={() => setRecovering(false)}
+      />
     )
   if (!locked) return children(state.data?.protected === true && !proxied && recovery, refusal)
   return (
@@ -63,6 +72,14 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
       {recovery}
     </Entrance>
   )
+}
+
+type Ways = Schemas['RecoveryRequest']
+
+/** What recovers this machine. A proxy isn't told, and then only the machine's own sheet is offered. */
+function useRecoveryWays(api: Api, enabled: boolean): Ways {
+  const query = useQuery({ queryKey: ['recovery-request'], queryFn: api.recoveryRequest, gcTime: 0, enabled })
+  return query.data ?? { request: '', own_sheet: true }
 }
 
 function Whose({ api }: { api: Api }) {
@@ -133,9 +150,9 @@ function UnlockForm({ api, onEnter, officer, onRefused }: UnlockProps) {
   )
 }
 
-type RecoveryProps = Entering & { locked: boolean; proxied: boolean; onClose: () => void }
+type RecoveryProps = Entering & { ways: Ways; locked: boolean; proxied: boolean; onClose: () => void }
 
-function Recovery({ api, onEnter, locked, proxied, onClose }: RecoveryProps) {
+function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProps) {
   const { t } = useWords()
   const client = useQueryClient()
   const [code, setCode] = useState('')
@@ -155,10 +172,29 @@ function Recovery({ api, onEnter, locked, proxied, onClose }: RecoveryProps) {
       onClose()
     },
   })
+  const { own_sheet: own = false, office, request } = ways
+  // A code from the main machine only unlocks, and the office's sheet is never typed through another machine.
+  const mayReset = own || (office !== undefined && request !== '')
+  if (!locked && !mayReset)
+    return (
+      <Entrance title={t('officeSheet.recovery.open')} wide>
+        <Whose api={api} />
+        <p>{t(office === undefined ? 'officeSheet.visited' : 'officeSheet.recovery.unlocked')}</p>
+        <button type="button" className={entrance.other} onClick={onClose} autoFocus>
+          {t('protect.sheet.back')}
+        </button>
+      </Entrance>
+    )
   return (
     <Entrance title={t('protect.recovery.title')} wide>
       <Whose api={api} />
-      <p>{t(locked ? 'protect.recovery.colleague' : 'protect.recovery.administrator')}</p>
+      {office === undefined ? (
+        <p>{t(locked ? 'protect.recovery.colleague' : 'protect.recovery.administrator')}</p>
+      ) : (
+        <Note tone="wait" title={t('officeSheet.recovery.never')}>
+          {t(`officeSheet.recovery.${locked ? 'locked' : 'unlocked'}`)} {own && t('officeSheet.recovery.orOwn')}
+        </Note>
+      )}
       <Form
         onSubmit={() => recover.mutate()}
         mutation={recover}
@@ -167,10 +203,15 @@ function Recovery({ api, onEnter, locked, proxied, onClose }: RecoveryProps) {
         submitProps={{ size: 'sm' }}
         onCancel={onClose}
       >
-        <DigitsInput label={t('protect.recovery.code')} name="recovery" value={code} onChange={setCode} />
-        {locked && !proxied && (
+        <DigitsInput
+          label={t(office === undefined ? 'protect.recovery.code' : 'officeSheet.recovery.code')}
+          name="recovery"
+          value={code}
+          onChange={setCode}
+        />
+        {locked && !proxied && mayReset && (
           <Checkbox
-            label={t('protect.recovery.forgotten')}
+            label={t(own ? 'protect.recovery.forgotten' : 'officeSheet.recovery.byProvince')}
             checked={forgotten}
             onChange={(event) => setForgotten(event.currentTarget.checked)}
           />
@@ -185,20 +226,26 @@ function Recovery({ api, onEnter, locked, proxied, onClose }: RecoveryProps) {
           />
         )}
       </Form>
-      <AskProvince api={api} />
+      {locked && office !== undefined && (
+        <Request code={office} summary={t('officeSheet.recovery.request')}>
+          {t('officeSheet.recovery.requestHow', { day: showDate(ways.office_day ?? '') })}
+        </Request>
+      )}
+      {request !== '' && (
+        <Request code={request} summary={t('protect.recovery.lost')}>
+          {t('protect.recovery.askProvince')}
+        </Request>
+      )}
     </Entrance>
   )
 }
 
-function AskProvince({ api }: { api: Api }) {
-  const { t } = useWords()
-  const request = useQuery({ queryKey: ['recovery-request'], queryFn: api.recoveryRequest, gcTime: 0 }).data
-  if (request === undefined || request === '') return null
+function Request({ code, summary, children }: { code: string; summary: string; children: ReactNode }) {
   return (
     <details>
-      <summary>{t('protect.recovery.lost')}</summary>
-      <p className={css.soft}>{t('protect.recovery.askProvince')}</p>
-      <Digits code={request} />
+      <summary>{summary}</summary>
+      <p className={css.soft}>{children}</p>
+      <Digits code={code} />
     </details>
   )
 }

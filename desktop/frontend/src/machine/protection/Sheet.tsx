@@ -32,10 +32,12 @@ type Props = Omit<ComponentProps<typeof Form>, 'onSubmit'> & {
   sheet: ReturnType<typeof useSheet>
   /** The office and the machine, as the paper names them. */
   machine: string
+  /** The sheet will serve all machines of an office. */
+  shared?: boolean
   onSubmit: (sheet: RecoverySheet) => void
 }
 
-export function SheetForm({ sheet, machine, onSubmit, children, ...form }: Props) {
+export function SheetForm({ sheet, machine, shared = false, onSubmit, children, ...form }: Props) {
   const { t } = useWords()
   const { code, draw, printed, setPrinted, typed, setTyped } = sheet
   if (draw.isError)
@@ -62,6 +64,7 @@ export function SheetForm({ sheet, machine, onSubmit, children, ...form }: Props
       >
         <h2>{t('protect.sheet.title')}</h2>
         <p>{t('protect.sheet.why')}</p>
+        {shared && <p>{t('officeSheet.paper')}</p>}
         <Digits code={code} />
         <div>
           <Button variant="default" size={size} onClick={() => window.print()} autoFocus>
@@ -69,7 +72,7 @@ export function SheetForm({ sheet, machine, onSubmit, children, ...form }: Props
           </Button>
         </div>
         <p className={css.soft}>{t('protect.sheet.keep')}</p>
-        <Paper code={code} machine={machine} />
+        <Paper code={code} machine={machine} shared={shared} />
       </Form>
     )
   return (
@@ -115,7 +118,7 @@ export function DigitsInput({ label, name, value, onChange, focus = true }: Inpu
   )
 }
 
-function Paper({ code, machine }: { code: string; machine: string }) {
+function Paper({ code, machine, shared }: { code: string; machine: string; shared: boolean }) {
   const { t } = useWords()
   return (
     <OnPaper>
@@ -123,6 +126,7 @@ function Paper({ code, machine }: { code: string; machine: string }) {
         <h2>{`${t('app.name')} · ${t('protect.sheet.title')}`}</h2>
         <b>{machine}</b>
         <Digits code={code} />
+        {shared && <b>{t('officeSheet.paper')}</b>}
         <p>{t('protect.sheet.use')}</p>
         <p>{t('protect.sheet.keep')}</p>
         <p>{t('protect.sheet.signature')}</p>

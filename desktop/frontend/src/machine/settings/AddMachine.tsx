@@ -1,4 +1,4 @@
-// Another machine joins the office: a code to type there, four words to compare, and who will work at it.
+// Another machine joins the office: by the code that it shows, by a short code and four words, or by USB drive.
 import { Button, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
@@ -14,6 +14,8 @@ import { FourWords } from '../../base/ui/FourWords'
 import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
+import { useProtection } from '../protection/notices'
+import { AddByCode, type NewMachine } from './AddByCode'
 import { FirewallNote } from './FirewallNote'
 import css from './settings.module.css'
 
@@ -37,13 +39,55 @@ export function AddMachine() {
         {t('addMachine.open')}
       </Button>
       <Dialog opened={open} onClose={close} size="lg" title={t('addMachine.open')} closeOnClickOutside={false}>
-        <Inviting onDone={close} />
+        <Ways onDone={close} />
       </Dialog>
     </>
   )
 }
 
-/** Begins an invitation, and follows it until a machine has joined or it is over. */
+function Ways({ onDone }: { onDone: () => void }) {
+  const { t } = useWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const protection = useProtection()
+  const office = useQuery({ queryKey: ['office', 'sheet'], queryFn: api.officeSheet })
+  const [way, setWay] = useState<'type' | 'typed' | 'other'>('type')
+  const [typed, setTyped] = useState<NewMachine | null>(null)
+  // The released ways would otherwise take up an invitation that waits for a typed code.
+  const toOthers = useMutation({
+    mutationFn: api.uninvite,
+    onSuccess: () => {
+      client.removeQueries({ queryKey: key })
+      setWay('other')
+    },
+  })
+  if (!protection.isFetched || !office.isFetched) return <p role="status">{t('addMachine.opening')}</p>
+  const needsSheet = office.data?.main === true && protection.data?.protected === true && office.data.day === undefined
+  if (way === 'typed') return <Inviting onDone={onDone} onRetype={() => setWay('type')} />
+  if (way === 'other' || needsSheet || office.data?.main !== true)
+    return (
+      <div className={dialog.words}>
+        {needsSheet && <p className={css.gone}>{t('addMachine.notSharing')}</p>}
+        <Inviting onDone={onDone} />
+      </div>
+    )
+  const begun = (now: Invitation, machine: NewMachine) => {
+    client.setQueryData(key, now)
+    setTyped(machine)
+    setWay('typed')
+  }
+  return (
+    <div className={dialog.words}>
+      <AddByCode typed={typed} onBegun={begun} />
+      {toOthers.isError && <ProblemNote error={toOthers.error} />}
+      <button type="button" className={signIn.other} onClick={() => toOthers.mutate()}>
+        {t('addMachine.otherWays')}
+      </button>
+    </div>
+  )
+}
+
+/** Begins an invitation unless there is one, and follows it until a machine has joined or it is over. */
 function useInvitation() {
   const api = useApi()
   const client = useQueryClient()
@@ -62,7 +106,8 @@ function useInvitation() {
   })
 }
 
-function Inviting({ onDone }: { onDone: () => void }) {
+/** onRetype is given if the invitation is for a code that the new machine shows. */
+function Inviting({ onDone, onRetype }: { onDone: () => void; onRetype?: () => void }) {
   const { t, language } = useWords()
   const api = useApi()
   const client = useQueryClient()
@@ -77,6 +122,9 @@ function Inviting({ onDone }: { onDone: () => void }) {
       <p role="status">{t('addMachine.opening')}</p>
     )
   const again = () => void client.resetQueries({ queryKey: key })
+  const byStick = stick || (now.code === '' && onRetype === undefined)
+  if (now.state === 'joined') return <Joined invitation={now} byStick={byStick} onDone={onDone} />
+  if (onRetype !== undefined) return <Awaiting invitation={now} onRetype={onRetype} />
   return (
     <div className={dialog.words} data-invitation={now.state}>
       {agree.isError && <ProblemNote error={agree.error} />}
@@ -116,7 +164,32 @@ function Inviting({ onDone }: { onDone: () => void }) {
           <Button onClick={again}>{t('addMachine.again')}</Button>
         </div>
       )}
-      {now.state === 'joined' && <Joined invitation={now} onDone={onDone} />}
+    </div>
+  )
+}
+
+function Awaiting({ invitation, onRetype }: { invitation: Invitation; onRetype: () => void }) {
+  const { t, language } = useWords()
+  const failed = invitation.state === 'failed'
+  return (
+    <div className={dialog.words} data-invitation={invitation.state}>
+      {invitation.problem !== null && (
+        <Note tone={failed ? 'bad' : 'wait'} alert>
+          <p>{pick(invitation.problem, language)}</p>
+        </Note>
+      )}
+      {!failed && (
+        <>
+          <p role="status">{t('addMachine.awaiting', { name: invitation.machine })}</p>
+          <p className={css.gone}>{t('addMachine.notCalling', { address: invitation.addresses.join(', ') })}</p>
+          <FirewallNote />
+        </>
+      )}
+      <div className={dialog.buttons}>
+        <Button variant={failed ? 'filled' : 'default'} onClick={onRetype}>
+          {t('addMachine.retype')}
+        </Button>
+      </div>
     </div>
   )
 }
@@ -158,8 +231,35 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
   )
 }
 
-/** Whoever works at the new machine signs in there by a code that needs no line. */
-function Joined({ invitation, onDone }: { invitation: Invitation; onDone: () => void }) {
+type JoinedProps = { invitation: Invitation; onDone: () => void }
+
+function Joined({ invitation, byStick, onDone }: JoinedProps & { byStick: boolean }) {
+  const { t } = useWords()
+  const { machine, shared, slip } = invitation
+  return (
+    <div className={dialog.words} data-invitation="joined">
+      <p role="status">{t(byStick ? 'addMachine.joinedStick' : 'addMachine.joined', { name: machine })}</p>
+      {shared === true ? (
+        <>
+          <p>{slip === undefined ? t('addMachine.signInShared') : t('addMachine.slip', { name: slip.officer })}</p>
+          {slip !== undefined && (
+            <p className={css.code} data-code>
+              {slip.code}
+            </p>
+          )}
+          <div className={dialog.buttons}>
+            <Button onClick={onDone}>{t('addMachine.done')}</Button>
+          </div>
+        </>
+      ) : (
+        <SignInCode invitation={invitation} onDone={onDone} />
+      )}
+    </div>
+  )
+}
+
+/** Without shared passwords, whoever works at the new machine signs in there by a code that needs no line. */
+function SignInCode({ invitation, onDone }: JoinedProps) {
   const { t } = useWords()
   const api = useApi()
   const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
@@ -173,7 +273,6 @@ function Joined({ invitation, onDone }: { invitation: Invitation; onDone: () => 
   }
   return (
     <>
-      <p>{t(invitation.code === '' ? 'addMachine.joinedStick' : 'addMachine.joined', { name: invitation.machine })}</p>
       {code.isError && <ProblemNote error={code.error} />}
       <Select
         label={t('addMachine.who')}
