@@ -238,9 +238,9 @@ func TestOnlyTheSameMachineMayResumeAnInvitationThatIsTaken(t *testing.T) {
 func TestNewcomerDoesNotSkipTheWordsForAnOfficeThatNobodyConfirmed(t *testing.T) {
 	v, _ := newInviter(t)
 	other, _ := newInviter(t)
-	n, welcome := newNewcomer(t.TempDir()), join.Welcome{Office: v.describeOffice(), Admitted: true}
+	n, welcome := newNewcomer(t.TempDir()), join.Welcome{Office: v.describeOffice(join.MachineFormat), Admitted: true}
 	for confirmed, want := range map[*join.Office]error{
-		nil: errWordsDiffer, new(other.describeOffice()): errWordsDiffer, &welcome.Office: nil,
+		nil: errWordsDiffer, new(other.describeOffice(join.MachineFormat)): errWordsDiffer, &welcome.Office: nil,
 	} {
 		n.confirmed = confirmed
 		if err := n.checkWelcome(welcome); !errors.Is(err, want) {
