@@ -18,6 +18,8 @@ import (
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/infer"
+	communeindex "github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -60,6 +62,9 @@ const maxUploads = 3
 // receive stores an uploaded file temporarily, and returns the import job for it. Calling done discards the file.
 func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job, done func(), err error) {
 	job = imports.Job{CodeLists: s.Pack().CodeLists, Now: s.Now().In(s.Pack().Zone())}
+	if len(s.Scopes) == 1 {
+		job.Communes = communeindex.AtOffice(downlink.CommuneOf(s.Scopes[0]), s.Pack().Successors)
+	}
 	if job.Collection, err = s.collection(in.C); err != nil {
 		return job, nil, err
 	}

@@ -26,7 +26,10 @@ func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, id
 	if !slices.Contains(e.cfg.Scopes, s.Scope) {
 		return nil, nil, node.Errorf(node.Forbidden, "Máy này không được ghi cho phạm vi %q.", "this machine may not write in the scope %q", s.Scope)
 	}
-	if err := e.mayWriteAll(s, schema.FromProvince); err != nil {
+	write := (*writer).changes
+	if s.Keeper == KeeperHandout {
+		write = (*writer).handOut
+	} else if err := e.mayWriteAll(s, schema.FromProvince); err != nil {
 		return nil, nil, err
 	}
 	e.write.Lock()
@@ -48,7 +51,7 @@ func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, id
 		if err := w.within(s); err != nil {
 			return err
 		}
-		if ids, err = w.changes(s.Changes); err != nil || len(w.entry.Ops) == 0 {
+		if ids, err = write(w, s.Changes); err != nil || len(w.entry.Ops) == 0 {
 			return err
 		}
 		clock = e.clock

@@ -31,6 +31,9 @@ type converter struct {
 	above      sheet.Row  // the last row of data, as it was read
 	hadDate    bool       // an earlier row had a date of receipt
 
+	communeColumns []int // the columns that say which commune a row belongs to
+	isShared       bool  // some row names another commune than the importing office's
+
 	// Without a mapping:
 	numbers  []*schema.Field
 	proposed []Proposal             // by column
@@ -84,6 +87,7 @@ func (v *converter) convert(row sheet.Row, mark string) judged {
 		return j
 	}
 	row = v.readByHand(row, &j)
+	v.assignCommune(row, &j)
 	if j.read = row; j.fate == rejected {
 		return j
 	}

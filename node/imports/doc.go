@@ -49,6 +49,8 @@ type Row struct {
 	Mark     string // the hidden cell of an exported row; else empty
 	// FormerKeys are other keys that earlier imports may have given the same row.
 	FormerKeys []string
+	// Commune is the code of the commune that the row names. It is empty unless Job.Communes has found one.
+	Commune string
 }
 
 // State is the result of importing a row.

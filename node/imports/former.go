@@ -66,7 +66,7 @@ func (v *converter) addFormerKeys(j *judged, written, read sheet.Row, seen map[d
 	if v.former == nil || j.Mark != "" {
 		return
 	}
-	keys := []string{v.keyWithStatusAsWritten(read, j.Row)}
+	keys := []string{v.keyWithStatusAsWritten(read, j.Row), v.keyAtProvince(read, j.Row)}
 	if was := v.former.convert(written, ""); was.fate == taken {
 		keys = append(keys, was.Key, v.former.keyWithStatusAsWritten(written, was.Row))
 	}

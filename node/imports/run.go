@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -23,6 +24,10 @@ type Job struct {
 	Mapping *Mapping                       // nil: columns are proposed
 	Sparse  bool                           // the file may lack any column of the mapping but the key
 	Rewrite map[string]func(string) string // changes a mapping's column before it is read
+
+	// Communes, unless it is nil, is how the rows for a province's register are assigned to communes. An office
+	// then takes only its own rows, and a province learns each Row.Commune.
+	Communes *communes.Index
 
 	// MaxCells, unless it is 0, refuses a larger table before any row is converted.
 	MaxCells int
@@ -133,6 +138,7 @@ func (v *converter) openTable(names lexicon, delimiter byte, assign func() error
 		return errors.Join(err, v.book.Close())
 	}
 	v.readUnits()
+	v.findCommuneColumns()
 	return nil
 }
 

@@ -54,6 +54,7 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 			tinted++
 		}
 		v.observeDates(row)
+		v.observeCommune(row)
 		if row.Unended && !v.isAside(row) {
 			return v.unended(row, report)
 		}

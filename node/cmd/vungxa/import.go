@@ -13,7 +13,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/imports"
+	communeindex "github.com/vungxa/vungxa/node/internal/base/communes"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -223,7 +225,11 @@ func (r importCmd) aim(job *imports.Job, pack *schema.Pack) error {
 		return node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", r.Collection)
 	}
 	job.Collection, job.CodeLists, job.Now = collection, pack.CodeLists, time.Now().In(pack.Zone())
-	return nil
+	config, err := home.ReadConfig(r.Dir)
+	if err == nil && config.Commune != nil {
+		job.Communes = communeindex.AtOffice(config.Commune.Code, pack.Successors)
+	}
+	return err
 }
 
 // importer names who imports, as entries will.
