@@ -24,6 +24,7 @@ import (
 type officeOfficer struct {
 	ID          string       `json:"id" doc:"The handle by which they sign in."`
 	Name        string       `json:"name"`
+	Post        string       `json:"post,omitempty"`
 	Roles       list[string] `json:"roles"`
 	Fields      list[string] `json:"fields" doc:"Fields of work: codes of the list LinhVuc."`
 	StandIn     string       `json:"stand_in" doc:"Handle of who stands in for them; empty: nobody."`
@@ -37,14 +38,17 @@ type officeOfficer struct {
 // handle of the officer who covers for her.
 type OfficerFields struct {
 	Name    string   `json:"name" maxLength:"200"`
+	Post    *string  `json:"post,omitempty" maxLength:"200" doc:"Absent: it stays as it is."`
 	Roles   []string `json:"roles" maxItems:"16" nullable:"false"`
 	Fields  []string `json:"fields,omitempty" maxItems:"64" nullable:"false"`
 	StandIn string   `json:"stand_in,omitempty" maxLength:"64"`
 	OfficerLimits
 }
 
-func (f OfficerFields) officer(id string) officers.Officer {
-	return officers.Officer{ID: id, Name: f.Name, Roles: f.Roles, Fields: f.Fields, StandIn: f.StandIn}
+// officer returns the officer that a request describes. post is hers unless the request has one.
+func (f OfficerFields) officer(id, post string) officers.Officer {
+	post = *cmp.Or(f.Post, &post)
+	return officers.Officer{ID: id, Name: f.Name, Post: post, Roles: f.Roles, Fields: f.Fields, StandIn: f.StandIn}
 }
 
 type officerChange struct {
@@ -214,7 +218,7 @@ func (s *server) listOfficers(context.Context, route.Caller, *struct{}) (list[of
 
 func (s *server) officerOf(o officers.Officer) officeOfficer {
 	out := officeOfficer{ID: o.ID, Name: o.Name, Roles: o.Roles, Fields: o.Fields, StandIn: o.StandIn, Left: orNull(o.Left)}
-	out.OfficerLimits = OfficerLimits{o.Withheld, &o.FieldsOnly, &o.SeesResidents}
+	out.Post, out.OfficerLimits = o.Post, OfficerLimits{o.Withheld, &o.FieldsOnly, &o.SeesResidents}
 	for _, here := range s.Auth.Officers() {
 		if here.ID == o.ID {
 			out.PasswordSet = here.PasswordSet
@@ -228,7 +232,7 @@ func (s *server) officerOf(o officers.Officer) officeOfficer {
 
 func (s *server) addOfficer(ctx context.Context, caller route.Caller, in *addOfficerInput) (addedOfficer, error) {
 	by := caller.Officer.Name
-	o := in.Body.officer("")
+	o := in.Body.officer("", "")
 	if _, protected := s.Auth.Policy(); protected {
 		o.Withheld = s.Pack().WithheldAtFirst(o.Roles)
 	}
@@ -244,11 +248,11 @@ func (s *server) addOfficer(ctx context.Context, caller route.Caller, in *addOff
 }
 
 func (s *server) changeOfficer(ctx context.Context, _ route.Caller, in *changeOfficerInput) (officeOfficer, error) {
-	o := in.Body.officer(in.ID)
 	before, err := s.Office.Find(in.ID)
 	if err != nil {
 		return officeOfficer{}, err
 	}
+	o := in.Body.officer(in.ID, before.Post)
 	o.Left, o.Limits = in.Body.Left, in.Body.over(before.Limits)
 	o, err = s.Office.ChangeAs(ctx, s.Auth.Officer(sessionOf(ctx)), o)
 	if err != nil {

@@ -121,7 +121,7 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 		value        any
 	}{
 		{"name", fieldName, f.Name}, {"roles", o.rolesField(), f.Roles}, {"fields", fieldFields, f.Fields},
-		{"stand_in", fieldStandIn, f.StandIn}, {"left", fieldLeft, f.Left},
+		{"stand_in", fieldStandIn, f.StandIn}, {"left", fieldLeft, f.Left}, {"post", fieldPost, f.Post},
 	} {
 		field, _ := c.Field(part.field)
 		v, ferr := field.Parse(part.value)

@@ -33,6 +33,7 @@ const Collection = "officers"
 const (
 	fieldID      = "TenDangNhap"
 	fieldName    = "HoTen"
+	fieldPost    = "ChucVu"
 	fieldRoles   = "VaiTro"
 	fieldFields  = "LinhVuc"
 	fieldStandIn = "NguoiThay"
@@ -49,6 +50,7 @@ const program = "vungxa"
 type Officer struct {
 	ID      string // the handle for signing in; never reused
 	Name    string
+	Post    string // such as "Chủ tịch UBND"; it grants nothing
 	Roles   []string
 	Fields  []string // fields of work, as codes of the list LinhVuc
 	StandIn string   // the handle of the officer who covers for them
@@ -131,7 +133,7 @@ func (o *Office) officerOf(id crdt.RecordID, values map[string]any) Officer {
 	list := func(name string) []string { return fields.List(name).Get(values) }
 	return Officer{
 		ID: text(fieldID), Name: text(fieldName), Roles: list(o.rolesField()), Fields: list(fieldFields),
-		StandIn: text(fieldStandIn), Left: text(fieldLeft), Limits: limitsOf(values), record: &id,
+		StandIn: text(fieldStandIn), Left: text(fieldLeft), Post: text(fieldPost), Limits: limitsOf(values), record: &id,
 	}
 }
 

@@ -90,9 +90,29 @@ collections:
       - {id: 30, name: KhongDuoc, label: {vi: Các quyền không có, en: Rights withheld}, type: list, kind: set}
       - {id: 31, name: ChiLinhVuc, label: {vi: Chỉ xem lĩnh vực của mình, en: Sees only her fields}, type: bool}
       - {id: 32, name: XemHoDan, label: {vi: Được xem hộ dân, en: Sees households}, type: bool}
+      - {id: 40, name: ChucVu, label: {vi: Chức vụ, en: Post}, type: text, max: 200}
     sections:
       - label: {vi: Cán bộ, en: Officer}
-        fields: [TenDangNhap, HoTen, VaiTro, KhongDuoc, XemHoDan, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]
+        fields: [TenDangNhap, HoTen, ChucVu, VaiTro, KhongDuoc, XemHoDan, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]
+
+  # The people whom the province proposes as officers (package stafflist). A proposal is no account.
+  - id: officer_proposals
+    label: {vi: Cán bộ do tỉnh đề xuất, en: Officers that the province proposes}
+    place: settings
+    kept_by: stafflist
+    from: province
+    title: HoTen
+    columns: [HoTen, ChucVu]
+    sort: {field: HoTen}
+    fields:
+      - {id: 1, name: HoTen, label: {vi: Họ tên, en: Name}, type: text, max: 64, required: true, person: true, sortable: true}
+      - {id: 2, name: ChucVu, label: {vi: Chức vụ, en: Post}, type: text, max: 200}
+      - {id: 3, name: VaiTro, label: {vi: Vai trò, en: Roles}, type: list}
+      - {id: 4, name: DaRut, label: {vi: Đã rút, en: Withdrawn}, type: bool}
+      - {id: 5, name: DaXem, label: {vi: Xã đã xem, en: Reviewed by the office}, type: bool, from: office}
+    sections:
+      - label: {vi: Cán bộ, en: Officer}
+        fields: [HoTen, ChucVu, VaiTro, DaRut, DaXem]
 
   - id: office_hours
     label: {vi: Giờ làm việc, en: Office hours}

@@ -1,0 +1,72 @@
+package stafflist
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const baoLam, lyBon = "01290", "01294"
+
+var founder = auth.Officer{ID: "nong-thi-lan", Name: "Nông Thị Lan"}
+
+type accounts struct{ stored []byte }
+
+func (a *accounts) LoadOfficers() ([]byte, error) { return a.stored, nil }
+func (a *accounts) StoreOfficers(b []byte) error  { a.stored = b; return nil }
+
+// office is a commune's main machine, whose only officer is its founder.
+type office struct {
+	*Office
+	t    *testing.T
+	node *testkit.Node
+}
+
+func newOffice(t *testing.T, world *testkit.World, code string) *office {
+	n := world.Box(code)
+	o := &office{t: t, node: n, Office: &Office{
+		Engine: n.Engine, Audit: &acts.Log{Engine: n.Engine},
+		Communes: func() *communes.Index { return communes.AtOffice(code, schema.Successors{}) },
+		Officers: &officers.Office{
+			Engine: n.Engine, Pack: func() *schema.Pack { return testkit.Pack(t) }, Now: world.Now,
+			Auth: testkit.Must(auth.New(&accounts{}, world.Now, rand.NewChaCha8([32]byte{}))),
+		},
+	}}
+	testkit.Must(o.Officers.Add(t.Context(), "", officers.Officer{Name: founder.Name, Roles: []string{"quan-tri"}}))
+	return o
+}
+
+func (o *office) preview(file string) []StaffRow {
+	return testkit.Must(o.Preview(o.t.Context(), []byte(file))).Rows
+}
+
+func (o *office) accept(rows []StaffRow) []string {
+	return testkit.Must(o.Accept(o.t.Context(), founder, rows))
+}
+
+// describe returns a line for each row: its name, its post, its state, and what is proposed or wrong.
+func describe(rows []StaffRow) string {
+	var lines []string
+	for _, row := range rows {
+		line := fmt.Sprintf("%s|%s|%s", row.Name, row.Post, row.State)
+		if row.Add {
+			line += fmt.Sprint(" ", row.Roles)
+		}
+		if row.Namesake {
+			line += " namesake"
+		}
+		if row.Fault != nil {
+			line += ": " + row.Fault.EN
+		}
+		lines = append(lines, line)
+	}
+	return strings.Join(lines, "\n")
+}

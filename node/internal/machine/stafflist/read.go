@@ -1,0 +1,214 @@
+// Package stafflist adds an office's officers from a list, and lets a province propose the lists of all its communes.
+//
+// A file is read into rows (read.go), each with the roles that its post suggests (roles.go). The administrator sees
+// them beside the officers that the office has, changes what she wants, and accepts them (office.go). Each is then
+// added by package officers, like one who is typed in. A province's rows travel as records in each commune's scope
+// (province.go), and reach the same preview. They never become accounts by themselves.
+package stafflist
+
+import (
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+const (
+	maxRows = 50_000 // of a province's file
+	maxPost = 200    // characters, as in the pack
+	// sampleRows decide whether a column with a vague heading names communes.
+	sampleRows = 100
+)
+
+// entry is one row of a file.
+type entry struct {
+	row        int
+	name, post string
+	roles      []string
+	birth      string         // tells namesakes with the same post apart
+	commune    communes.Match // the zero Match if the list has no such column
+	hasCommune bool
+	fault      node.Text // why the row can't be used
+}
+
+// These patterns match the folded words of a heading.
+var (
+	nameHeading = regexp.MustCompile(`^(?:ho (?:va )?ten|ho|ho (?:va )?(?:ten |chu )?(?:dem|lot)|ten|ten dem|` +
+		`(?:ten )?can bo|(?:full )?name)(?: (?:can bo|cong chuc|vien chuc|cbcc|cbccvc|cb|cc|khai sinh|day du))*$`)
+	postHeading       = regexp.MustCompile(`^(?:chuc vu|chuc danh|vi tri|post$|position$)`)
+	otherPostHeading  = regexp.MustCompile(`\b(?:cu|truoc|dang|doan the|quy hoach|he so|phu cap)\b`)
+	departmentHeading = regexp.MustCompile(`^(?:phong|bo phan|don vi|co quan)\b`)
+	roleHeading       = regexp.MustCompile(`^(?:vai tro|quyen|phan quyen|roles?)\b`)
+	birthHeading      = regexp.MustCompile(`\b(?:ngay|nam) sinh\b|\b(?:cccd|can cuoc|dinh danh)\b`)
+)
+
+// knownHeadings help to find the header below a list's letterhead.
+var knownHeadings = []string{"Họ", "Họ đệm", "Họ và tên đệm", "Tên", "Chức vụ", "Chức danh", "Vai trò", "Xã", "Mã xã"}
+
+var errNoNames = node.Errorf(node.Invalid,
+	"Không thấy cột họ tên. Danh sách cần một dòng tiêu đề có “Họ và tên”, và nên có “Chức vụ”.",
+	"no column of names was found; the list needs a header with “Họ và tên”, and should have “Chức vụ”")
+
+// layout has the indexes of a sheet's columns.
+type layout struct{ name, post, department, role, birth, commune []int }
+
+// read returns the rows of every sheet that has a column of names. index may be nil.
+func read(ctx context.Context, file []byte, pack *schema.Pack, index *communes.Index) (all []entry, err error) {
+	found := false
+	err = imports.EachSheetList(sheet.Bytes(file), knownHeadings, func(list *imports.SheetList) error {
+		l, headings := layoutOf(list.Columns)
+		if l.name == nil {
+			return nil
+		}
+		found = true
+		var rows []sheet.Row
+		var kinds []imports.RowKind
+		err := list.Each(ctx, func(row sheet.Row, kind imports.RowKind) error {
+			if rows, kinds = append(rows, row), append(kinds, kind); len(all)+len(rows) > maxRows {
+				return node.Errorf(node.TooLarge, "Danh sách có hơn %d dòng.", "the list has over %d rows", maxRows)
+			}
+			return nil
+		})
+		if index != nil {
+			l.commune = index.Columns(headings, rows[:min(len(rows), sampleRows)])
+		}
+		for i, row := range rows {
+			if kinds[i] != imports.FrameRow || join(row, l.name, " ") != "" {
+				all = append(all, l.entryOf(row, kinds[i], pack, index))
+			}
+		}
+		return err
+	})
+	if err == nil && !found {
+		err = errNoNames
+	}
+	markRepeats(all)
+	return all, err
+}
+
+// layoutOf finds the columns by their headings, and returns those too.
+func layoutOf(columns []imports.ListColumn) (l layout, headings []string) {
+	var otherPosts []int
+	for i, column := range columns {
+		heading := ""
+		if len(column.Headings) > 0 {
+			heading = column.Headings[len(column.Headings)-1]
+		}
+		headings = append(headings, heading)
+		plain, _, _ := strings.Cut(heading, "(")
+		words, path := foldedWords(plain), foldedWords(strings.Join(column.Headings, " "))
+		followsName := slices.Contains(l.name, i-1)
+		switch {
+		case nameHeading.MatchString(words) && (l.name == nil || followsName),
+			followsName && (column.Joined || heading == "" && len(l.name) == 1):
+			l.name = append(l.name, i)
+		case postHeading.MatchString(path) && otherPostHeading.MatchString(path):
+			otherPosts = append(otherPosts, i)
+		case postHeading.MatchString(path), postHeading.MatchString(words):
+			l.post = append(l.post, i)
+		case roleHeading.MatchString(words):
+			l.role = append(l.role, i)
+		case departmentHeading.MatchString(words):
+			l.department = append(l.department, i)
+		case birthHeading.MatchString(path):
+			l.birth = append(l.birth, i)
+		}
+	}
+	if l.post == nil {
+		l.post = otherPosts
+	}
+	return l, headings
+}
+
+func foldedWords(text string) string { return strings.Join(schema.Words(text), " ") }
+
+// join returns the different texts of a row in some columns, on one line.
+func join(row sheet.Row, columns []int, separator string) string {
+	var texts []string
+	for _, i := range columns {
+		text := norm.NFC.String(strings.Join(strings.Fields(row.At(i).Text), " "))
+		if text != "" && (separator == " " || !slices.Contains(texts, text)) {
+			texts = append(texts, text)
+		}
+	}
+	return strings.Join(texts, separator)
+}
+
+func (l layout) entryOf(row sheet.Row, kind imports.RowKind, pack *schema.Pack, index *communes.Index) entry {
+	e := entry{row: row.Number, name: tidyName(join(row, l.name, " ")), post: join(row, l.post, ", ")}
+	e.birth, e.hasCommune = join(row, l.birth, " "), l.commune != nil
+	if e.hasCommune {
+		e.commune = index.InRow(row, l.commune)
+	}
+	e.roles = proposeRoles(pack, join(row, l.role, ", "), e.post, join(row, l.department, ", "))
+	e.fault = faultOf(e, kind)
+	return e
+}
+
+func faultOf(e entry, kind imports.RowKind) node.Text {
+	isOdd := func(r rune) bool { return unicode.IsDigit(r) || strings.ContainsRune("#@:/", r) }
+	switch {
+	case kind == imports.FrameRow:
+		return node.Text{VI: "có vẻ là dòng tiêu đề, tổng hoặc chữ ký", EN: "it seems a heading, total or signature"}
+	case kind == imports.StruckRow:
+		return node.Text{VI: "dòng đã bị gạch", EN: "the row is struck through"}
+	case kind == imports.ShiftedRow:
+		return node.Text{VI: "số ô không khớp với dòng tiêu đề", EN: "it has more or fewer cells than the header"}
+	case e.name == "":
+		return node.Text{VI: "thiếu họ tên", EN: "the name is missing"}
+	case imports.HasLostLetters(e.name):
+		return node.Text{VI: "họ tên bị mất chữ; hãy lưu lại thành .xlsx", EN: "letters were lost; save it as .xlsx"}
+	case strings.ContainsFunc(e.name, isOdd) || !strings.ContainsFunc(e.name, unicode.IsLetter):
+		return node.Text{VI: "ô họ tên có chữ số hoặc ký hiệu", EN: "the name has digits or signs"}
+	case utf8.RuneCountInString(e.post) > maxPost:
+		return node.Textf("chức vụ dài quá %d ký tự", "the post has over %d characters", maxPost)
+	}
+	if err := auth.CheckOfficer("a", e.name); err != nil {
+		return node.Reason(err)
+	}
+	return node.Text{}
+}
+
+// markRepeats refuses each row that says the same as an earlier one.
+func markRepeats(all []entry) {
+	first := map[string]int{}
+	for i, e := range all {
+		key := strings.ToLower(strings.Join([]string{e.name, e.post, e.birth, e.commune.Code}, "\n"))
+		switch row, seen := first[key]; {
+		case e.fault.VI != "" || e.hasCommune && e.commune.Code == "":
+		case seen:
+			all[i].fault = node.Textf("trùng với dòng %d", "it repeats row %d", row)
+		default:
+			first[key] = e.row
+		}
+	}
+}
+
+var comrade = regexp.MustCompile(`(?i)^(?:đ/c[.:]? ?|đồng chí )`)
+
+// tidyName drops a title before a name, and capitalises a name that is all in upper or in lower case.
+func tidyName(name string) string {
+	name = comrade.ReplaceAllString(name, "")
+	if name != strings.ToUpper(name) && name != strings.ToLower(name) {
+		return name
+	}
+	inWord := false
+	return strings.Map(func(r rune) rune {
+		begins := !inWord
+		if inWord = unicode.IsLetter(r) || unicode.IsMark(r); begins {
+			return unicode.ToUpper(r)
+		}
+		return unicode.ToLower(r)
+	}, name)
+}

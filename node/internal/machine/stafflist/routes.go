@@ -1,0 +1,56 @@
+package stafflist
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// StaffSource is where a list comes from.
+type StaffSource struct {
+	Content []byte `json:"content,omitempty" doc:"A workbook or CSV. Absent: the province's proposals."`
+}
+
+// StaffAdded is the result of accepting a list.
+type StaffAdded struct {
+	Added jsontype.List[string] `json:"added" doc:"The handles of the new officers."`
+}
+
+// Routes returns an office's routes. o may be nil if they are only described.
+func Routes(o *Office) []route.Route {
+	preview := route.Post("/office/staff-list/preview", schema.Manage, "preview-staff-list",
+		"Compare a list of officers with those that the office has. Nothing is stored.")
+	accept := route.Post("/office/staff-list/accept", schema.Manage, "accept-staff-list",
+		"Add the ticked people of a previewed list. Repeating it adds nobody twice.")
+	preview.MaxBodyBytes, accept.Slow = communes.MaxUploadBody, true
+	return []route.Route{route.New(preview, o.servePreview), route.New(accept, o.serveAccept)}
+}
+
+func (o *Office) servePreview(ctx context.Context, _ route.Caller, in *struct{ Body StaffSource }) (StaffList, error) {
+	if in.Body.Content == nil {
+		return o.Proposals()
+	}
+	return o.Preview(ctx, in.Body.Content)
+}
+
+func (o *Office) serveAccept(ctx context.Context, by route.Caller, in *struct{ Body StaffList }) (StaffAdded, error) {
+	added, err := o.Accept(ctx, by.Officer, in.Body.Rows)
+	return StaffAdded{added}, err
+}
+
+// ProvinceRoutes returns a province's routes. p may be nil if they are only described.
+func ProvinceRoutes(p *Province) []route.Route {
+	op := route.Post("/province/staff-lists", schema.Manage, "propose-staff",
+		"Propose to each commune the officers that a list gives for it. This creates no account.")
+	op.MaxBodyBytes, op.Slow = communes.MaxUploadBody, true
+	return []route.Route{route.New(op, p.serve)}
+}
+
+func (p *Province) serve(
+	ctx context.Context, by route.Caller, in *struct{ Body communes.CommuneList },
+) (communes.Distribution, error) {
+	return p.Distribute(ctx, by.Officer.Name, in.Body)
+}
