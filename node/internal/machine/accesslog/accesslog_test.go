@@ -314,3 +314,20 @@ func TestFilterFindsAnOfficerWhoseNameIsEscapedInJSON(t *testing.T) {
 		}
 	}
 }
+
+func TestEachSignInReadsTheSuccessfulOnesFromDigests(t *testing.T) {
+	m := newLaptop(t)
+	signIns := func() string {
+		var officers []string
+		found := testkit.Must(m.EachSignIn(t.Context(), testkit.CommuneScope, func(officer string) bool {
+			officers = append(officers, officer)
+			return true
+		}))
+		return fmt.Sprint(found, officers)
+	}
+	m.Note(access.Event{Kind: access.SignInFailed, Officer: "lan"})
+	m.signIns(2, day)
+	testkit.Equal(t, "before a digest", signIns(), "false []")
+	testkit.Check(t, m.SendDigest(t.Context()))
+	testkit.Equal(t, "after it", signIns(), "true [officer-0 officer-1]")
+}

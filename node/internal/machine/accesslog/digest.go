@@ -201,6 +201,19 @@ func (l *Log) eachDigest(
 	}
 }
 
+// EachSignIn calls visit with the handle of each sign-in that an office's digests report, the newest digest first,
+// until it returns false. It reports whether the office has sent any digest.
+func (l *Log) EachSignIn(ctx context.Context, scope crdt.Scope, visit func(officer string) bool) (bool, error) {
+	found := false
+	err := l.eachDigest(ctx, scope, 0, l.cfg.Now().AddDate(100, 0, 0).UnixMilli(), func(digest *engine.View) bool {
+		found = true
+		return !slices.ContainsFunc(decodeDigest(digest.Values), func(e access.Event) bool {
+			return e.Kind == access.SignIn && !visit(e.Officer)
+		})
+	})
+	return found, err
+}
+
 // quotedEnds returns what this machine's digests say about the hashes of lines that can't have expired yet. Digests
 // from before a restore are left out, because the restored log is rightly shorter than they say.
 func (l *Log) quotedEnds(ctx context.Context) (map[uint64]string, error) {
