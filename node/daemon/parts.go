@@ -20,10 +20,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
+	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
 	"github.com/vungxa/vungxa/node/internal/office/cash"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
+	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/errands"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
@@ -39,6 +41,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
 )
@@ -101,6 +104,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.benefitsPart(),
 		d.duplicatesPart(),
 		d.householdListsPart(),
+		d.staffListPart(),
 		d.postersPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
@@ -113,6 +117,8 @@ func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), d.publicParts(), []part.Part{
 		d.submissionsPart(),
 		d.definitionsPart(),
+		d.staffProposalsPart(),
+		d.nextStepsPart(),
 		d.benefitCountsPart(),
 		d.openData().Part(),
 		d.mergersPart(),
@@ -186,6 +192,10 @@ func describedRoutes() []route.Route {
 		errands.Routes(nil),
 		numbering.Routes(nil),
 		proposal.Routes(proposal.Config{}),
+		handout.Routes(nil),
+		stafflist.Routes(nil),
+		stafflist.ProvinceRoutes(nil),
+		monitoring.StepRoutes(nil),
 		mergers.Routes(nil),
 		lists.Routes(nil),
 		opendata.Routes(nil),

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/packs"
@@ -105,5 +106,9 @@ func (d *Daemon) definitionsPart() part.Part {
 	}
 	p := book.Part()
 	p.Routes = append(p.Routes, proposal.Routes(proposal.Config{Check: book.Check, Now: d.opts.Now})...)
+	p.Routes = append(p.Routes, handout.Routes(&handout.Service{
+		Engine: d.engine, Pack: d.Pack, Communes: d.communeIndex, Detail: book.Detail, SaveIn: d.SaveIn,
+		Audit: d.acts(), Now: d.opts.Now,
+	})...)
 	return p
 }

@@ -4,6 +4,7 @@ import { askCalls } from './asks'
 import { at, fileBody, type Answer, type Run } from './calls'
 import { benefitCalls } from './benefits'
 import { centreCalls } from './centre'
+import { communeListCalls } from './communeLists'
 import { duplicateCalls } from './duplicates'
 import { editorCalls } from './editor'
 import { figureCalls } from './figures'
@@ -360,6 +361,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     compareList: (file: File) => run<Comparison>(client.POST('/api/v0/portal/list', fileBody(file))),
     ...sheetCalls(client, run),
     ...householdListCalls(client, run),
+    ...communeListCalls(client, run),
     takeFromList: (records: { collection: string; id: string; version: Rec['version']; values: Values }[]) =>
       run(client.POST('/api/v0/portal/take', { body: { records } })),
     cutLine: (device: string, cut: boolean) =>

@@ -1024,6 +1024,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/definitions/{id}/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send each commune its own rows of a list. Repeating it sends only what is missing.
+         * @description Needs the right manage.
+         */
+        post: operations["hand-out-rows"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/definitions/{id}/send": {
         parameters: {
             query?: never;
@@ -2547,6 +2567,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/staff-list/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add the ticked people of a previewed list. Repeating it adds nobody twice.
+         * @description Needs the right manage.
+         */
+        post: operations["accept-staff-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/staff-list/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Compare a list of officers with those that the office has. Nothing is stored.
+         * @description Needs the right manage.
+         */
+        post: operations["preview-staff-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/tokens": {
         parameters: {
             query?: never;
@@ -3562,6 +3622,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/next-steps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The next missing step of each commune that isn't fully set up.
+         * @description Needs the right manage.
+         */
+        get: operations["next-steps"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/notices": {
         parameters: {
             query?: never;
@@ -3828,6 +3908,26 @@ export interface paths {
          */
         put: operations["set-site"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/staff-lists": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Propose to each commune the officers that a list gives for it. This creates no account.
+         * @description Needs the right manage.
+         */
+        post: operations["propose-staff"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5607,6 +5707,12 @@ export interface components {
             successor?: string;
             successor_name?: string;
         };
+        CommuneList: {
+            /** @description A workbook or CSV of at most 24 MiB, with a column of communes. */
+            content: string;
+            /** @description Absent: only say what would be sent. */
+            send?: boolean;
+        };
         CommunePensions: {
             /** @description Empty in the office itself. */
             code: string;
@@ -5638,6 +5744,22 @@ export interface components {
             since: string;
             /** Format: int64 */
             trained: number;
+        };
+        CommuneShare: {
+            code: string;
+            /**
+             * Format: int64
+             * @description Rows that it has already.
+             */
+            known: number;
+            name: string;
+            /** Format: int64 */
+            new: number;
+            /**
+             * Format: int64
+             * @description What it has that the file lacks.
+             */
+            others: number;
         };
         ComparedLine: {
             /** @description A date, a year or nothing. */
@@ -6034,6 +6156,11 @@ export interface components {
             register: components["schemas"]["Text"];
             /** @description Fields left out, which may be about other people. */
             withheld: components["schemas"]["Text"][];
+        };
+        Distribution: {
+            communes: components["schemas"]["CommuneShare"][];
+            notes: components["schemas"]["Text"][];
+            omitted: components["schemas"]["OmittedRows"][];
         };
         Doubt: {
             /**
@@ -7743,6 +7870,23 @@ export interface components {
             /** @description Name and position of who signs for the office; empty: it has set nobody. */
             signer: string;
         };
+        NextStep: {
+            code: string;
+            /** @description Those that aren't protected, or haven't been heard. */
+            machines: string[];
+            name: string;
+            /** @enum {string} */
+            step: "join" | "protect" | "backup" | "sign_in" | "unknown";
+        };
+        NextSteps: {
+            /** @description All others. */
+            communes: components["schemas"]["NextStep"][];
+            /**
+             * Format: int64
+             * @description How many communes have taken every step.
+             */
+            done: number;
+        };
         Node: {
             checking: components["schemas"]["Checking"];
             commune: components["schemas"]["Commune"] | null;
@@ -8027,6 +8171,7 @@ export interface components {
             name: string;
             /** @description At this machine. */
             password_set: boolean;
+            post?: string;
             roles: string[];
             /** @description She sees households. A new officer doesn't, unless it is said. */
             sees_residents?: boolean;
@@ -8123,6 +8268,8 @@ export interface components {
             /** @description As 2026-11-23; absent: they work here. */
             left?: string;
             name: string;
+            /** @description Absent: it stays as it is. */
+            post?: string;
             roles: string[];
             /** @description She sees households. A new officer doesn't, unless it is said. */
             sees_residents?: boolean;
@@ -8134,11 +8281,22 @@ export interface components {
             /** @description She sees only her fields' dossiers, and her own. */
             fields_only?: boolean;
             name: string;
+            /** @description Absent: it stays as it is. */
+            post?: string;
             roles: string[];
             /** @description She sees households. A new officer doesn't, unless it is said. */
             sees_residents?: boolean;
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
+        };
+        OmittedRows: {
+            /** Format: int64 */
+            count: number;
+            reason: components["schemas"]["Text"];
+            /** @description The first ten, as a spreadsheet counts. */
+            rows: number[];
+            /** @description The text or the column that is at fault. */
+            value: string;
         };
         OpenData: {
             licences: components["schemas"]["OpenLicence"][];
@@ -10719,6 +10877,39 @@ export interface components {
             values: {
                 [key: string]: string;
             };
+        };
+        StaffAdded: {
+            /** @description The handles of the new officers. */
+            added: string[];
+        };
+        StaffList: {
+            rows: components["schemas"]["StaffRow"][];
+        };
+        StaffRow: {
+            /** @description It has an effect only on a new person. */
+            add: boolean;
+            /** @description Why it is unusable. */
+            fault?: components["schemas"]["Text"];
+            name: string;
+            /** @description Another row or an officer has the same name. */
+            namesake?: boolean;
+            post: string;
+            /** @description Its ID, if the province proposes it. */
+            proposal?: string;
+            /** @description The proposal was accepted or dismissed before. */
+            reviewed?: boolean;
+            roles: string[];
+            /**
+             * Format: int64
+             * @description In the file.
+             */
+            row?: number;
+            /** @enum {string} */
+            state: "new" | "present" | "left" | "unusable";
+        };
+        StaffSource: {
+            /** @description A workbook or CSV. Absent: the province's proposals. */
+            content?: string;
         };
         StatusWord: {
             /** Format: int64 */
@@ -13346,6 +13537,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RegisterDetail"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "hand-out-rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommuneList"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Distribution"];
                 };
             };
             /** @description A problem */
@@ -16388,6 +16614,72 @@ export interface operations {
             };
         };
     };
+    "accept-staff-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffList"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffAdded"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-staff-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StaffSource"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["StaffList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     tokens: {
         parameters: {
             query?: never;
@@ -18276,6 +18568,35 @@ export interface operations {
             };
         };
     };
+    "next-steps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NextSteps"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "announce-outage": {
         parameters: {
             query?: never;
@@ -18776,6 +19097,39 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "propose-staff": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CommuneList"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Distribution"];
+                };
             };
             /** @description A problem */
             default: {

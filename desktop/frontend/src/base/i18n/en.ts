@@ -13,6 +13,7 @@ import { restrictedEn } from './restricted'
 import { definitionsEn } from './definitions'
 import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
+import { communeListsEn } from './communeLists'
 import { mergersEn } from './mergers'
 import { openDataEn, postersEn } from './opendata'
 import { officeSheetEn } from './officeSheet'
@@ -415,6 +416,7 @@ export const en: typeof vi = {
   update: updateEn,
   editor: editorEn,
   mergers: mergersEn,
+  ...communeListsEn,
   duplicates: duplicatesEn,
   openData: openDataEn,
   posters: postersEn,

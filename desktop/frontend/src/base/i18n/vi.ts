@@ -13,6 +13,7 @@ import { restrictedVi } from './restricted'
 import { definitionsVi } from './definitions'
 import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
+import { communeListsVi } from './communeLists'
 import { mergersVi } from './mergers'
 import { openDataVi, postersVi } from './opendata'
 import { officeSheetVi } from './officeSheet'
@@ -404,6 +405,7 @@ export const vi = {
   update: updateVi,
   editor: editorVi,
   mergers: mergersVi,
+  ...communeListsVi,
   duplicates: duplicatesVi,
   openData: openDataVi,
   posters: postersVi,

@@ -18,6 +18,7 @@ import { useSetting } from '../../base/api/settings'
 import { withheldAtFirst } from './rights'
 import { CodeForm } from './CodeForm'
 import { SlipsNote } from './Slips'
+import { StaffList } from './StaffList'
 
 type Open = { what: 'form' | 'leave' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
 
@@ -25,18 +26,22 @@ export function OfficersPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
   const officers = useSetting('officeOfficers')
   const [open, setOpen] = useState<Open | null>(null)
+  const [printing, setPrinting] = useState(false)
   const close = () => setOpen(null)
   return (
     <Part
       title={t('settings.officers')}
       hint={t('settings.officersHint')}
       action={
-        <Button leftSection={<Icon name="plus" />} onClick={() => setOpen({ what: 'form', officer: null })}>
-          {t('officers.add')}
-        </Button>
+        <>
+          <StaffList schema={schema} onAdded={() => setPrinting(true)} />
+          <Button leftSection={<Icon name="plus" />} onClick={() => setOpen({ what: 'form', officer: null })}>
+            {t('officers.add')}
+          </Button>
+        </>
       }
     >
-      <SlipsNote officers={officers.data ?? []} />
+      <SlipsNote officers={officers.data ?? []} open={printing} setOpen={setPrinting} />
       <Officers schema={schema} officers={officers.data} error={officers.error} open={setOpen} />
       <Dialog
         opened={open !== null}
@@ -87,6 +92,7 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
       value: ({ name }) => name,
       detail: ({ id, left }) => (left === null ? id : t('officers.left', { day: showDate(left) })),
     },
+    { id: 'post', header: t('officers.post'), value: ({ post }) => post },
     { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
     { id: 'seen', header: t('officers.seen'), kind: 'moment', value: (one) => one.last_seen_ms ?? t('officers.never') },
     {
@@ -155,6 +161,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const once = useSendOnce()
   const client = useQueryClient()
   const [name, setName] = useState(officer?.name ?? '')
+  const [post, setPost] = useState(officer?.post ?? '')
   const [roles, setRoles] = useState(officer?.roles ?? [])
   const [fields, setFields] = useState(officer?.fields ?? [])
   const [limits, setLimits] = useState<Limits>({})
@@ -172,7 +179,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const submit = () => {
     setTried(true)
     if (name.trim() === '' || roles.length === 0) return
-    const said = { name: name.trim(), roles, fields, stand_in: standIn, ...limits }
+    const said = { name: name.trim(), post: post.trim(), roles, fields, stand_in: standIn, ...limits }
     if (officer === null) add.mutate({ withheld: withheldAtFirst(schema, roles), ...said })
     else change.mutate({ ...said, id: officer.id, ...(officer.left === null ? {} : { left: officer.left }) })
   }
@@ -192,6 +199,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
         data-autofocus
         error={tried && name.trim() === '' ? t('form.required') : undefined}
       />
+      <TextInput label={t('officers.post')} value={post} onChange={(e) => setPost(e.currentTarget.value)} name="post" />
       <Checkbox.Group
         label={t('officers.roles')}
         value={roles}

@@ -38,11 +38,12 @@ export function SlipsElsewhere({ machines }: { machines: Machine[] }) {
   )
 }
 
+type NoteProps = { officers: OfficeOfficer[]; open: boolean; setOpen: (open: boolean) => void }
+
 /** Says how many officers have no shared password yet, and offers their slips. */
-export function SlipsNote({ officers }: { officers: OfficeOfficer[] }) {
+export function SlipsNote({ officers, open, setOpen }: NoteProps) {
   const { t } = useWords()
   const shared = useSetting('sharedPasswords').data
-  const [open, setOpen] = useState(false)
   if (shared?.shares !== true) return null
   const lacking = officers.filter(({ id, left }) => left === null && !shared.with_password.includes(id))
   return (
@@ -60,7 +61,7 @@ export function SlipsNote({ officers }: { officers: OfficeOfficer[] }) {
         </Note>
       )}
       <Dialog
-        opened={open}
+        opened={open && isAtMain(shared.machines)}
         onClose={() => setOpen(false)}
         size="lg"
         title={t('slips.title')}

@@ -147,11 +147,12 @@ it('adds an officer and shows the code to be read to them', async () => {
   const dialog = await screen.findByRole('dialog')
   await userEvent.type(within(dialog).getByLabelText('Họ tên'), 'Vàng A Páo{Enter}')
   expect(within(dialog).getByText('Chọn ít nhất một vai trò.')).toBeDefined()
+  await userEvent.type(within(dialog).getByLabelText('Chức vụ'), 'Văn thư')
   await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Một cửa' }))
   await userEvent.click(within(dialog).getByRole('button', { name: 'Thêm cán bộ' }))
   expect(await screen.findByText('AAAA-BBBB-CCCC')).toBeDefined()
   expect(addOfficer).toHaveBeenCalledWith(
-    { name: 'Vàng A Páo', roles: ['mot-cua'], fields: [], stand_in: '', withheld: [] },
+    { name: 'Vàng A Páo', post: 'Văn thư', roles: ['mot-cua'], fields: [], stand_in: '', withheld: [] },
     expect.any(String),
   )
 })

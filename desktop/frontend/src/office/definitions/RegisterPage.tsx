@@ -12,6 +12,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
+import { DistributeDialog } from '../../feature/sheets/DistributeDialog'
 import { definitionsKey, useDefinition } from './queries'
 
 type Action = 'retire' | 'reopen' | 'discard' | 'sendAll'
@@ -41,6 +42,7 @@ export function RegisterPage({ id }: { id: string }) {
                 {t('definitions.open')}
               </Button>
             )}
+            {sent !== undefined && id.startsWith('tinh_') && sent.retired !== true && <HandOut id={id} />}
             {sent !== undefined && id.startsWith('tinh_') && offer(sent.retired === true ? 'reopen' : 'retire')}
             {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && offer('sendAll')}
             {detail.changed && offer('discard')}
@@ -58,6 +60,22 @@ export function RegisterPage({ id }: { id: string }) {
         </>
       )}
     </Page>
+  )
+}
+
+function HandOut({ id }: { id: string }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [open, setOpen] = useState(false)
+  return (
+    <>
+      <Button variant="default" onClick={() => setOpen(true)}>
+        {t('communeLists.rows.title')}
+      </Button>
+      {open && (
+        <DistributeDialog kind="rows" distribute={(list) => api.handOutRows(id, list)} onClose={() => setOpen(false)} />
+      )}
+    </>
   )
 }
 

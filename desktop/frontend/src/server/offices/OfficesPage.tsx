@@ -9,7 +9,6 @@ import { useShortcuts } from '../../base/ui/shortcuts'
 import find from '../../office/today/find.module.css'
 import { useWords } from '../../base/i18n'
 import { OpenDataReminder } from '../../citizens/opendata/Reminder'
-import { unprotectedMachines } from '../../machine/protection/offices'
 import { sortRows } from '../../base/ui/columns'
 import { whenUncovered } from '../../base/ui/focus'
 import { Card, Page } from '../../base/ui/Page'
@@ -18,10 +17,10 @@ import { Reading } from '../../base/ui/Reading'
 import { Table } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
 import { useShown } from './address'
-import { BackupsNote } from './BackupsNote'
 import { byName, officeColumns } from './columns'
 import { UnsentGraph } from './graphs'
 import { Needs } from './Needs'
+import { NextSteps } from './NextSteps'
 import { Notices } from './Notices'
 import css from './offices.module.css'
 import { Quiet } from './Quiet'
@@ -127,8 +126,8 @@ function Province({ province }: { province: ProvinceOffices }) {
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
-            <BackupsNote offices={offices} show={(q) => change({ q })} />
             <Needs province={province} />
+            <NextSteps offices={offices} show={(q) => change({ q })} />
             <OpenDataReminder />
             <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
@@ -169,7 +168,6 @@ function Sentence({ offices }: { offices: Office[] }) {
   const { t } = useWords()
   const count = (is: (office: Office) => boolean) => offices.filter(is).length
   const well = count((office) => heapOf(office) === 'well')
-  const unprotected = count((office) => unprotectedMachines(office) > 0)
   const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
     const n = count((office) => office.state === state && !needsHand(office))
     return n === 0 ? [] : [t(`offices.sum.${state}`, { n })]
@@ -177,7 +175,7 @@ function Sentence({ offices }: { offices: Office[] }) {
   return (
     <p className={css.sentence}>
       {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
-      {rest.join(' ')} {unprotected > 0 && t('protect.province.open', { n: unprotected })}
+      {rest.join(' ')}
     </p>
   )
 }

@@ -1,0 +1,39 @@
+import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, test, vi } from 'vitest'
+import type { CommuneList, Distribution } from '../../base/api/communeLists'
+import { draw } from '../../testkit/render'
+import { DistributeDialog } from './DistributeDialog'
+
+const share = { code: '01290', name: 'Xã Bảo Lâm', new: 12, known: 0, others: 3 }
+
+async function choose(list: Distribution, content = 'x') {
+  const distribute = vi.fn((_: CommuneList) => Promise.resolve(list))
+  const onClose = vi.fn()
+  await draw(<DistributeDialog kind="rows" distribute={distribute} onClose={onClose} />)
+  await userEvent.upload(document.querySelector('input[type=file]') as HTMLElement, new File([content], 'a.csv'))
+  return { distribute, onClose }
+}
+
+test('the preview names what is held back and warns of doubles before anything is sent', async () => {
+  const omitted = [{ value: 'Mông Ân', reason: { vi: 'không có xã này', en: '' }, count: 2, rows: [4, 9] }]
+  const { distribute, onClose } = await choose({ communes: [share], omitted, notes: [] })
+  expect((await screen.findByRole('row', { name: /Mông Ân/ })).textContent).toMatch(/4, 9.*Không có xã này/)
+  expect(screen.getByText(/tính hai lần/)).toBeTruthy()
+  expect(distribute.mock.calls).toEqual([[{ content: 'eA==' }]])
+  await userEvent.click(screen.getByRole('button', { name: 'Gửi 12 dòng cho 1 xã' }))
+  await waitFor(() => expect(onClose).toHaveBeenCalled())
+  expect(distribute).toHaveBeenLastCalledWith({ content: 'eA==', send: true })
+})
+
+test('a list that the communes already have cannot be sent', async () => {
+  await choose({ communes: [{ ...share, new: 0, known: 12 }], omitted: [], notes: [] })
+  await screen.findByText('Xã Bảo Lâm')
+  expect(screen.getByRole('button', { name: 'Gửi' })).toHaveProperty('disabled', true)
+})
+
+test('an empty file is refused with its cause', async () => {
+  const { distribute } = await choose({ communes: [], omitted: [], notes: [] }, '')
+  expect(await screen.findByText('Tệp này trống.')).toBeTruthy()
+  expect(distribute).not.toHaveBeenCalled()
+})

@@ -1,0 +1,126 @@
+// A province's list with a column of communes: choose the file, see what each commune would get, and send it.
+import { useMutation } from '@tanstack/react-query'
+import type { CommuneList, Distribution } from '../../base/api/communeLists'
+import { useWrite } from '../../base/api/queries'
+import { showCount } from '../../base/format/number'
+import { capital } from '../../base/format/text'
+import { useWords } from '../../base/i18n'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { useNotice } from '../../base/ui/notices'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Reading } from '../../base/ui/Reading'
+import { Table, type Column } from '../../base/ui/Table'
+import { FileChooser } from './FileChooser'
+import { listContent } from './listContent'
+
+type Kind = 'staff' | 'rows'
+type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distribution>; onClose: () => void }
+
+const total = (list: Distribution, count: 'new' | 'others') => list.communes.reduce((sum, one) => sum + one[count], 0)
+
+export function DistributeDialog({ kind, distribute, onClose }: Props) {
+  const { t, language } = useWords()
+  const notice = useNotice()
+  const counts = (list: Distribution) => ({
+    rows: showCount(total(list, 'new'), language),
+    communes: list.communes.filter((share) => share.new > 0).length,
+  })
+  const send = useWrite([], (content: string) => distribute({ content, send: true }), {
+    gcTime: 0,
+    onSuccess: (sent) => {
+      notice(t('communeLists.sent', counts(sent)))
+      onClose()
+    },
+  })
+  const preview = useMutation({
+    gcTime: 0,
+    mutationFn: async (file: File) => {
+      send.reset()
+      const content = await listContent(file, t)
+      return { content, list: await distribute({ content }) }
+    },
+  })
+  const list = preview.data?.list
+  // A list of officers also withdraws the proposals that it no longer has.
+  const changes = list !== undefined && total(list, 'new') + (kind === 'staff' ? total(list, 'others') : 0) > 0
+  return (
+    <FormDialog
+      title={t(`communeLists.${kind}.title`)}
+      size="xl"
+      onClose={onClose}
+      mutation={send}
+      disabled={!changes}
+      submitLabel={
+        changes && total(list, 'new') > 0 ? t('communeLists.sendRows', counts(list)) : t('communeLists.send')
+      }
+      onSubmit={() => preview.data !== undefined && send.mutate(preview.data.content)}
+    >
+      <p>{t(`communeLists.${kind}.hint`)}</p>
+      <div>
+        <FileChooser
+          pick={(file) => file !== null && preview.mutate(file)}
+          first={list === undefined}
+          disabled={send.isPending}
+        />{' '}
+        {preview.variables?.name}
+      </div>
+      {preview.isPending && <Reading />}
+      {preview.isError && <ProblemNote error={preview.error} title={t('sheets.unreadable')} />}
+      {list !== undefined && <Shares kind={kind} list={list} />}
+    </FormDialog>
+  )
+}
+
+function Shares({ kind, list }: { kind: Kind; list: Distribution }) {
+  const { t, label } = useWords()
+  const shares: Column<Distribution['communes'][number]>[] = [
+    { id: 'name', header: t('figures.commune'), sortable: 'asc', value: ({ name }) => name },
+    { id: 'new', header: t('communeLists.new'), kind: 'number', sortable: 'desc', value: (share) => share.new },
+    { id: 'known', header: t('communeLists.known'), kind: 'number', sortable: 'desc', value: ({ known }) => known },
+    {
+      id: 'others',
+      header: t(`communeLists.${kind}.others`),
+      kind: 'number',
+      sortable: 'desc',
+      value: ({ others }) => others,
+    },
+  ]
+  const omissions: Column<Distribution['omitted'][number]>[] = [
+    {
+      id: 'rows',
+      header: t('communeLists.row'),
+      value: ({ rows, count }) => rows.join(', ') + (count > rows.length ? `… (${count})` : ''),
+    },
+    { id: 'value', header: t('communeLists.value'), value: ({ value }) => value },
+    { id: 'reason', header: t('communeLists.reason'), value: ({ reason }) => capital(label(reason)) },
+  ]
+  const omitted = t('communeLists.omitted', { count: list.omitted.reduce((sum, { count }) => sum + count, 0) })
+  const mayDouble = kind === 'rows' && list.communes.some((share) => share.new > 0 && share.others > 0)
+  return (
+    <>
+      {list.omitted.length > 0 && (
+        <>
+          <Note tone="wait" title={omitted}>
+            {t('communeLists.omittedHint')}
+          </Note>
+          <Table plain label={omitted} columns={omissions} rows={list.omitted} rowKey={(_, index) => index} />
+        </>
+      )}
+      {mayDouble && <Note tone="wait">{t('communeLists.mayDouble')}</Note>}
+      {list.notes.map((note) => (
+        <Note key={note.vi} tone="plain">
+          {capital(label(note))}
+        </Note>
+      ))}
+      <Table
+        plain
+        label={t(`communeLists.${kind}.title`)}
+        columns={shares}
+        rows={list.communes}
+        rowKey={({ code }) => code}
+        empty={t('communeLists.noShares')}
+      />
+    </>
+  )
+}

@@ -1,0 +1,31 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, test, vi } from 'vitest'
+import type { NextStep } from '../../base/api/communeLists'
+import type { Office } from '../../base/api/types'
+import { office } from '../../testkit/offices'
+import { draw, fakeApi } from '../../testkit/render'
+import { NextSteps } from './NextSteps'
+
+const next = (name: string, step: NextStep['step'], ...machines: string[]) => ({ code: name, name, step, machines })
+const show = (communes: NextStep[], offices: Office[]) =>
+  draw(<NextSteps offices={offices} show={vi.fn()} />, {
+    api: fakeApi({ nextSteps: () => Promise.resolve({ done: 5, communes }) }),
+  })
+
+test('communes are counted by their next step, and a count opens its list', async () => {
+  const communes = [next('Cô Ba', 'protect', 'Máy 2'), next('Lý Bôn', 'unknown'), next('Yên Thổ', 'backup')]
+  await show(communes, [office('Yên Thổ', { backup_warning: 'none' })])
+  expect(await screen.findByText('Triển khai: 5/8 xã đã xong')).toBeTruthy()
+  expect(screen.getByRole('button', { name: 'Chưa rõ 1' })).toBeTruthy()
+  expect(screen.queryByText(/chưa có bản sao lưu/)).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Chưa bảo vệ 1' }))
+  expect(screen.getByRole('row', { name: /Cô Ba/ }).textContent).toMatch(/Bật bảo vệ.*Máy 2/)
+  expect(screen.queryByText('Lý Bôn')).toBeNull()
+})
+
+test('once all are done the card is gone, and an old backup is still reported', async () => {
+  await show([], [office('Yên Thổ', { backup_warning: 'old' })])
+  expect(await screen.findByText(/bản sao lưu đã cũ/)).toBeTruthy()
+  expect(screen.queryByText(/Triển khai/)).toBeNull()
+})

@@ -1,0 +1,83 @@
+// What each commune still has to set up. Once all are done, only the count of missing and old backups is left.
+import { Button, Group } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { NextStep } from '../../base/api/communeLists'
+import { useApi } from '../../base/api/queries'
+import type { Office } from '../../base/api/types'
+import { useWords } from '../../base/i18n'
+import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { paths } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+import { TableExport } from '../../base/ui/TableExport'
+import { useAtCentre } from '../../feature/network/level'
+import { BackupsNote } from './BackupsNote'
+
+const steps = ['join', 'protect', 'backup', 'sign_in', 'unknown'] as const
+const refetchInterval = 60_000
+
+export function NextSteps({ offices, show }: { offices: Office[]; show: (search: string) => void }) {
+  const { t } = useWords()
+  const api = useApi()
+  const enabled = !useAtCentre()
+  const query = useQuery({ queryKey: ['offices', 'nextSteps'], queryFn: api.nextSteps, refetchInterval, enabled })
+  const [chosen, setChosen] = useState<NextStep['step']>()
+  if (query.isLoading) return null
+  const { done = 0, communes = [] } = query.data ?? {}
+  const listedBackups = new Set(communes.filter(({ step }) => step === 'backup').map(({ code }) => code))
+  const backups = offices.some(({ code, backup_warning }) => backup_warning !== undefined && !listedBackups.has(code))
+  const at = (step: NextStep['step']) => communes.filter((commune) => commune.step === step)
+  const rows = chosen === undefined ? [] : at(chosen)
+  const officeOf = ({ code }: NextStep) => offices.find((office) => office.code === code)
+  const columns: Column<NextStep>[] = [
+    { id: 'name', header: t('offices.column.name'), value: ({ name }) => name },
+    { id: 'step', header: t('nextSteps.what'), value: ({ step }) => t(`nextSteps.do.${step}`) },
+    { id: 'machines', header: t('nextSteps.machines'), value: ({ machines }) => machines.join(', ') },
+    { id: 'phone', header: t('offices.column.phone'), value: (commune) => officeOf(commune)?.expected.phone },
+  ]
+  return (
+    <>
+      {query.isError && <ProblemNote error={query.error} />}
+      {communes.length > 0 && (
+        <Card
+          title={t('nextSteps.title', { done, all: done + communes.length })}
+          aside={
+            <TableExport
+              title={t('nextSteps.list')}
+              columns={columns}
+              rows={rows.length > 0 ? rows : steps.flatMap(at)}
+            />
+          }
+        >
+          <Group gap="xs">
+            {steps
+              .filter((step) => at(step).length > 0)
+              .map((step) => (
+                <Button
+                  key={step}
+                  size="xs"
+                  variant={step === chosen ? 'light' : 'default'}
+                  aria-pressed={step === chosen}
+                  onClick={() => setChosen(step === chosen ? undefined : step)}
+                >
+                  {t(`nextSteps.step.${step}`)} {at(step).length}
+                </Button>
+              ))}
+          </Group>
+          {rows.length > 0 && (
+            <Table
+              plain
+              label={t('nextSteps.list')}
+              columns={columns}
+              rows={rows}
+              rowKey={({ code }) => code}
+              href={({ code, step }) => (step === 'join' ? paths.communes : paths.office(code))}
+            />
+          )}
+        </Card>
+      )}
+      {backups && <BackupsNote offices={offices} show={show} />}
+    </>
+  )
+}
