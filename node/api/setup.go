@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -30,6 +31,8 @@ type Setup struct {
 	ShowCode func(address *string) (Entering, error)
 	// FoundProvince creates a province's server, and returns its first administrator's handle.
 	FoundProvince func(context.Context, ProvinceFounding) (officer string, err error)
+	// SafeDocument returns what the keeper of that server prints beforehand. It may be nil.
+	SafeDocument func(province string) (payload.SafeDocument, error)
 }
 
 type setupAnswer struct {

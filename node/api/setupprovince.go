@@ -4,6 +4,8 @@ import (
 	"context"
 	"net/http"
 
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -14,6 +16,12 @@ type setupProvince struct {
 }
 
 type foundProvinceInput struct{ Body ProvinceFounding }
+
+type safeDocumentInput struct {
+	Body struct {
+		Province string `json:"province" maxLength:"2" doc:"Its code in the national list."`
+	}
+}
 
 func (s *server) registerSetupProvince() {
 	s.add(route.New(s.atSetup(http.MethodGet, "/setup/provinces", "setup-provinces",
@@ -26,6 +34,15 @@ func (s *server) registerSetupProvince() {
 				}
 			}
 			return out, nil
+		}))
+	s.add(route.New(s.atSetup(http.MethodPost, "/setup/safe-document", "safe-document",
+		"The document to print before a province's server is founded. Its secrets stay the same until then."),
+		func(_ context.Context, _ route.Caller, in *safeDocumentInput) (payload.SafeDocument, error) {
+			if s.Setup.SafeDocument == nil {
+				return payload.SafeDocument{}, node.Errorf(node.NotFound, "Chương trình này không in tài liệu cất két.",
+					"this program prints no document for the safe")
+			}
+			return s.Setup.SafeDocument(in.Body.Province)
 		}))
 	op := s.atSetup(http.MethodPost, "/setup/province", "found-province", "Found a province's server on this machine.")
 	op.MaxBodyBytes = maxSignIn

@@ -89,15 +89,16 @@ type Auth struct {
 	// It may be nil, and is set before the first sign-in.
 	BeforeReset func(o Officer, source string, issuer Issuer) error
 
-	mu       sync.Mutex // guards all below
-	rand     io.Reader
-	accounts []account // sorted by ID
-	unstored bool      // accounts has changes that needn't be durable at once
-	used     []usedCode
-	codes    map[digest]code
-	sessions map[string]*Session // by tag
-	pace     pacer
-	policy   *Policy // nil: none is enforced
+	mu        sync.Mutex // guards all below
+	rand      io.Reader
+	accounts  []account // sorted by ID
+	unstored  bool      // accounts has changes that needn't be durable at once
+	used      []usedCode
+	revisions map[string]revision // by handle; see members.go
+	codes     map[digest]code
+	sessions  map[string]*Session // by tag
+	pace      pacer
+	policy    *Policy // nil: none is enforced
 }
 
 type account struct {
@@ -113,6 +114,8 @@ type stored struct {
 	Format   int        `json:"format"`
 	Officers []account  `json:"officers"`
 	Used     []usedCode `json:"used,omitempty"`
+
+	Revisions map[string]revision `json:"revisions,omitempty"`
 }
 
 // New loads the officers from storage. now should carry the monotonic clock, as time.Now does, so that delays don't
@@ -133,6 +136,7 @@ func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 			"the officers of this device can't be read (format %d): %w; restore them from a backup", s.Format, err)
 	}
 	a.accounts, a.used = s.Officers, s.Used
+	a.revisions = s.Revisions
 	return a, nil
 }
 
@@ -228,8 +232,10 @@ func CheckOfficer(id, name string) error {
 }
 
 // store persists next, and then makes it the current list of accounts. a.mu is held.
-func (a *Auth) store(next []account) error {
-	b, err := json.Marshal(stored{Format: format, Officers: next, Used: a.used})
+func (a *Auth) store(next []account) error { return a.storeWith(next, a.revisionsAfter(next)) }
+
+func (a *Auth) storeWith(next []account, revisions map[string]revision) error {
+	b, err := json.Marshal(stored{Format: format, Officers: next, Used: a.used, Revisions: revisions})
 	if err != nil {
 		return err
 	}
@@ -237,7 +243,7 @@ func (a *Auth) store(next []account) error {
 		return err
 	}
 	a.observeRemovals(next)
-	a.accounts, a.unstored = next, false
+	a.accounts, a.revisions, a.unstored = next, revisions, false
 	return nil
 }
 

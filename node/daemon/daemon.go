@@ -156,6 +156,8 @@ type Daemon struct {
 	control      Control
 	previousAuth *auth.Auth // the sessions of the node that this one succeeds, or nil
 
+	accountsChanged loop.Signal // wakes the sharing of passwords between members; nil in an office
+
 	parts []part.Part
 	services
 	runner loop.Runner

@@ -44,6 +44,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
+	"github.com/vungxa/vungxa/node/internal/server/websettings"
 )
 
 // This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
@@ -161,7 +162,9 @@ func (d *Daemon) serverParts() []part.Part {
 func (d *Daemon) authorityParts() []part.Part {
 	return []part.Part{
 		d.clusterAdminPart(),
+		d.accountsPart(),
 		d.desk.Part(),
+		d.webSettings(d.Reopen).Part(),
 		d.addressServer().Part(),
 		d.revoker().Part(),
 		d.monitoring.Part(),
@@ -176,7 +179,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 	return []part.Part{
 		cluster.NoAdmin(authority.ErrNoProvince),
 		authority.NoDesk(),
-		{Name: "no addresses", Jobs: part.RefusedJobs(authority.ErrNoProvince, addresses.Job)},
+		{Name: "no addresses", Jobs: part.RefusedJobs(authority.ErrNoProvince, addresses.Job, websettings.Job)},
 		authority.NoRevoker(d.provinceName),
 	}
 }
@@ -202,6 +205,8 @@ func describedRoutes() []route.Route {
 		opendata.PosterRoutes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),
+		authority.Routes(nil),
+		websettings.Routes(nil),
 		ways.Routes(nil),
 		lookup.Routes(nil),
 		loopstatus.Routes(nil),

@@ -1,11 +1,14 @@
 package daemon
 
 import (
+	"context"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/websettings"
 )
 
 // makeDesk constructs the service by which a province admits its offices, or the centre its provinces.
@@ -15,13 +18,25 @@ func (d *Daemon) makeDesk() (err error) {
 	}
 	d.desk, err = authority.NewDesk(authority.DeskConfig{
 		Dir: d.dir, Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
-		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack,
+		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack, Audit: d.acts().Note,
 		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
 		LastContacts:     func() map[crdt.Device]int64 { return d.health.LastContacts() },
 		AcceptTunnel:     d.acceptTunnel,
 		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	return err
+}
+
+func (d *Daemon) webSettings(apply func(context.Context, func(dir string) error) error) *websettings.Service {
+	return &websettings.Service{Config: d.self.Config, Audit: d.acts().Note, Console: d.atConsole(), Apply: apply}
+}
+
+// ChangeWebSettings changes the page's name and the public side of a server that isn't running.
+func (d *Daemon) ChangeWebSettings(ctx context.Context, r websettings.WebSettings) (websettings.WebSettings, error) {
+	if d.desk == nil {
+		return r, authority.ErrNoProvince
+	}
+	return d.webSettings(func(_ context.Context, change func(string) error) error { return change(d.dir) }).Do(ctx, r)
 }
 
 func (d *Daemon) signerPart() part.Part {

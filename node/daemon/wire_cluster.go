@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
@@ -66,6 +67,18 @@ func (d *Daemon) addToMemberReport(report *members.Report) {
 		contact := d.sender.Contact()
 		report.AuthorityMS, report.AuthorityTrouble = contact.AtMS, contact.Trouble
 	}
+}
+
+// accountsPart must be called before signInPart.
+func (d *Daemon) accountsPart() part.Part {
+	d.accountsChanged = loop.NewSignal()
+	merge := func(shared map[string][]byte) (map[string][]byte, error) {
+		if err := d.signIn.Office.Follow(); err != nil { // An officer's password mustn't arrive ahead of her record.
+			return nil, err
+		}
+		return d.signIn.Auth.MergeWithMembers(shared)
+	}
+	return d.cluster.AccountsPart(cluster.Accounts{Merge: merge, Changed: d.accountsChanged})
 }
 
 func (d *Daemon) clusterAdminPart() part.Part {

@@ -76,6 +76,7 @@ func (d *Daemon) serverHeartbeatsPart() part.Part {
 func (d *Daemon) signInPart() part.Part {
 	d.signIn = signin.New(signin.Config{
 		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.previousAuth, OrLater: d.orLater,
+		Stored:  d.accountsChanged,
 		PageURL: d.linkURL, IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },

@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
@@ -26,7 +27,15 @@ func foundingConfig(dir string, opts Options) founding.Config {
 		err = d.setFirstPassword(ctx, self.Config.Officers[0].ID, password)
 		return errors.Join(err, d.acts().Note(ctx, founded), d.Close())
 	}
-	return founding.Config{Dir: dir, Now: opts.Now, Rand: opts.Rand, InitStore: initStore}
+	withEngine := func(self *home.Self, ring *keyring.Ring, use func(*engine.Engine) error) error {
+		d := unopened(dir, opts)
+		d.self, d.ring = self, ring
+		if _, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine); err != nil {
+			return err
+		}
+		return errors.Join(use(d.engine), d.Close())
+	}
+	return founding.Config{Dir: dir, Now: opts.Now, Rand: opts.Rand, InitStore: initStore, WithEngine: withEngine}
 }
 
 // setFirstPassword signs an officer in, as the console's link would, and sets her password.

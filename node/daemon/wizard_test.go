@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -80,5 +81,25 @@ func TestTheLetterAndTheBackupsArePartOfFounding(t *testing.T) {
 	}
 	if markers := testkit.Must(filepath.Glob(filepath.Join(drive, "vungxa-daily", "*.txt"))); len(markers) != 1 {
 		t.Errorf("the drive isn't a place for backups: %v", markers)
+	}
+}
+
+func TestTheWizardsProvinceHasTheSecretsOfItsDocument(t *testing.T) {
+	api, secret, opened := wizardAt(t, filepath.Join(t.TempDir(), "server"))
+	_, document := call(t, "POST", api+"/setup/safe-document", secret, map[string]any{"province": "04"})
+	status, answer := call(t, "POST", api+"/setup/province", secret, map[string]any{
+		"province": "04", "officer": map[string]any{"name": "Lò Thị Mẫu", "password": "mùa lúa chín vàng"},
+		"sheet": map[string]any{"code": document["code"], "typed": document["code"]},
+	})
+	if status != http.StatusOK {
+		t.Fatalf("status %d: %v", status, answer)
+	}
+	d := <-opened
+	desk := testkit.Must(d.Province())
+	_, rest, _ := strings.Cut(document["html"].(string), `id="passphrase">`)
+	passphrase, _, _ := strings.Cut(rest, "<")
+	testkit.Must(desk.Certify(payload.CertifyOrder{Passphrase: passphrase}))
+	if passphrase == "" || !d.Protected() || !testkit.Must(desk.Communes()).Admits {
+		t.Error("the server isn't protected, or has no admission key")
 	}
 }

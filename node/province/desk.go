@@ -15,7 +15,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -50,6 +49,11 @@ type Desk struct {
 	Rand     io.Reader
 	// Renamed, unless nil, returns today's name of a commune, given its code and its name in the national list.
 	Renamed func(code, listed string) string
+	// AdmissionKey, unless nil, returns the key that admits a commune's first office at any time, and that key's
+	// certificate. The key is nil if there is none.
+	AdmissionKey func() (key ed25519.PrivateKey, certificate []byte, err error)
+	// Admitting, unless nil, is called before an office is admitted. An error keeps the office waiting.
+	Admitting func(commune, machine string, byAdmissionKey bool) error
 
 	mu    sync.Mutex         // guards what follows, and is held while invitations change
 	key   ed25519.PrivateKey // nil: sealed
@@ -287,8 +291,8 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	return answer, a.Waiting() && a.Refused[0] == "", err
 }
 
-// admitted records that the office o has used an invitation with the request r. If the province's key is unlocked, it
-// certifies the office. Once the office is certified, it fills in the answer a.
+// admitted records that the office o has used an invitation with the request r. If a key may do so without a person,
+// it certifies the office. Once the office is certified, it fills in the answer a.
 func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 	if i.Used == nil {
 		i.Used = &Used{Machine: o.machine, AskedMS: a.TimeMS, Key: o.Key, Certificates: r.Certificates[1:]}
@@ -296,11 +300,14 @@ func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 			return err
 		}
 	}
-	if err := d.certify(i); err != nil {
-		return err
-	}
-	if i.Used.JoinedMS == 0 {
-		return nil
+	if i.waits() {
+		by, err := d.signerFor(i.Commune)
+		if err != nil || by.key == nil {
+			return err
+		}
+		if err := d.certify(i, by); err != nil {
+			return err
+		}
 	}
 	for _, cert := range r.Certificates[1:] { // machines may have been added since
 		if err := d.Believe(cert); err != nil {
@@ -308,33 +315,12 @@ func (d *Desk) admitted(i *Invitation, o office, r *Request, a *Answer) error {
 		}
 	}
 	a.Province, a.Root, a.Peers = d.Province.Name, d.Root, d.Peers()
-	a.Certificates = append(slices.Clone(d.Hub), i.Used.Certificate)
+	a.Certificates = slices.Clone(d.Hub)
+	if i.Used.Admission != nil {
+		a.Certificates = append(a.Certificates, i.Used.Admission)
+	}
+	a.Certificates = append(a.Certificates, i.Used.Certificate)
 	return nil
-}
-
-// certify signs the key of the office that has used an invitation, if the province's key is unlocked.
-func (d *Desk) certify(i *Invitation) error {
-	key := d.opened()
-	if i.Used == nil || i.Cancelled || i.Used.JoinedMS != 0 || key == nil {
-		return nil
-	}
-	office := identity.Authority{
-		Issuer: d.Province.Name, Name: nameOf(i.Commune), Key: i.Used.Key, Scopes: []crdt.Scope{crdt.Scope("c/" + i.Commune)}, Role: identity.AuthorityOffice,
-	}
-	if _, err := io.ReadFull(d.Rand, office.ID[:]); err != nil {
-		return fmt.Errorf("name a certificate: %w", err)
-	}
-	cert, err := identity.IssueAuthority(key, office)
-	if err != nil {
-		return err
-	}
-	for _, c := range append([][]byte{cert}, i.Used.Certificates...) {
-		if err := d.Believe(c); err != nil {
-			return err
-		}
-	}
-	i.Used.Certificate, i.Used.JoinedMS = cert, d.Now().UnixMilli()
-	return d.put(i)
 }
 
 func (d *Desk) opened() ed25519.PrivateKey {
@@ -342,21 +328,6 @@ func (d *Desk) opened() ed25519.PrivateKey {
 		d.key = nil
 	}
 	return d.key
-}
-
-// Open certifies all waiting offices with the province's key, and keeps the key unlocked for an hour.
-func (d *Desk) Open(key ed25519.PrivateKey) (certified int, err error) {
-	d.mu.Lock()
-	defer d.mu.Unlock()
-	d.key, d.until = key, d.Now().Add(keyOpen)
-	all, err := d.invitations()
-	for _, i := range all {
-		if err == nil && i.Used != nil && !i.Cancelled && i.Used.JoinedMS == 0 {
-			err = d.certify(i)
-			certified++
-		}
-	}
-	return certified, err
 }
 
 // Joined counts the offices that have been certified.

@@ -32,6 +32,8 @@ type Used struct {
 	Key          []byte   `json:"key"`                 // of the office
 	Certificates [][]byte `json:"certificates"`        // of its machines
 	Certificate  []byte   `json:"certificate,omitempty"`
+	// Admission is the certificate of the admission key that has signed Certificate, or nil for the province's own key.
+	Admission []byte `json:"admission,omitempty"`
 }
 
 // clockSlack is how far a clock may be off before that is reported.

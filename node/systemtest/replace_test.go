@@ -31,9 +31,13 @@ type pilot struct {
 	lan               *linetest.LAN
 	province, box, pc *place
 	backups, key      string
+	admits            bool
 }
 
-func newPilot(t *testing.T) *pilot {
+func newPilot(t *testing.T) *pilot { return startPilot(t, false) }
+
+// startPilot gives the province an admission key if admits is set.
+func startPilot(t *testing.T, admits bool) *pilot {
 	t.Parallel()
 	lan, err := linetest.NewLAN()
 	if errors.Is(err, linetest.ErrMissing) {
@@ -42,9 +46,13 @@ func newPilot(t *testing.T) *pilot {
 	testkit.Check(t, err)
 	t.Cleanup(func() { testkit.Check(t, lan.Close()) })
 	p := &pilot{T: t, lan: lan, backups: filepath.Join(t.TempDir(), "backups"), key: filepath.Join(t.TempDir(), "key")}
+	p.admits = admits
 	p.province, p.pc = p.place("province", lan.A), p.place("pc", lan.B)
 	p.command(p.province, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--province", smallProvince,
 		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0").says(t, 0, "")
+	if admits {
+		p.command(p.province, passphrase+"\n", "province", "admission", "on").says(t, 0, "")
+	}
 	p.province.begun(t)
 	p.box = p.foundAndJoin("box")
 
@@ -84,6 +92,10 @@ func (p *pilot) foundAndJoin(name string) *place {
 	p.command(p.province, "", "province", "invite", smallCommunes[0], "--to", letter).says(p.T, 0, "")
 	code := typed.FindSubmatch(testkit.Must(os.ReadFile(letter)))
 	p.command(box, "", "join", string(code[1])+string(code[2]), "--yes").says(p.T, 0, "")
+	if p.admits && p.box == nil {
+		p.command(box, "", "join").says(p.T, 0, "has joined")
+		return box
+	}
 	certify := p.command(p.province, passphrase+"\n", "province", "certify", "--password-stdin")
 	if certify.says(p.T, 0, ""); p.box == nil { // Later the province's key is still open.
 		certify.says(p.T, 0, smallCommunes[0])

@@ -129,6 +129,16 @@ type atNode struct {
 	dir     string
 	unlock  unlock
 	open    func(dir string, o daemon.Options) (*daemon.Daemon, error)
+
+	// admitted, unless nil, asks for the rest of the order once the guard has let the command in.
+	admitted func() error
+}
+
+func (at atNode) completeOrder() error {
+	if at.admitted == nil {
+		return nil
+	}
+	return at.admitted()
 }
 
 // ask has the running node do a job, or does it at rest. told gets what either tells
@@ -140,6 +150,9 @@ func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, 
 	}
 	if running != nil {
 		door, err := at.console.door(at.ctx, running, job)
+		if err == nil {
+			err = at.completeOrder()
+		}
 		if err == nil {
 			err = door.Do(at.ctx, job, order, told, &result)
 		}
@@ -153,7 +166,7 @@ func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, 
 	if err != nil {
 		return result, err
 	}
-	if err := at.console.admitAtRest(at.ctx, d, job); err != nil {
+	if err := firstOf(at.console.admitAtRest(at.ctx, d, job), at.completeOrder); err != nil {
 		return result, errors.Join(err, d.Close())
 	}
 	err = d.RunJob(at.ctx, job, order, func() (err error) {

@@ -20,12 +20,15 @@ import (
 
 // centreCmd shares most commands with a province. Their texts are templates, which package level fills.
 type centreCmd struct {
-	New     centreNew       `cmd:"" help:"Found the centre's server in a new directory, with the key that certifies provinces." vi:"Lập máy chủ trung ương trong một thư mục mới, cùng khóa chứng nhận các tỉnh."`
-	Invite  provinceInvite  `cmd:"" help:"Invite provinces, each by a printed letter with a code of its own." vi:"Mời các tỉnh, mỗi tỉnh một thư in có mã riêng."`
-	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Tỉnh nào đã tham gia, tỉnh nào đang chờ, thư mời nào đã cũ."`
-	Certify provinceCertify `cmd:"" help:"Certify the provinces that wait, by the passphrase of the centre's key." vi:"Chứng nhận các tỉnh đang chờ, bằng câu mật khẩu của khóa trung ương."`
-	Address provinceAddress `cmd:"" help:"Set the server's address, which is printed on invitations." vi:"Đặt địa chỉ của máy chủ, để in trên thư mời."`
-	Key     provinceKey     `cmd:"" help:"The centre's key: on this machine, a stick, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
+	Setup     serverSetup       `cmd:"" help:"Found a protected server by a few questions, with one document for the safe." vi:"Lập máy chủ được bảo vệ qua vài câu hỏi, với một tài liệu để cất két."`
+	New       centreNew         `cmd:"" help:"Found the centre's server in a new directory, with the key that certifies provinces." vi:"Lập máy chủ trung ương trong một thư mục mới, cùng khóa chứng nhận các tỉnh."`
+	Invite    provinceInvite    `cmd:"" help:"Invite provinces, each by a printed letter with a code of its own." vi:"Mời các tỉnh, mỗi tỉnh một thư in có mã riêng."`
+	List      provinceList      `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Tỉnh nào đã tham gia, tỉnh nào đang chờ, thư mời nào đã cũ."`
+	Certify   provinceCertify   `cmd:"" help:"Certify the provinces that wait, by the passphrase of the centre's key." vi:"Chứng nhận các tỉnh đang chờ, bằng câu mật khẩu của khóa trung ương."`
+	Admission provinceAdmission `cmd:"" help:"Admit invited {communes} without a person, or stop that." vi:"Tự tiếp nhận các {xã} được mời, hoặc thôi."`
+	Web       provinceWeb       `cmd:"" help:"Set the name of the page behind a reverse proxy." vi:"Đặt tên miền của trang sau reverse proxy."`
+	Address   provinceAddress   `cmd:"" help:"Set the server's address, which is printed on invitations." vi:"Đặt địa chỉ của máy chủ, để in trên thư mời."`
+	Key       provinceKey       `cmd:"" help:"The centre's key: on this machine, a stick, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
 }
 
 type centreNew struct{ serverNew }

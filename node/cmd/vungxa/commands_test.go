@@ -60,7 +60,7 @@ func TestFirstHelpPageLeavesOutDevelopersCommands(t *testing.T) {
 		strings.Contains(all, "box-menu") {
 		t.Errorf("the page with all commands:\n%s", all)
 	}
-	if page := outputOf(t, "help province"); !strings.Contains(page, "Commands:\n  province new") {
+	if page := outputOf(t, "help province"); !strings.Contains(page, "Commands:\n  province setup") {
 		t.Errorf("the page of one command:\n%s", page)
 	}
 }

@@ -5,10 +5,13 @@ import (
 	"crypto/rand"
 	"encoding/json"
 	"fmt"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"unicode"
+
+	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
@@ -23,15 +26,18 @@ import (
 )
 
 type provinceCmd struct {
-	New     provinceNew     `cmd:"" help:"Found a province's server in a new directory, with the key that certifies its offices." vi:"Lập máy chủ tỉnh trong một thư mục mới, cùng khóa chứng nhận các văn phòng."`
-	Invite  provinceInvite  `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
-	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã tham gia, xã nào đang chờ, thư mời nào đã cũ."`
-	Certify provinceCertify `cmd:"" help:"Certify the offices that wait, by the passphrase of the province's key." vi:"Chứng nhận các văn phòng đang chờ, bằng câu mật khẩu của khóa tỉnh."`
-	Address provinceAddress `cmd:"" help:"Set or change the server's address, and see which communes have learned it." vi:"Đặt hoặc đổi địa chỉ của máy chủ, và xem xã nào đã biết."`
-	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
-	Member  memberCmd       `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
-	Scans   scansCmd        `cmd:"" help:"Keep attachments in an object store." vi:"Lưu tệp đính kèm trong kho đối tượng."`
-	Key     provinceKey     `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
+	Setup     serverSetup       `cmd:"" help:"Found a protected server by a few questions, with one document for the safe." vi:"Lập máy chủ được bảo vệ qua vài câu hỏi, với một tài liệu để cất két."`
+	New       provinceNew       `cmd:"" help:"Found a province's server in a new directory, with the key that certifies its offices." vi:"Lập máy chủ tỉnh trong một thư mục mới, cùng khóa chứng nhận các văn phòng."`
+	Invite    provinceInvite    `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
+	List      provinceList      `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã tham gia, xã nào đang chờ, thư mời nào đã cũ."`
+	Certify   provinceCertify   `cmd:"" help:"Certify the offices that wait, by the passphrase of the province's key." vi:"Chứng nhận các văn phòng đang chờ, bằng câu mật khẩu của khóa tỉnh."`
+	Admission provinceAdmission `cmd:"" help:"Admit invited {communes} without a person, or stop that." vi:"Tự tiếp nhận các {xã} được mời, hoặc thôi."`
+	Web       provinceWeb       `cmd:"" help:"Set the name of the page behind a reverse proxy, and the public side." vi:"Đặt tên miền của trang sau reverse proxy, và trang công khai."`
+	Address   provinceAddress   `cmd:"" help:"Set or change the server's address, and see which communes have learned it." vi:"Đặt hoặc đổi địa chỉ của máy chủ, và xem xã nào đã biết."`
+	Send      provinceSend      `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
+	Member    memberCmd         `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
+	Scans     scansCmd          `cmd:"" help:"Keep attachments in an object store." vi:"Lưu tệp đính kèm trong kho đối tượng."`
+	Key       provinceKey       `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
 }
 
 type provinceNew struct {
@@ -131,6 +137,12 @@ type atProvince struct {
 	Dir  string `required:"" type:"path" help:"The directory of the {province}'s server; it may be running or not." vi:"Thư mục của máy chủ {tỉnh}; nút có thể đang chạy hoặc không."`
 	JSON bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
+
+	admitted func() error // as in atNode
+}
+
+func (a atProvince) node(ctx context.Context, c *console) atNode {
+	return atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenDesk, admitted: a.admitted}
 }
 
 func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(api.Province) (R, error)) (R, error) {
@@ -138,8 +150,7 @@ func askProvince[R any](ctx context.Context, c *console, a atProvince, job strin
 		var none R
 		return none, err
 	}
-	at := atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenDesk}
-	return ask(at, job, order, func(d *daemon.Daemon) (r R, err error) {
+	return ask(a.node(ctx, c), job, order, func(d *daemon.Daemon) (r R, err error) {
 		p, err := d.Province()
 		if err != nil {
 			return r, err
@@ -285,16 +296,23 @@ type provinceCertify struct {
 	atProvince
 }
 
-// Run certifies who waits.
-func (p provinceCertify) Run(ctx context.Context, c *console) error {
-	passphrase, err := newAsker(c, p.PasswordStdin).line("Câu mật khẩu của khóa {tỉnh}: ",
-		"Passphrase of the {province}'s key: ")
-	if err != nil {
+// Run certifies who waits. With an empty passphrase it only answers the requests on USB drives that need none.
+func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
+	o := &api.CertifyOrder{Stick: p.Stick}
+	askPassphrase := func() (err error) {
+		o.Passphrase, err = c.askPassphrase()
 		return err
 	}
-	p.PasswordStdin = false // it was the passphrase
-	o := api.CertifyOrder{Passphrase: passphrase, Stick: p.Stick}
-	done, err := askProvince(ctx, c, p.atProvince, "province-certify", o, func(at api.Province) (api.Certifying, error) { return at.Certify(o) })
+	if p.PasswordStdin { // With this flag the passphrase has always been the first line.
+		if o.Passphrase, err = newAsker(c, true).line("", ""); err != nil {
+			return err
+		}
+		p.PasswordStdin = false
+	} else {
+		p.admitted = askPassphrase
+	}
+	done, err := askProvince(ctx, c, p.atProvince, "province-certify", o,
+		func(at api.Province) (api.Certifying, error) { return at.Certify(*o) })
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}
@@ -312,6 +330,12 @@ func (p provinceCertify) Run(ctx context.Context, c *console) error {
 		c.say("Không nhận được: %s", "Not taken: %s", c.text(problem.Text()))
 	}
 	return nil
+}
+
+// askPassphrase asks for the passphrase of a server's key at the terminal, or else reads a line of standard input.
+func (c *console) askPassphrase() (string, error) {
+	piped := !term.IsTerminal(int(os.Stdin.Fd()))
+	return newAsker(c, piped).line("Câu mật khẩu của khóa {tỉnh}: ", "Passphrase of the {province}'s key: ")
 }
 
 type provinceKey struct {

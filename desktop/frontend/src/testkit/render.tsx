@@ -209,6 +209,10 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     invite: vi.fn(refuse),
     letters: vi.fn(refuse),
     certify: vi.fn(refuse),
+    setAdmission: vi.fn(refuse),
+    safeDocument: vi.fn(refuse),
+    webSettings: vi.fn(() => Promise.resolve({})),
+    changeWebSettings: vi.fn(refuse),
     provinceMachines: vi.fn(() => Promise.resolve([])),
     provinceMembers: vi.fn(() =>
       Promise.resolve({ state: 'alone' as const, spare: 0, dir: '', centre: null, members: [] }),

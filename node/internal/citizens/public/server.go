@@ -35,7 +35,7 @@ type Server struct {
 
 // PortStatus is the state of this machine's public port.
 type PortStatus struct {
-	Listen  string `json:"listen" doc:"Its host:port; empty if node.json doesn't turn it on."`
+	Listen  string `json:"listen" doc:"Its host:port; empty if it is turned off."`
 	Serving bool   `json:"serving"`
 	Error   string `json:"error,omitempty" doc:"Why it isn't serving. It is tried again."`
 }
@@ -97,6 +97,12 @@ func (s *Server) serve(ctx context.Context) error {
 		err = errors.Join(err, server.Close())
 	}
 	return err
+}
+
+// IsProxy reports whether a text can be one of [Server.Proxies].
+func IsProxy(text string) bool {
+	_, err := parseProxies([]string{text})
+	return err == nil
 }
 
 func parseProxies(texts []string) (proxies []netip.Prefix, err error) {

@@ -14,6 +14,7 @@ type ProvinceCommunes struct {
 	OpenMS   *int64                         `json:"open_ms" doc:"Until when the key is open; null: it is sealed, and who joins waits."`
 	Communes jsontype.List[ProvinceCommune] `json:"communes"`
 	Requests int                            `json:"requests" doc:"Files on the sticks that are plugged in, by which offices ask to join."`
+	Admits   bool                           `json:"admits,omitempty" doc:"There is an admission key, so only a commune that joins again waits."`
 }
 
 // ProvinceCommune is one commune's progress in joining the province.
@@ -44,7 +45,7 @@ type Invited struct {
 
 // CertifyOrder is a request to certify the offices that are waiting to join.
 type CertifyOrder struct {
-	Passphrase string `json:"passphrase,omitempty" maxLength:"256" doc:"Opens the province's key for an hour; absent: only sticks are read."`
+	Passphrase string `json:"passphrase,omitempty" maxLength:"256" doc:"Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only sticks are read."`
 	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"A directory that brings requests, besides the sticks that are plugged in."`
 }
 

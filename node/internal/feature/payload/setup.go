@@ -29,7 +29,13 @@ type FoundingOfficer struct {
 type ProvinceFounding struct {
 	Province   string          `json:"province" maxLength:"2" doc:"Its code in the national list."`
 	Officer    FoundingOfficer `json:"officer" doc:"The first administrator."`
-	Passphrase string          `json:"passphrase" minLength:"1" maxLength:"256" doc:"Seals the province's key, and is asked for when offices are certified."`
+	Passphrase string          `json:"passphrase,omitempty" maxLength:"256" doc:"Seals the province's key. Without it, the server gets the secrets of /setup/safe-document and an admission key."`
 
 	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the server is a protected one."`
+}
+
+// SafeDocument is the one document that a server's keeper prints for the safe.
+type SafeDocument struct {
+	HTML string `json:"html" doc:"A whole document of A4, with the recovery code, the province's key and its passphrase."`
+	Code string `json:"code" doc:"The recovery code on it."`
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -39,6 +40,8 @@ type Config struct {
 	// InitStore creates the node's store, and gives its first officer a password. It is called only if there is a
 	// password, and before node.json is written.
 	InitStore func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error
+	// WithEngine opens the new node's engine for one use, before node.json is written.
+	WithEngine func(self *home.Self, ring *keyring.Ring, use func(*engine.Engine) error) error
 }
 
 // Create locks a new data directory, and has write fill it. If write fails, the directory is left empty. What a crash
@@ -106,11 +109,14 @@ func firstOfficer(name string) (home.Officer, error) {
 type firstNode struct {
 	config      *home.Config
 	keys        home.Keys
-	certificate []byte         // the machine's own
-	authority   []byte         // the certificate that says what the authority's key or group may sign
-	secret      keyring.Secret // protects the store's key
-	password    string         // of the first officer; may be empty
-	shared      bool           // secret is a recovery sheet that becomes the office sheet
+	certificate []byte          // the machine's own
+	authority   []byte          // the certificate that says what the authority's key or group may sign
+	secret      keyring.Secret  // protects the store's key
+	credential  *keyring.Secret // unlocks a server without a person; may be nil
+	password    string          // of the first officer; may be empty
+	// finish, unless nil, is the last step before the directory becomes a node.
+	finish func(*keyring.Ring) error
+	shared bool // secret is a recovery sheet that becomes the office sheet
 }
 
 // write fills the directory. node.json comes last, because that file makes a directory a node.
@@ -122,6 +128,9 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 	if err == nil && n.shared {
 		err = ring.SetOfficeSheet(n.secret, protection.SheetLabel(c.Now()))
 	}
+	if err == nil && n.credential != nil {
+		err = protection.AddCredential(ring, *n.credential)
+	}
 	if err != nil {
 		return err
 	}
@@ -131,6 +140,11 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 			return err
 		}
 		if err := c.InitStore(ctx, self, ring, n.password); err != nil {
+			return err
+		}
+	}
+	if n.finish != nil {
+		if err := n.finish(ring); err != nil {
 			return err
 		}
 	}

@@ -11,9 +11,12 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/joining/admission"
+	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -37,6 +40,17 @@ type ProvinceRequest struct {
 
 	// Sheet is the secret of a recovery sheet, which makes the server a protected one. It may be empty.
 	Sheet keyring.Secret
+
+	// The rest is optional.
+	Key        ed25519.PrivateKey // the province's key, if it was drawn beforehand
+	Admit      bool               // make an admission key
+	Address    string             // where offices reach the server, as a person types it
+	Credential *keyring.Secret    // the key that systemd hands to a protected server
+}
+
+func errNoProvince(code string) error {
+	return node.Errorf(node.Invalid, "Không có tỉnh nào mang mã %q. Hãy chọn trong danh sách tỉnh của cả nước.",
+		"no province has the code %q; choose one of the national list", code)
 }
 
 // Province founds a province or the centre, and returns the handle of its first administrator. The sealed key lies in
@@ -44,8 +58,7 @@ type ProvinceRequest struct {
 func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer string, err error) {
 	p, communes, ok := places.Members(r.Province)
 	if !ok {
-		return "", node.Errorf(node.Invalid, "Không có tỉnh nào mang mã %q. Hãy chọn trong danh sách tỉnh của cả nước.",
-			"no province has the code %q; choose one of the national list", r.Province)
+		return "", errNoProvince(r.Province)
 	}
 	ownScope, machine := crdt.Scope("p/"+p.Code), cmp.Or(r.Machine, defaultProvinceMachine)
 	if p == places.Country {
@@ -66,13 +79,19 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 	for _, commune := range communes {
 		config.Scopes = append(config.Scopes, downlink.ScopeOf(commune.Code))
 	}
-	key, n, err := newProvince(config, machine, cfg.Rand)
+	if r.Key == nil {
+		if r.Key, err = identity.NewKey(cfg.Rand); err != nil {
+			return "", err
+		}
+	}
+	n, err := newProvince(config, machine, r.Key, cfg.Rand)
 	if err != nil {
 		return "", err
 	}
-	n.secret, n.password = r.Sheet, r.Password
+	n.secret, n.credential, n.password = r.Sheet, r.Credential, r.Password
+	n.finish = func(ring *keyring.Ring) error { return cfg.equip(r, n, ring) }
 	err = Create(cfg.Dir, func() error {
-		if err := province.PutKey(cfg.Dir, key, r.Passphrase, cfg.Rand); err != nil {
+		if err := province.PutKey(cfg.Dir, r.Key, r.Passphrase, cfg.Rand); err != nil {
 			return err
 		}
 		return cfg.write(ctx, n)
@@ -83,16 +102,41 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 	return admin.ID, nil
 }
 
-// newProvince generates a province's key and the keys of its first server. It certifies the server for all scopes, and
-// as the only member of the group that signs their checkpoints.
-func newProvince(config *home.Config, machine string, rand io.Reader) (key ed25519.PrivateKey, n firstNode, err error) {
-	if key, err = identity.NewKey(rand); err != nil {
-		return nil, n, err
+// equip gives a new server its address and its admission key, if the request has them.
+func (c Config) equip(r ProvinceRequest, n firstNode, ring *keyring.Ring) error {
+	self, err := n.self()
+	if err != nil || !r.Admit && r.Address == "" {
+		return err
 	}
+	return c.WithEngine(self, ring, func(e *engine.Engine) error {
+		if r.Address != "" {
+			own := addresses.Own{Self: self, Engine: e, Now: c.Now}
+			parsed, err := own.Parse(r.Address)
+			if err == nil {
+				err = own.Set(parsed)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		if !r.Admit {
+			return nil
+		}
+		item, err := admission.NewItem(r.Key, n.config.Province.Name, n.config.Scopes, c.Rand)
+		if err != nil {
+			return err
+		}
+		return e.StoreLocal(admission.ItemKind, admission.ItemName, item)
+	})
+}
+
+// newProvince generates the keys of a province's first server. It certifies the server for all scopes, and as the
+// only member of the group that signs their checkpoints.
+func newProvince(config *home.Config, machine string, key ed25519.PrivateKey, rand io.Reader) (n firstNode, err error) {
 	config.Authority = hex.EncodeToString(identity.Public(key))
 	n.config = config
 	if n.keys, err = identity.NewKeys(rand); err != nil {
-		return nil, n, err
+		return n, err
 	}
 	name, scopes := config.Province.Name, slices.Sorted(slices.Values(config.Scopes))
 	claims := identity.Claims{Issuer: name, Name: machine, Scopes: scopes, Role: identity.RoleHub}
@@ -101,11 +145,11 @@ func newProvince(config *home.Config, machine string, rand io.Reader) (key ed255
 		Issuer: name, Name: name, Epoch: 1, Scopes: scopes, Members: []ed25519.PublicKey{identity.Public(n.keys.Seal)},
 	}
 	if err := errors.Join(drawID(claims.ID[:], rand), drawID(group.ID[:], rand)); err != nil {
-		return nil, n, err
+		return n, err
 	}
 	if n.certificate, err = identity.Issue(key, claims); err != nil {
-		return nil, n, err
+		return n, err
 	}
 	n.authority, err = identity.IssueGroup(key, group)
-	return key, n, err
+	return n, err
 }

@@ -50,6 +50,7 @@ type Wizard struct {
 	drive   string
 	draft   SetupDraft
 	sheet   keyring.Secret // of the latest request that had one
+	safe    *founding.Safe // drawn once, so that a reload of the page doesn't void a printed document
 }
 
 var errBusy = node.Errorf(node.Conflict, "Máy đang lập văn phòng hoặc đang vào một văn phòng. Hãy chờ một lát.",
@@ -152,21 +153,6 @@ func (w *Wizard) withFirstSteps(f payload.Founding) founding.Config {
 		return w.cfg.FirstSteps(ctx, self, ring, f)
 	}
 	return cfg
-}
-
-// FoundProvince creates a province's server, and returns its first administrator's handle. It goes on
-// even if the browser disconnects.
-func (w *Wizard) FoundProvince(ctx context.Context, f payload.ProvinceFounding) (officer string, err error) {
-	sheet, err := w.begin(f.Sheet)
-	if err != nil {
-		return "", err
-	}
-	officer, err = founding.Province(context.WithoutCancel(ctx), w.cfg.Founding, founding.ProvinceRequest{
-		Province: f.Province, Officer: f.Officer.Name, Password: f.Officer.Password, Passphrase: f.Passphrase,
-		HTTP: w.cfg.Page, Sheet: sheet,
-	})
-	w.finish(err == nil)
-	return officer, err
 }
 
 // Enter starts to join an office over the network. Entering reports the progress.

@@ -138,6 +138,11 @@ func addSlots(n *care.Node, c Conversion) error {
 	return nil
 }
 
+// AddCredential lets the key that systemd hands to a new server unlock it.
+func AddCredential(ring *keyring.Ring, key keyring.Secret) error {
+	return ring.Swap(key, credentialLabel, isCredential)
+}
+
 func isCredential(slot keyring.Slot) bool {
 	return slot.Is(keyring.Environment) && slot.Label == credentialLabel
 }

@@ -41,6 +41,8 @@ type Config struct {
 	Previous *auth.Auth
 	// OrLater makes a write now, or once a full disk has room again.
 	OrLater func(write func() error) error
+	// Stored is notified whenever the sign-in list has been written. It may be nil.
+	Stored loop.Signal
 	// PageURL returns the address of this node's page.
 	PageURL func() string
 	// ConsoleUser is who asks for codes at the command line, as entries name them.
@@ -112,7 +114,7 @@ func (s *Service) hasOwnScope() bool {
 }
 
 func (s *Service) open() (err error) {
-	stored := &storage{engine: s.cfg.Engine, starting: true}
+	stored := &storage{engine: s.cfg.Engine, stored: s.cfg.Stored, starting: true}
 	if s.Auth, err = auth.New(stored, s.cfg.Now, s.cfg.Rand); err != nil {
 		return err
 	}

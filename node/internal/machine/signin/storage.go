@@ -3,6 +3,7 @@ package signin
 import (
 	"sync"
 
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/readonly"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -20,6 +21,7 @@ const itemKind, itemName = "officers", "all"
 // same list again.
 type storage struct {
 	engine localItems
+	stored loop.Signal // notified after each write; may be nil
 
 	mu       sync.Mutex // guards the fields below
 	starting bool
@@ -54,6 +56,7 @@ func (s *storage) write(list []byte) error {
 	err := s.engine.StoreLocal(itemKind, itemName, list)
 	if err == nil {
 		s.pending = nil
+		s.stored.Notify()
 	}
 	return err
 }

@@ -29,6 +29,11 @@ func (d *Desk) Communes() (payload.ProvinceCommunes, error) {
 	if d.isWebOnly() {
 		status.Ports = []string{fmt.Sprint("tcp/", ports.Number(status.Address))}
 	}
+	admissionKey, _, err := d.admissionKey()
+	if err != nil {
+		return status, err
+	}
+	status.Admits = admissionKey != nil
 	drives := d.cfg.Drives()
 	if slices.ContainsFunc(keyFolders(d.cfg.Dir, "", drives), province.HasKey) {
 		status.Key = "here"
@@ -165,14 +170,14 @@ func (d *Desk) openInvitations(communes []string) (open []*province.Invitation, 
 	return open, nil
 }
 
-// Certify takes in the requests on USB drives. With the passphrase, it also certifies all offices that wait, and writes
-// their answers to the drives.
+// Certify takes in the requests on USB drives, and answers those that need no person. With the passphrase, it also
+// certifies all offices that wait, and writes their answers to the drives.
 func (d *Desk) Certify(request payload.CertifyOrder) (result payload.Certifying, err error) {
 	before, err := d.List()
 	if err != nil {
 		return result, err
 	}
-	defer func() { // While the key is still unsealed from an earlier call, answering a request certifies too.
+	defer func() { // Answering a request may certify too.
 		admitted, listErr := d.admittedSince(before)
 		result.Admitted, result.Certified, err = admitted, len(admitted), errors.Join(err, listErr)
 	}()

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/level"
@@ -21,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/ports"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/joining/admission"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
@@ -67,6 +69,7 @@ type DeskConfig struct {
 	Cluster     *cluster.Cluster
 	Checkpoints *checkpoints.Follower
 	Writer      *Writer
+	Audit       func(context.Context, acts.Act) error
 	Console     string                      // the audit log's name for whoever uses the command line
 	Drives      func() []payload.StickPlace // returns the USB drives that are plugged in
 	// LastContacts, unless nil, returns when each machine was last in touch, in milliseconds.
@@ -100,6 +103,7 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 		Province: own, Communes: communes, Root: cfg.Self.Authority, Hub: [][]byte{cfg.Self.Certificate},
 		Items: invitationItems{cfg.Store, cfg.Cluster}, Believe: cfg.Cluster.Trust, IsCut: cfg.Checkpoints.IsRevoked,
 		Peers: d.peers, Now: cfg.Now, Rand: cfg.Rand, Renamed: d.communeName,
+		AdmissionKey: d.admissionKey, Admitting: d.recordAdmission,
 	}
 	return d, nil
 }
@@ -107,8 +111,9 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 // Part returns the desk's commands, its API and its port for joining.
 func (d *Desk) Part() part.Part {
 	p := part.Part{
-		Name:  "desk",
-		Items: []part.Item{{Kind: kindInvitation}},
+		Name:   "desk",
+		Items:  []part.Item{{Kind: kindInvitation}, {Kind: admission.ItemKind}},
+		Routes: Routes(d),
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),
 			newJob(jobInvite, func(r payload.InviteOrder) (payload.Invited, error) {
@@ -117,6 +122,7 @@ func (d *Desk) Part() part.Part {
 			newJob(CodesJob, d.CodesOf),
 			newJob(jobLetters, d.Letters),
 			newJob(jobCertify, d.Certify),
+			part.NewJob(AdmissionJob, d.SetAdmission),
 		},
 	}
 	if d.cfg.Self.Config.Join != "" {
@@ -127,7 +133,7 @@ func (d *Desk) Part() part.Part {
 
 // NoDesk returns the part of a node that admits no offices. It refuses the commands.
 func NoDesk() part.Part {
-	refused := part.RefusedJobs(ErrNoProvince, jobCommunes, jobInvite, jobLetters, jobCertify, CodesJob)
+	refused := part.RefusedJobs(ErrNoProvince, jobCommunes, jobInvite, jobLetters, jobCertify, CodesJob, AdmissionJob)
 	return part.Part{Name: "desk", Jobs: refused}
 }
 
@@ -182,7 +188,7 @@ func (d *Desk) answerOver(ctx context.Context, conn *join.Conn) (err error) {
 	}
 	if invitation := d.cfg.MemberInvitation(conn.ID()); invitation != nil {
 		answer, err = invitation.Answer(ctx, request)
-	} else {
+	} else if err = d.catchUpToAdmit(ctx); err == nil {
 		answer, err = provincejoin.Answer(d.Desk, conn.ID(), request)
 	}
 	if err != nil {

@@ -52,6 +52,7 @@ func newServer(t *testing.T) *server {
 	desk, err := NewDesk(DeskConfig{
 		Dir: dir, Self: self, Store: bare.Store, Engine: bare.Engine, Cluster: c, Checkpoints: follower,
 		Writer: &Writer{Self: self, Engine: bare.Engine, Cluster: c, Raft: currentRaft},
+		Audit:  (&acts.Log{Engine: bare.Engine}).Note,
 		Drives: func() []payload.StickPlace { return nil }, Now: now, Rand: rand.Reader, Log: testkit.Log,
 	})
 	testkit.Check(t, err)

@@ -96,6 +96,8 @@ type Cluster struct {
 	announced    map[crdt.Device]int        // in how many sessions each office's machine was sent this roster
 	ownCommitted map[crdt.LogID]uint64      // how far this member's own logs are known to be committed
 
+	kinds []string // of the shared items that this program knows, in a snapshot's order; set when Raft is opened
+
 	running    atomic.Bool           // whether the node's loops run; only then are other members answered
 	door       *members.Door         // nil unless clustered and syncing
 	heartbeats chan relayedHeartbeat // waiting to be relayed; nil unless clustered

@@ -105,7 +105,6 @@ func (c *Cluster) applyCertificate(item hub.Item, _ func() error) error {
 type itemStore struct {
 	*Cluster
 	declared []part.Item
-	kinds    []string // in the order of a snapshot
 }
 
 func (c *Cluster) newItemStore(declared []part.Item) itemStore {
@@ -115,7 +114,8 @@ func (c *Cluster) newItemStore(declared []part.Item) itemStore {
 			kinds = append(kinds, item.Kind)
 		}
 	}
-	return itemStore{Cluster: c, declared: declared, kinds: kinds}
+	c.kinds = kinds
+	return itemStore{Cluster: c, declared: declared}
 }
 
 func (s itemStore) Item(kind, name string) ([]byte, error) { return s.cfg.Engine.Local(kind, name) }

@@ -84,7 +84,7 @@ func (c *Cluster) ownReport(serial uint64) *members.Report {
 	standing := raft.Standing()
 	report := &members.Report{
 		Program: c.cfg.Program, Index: raft.Index(), Leads: raft.Leads(),
-		Filling: standing.Filling, Stuck: c.diskFull(), Serves: c.Serving(),
+		Filling: standing.Filling, Stuck: c.diskFull(), Serves: c.Serving(), Kinds: c.kinds,
 	}
 	c.cfg.AddToReport(report)
 	for _, peer := range c.cfg.Replica().Peers() {

@@ -214,6 +214,11 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     invite: (body: InviteOrder) => run(client.POST('/api/v0/province/invitations', { body })),
     letters: (communes: string[]) => run(client.POST('/api/v0/province/letters', { body: { communes } })),
     certify: (body: { passphrase?: string; stick?: string }) => run(client.POST('/api/v0/province/certify', { body })),
+    setAdmission: (body: { on: boolean; passphrase: string }) =>
+      run(client.PUT('/api/v0/province/admission', { body })),
+    webSettings: () => run(client.GET('/api/v0/province/web')),
+    changeWebSettings: (body: { page_name?: string; public?: string; public_proxies?: string[] }) =>
+      run(client.PATCH('/api/v0/province/web', { body })),
     provinceMachines: () => run(client.GET('/api/v0/province/machines')),
     provinceMembers: () => run(client.GET('/api/v0/province/members')),
     revoke: (body: { machine: string; reason: string; password: string }) =>

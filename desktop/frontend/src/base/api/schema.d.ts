@@ -3285,6 +3285,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/admission": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Make an admission key, or revoke it.
+         * @description Needs the right manage.
+         */
+        put: operations["set-admission"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/alarms": {
         parameters: {
             query?: never;
@@ -3952,6 +3972,30 @@ export interface paths {
         options?: never;
         head?: never;
         patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/web": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The name of this server's page, and the port of its public side.
+         * @description Needs the right manage.
+         */
+        get: operations["web-settings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Change them. The server then reopens itself, which takes a moment.
+         * @description Needs the right manage.
+         */
+        patch: operations["change-web-settings"];
         trace?: never;
     };
     "/api/v0/recovery": {
@@ -4716,6 +4760,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/setup/safe-document": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The document to print before a province's server is founded. Its secrets stay the same until then. */
+        post: operations["safe-document"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/setup/sticks": {
         parameters: {
             query?: never;
@@ -5182,6 +5243,14 @@ export interface components {
             /** @description host, host:port or https://host. */
             addresses: string[];
         };
+        AdmissionChange: {
+            /** @description Invited communes join without a person at the province, unless they have joined before. */
+            on: boolean;
+            /** @description Of the province's key. */
+            passphrase: string;
+            /** @description One more directory in which to look for that key. */
+            stick?: string;
+        };
         Admitted: {
             /** @description The commune had joined before. */
             again?: boolean;
@@ -5496,7 +5565,7 @@ export interface components {
             label: components["schemas"]["Text"];
         };
         CertifyOrder: {
-            /** @description Opens the province's key for an hour; absent: only sticks are read. */
+            /** @description Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only sticks are read. */
             passphrase?: string;
             /** @description A directory that brings requests, besides the sticks that are plugged in. */
             stick?: string;
@@ -8322,6 +8391,7 @@ export interface components {
             term: components["schemas"]["Label"];
             when: string;
         };
+        "OutputAdmissionChange }Struct {}Body": Record<string, never>;
         OverviewAbout: {
             /** @enum {string} */
             better?: "high" | "low";
@@ -8877,7 +8947,7 @@ export interface components {
         PortStatus: {
             /** @description Why it isn't serving. It is tried again. */
             error?: string;
-            /** @description Its host:port; empty if node.json doesn't turn it on. */
+            /** @description Its host:port; empty if it is turned off. */
             listen: string;
             serving: boolean;
         };
@@ -9191,6 +9261,8 @@ export interface components {
         ProvinceCommunes: {
             /** @description Where offices call the province: a name or an IP address. */
             address: string;
+            /** @description There is an admission key, so only a commune that joins again waits. */
+            admits?: boolean;
             communes: components["schemas"]["ProvinceCommune"][];
             /**
              * @description Where the province's key lies, sealed: on this machine or one of its sticks, or elsewhere.
@@ -9214,8 +9286,8 @@ export interface components {
         ProvinceFounding: {
             /** @description The first administrator. */
             officer: components["schemas"]["FoundingOfficer"];
-            /** @description Seals the province's key, and is asked for when offices are certified. */
-            passphrase: string;
+            /** @description Seals the province's key. Without it, the server gets the secrets of /setup/safe-document and an admission key. */
+            passphrase?: string;
             /** @description Its code in the national list. */
             province: string;
             /** @description With it, the server is a protected one. */
@@ -10423,6 +10495,16 @@ export interface components {
                 [key: string]: string;
             };
         };
+        SafeDocument: {
+            /** @description The recovery code on it. */
+            code: string;
+            /** @description A whole document of A4, with the recovery code, the province's key and its passphrase. */
+            html: string;
+        };
+        SafeDocumentInputBody: {
+            /** @description Its code in the national list. */
+            province: string;
+        };
         Said: {
             /** @description Absent: the record itself, or a field that this pack doesn't know. */
             field?: string;
@@ -11509,6 +11591,14 @@ export interface components {
             /** @description Why it doesn't work, and what to do. */
             vi: string;
             works: boolean;
+        };
+        WebSettings: {
+            /** @description The name under which a proxy serves the page. */
+            page_name?: string;
+            /** @description The IP address and port of the public side. */
+            public?: string;
+            /** @description Its proxies on other machines. */
+            public_proxies?: string[];
         };
         WordFile: {
             /** @description Left out: it changed after the signing. */
@@ -17915,6 +18005,39 @@ export interface operations {
             };
         };
     };
+    "set-admission": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AdmissionChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutputAdmissionChange }Struct {}Body"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     alarms: {
         parameters: {
             query?: never;
@@ -19161,6 +19284,68 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "web-settings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebSettings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "change-web-settings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WebSettings"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WebSettings"];
+                };
             };
             /** @description A problem */
             default: {
@@ -20723,6 +20908,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["SetupProvince"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "safe-document": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SafeDocumentInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SafeDocument"];
                 };
             };
             /** @description A problem */

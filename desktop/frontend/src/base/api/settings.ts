@@ -36,6 +36,7 @@ type ProvinceListing =
   | 'joining'
   | 'serverAddresses'
   | 'publicSide'
+  | 'webSettings'
   | 'rules'
 
 /** Reads one of the API's calls that take no arguments. Invalidating the key "office" reads it again. */

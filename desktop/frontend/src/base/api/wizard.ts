@@ -12,5 +12,7 @@ export const wizardCalls = (anonymous: Http, knock: Run) => ({
     knock(anonymous.PUT('/api/v0/setup/draft', { body: { values }, ...atSetup(secret) })),
   readLetter: (secret: string, body: Schemas['SetupLetter']) =>
     knock(anonymous.POST('/api/v0/setup/letter', { body, ...atSetup(secret) })),
+  safeDocument: (secret: string, province: string) =>
+    knock(anonymous.POST('/api/v0/setup/safe-document', { body: { province }, ...atSetup(secret) })),
   backupPlaces: (secret: string) => knock(anonymous.GET('/api/v0/setup/backup-places', atSetup(secret))),
 })

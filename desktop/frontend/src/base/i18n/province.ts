@@ -44,6 +44,21 @@ export const provinceVi = {
     away: 'Khóa của tỉnh không ở máy này: hãy cắm USB giữ khóa trước.',
     passphrase: 'Câu mật khẩu của khóa tỉnh',
     certify: 'Chứng nhận',
+    admission: {
+      on: {
+        state: 'Nơi được mời tham gia ngay bằng mã trên thư. Chỉ nơi tham gia lần thứ hai mới phải chờ chứng nhận.',
+        change: 'Tắt tự tiếp nhận',
+        effect: 'Khóa tiếp nhận sẽ bị thu hồi. Nơi đã tham gia vẫn giữ nguyên; nơi mới sẽ chờ bạn chứng nhận.',
+      },
+      off: {
+        state: 'Nơi nào gửi yêu cầu tham gia cũng phải chờ bạn chứng nhận.',
+        change: 'Bật tự tiếp nhận',
+        effect:
+          'Máy chủ sẽ tự nhận nơi có thư mời còn hạn và chưa từng tham gia, bằng một khóa riêng không mở được dữ liệu nào. Ai chép được thư mà dùng trước cũng được nhận, nên hãy gửi thư như gửi tài liệu mật.',
+      },
+      waitingHow:
+        'Nơi tham gia lần thứ hai cần người chứng nhận. Hãy gọi điện hỏi cho chắc, rồi gõ câu mật khẩu một lần để chứng nhận tất cả.',
+    },
     certified: 'Đã chứng nhận {{n}} văn phòng.',
     answers: 'Đã ghi {{n}} câu trả lời lên USB: hãy gửi USB về xã.',
     open: 'Khóa của tỉnh đang mở đến {{until}}: xã nào gửi yêu cầu cũng được chứng nhận ngay.',
@@ -92,9 +107,11 @@ export const provinceVi = {
       'Máy này sẽ nhận hồ sơ của các xã trong tỉnh. Máy cần chạy liên tục và có địa chỉ để các xã kết nối tới. Nên dùng tên miền, để sau này dễ chuyển máy chủ.',
     province: 'Tỉnh, thành phố',
     needed: 'Chọn tỉnh.',
-    passphrase: 'Câu mật khẩu của khóa tỉnh',
-    passphraseHint:
-      'Niêm phong khóa chứng nhận các xã. Dùng một câu dài, khác mật khẩu đăng nhập, và cất một bản trong két.',
+    document: 'Tài liệu cất két',
+    documentWhy:
+      'Một trang có mã khôi phục, khóa của tỉnh, câu mật khẩu của khóa đó, và cách dùng từng thứ. Hãy in ngay và cất vào két: lập máy chủ xong thì không in lại được.',
+    print: 'In tài liệu',
+    typeBack: 'Mã khôi phục ở mục 1 của bản in',
     submit: 'Lập máy chủ tỉnh',
   },
 }
@@ -143,6 +160,22 @@ export const provinceEn = {
     away: 'The province’s key isn’t on this machine: plug in the USB drive that holds it first.',
     passphrase: 'Passphrase of the province’s key',
     certify: 'Certify',
+    admission: {
+      on: {
+        state:
+          'Whoever is invited joins at once with the letter’s code. Only those who join a second time wait to be certified.',
+        change: 'Turn admission off',
+        effect: 'The admission key is revoked. Those who have joined stay, and new ones wait until you certify them.',
+      },
+      off: {
+        state: 'Whoever asks to join waits until you certify them.',
+        change: 'Turn admission on',
+        effect:
+          'The server admits whoever has a valid letter and has never joined, with a separate key that opens no data. Someone who copies a letter and uses it first is admitted too, so send the letters as confidential mail.',
+      },
+      waitingHow:
+        'A second admission needs a person. Call them to make sure, and then type the passphrase once to certify all who wait.',
+    },
     certified: 'Offices certified: {{n}}.',
     answers: 'Answers written on the USB drive: {{n}}. Send the drive back to the commune.',
     open: 'The province’s key is open until {{until}}: whoever joins is certified at once.',
@@ -193,9 +226,11 @@ export const provinceEn = {
       'This machine will receive the records of the province’s communes, and invite them. It should always run, at an address that the communes can call. Give it a DNS name, so that it is easy to move.',
     province: 'Province or city',
     needed: 'Choose the province.',
-    passphrase: 'Passphrase of the province’s key',
-    passphraseHint:
-      'It seals the key that certifies communes. Use a long one that isn’t your password, and keep a copy in the safe.',
+    document: 'The document for the safe',
+    documentWhy:
+      'One page has the recovery code, the province’s key, that key’s passphrase, and how each is used. Print it now for the safe: it can’t be printed again once the server is founded.',
+    print: 'Print the document',
+    typeBack: 'The recovery code from part 1 of the printout',
     submit: 'Found the province’s server',
   },
 }

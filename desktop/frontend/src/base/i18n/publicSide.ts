@@ -1,10 +1,20 @@
 // The words of the settings of a province's public side.
 export const publicSideVi = {
+  webSettings: {
+    page_name: {
+      label: 'Tên miền của trang này',
+      hint: 'Khi cán bộ mở trang qua HTTPS bằng reverse proxy. Để trống là tắt. Sau khi đổi, tên cũ không mở được trang nữa.',
+    },
+    public: { label: 'Cổng của trang công khai', hint: 'Địa chỉ IP kèm cổng, ví dụ 127.0.0.1:8742. Để trống là tắt.' },
+    public_proxies: {
+      label: 'Proxy ở máy khác',
+      hint: 'Địa chỉ IP hoặc dải mạng. Để trống nếu proxy chạy trên máy này.',
+    },
+  },
   publicSide: {
     off: 'Đang tắt trên máy chủ này',
     noAddress: 'Đã bật, chưa có địa chỉ',
-    turnOn:
-      'Để bật, thêm dòng "public": "127.0.0.1:8742" vào tệp node.json, khởi động lại chương trình, rồi trỏ máy chủ web (proxy) tới cổng đó.',
+    turnOn: 'Để bật, gõ 127.0.0.1:8742 vào ô cổng bên dưới, rồi trỏ máy chủ web (proxy) tới cổng đó.',
     failed: 'Đã bật, nhưng chưa mở được cổng',
     serving: 'Đang bật trên máy chủ này, tại {{listen}}',
     members: 'Nếu tỉnh có nhiều máy chủ, hãy bật và kiểm tra trên từng máy.',
@@ -23,11 +33,24 @@ export const publicSideVi = {
 }
 
 export const publicSideEn: typeof publicSideVi = {
+  webSettings: {
+    page_name: {
+      label: 'The name of this page',
+      hint: 'For officers who open it over HTTPS through a reverse proxy. Empty turns that off. After a change, the old name no longer opens the page.',
+    },
+    public: {
+      label: 'Port of the public side',
+      hint: 'An IP address with a port, such as 127.0.0.1:8742. Empty turns it off.',
+    },
+    public_proxies: {
+      label: 'Proxies on other machines',
+      hint: 'IP addresses or networks. Leave it empty if the proxy runs on this machine.',
+    },
+  },
   publicSide: {
     off: 'Off on this server',
     noAddress: 'On, without an address',
-    turnOn:
-      'To turn it on, add the line "public": "127.0.0.1:8742" to node.json, restart the program, and point your reverse proxy at that port.',
+    turnOn: 'To turn it on, enter 127.0.0.1:8742 as its port below, and point your reverse proxy at that port.',
     failed: 'On, but its port can’t be opened',
     serving: 'On at this server, at {{listen}}',
     members: 'If the province has several servers, turn it on and check it on each.',

@@ -14,6 +14,7 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { LearnersTable } from './LearnersTable'
+import { PageNameForm } from './WebSettings'
 
 type Addresses = components['schemas']['ServerAddresses']
 type Learner = components['schemas']['AddressLearner']
@@ -32,6 +33,7 @@ export function AddressesPage() {
       {status.isPending && <Reading />}
       {status.data !== undefined && <AddressForm status={status.data} />}
       {status.data !== undefined && status.data.communes.length > 0 && <Learners status={status.data} />}
+      <PageNameForm />
     </Part>
   )
 }

@@ -9,6 +9,7 @@ import { pick, useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
+import { Admission } from './Admission'
 import css from './province.module.css'
 
 export function Certify({ province, waits }: { province: ProvinceCommunes; waits: number }) {
@@ -16,10 +17,15 @@ export function Certify({ province, waits }: { province: ProvinceCommunes; waits
   const api = useApi()
   const [passphrase, setPassphrase] = useState('')
   const certify = useWrite(['province'], () => api.certify({ passphrase }), { onSuccess: () => setPassphrase('') })
+  const admits = province.admits === true
+  // An office that needs a person counts as waiting once its request has been read from the drive.
+  const needsKey = !admits || waits > 0
+  const how = admits ? 'invite.admission.waitingHow' : 'invite.waitingHow'
   return (
     <>
+      <Admission admits={admits} />
       {certify.isSuccess && <Done done={certify.data} />}
-      {province.open_ms !== null && (
+      {province.open_ms !== null && !admits && (
         <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>
       )}
       {(waits > 0 || province.requests > 0) && (
@@ -30,22 +36,24 @@ export function Certify({ province, waits }: { province: ProvinceCommunes; waits
             province.requests > 0 && t('invite.requests', { n: province.requests }),
           )}
         >
-          <p>{t(province.key === 'here' ? 'invite.waitingHow' : 'invite.away')}</p>
+          {needsKey && <p>{t(province.key === 'here' ? how : 'invite.away')}</p>}
           <Form
             inline
             mutation={certify}
-            disabled={passphrase === ''}
+            disabled={passphrase === '' && !(admits && province.requests > 0)}
             submitLabel={t('invite.certify')}
             onSubmit={() => certify.mutate()}
           >
-            <PasswordInput
-              className={css.passphrase}
-              label={t('invite.passphrase')}
-              name="passphrase"
-              autoComplete="off"
-              value={passphrase}
-              onChange={(e) => setPassphrase(e.currentTarget.value)}
-            />
+            {needsKey && (
+              <PasswordInput
+                className={css.passphrase}
+                label={t('invite.passphrase')}
+                name="passphrase"
+                autoComplete="off"
+                value={passphrase}
+                onChange={(e) => setPassphrase(e.currentTarget.value)}
+              />
+            )}
           </Form>
         </Card>
       )}

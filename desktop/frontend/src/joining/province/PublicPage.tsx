@@ -12,6 +12,7 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { LearnersTable } from './LearnersTable'
+import { PublicPortForm } from './WebSettings'
 
 type Side = components['schemas']['PublicSide']
 
@@ -26,6 +27,7 @@ export function PublicPage() {
       {status.isError && <ProblemNote error={status.error} />}
       {status.isPending && <Reading />}
       {side !== undefined && <Port side={side} />}
+      <PublicPortForm />
       {side !== undefined && <AddressForm address={side.address} />}
       {side !== undefined && side.communes.length > 0 && <Learners side={side} />}
     </Part>

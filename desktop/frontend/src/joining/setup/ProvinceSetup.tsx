@@ -10,7 +10,8 @@ import { shortestPassword } from '../../machine/signin/PasswordDialog'
 import { Form } from '../../base/ui/Form'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { useDraft } from './draft'
-import { useFounding, type FoundingProps } from './useFounding'
+import { SafeDocument } from './SafeDocument'
+import { useFoundingSteps, type FoundingProps } from './useFounding'
 
 export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const { t } = useWords()
@@ -18,24 +19,22 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
   const [province, setProvince] = useDraft('province')
   const [name, setName] = useDraft('name')
   const [password, setPassword] = useDraft('password')
-  const [passphrase, setPassphrase] = useDraft('passphrase')
   const [tried, setTried] = useState(false)
   const short = (secretText: string) => countCharacters(secretText) < shortestPassword
   const officer = { name: name.trim(), password }
-  const { check, refusal, sheetForm } = useFounding({
+  const { check, refusal, found, atSheet, back } = useFoundingSteps({
     api,
     secret,
     onFounded,
     officer,
-    machine: provinces.data?.find(({ code }) => code === province)?.name ?? '',
-    submitLabel: t('foundProvince.submit'),
-    send: (sheet) => api.foundProvince(secret, { province, officer, passphrase, sheet }),
+    send: (sheet) => api.foundProvince(secret, { province, officer, sheet }),
   })
   const submit = () => {
     setTried(true)
-    if (province !== '' && name.trim() !== '' && !short(password) && !short(passphrase)) check.mutate(officer)
+    if (province !== '' && name.trim() !== '' && !short(password)) check.mutate(officer)
   }
-  if (sheetForm !== null) return sheetForm
+  if (atSheet && province !== '')
+    return <SafeDocument api={api} secret={secret} province={province} found={found} onBack={back} />
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   const tooShort = t('password.short', { min: shortestPassword })
   return (
@@ -68,15 +67,6 @@ export function ProvinceSetup({ api, secret, onFounded }: FoundingProps) {
         value={password}
         onChange={(e) => setPassword(e.currentTarget.value)}
         error={say(short(password), tooShort) ?? refusal}
-      />
-      <PasswordInput
-        label={t('foundProvince.passphrase')}
-        description={t('foundProvince.passphraseHint')}
-        name="passphrase"
-        autoComplete="off"
-        value={passphrase}
-        onChange={(e) => setPassphrase(e.currentTarget.value)}
-        error={say(short(passphrase), tooShort)}
       />
     </Form>
   )

@@ -41,11 +41,10 @@ function useKeptSheet(api: Api): ReturnType<typeof useSheet> {
   }
 }
 
-/** `sheetForm` takes the place of the first form once the password is accepted. Until then it is null. */
-export function useFounding({ api, secret, onFounded, officer, machine, submitLabel, send }: Options) {
+/** `atSheet` is true once the password is accepted. */
+export function useFoundingSteps({ api, secret, onFounded, officer, send }: Omit<Options, 'machine' | 'submitLabel'>) {
   const { t } = useWords()
   const [step, setStep] = useDraft('step')
-  const sheet = useKeptSheet(api)
   const found = useMutation({
     mutationFn: async (typedBack: RecoverySheet) => {
       const founded = await send(typedBack)
@@ -66,19 +65,27 @@ export function useFounding({ api, secret, onFounded, officer, machine, submitLa
   const { data, variables } = check
   const refused =
     data?.guessable === true && variables?.name === officer.name && variables.password === officer.password
-  const sheetForm =
-    step === 'sheet' ? (
-      <SheetForm
-        sheet={sheet}
-        machine={machine}
-        onSubmit={found.mutate}
-        mutation={found}
-        submitLabel={submitLabel}
-        busyLabel={t('setup.working')}
-        submitProps={{ size: 'sm' }}
-        onCancel={() => setStep('')}
-        cancelLabel={t('protect.sheet.back')}
-      />
-    ) : null
-  return { check, refusal: refused ? t('protect.guessable') : undefined, sheetForm }
+  const refusal = refused ? t('protect.guessable') : undefined
+  return { check, refusal, found, atSheet: step === 'sheet', back: () => setStep('') }
+}
+
+/** `sheetForm` takes the place of the first form once the password is accepted. Until then it is null. */
+export function useFounding({ machine, submitLabel, ...options }: Options) {
+  const { t } = useWords()
+  const { check, refusal, found, atSheet, back } = useFoundingSteps(options)
+  const sheet = useKeptSheet(options.api)
+  const sheetForm = atSheet ? (
+    <SheetForm
+      sheet={sheet}
+      machine={machine}
+      onSubmit={found.mutate}
+      mutation={found}
+      submitLabel={submitLabel}
+      busyLabel={t('setup.working')}
+      submitProps={{ size: 'sm' }}
+      onCancel={back}
+      cancelLabel={t('protect.sheet.back')}
+    />
+  ) : null
+  return { check, refusal, sheetForm }
 }

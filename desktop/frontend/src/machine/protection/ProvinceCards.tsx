@@ -75,7 +75,7 @@ function Answer() {
         focus={false}
       />
       <PasswordInput
-        label={t('foundProvince.passphrase')}
+        label={t('invite.passphrase')}
         name="passphrase"
         autoComplete="off"
         value={passphrase}

@@ -1,0 +1,51 @@
+// Whether invited communes join without a person. The passphrase of the province's key turns that on or off.
+import { Button, PasswordInput } from '@mantine/core'
+import { useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+
+export function Admission({ admits }: { admits: boolean }) {
+  const { t } = useWords()
+  const [changing, setChanging] = useState(false)
+  const state = admits ? 'on' : 'off'
+  return (
+    <Note tone="plain">
+      {t(`invite.admission.${state}.state`)}{' '}
+      <Button variant="subtle" size="compact-sm" onClick={() => setChanging(true)}>
+        {t(`invite.admission.${state}.change`)}
+      </Button>
+      {changing && <Change state={state} onClose={() => setChanging(false)} />}
+    </Note>
+  )
+}
+
+function Change({ state, onClose }: { state: 'on' | 'off'; onClose: () => void }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [passphrase, setPassphrase] = useState('')
+  const change = useWrite(['province'], () => api.setAdmission({ on: state === 'off', passphrase }), {
+    onSuccess: onClose,
+  })
+  return (
+    <FormDialog
+      title={t(`invite.admission.${state}.change`)}
+      submitLabel={t(`invite.admission.${state}.change`)}
+      mutation={change}
+      disabled={passphrase === ''}
+      onSubmit={() => change.mutate()}
+      onClose={onClose}
+    >
+      <p>{t(`invite.admission.${state}.effect`)}</p>
+      <PasswordInput
+        label={t('invite.passphrase')}
+        name="admission-passphrase"
+        autoComplete="off"
+        data-autofocus
+        value={passphrase}
+        onChange={(e) => setPassphrase(e.currentTarget.value)}
+      />
+    </FormDialog>
+  )
+}

@@ -1,0 +1,285 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"golang.org/x/term"
+
+	"github.com/vungxa/vungxa/internal/osfile"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/joining/founding"
+	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// The files that the guided set-up leaves for the server's keeper.
+const (
+	fileSafe       = "vungxa-safe.html"
+	fileCredential = credential
+)
+
+type serverSetup struct {
+	Dir     string `required:"" type:"path" help:"A new directory for the {province}." vi:"Một thư mục mới cho {tỉnh}."`
+	To      string `type:"path" default:"/dev/shm" placeholder:"FOLDER" help:"Where the document for the safe and the key for systemd are left. The default, /dev/shm, is in memory." vi:"Nơi để tài liệu cất két và khóa cho systemd. Mặc định là /dev/shm, nằm trong bộ nhớ."`
+	Machine string `placeholder:"NAME" help:"What people call this machine." vi:"Tên gọi của máy này."`
+	Listen  string `placeholder:"IP:PORT" help:"Where {offices} call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các {xã} gọi tới; cổng kế tiếp dành cho {xã} mới vào. Không có thì mọi mạng, cổng 8740."`
+}
+
+// Run asks its questions, has the document printed, and only then founds the server.
+func (s serverSetup) Run(ctx context.Context, c *console) error {
+	_, _, err := ports.ProvinceAddresses(s.Listen)
+	if err := errors.Join(err, daemon.MayFound(s.Dir)); err != nil {
+		return err
+	}
+	q := questions{console: c, atTerminal: term.IsTerminal(int(os.Stdin.Fd()))}
+	request := daemon.ProvinceFounding{Province: places.Country.Code, Machine: s.Machine, Listen: s.Listen}
+	backupsTo, err := q.askAll(&request, s.Dir)
+	if err != nil {
+		return err
+	}
+	ctx = context.WithoutCancel(ctx) // Ctrl-C ends a question, but not the few seconds of work after the last one.
+	officer, err := s.found(ctx, q, &request)
+	if err != nil {
+		c.warn("Chưa có gì được lập. Nếu đã in tài liệu, hãy hủy nó.",
+			"Nothing was founded. If you have printed the document, destroy it.")
+		return err
+	}
+	c.say("\nĐã lập máy chủ trong %s. Nó được bảo vệ, và tự tiếp nhận các {xã} được mời.",
+		"\nFounded the server in %s. It is protected, and admits invited {communes} by itself.", s.Dir)
+	err = s.startBackups(ctx, c, request.Sheet, backupsTo)
+	return errors.Join(s.explainRest(c, officer, request.Address), err)
+}
+
+// found writes the two files and founds the server. If it fails or is stopped, none of the three is left.
+func (s serverSetup) found(ctx context.Context, q questions, r *daemon.ProvinceFounding) (officer string, err error) {
+	safe, err := founding.NewSafe(rand.Reader)
+	if err != nil {
+		return "", err
+	}
+	document, documentErr := safe.Document(r.Province)
+	key, secret, keyErr := newCredential()
+	if err := errors.Join(documentErr, keyErr, safe.Complete(r)); err != nil {
+		return "", err
+	}
+	r.Credential = secret
+	for name, content := range map[string]string{fileSafe: string(document), fileCredential: key + "\n"} {
+		path := filepath.Join(s.To, name)
+		if err := writeSecretFile(path, content); err != nil {
+			return "", err
+		}
+		defer func() {
+			if officer == "" {
+				err = errors.Join(err, os.Remove(path))
+			}
+		}()
+	}
+	if err := q.confirmPrinted(filepath.Join(s.To, fileSafe), safe.Sheet); err != nil {
+		return "", err
+	}
+	return daemon.FoundProvince(ctx, s.Dir, *r, options(q.console, nil))
+}
+
+// writeSecretFile never replaces a file, which may be the only document of another server.
+func writeSecretFile(path, content string) error {
+	f, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return node.Errorf(node.Conflict, "Không ghi được tệp: %w. Hãy dời tệp cũ đi, hoặc chọn thư mục khác bằng --to.",
+			"a file can't be written: %w; move the old one away, or choose another folder with --to", err)
+	}
+	_, err = f.WriteString(content)
+	if err = errors.Join(err, f.Sync(), f.Close()); err != nil {
+		return errors.Join(err, os.Remove(path))
+	}
+	return nil
+}
+
+func (s serverSetup) startBackups(ctx context.Context, c *console, sheet keyring.Secret, to string) error {
+	if to == "" {
+		c.say("Máy chủ chưa có bản sao lưu nào. Hãy đặt sao lưu hằng ngày trong Cài đặt › Sao lưu.",
+			"The server has no backup yet. Set up daily ones under Settings › Backup.")
+		return nil
+	}
+	opts := options(c, nil)
+	opts.Secrets = []keyring.Secret{sheet}
+	d, err := daemon.OpenStore(s.Dir, opts)
+	if err == nil {
+		_, err = d.ConfigureDailyBackups(ctx, backups.DailyRequest{To: to})
+		err = errors.Join(err, d.Close())
+	}
+	if err != nil {
+		return node.Errorf(node.Unavailable,
+			"Máy chủ đã được lập, nhưng chưa sao lưu được: %w. Hãy đặt sao lưu trong Cài đặt › Sao lưu.",
+			"the server is founded, but its first backup has failed: %w; set it up under Settings › Backup", err)
+	}
+	c.say("Đã sao lưu vào %s, và sẽ sao lưu vào đó mỗi ngày.", "Backed up to %s, and will do so every day.", to)
+	return nil
+}
+
+// explainRest lists the steps that take root or a browser.
+func (s serverSetup) explainRest(c *console, officer, address string) error {
+	config, err := daemon.ReadConfig(s.Dir)
+	if err != nil {
+		return err
+	}
+	key := osfile.Quote(filepath.Join(s.To, fileCredential))
+	install := fmt.Sprintf("mkdir -p /etc/credstore.encrypted && systemd-creds encrypt --with-key=tpm2 --tpm2-pcrs= "+
+		"%s /etc/credstore.encrypted/%s", key, sealedCredential)
+	c.say("\n1. Với quyền root, giao khóa cho systemd để máy chủ tự mở khóa, rồi chạy nó:",
+		"\n1. As root, give systemd the key with which the server unlocks itself, and start it:")
+	if _, err := os.Stat("/dev/tpmrm0"); err != nil {
+		install = fmt.Sprintf("install -D -m 600 %s /etc/credstore/%s", key, credential)
+		c.say("   Máy này không có TPM, nên /etc/credstore phải nằm trên ổ khác ổ dữ liệu.",
+			"   This machine has no TPM, so /etc/credstore has to be on another disk than the data.")
+	}
+	fmt.Fprintf(c.out, "     %s && rm %s && systemctl start vungxa\n", install, key)
+	c.say("2. Cất bản in của %s vào két, rồi xóa tệp đó và mọi bản chép.",
+		"2. Put the printout of %s into the safe, and delete that file and its copies.", filepath.Join(s.To, fileSafe))
+	if ports.IsWeb(strings.ToLower(address)) {
+		c.say("3. Cài nginx theo /usr/share/vungxa/nginx.conf, và mở tcp/443 trong tường lửa.",
+			"3. Set up nginx with /usr/share/vungxa/nginx.conf, and open tcp/443 in the firewall.")
+	} else {
+		c.say("3. Mở trong tường lửa: %s", "3. Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
+	}
+	c.say("4. Mở http://%[1]s/ qua ssh -L %[1]s:%[1]s MÁY_CHỦ, đăng nhập bằng tên %[2]s, và mời các {xã}.",
+		"4. Open http://%[1]s/ through ssh -L %[1]s:%[1]s SERVER, sign in as %[2]s, and invite the {communes}.",
+		config.HTTP, officer)
+	return nil
+}
+
+// questions asks at a terminal until an answer is right. From other input it takes one line for each question, and
+// fails at a wrong one.
+type questions struct {
+	*console
+	atTerminal bool
+}
+
+func (q questions) repeat(try func() (mistake, err error)) error {
+	for {
+		mistake, err := try()
+		if err != nil || mistake == nil || !q.atTerminal {
+			return errors.Join(err, mistake)
+		}
+		q.warn("%s", "%s", q.text(node.Reason(mistake)))
+	}
+}
+
+func (q questions) ask(vi, en string, take func(answer string) error) error {
+	return q.repeat(func() (mistake, err error) {
+		q.warn(vi, en)
+		line, err := q.readUnlessStopped(q.input())
+		if errors.Is(err, io.EOF) && line == "" {
+			return nil, node.Errorf(node.Invalid, "Còn câu hỏi chưa được trả lời, nên chưa có gì được lập.",
+				"a question wasn't answered, so nothing was founded")
+		}
+		if err != nil && !errors.Is(err, io.EOF) {
+			return nil, err
+		}
+		return take(strings.TrimSpace(line)), nil
+	})
+}
+
+func (q questions) askAll(r *daemon.ProvinceFounding, dir string) (backupsTo string, err error) {
+	if q.level == level.Province {
+		err = q.ask("Tỉnh nào? Gõ tên hoặc mã:", "Which province? Type its name or code:", func(answer string) error {
+			p, err := provinceOf(answer)
+			r.Province = p.Code
+			return err
+		})
+	}
+	if err == nil {
+		err = q.askAdministrator(r)
+	}
+	if err == nil {
+		err = q.ask("Địa chỉ để các {xã} gọi tới, ví dụ https://vungxa.tinh.gov.vn:",
+			"The address that {communes} call, such as https://vungxa.example.org:", func(answer string) error {
+				r.Address = answer
+				_, err := ports.ParsePublic(answer, ports.ProvinceSync)
+				return err
+			})
+	}
+	if err == nil {
+		err = q.ask("Thư mục sao lưu hằng ngày, trên ổ khác, dưới /mnt hoặc /media (để trống nếu chưa có):",
+			"A folder for daily backups, on another disk below /mnt or /media (empty for none yet):",
+			func(answer string) (err error) {
+				backupsTo, err = backupFolder(answer, dir)
+				return err
+			})
+	}
+	return backupsTo, err
+}
+
+func (q questions) askAdministrator(r *daemon.ProvinceFounding) error {
+	var handle string
+	err := q.ask("Họ tên người quản trị đầu tiên:", "The first administrator's name:", func(answer string) error {
+		r.Officer, handle = answer, officers.Handle(answer, func(string) bool { return false })
+		return auth.CheckOfficer(handle, answer)
+	})
+	if err != nil {
+		return err
+	}
+	return q.repeat(func() (mistake, err error) {
+		if r.Password, err = newAsker(q.console, !q.atTerminal).newLine(); node.CodeOf(err) == node.Invalid {
+			return err, nil // The two differ.
+		} else if err != nil {
+			return nil, err
+		}
+		if _, err := keyring.PasswordSecret(r.Password); err != nil {
+			return node.Errorf(node.Invalid, "Mật khẩu cần ít nhất %d ký tự và tối đa %d byte.",
+				"a password has at least %d characters and at most %d bytes", auth.MinPassword, auth.MaxPassword), nil
+		}
+		return auth.RefuseCommon(r.Password, r.Officer, handle), nil
+	})
+}
+
+// backupFolder returns the absolute path of a folder that can take the backups of dir, or "" for an empty answer.
+func backupFolder(typed, dir string) (string, error) {
+	if typed == "" {
+		return "", nil
+	}
+	probe, err := os.MkdirTemp(typed, "vungxa-probe-")
+	if err != nil {
+		return "", node.Errorf(node.Invalid, "Không ghi được vào thư mục đó: %w. Nó phải có sẵn, và thuộc người dùng này.",
+			"that folder can't be written in: %w; it has to exist, and belong to this user", err)
+	}
+	if err := os.Remove(probe); err != nil {
+		return "", err
+	}
+	if _, err := os.Stat(dir); err != nil { // Founding will make it.
+		dir = filepath.Dir(dir)
+	}
+	if home.SameDisk(dir, typed) {
+		return "", node.Errorf(node.Invalid, "%s nằm cùng ổ đĩa với dữ liệu. Hãy chọn ổ khác, hoặc để trống.",
+			"%s is on the same disk as the data; choose another disk, or leave the answer empty", typed)
+	}
+	return filepath.Abs(typed)
+}
+
+// confirmPrinted has the recovery code typed from the paper. A script can't do that, and prints the file afterwards.
+func (q questions) confirmPrinted(path, code string) error {
+	if !q.atTerminal {
+		return nil
+	}
+	q.warn("\nHãy chép %s sang một máy tính, mở bằng trình duyệt và in ra. Không in lại được tài liệu này.",
+		"\nCopy %s to a PC, and print it from a browser. The document can't be made again.", path)
+	return q.ask("Gõ mã khôi phục ở mục 1 của bản in:", "Type the recovery code from part 1 of the printout:",
+		func(typed string) error {
+			_, err := protection.SheetSecret(api.RecoverySheet{Code: code, Typed: typed})
+			return err
+		})
+}

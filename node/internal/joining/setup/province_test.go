@@ -1,0 +1,26 @@
+package setup
+
+import (
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+func TestSafeDocumentOutlastsReloadButNotRestart(t *testing.T) {
+	before := newWizard(t, t.TempDir())
+	document := testkit.Must(before.SafeDocument("04"))
+	if again := testkit.Must(before.SafeDocument("04")); again != document || !strings.Contains(again.HTML, again.Code) {
+		t.Error("a second request gives another document, or one without its code")
+	}
+	after := newWizard(t, t.TempDir())
+	testkit.Must(after.SafeDocument("04"))
+	_, err := after.FoundProvince(t.Context(), payload.ProvinceFounding{
+		Province: "04", Officer: office.Officer, Sheet: &payload.RecoverySheet{Code: document.Code, Typed: document.Code},
+	})
+	if !errors.Is(err, errOtherDocument) || isDone(after) {
+		t.Errorf("founding with another start's document: %v", err)
+	}
+}

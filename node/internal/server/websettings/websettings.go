@@ -1,0 +1,146 @@
+// Package websettings sets how a server is reached from the web: the name under which a reverse proxy serves its page,
+// and the port of its public side. They are kept in node.json, because a server that is still locked needs the name.
+// A running node takes a change by reopening itself, which keeps it unlocked and its officers signed in.
+package websettings
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net/netip"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/citizens/public"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Job is the job behind `vungxa province web`.
+const Job = "province-web"
+
+// WebSettings are one server's settings. In a request, a nil field stays as it is, and an empty one is turned off.
+type WebSettings struct {
+	PageName      *string   `json:"page_name,omitempty" maxLength:"300" doc:"The name under which a proxy serves the page."`
+	Public        *string   `json:"public,omitempty" maxLength:"100" doc:"The IP address and port of the public side."`
+	PublicProxies *[]string `json:"public_proxies,omitempty" maxItems:"32" doc:"Its proxies on other machines."`
+}
+
+// Service reads and changes the settings.
+type Service struct {
+	Config  *home.Config
+	Audit   func(context.Context, acts.Act) error
+	Console string // the audit log's name for whoever uses the command line
+	// Apply makes a change in the data directory, and has the node follow it.
+	Apply func(ctx context.Context, change func(dir string) error) error
+}
+
+// Part returns the routes and the command.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "web settings", Routes: Routes(s), Jobs: []part.Job{part.NewJob(Job, s.Do)}}
+}
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	get := func(context.Context, route.Caller, *struct{}) (WebSettings, error) { return settingsOf(s.Config), nil }
+	set := func(ctx context.Context, caller route.Caller, in *struct{ Body WebSettings }) (WebSettings, error) {
+		return s.change(ctx, caller.Officer.Name, in.Body)
+	}
+	return []route.Route{
+		route.New(route.Get("/province/web", schema.Manage, "web-settings",
+			"The name of this server's page, and the port of its public side."), get),
+		route.New(route.Patch("/province/web", schema.Manage, "change-web-settings",
+			"Change them. The server then reopens itself, which takes a moment."), set),
+	}
+}
+
+// Do carries out a request of the command line.
+func (s *Service) Do(ctx context.Context, request WebSettings) (WebSettings, error) {
+	return s.change(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, s.Console), request)
+}
+
+func settingsOf(c *home.Config) WebSettings {
+	return WebSettings{new(c.ProxyHost()), new(c.Public), new(append([]string{}, c.PublicProxies...))}
+}
+
+func (s *Service) change(ctx context.Context, by string, request WebSettings) (WebSettings, error) {
+	next := *s.Config
+	if err := request.applyTo(&next); err != nil {
+		return WebSettings{}, err
+	}
+	if next.ProxyHost() == s.Config.ProxyHost() && next.Public == s.Config.Public &&
+		slices.Equal(next.PublicProxies, s.Config.PublicProxies) {
+		return settingsOf(&next), nil
+	}
+	about := fmt.Sprintf("proxy %.80q, public %q %.60s", next.Proxy, next.Public, strings.Join(next.PublicProxies, " "))
+	if err := s.Audit(ctx, acts.Act{Kind: acts.Connection, By: by, About: about}); err != nil {
+		return WebSettings{}, err
+	}
+	return settingsOf(&next), s.Apply(ctx, func(dir string) error {
+		config, err := home.ReadConfig(dir) // Others may have changed the file since the start.
+		if err == nil {
+			err = request.applyTo(config)
+		}
+		if err != nil {
+			return err
+		}
+		return config.Write(dir)
+	})
+}
+
+func (w WebSettings) applyTo(c *home.Config) error {
+	if w.PageName != nil {
+		c.Proxy = *w.PageName
+		if c.Proxy = c.ProxyHost(); c.Proxy != "" && !isName(c.Proxy) {
+			return node.Errorf(node.Invalid, "%q không phải là tên miền. Hãy viết như vungxa.tinh.gov.vn.",
+				"%q isn't a DNS name; write it like vungxa.example.org", *w.PageName)
+		}
+	}
+	if w.Public != nil {
+		if c.Public = strings.TrimSpace(*w.Public); c.Public != "" {
+			if err := checkPublic(c); err != nil {
+				return err
+			}
+		}
+	}
+	if w.PublicProxies != nil {
+		c.PublicProxies = slices.DeleteFunc(slices.Clone(*w.PublicProxies), func(p string) bool { return p == "" })
+		if i := slices.IndexFunc(c.PublicProxies, func(p string) bool { return !public.IsProxy(p) }); i >= 0 {
+			return node.Errorf(node.Invalid, "%q không phải là địa chỉ IP hay dải mạng của một proxy.",
+				"%q isn't a proxy's IP address or network", c.PublicProxies[i])
+		}
+	}
+	return nil
+}
+
+// isName reports whether a text is a host with or without a port. The machine's own names are refused, since the page
+// would take someone at the server for a caller through the proxy.
+func isName(text string) bool {
+	_, err := ports.ParsePublic(ports.HTTPS+text, 0)
+	host := ports.HostOf(ports.HTTPS + text)
+	address, _ := netip.ParseAddr(host)
+	return err == nil && !strings.Contains(text, "/") && host != "localhost" && !address.IsLoopback()
+}
+
+func checkPublic(c *home.Config) error {
+	if level.Of(c.Province.Code) == level.Centre {
+		return node.Errorf(node.Invalid, "Trung ương không có trang công khai.", "the centre has no public side")
+	}
+	address, err := netip.ParseAddrPort(c.Public)
+	if err != nil || address.Port() == 0 {
+		return node.Errorf(node.Invalid, "%q không phải là địa chỉ IP kèm cổng, như 127.0.0.1:8742.",
+			"%q isn't an IP address with a port, such as 127.0.0.1:8742", c.Public)
+	}
+	if slices.Contains([]int{ports.Number(c.HTTP), ports.Number(c.Sync), ports.Number(c.Join)}, int(address.Port())) {
+		return node.Errorf(node.Invalid, "Máy chủ đã dùng cổng của %s vào việc khác. Hãy chọn cổng khác.",
+			"the server already uses the port of %s; choose another", c.Public)
+	}
+	return nil
+}
