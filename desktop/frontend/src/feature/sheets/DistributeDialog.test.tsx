@@ -8,7 +8,7 @@ import { DistributeDialog } from './DistributeDialog'
 const share = { code: '01290', name: 'Xã Bảo Lâm', new: 12, known: 0, others: 3 }
 
 async function choose(list: Distribution, content = 'x') {
-  const distribute = vi.fn((_: CommuneList) => Promise.resolve(list))
+  const distribute = vi.fn<(list: CommuneList) => Promise<Distribution>>().mockResolvedValue(list)
   const onClose = vi.fn()
   await draw(<DistributeDialog kind="rows" distribute={distribute} onClose={onClose} />)
   await userEvent.upload(document.querySelector('input[type=file]') as HTMLElement, new File([content], 'a.csv'))

@@ -144,3 +144,21 @@ it("offers the leader's code for a machine as soon as it is marked", async () =>
   await screen.findByText('AAAA-BBBB-CCCC')
   expect(api.officerCode).toHaveBeenCalledWith('thang', 'PC 1')
 })
+
+it('leads from an accepted list straight to the slips of the new officers', async () => {
+  const listed = [...officers]
+  const row = { name: 'Páo', post: '', roles: ['mot-cua'], add: true, state: 'new' as const }
+  const api = office('Hộp', {
+    officeOfficers: () => Promise.resolve([...listed]),
+    previewStaff: () => Promise.resolve({ rows: [row] }),
+    acceptStaff: () => {
+      listed.push(officer('pao', 'Páo'))
+      return Promise.resolve({ added: ['pao'] })
+    },
+  })
+  await draw(<OfficersPage schema={schema} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Tỉnh đề xuất 1 cán bộ' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Thêm 1 cán bộ' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Cấp phiếu' }))
+  expect(api.signInSlips).toHaveBeenCalledWith(['minh', 'thang', 'pao'])
+})

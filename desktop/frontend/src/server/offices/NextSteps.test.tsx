@@ -15,7 +15,10 @@ const show = (communes: NextStep[], offices: Office[]) =>
 
 test('communes are counted by their next step, and a count opens its list', async () => {
   const communes = [next('Cô Ba', 'protect', 'Máy 2'), next('Lý Bôn', 'unknown'), next('Yên Thổ', 'backup')]
-  await show(communes, [office('Yên Thổ', { backup_warning: 'none' })])
+  await show(
+    communes,
+    ['Cô Ba', 'Yên Thổ'].map((name) => office(name, { backup_warning: 'none' })),
+  )
   expect(await screen.findByText('Triển khai: 5/8 xã đã xong')).toBeTruthy()
   expect(screen.getByRole('button', { name: 'Chưa rõ 1' })).toBeTruthy()
   expect(screen.queryByText(/chưa có bản sao lưu/)).toBeNull()

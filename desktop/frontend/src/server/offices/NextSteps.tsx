@@ -25,8 +25,9 @@ export function NextSteps({ offices, show }: { offices: Office[]; show: (search:
   const [chosen, setChosen] = useState<NextStep['step']>()
   if (query.isLoading) return null
   const { done = 0, communes = [] } = query.data ?? {}
-  const listedBackups = new Set(communes.filter(({ step }) => step === 'backup').map(({ code }) => code))
-  const backups = offices.some(({ code, backup_warning }) => backup_warning !== undefined && !listedBackups.has(code))
+  // The card speaks for the communes that haven't got as far as their first backup.
+  const early = new Set(communes.filter(({ step }) => step === 'protect' || step === 'backup').map(({ code }) => code))
+  const backups = offices.some(({ code, backup_warning: age }) => age === 'old' || (age === 'none' && !early.has(code)))
   const at = (step: NextStep['step']) => communes.filter((commune) => commune.step === step)
   const rows = chosen === undefined ? [] : at(chosen)
   const officeOf = ({ code }: NextStep) => offices.find((office) => office.code === code)

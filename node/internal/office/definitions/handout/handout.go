@@ -139,7 +139,7 @@ func (d *division) read(ctx context.Context, pack *schema.Pack, file sheet.Opene
 	if err != nil {
 		return err
 	}
-	d.Notes = append(report.Notes, unreadColumns(preview)...)
+	d.Notes = append(report.Notes, d.unreadColumns(preview)...)
 	return nil
 }
 
@@ -151,10 +151,13 @@ func faultOf(e imports.RowError) string {
 	return e.Column
 }
 
-func unreadColumns(preview *imports.Preview) []node.Text {
+// unreadColumns returns a note of the columns whose values would be lost. Serial numbers and communes aren't.
+func (d *division) unreadColumns(preview *imports.Preview) []node.Text {
 	var headings []string
 	for _, column := range preview.Columns {
-		if column.Field == "" && len(column.Samples) > 0 {
+		isSerial := slices.Contains([]string{"stt", "tt", "so tt", "so thu tu"}, schema.Fold(column.Heading))
+		isCommune := d.index.Columns([]string{column.Heading}, nil) != nil
+		if column.Field == "" && len(column.Samples) > 0 && !isSerial && !isCommune {
 			headings = append(headings, column.Heading)
 		}
 	}

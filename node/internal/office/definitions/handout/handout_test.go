@@ -113,6 +113,11 @@ func TestPreviewCountsEachCommuneNamesTheRestAndStoresNothing(t *testing.T) {
 	testkit.Equal(t, "records", owners(f.province), "[]")
 }
 
+func TestPreviewNamesTheColumnsThatTheRegisterLacks(t *testing.T) {
+	d := testkit.Must(newFixture(t).try(houses, "STT,Xã,Chủ hộ,Loại mái\n1,Bảo Lâm,Nông Văn Mẫu,tôn\n", false))
+	testkit.Equal(t, "note", d.Notes[len(d.Notes)-1].EN, "these columns aren't in the register, and aren't sent: Loại mái")
+}
+
 func TestEachCommuneGetsOnlyItsRowsAndKeepsItsWorkWhenTheyAreSentAgain(t *testing.T) {
 	f := newFixture(t)
 	f.send(list)
