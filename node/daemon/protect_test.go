@@ -21,6 +21,11 @@ import (
 // A power cut is played by a copy of the directory. Each copy must then start as `vungxa run` starts it: either without
 // a secret and as it was, or with the sheet and protected.
 func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
+	t.Run("with its own sheet", func(t *testing.T) { cutPowerWhileProtecting(t, false) })
+	t.Run("with the office's sheet", func(t *testing.T) { cutPowerWhileProtecting(t, true) })
+}
+
+func cutPowerWhileProtecting(t *testing.T, shared bool) {
 	dir, request := filepath.Join(t.TempDir(), "office"), founding()
 	_, err := daemon.Found(t.Context(), dir, request, options())
 	testkit.Check(t, err)
@@ -39,8 +44,8 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 		cuts[step] = filepath.Join(t.TempDir(), "cut")
 		testkit.Check(t, os.CopyFS(cuts[step], os.DirFS(dir)))
 	})
-	err = daemon.Protect(t.Context(), dir, options(), daemon.ProtectRequest{Sheet: sheet, Password: request.Password},
-		func() {})
+	protect := daemon.ProtectRequest{Sheet: sheet, Password: request.Password, Shared: shared}
+	err = daemon.Protect(t.Context(), dir, options(), protect, func() {})
 	daemon.OnRotationStep(func(string) {})
 	testkit.Check(t, err)
 
@@ -71,6 +76,9 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 		if config.Protected != locked || slots.Has(keyring.Sheet) != locked || slots.Has(keyring.Beside) == locked ||
 			(ring.Keys() == oldKey) == locked || slots.Rotating || protection.MayBeLocked(cut) != locked {
 			t.Errorf("%s: locked %v, protected %v, with %+v", step, locked, config.Protected, slots)
+		}
+		if _, hasKey := ring.OfficeKey(); hasKey != (locked && shared) {
+			t.Errorf("%s: locked %v, with the key of an office sheet: %v", step, locked, hasKey)
 		}
 		if locked { // The helper opens the key file without a secret.
 			ring, err = keyring.Open(cut, rand.Reader, sheet)

@@ -121,7 +121,7 @@ func TestASecondPCJoinsByItsCodeAndIsRecoveredWithTheOfficesSheet(t *testing.T) 
 	given(t, code+"\n", "verify", "--backup", backups, "--password-stdin").says(t, 1, request)
 	var answer struct{ Code string }
 	testkit.Check(t, given(t, hoasPassword+"\n"+main.sheet+"\n",
-		"sheet", "code", "máy số 2", "--request", request, "--dir", main.dir, "--json").tell(&answer))
+		"sheet", "code", "--machine", "máy số 2", "--request", request, "--dir", main.dir, "--json").tell(&answer))
 	given(t, answer.Code+"\n", "verify", "--backup", backups, "--password-stdin").says(t, 0, "")
 	for _, secret := range []values{{"code": answer.Code}, {"password": hoasSharedPassword}} {
 		restored := &guarded{t: t, dir: filepath.Join(t.TempDir(), "restored")}
@@ -175,7 +175,8 @@ func TestAnOfficeMovesToOneSheetAndKeepsItsOwnSheetsAndPasswords(t *testing.T) {
 	main.signIn(hoasPassword)
 	unprotected, _ := addByCode(t, main.page, "Máy cũ")
 	unprotected.signInByLink(hoasSharedPassword)
-	testkit.Check(t, main.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": main.printSheet()}, nil))
+	own := values{"password": hoasPassword, "sheet": main.printSheet()}
+	testkit.Check(t, main.page.ask("POST", "protection", own, nil))
 	wantProtection(t, main.page, true, "")
 	withoutSheet := values{"password": hoasSharedPassword}
 	wantStatus(t, http.StatusUnprocessableEntity, unprotected.page.ask("POST", "protection", withoutSheet, nil))

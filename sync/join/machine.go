@@ -87,7 +87,7 @@ type MachineAnswer struct {
 	Refused     uint64   // a Refused constant; 0 if the other fields are set
 	Office      Office
 	Certificate []byte   // the machine's
-	Others      [][]byte // certificates of the office's machines, the sender's first; see also [MachineAnswer.AddAccess]
+	Others      [][]byte // certificates of the office's machines, the sender's first; see also AddAccess
 	Port        uint64   // the port on which the sender listens
 	Entries     uint64   // how many entries the machine will receive
 }

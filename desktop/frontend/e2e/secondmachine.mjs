@@ -45,37 +45,28 @@ async function found({ page }, setup, accessible) {
   await page.getByRole('navigation', { name: 'Các mục' }).waitFor()
 }
 
-/** By the code and the words, until an officer has signed in at the second machine. */
+/** By the code that the second machine shows, until the administrator has signed in there with her slip. */
 async function joinOffice(first, second, setup, accessible) {
+  await second.page.goto(setup)
+  const code = await second.page.locator('[data-join-code]').innerText()
+  await accessible(second.page, 'the code of a new machine')
   await as.toSection(first, 'Cài đặt')
   await first.page.getByRole('link', { name: /^Các máy/ }).click()
   await first.page.getByRole('button', { name: 'Thêm máy' }).click()
-  const code = await first.page.locator('[data-join-code]').innerText()
-  const [address] = (await first.page.getByText(/gõ thêm địa chỉ/).innerText()).match(/127\.0\.0\.1(:\d+)?/)
-  await accessible(first.page, 'the code for a new machine')
-  await second.page.goto(setup)
-  await second.page.getByRole('button', { name: 'Thêm máy này vào văn phòng đã có' }).click()
-  await accessible(second.page, 'joining an office')
-  await second.page.locator('input[name="join-code"]').fill(code)
-  await second.page.locator('input[name="address"]').fill(address)
+  await first.page.locator('input[name="machine-code"]').fill(code)
+  await accessible(first.page, 'adding a machine')
+  await first.page.keyboard.press('Enter')
+  const [address] = (await first.page.getByText(/gõ địa chỉ/).innerText()).match(/127\.0\.0\.1(:\d+)?/)
+  await second.page.getByText('Máy chính không tìm thấy máy này?').click() // There is no discovery on the loopback.
+  await second.page.locator('input[name="main-address"]').fill(address)
   await second.page.keyboard.press('Enter')
-  await typeSheetBack(second.page)
-  const words = await Promise.all(
-    [first, second].map(({ page }) => page.locator('[data-words]').getAttribute('data-words')),
-  )
-  if (words[0] !== words[1]) throw new Error(`the words differ: ${words.join(' | ')}`)
-  await accessible(second.page, 'the four words')
-  for (const { page } of [second, first]) await page.getByRole('button', { name: 'Giống hệt' }).click()
-  await first.page.getByRole('button', { name: 'Cấp mã đăng nhập' }).click()
-  const signIn = await first.page.locator('[data-code]').innerText()
-  await second.page
-    .getByRole('combobox', { name: 'Cán bộ' })
-    .or(second.page.locator('input[name="officer"]'))
-    .first()
-    .waitFor()
-  await second.page.locator('input[name="code"]').fill(signIn)
+  const slip = await first.page.locator('[data-code]').innerText()
+  await second.page.getByRole('button', { name: 'Quên mật khẩu?' }).waitFor()
+  await second.page.getByText('Đang nhận hồ sơ của văn phòng').waitFor({ state: 'hidden' })
+  await second.page.locator('input[name="officer"]').fill('Nông Thị Thử')
+  await second.page.locator('input[name="password"]').fill(slip)
   await second.page.keyboard.press('Enter')
-  await second.page.getByText('Bạn vào bằng mã một lần.').waitFor()
+  await second.page.locator('input[autocomplete="new-password"]').first().waitFor()
 }
 
 export async function addMachine(browser, binary, accessible) {

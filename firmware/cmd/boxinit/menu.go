@@ -37,6 +37,7 @@ var (
 		{"4", "Bảo vệ hộp, hoặc đổi khóa", "Protect the box, or change its key", guarded((*box).protect)},
 		{"5", "Cập nhật từ USB", "Update from a stick", guarded((*box).updateFromStick)},
 		{"6", "Mở khóa", "Unlock", (*box).unlock},
+		{"7", "Tờ khôi phục của văn phòng", "The office's recovery sheet", guarded((*box).officeSheet)},
 	}
 	// Turning the box off needs no password, since its power button does the same.
 	always = []choice{

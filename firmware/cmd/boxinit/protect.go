@@ -107,6 +107,27 @@ func (b *box) protect() {
 	b.hideSheet() // It may be on the screen after a failure too.
 }
 
+// officeSheet is the menu choice that makes the code for another machine, or a new sheet. The box's page can do
+// neither, because it is only ever seen on a PC.
+func (b *box) officeSheet() {
+	if !isProtected() {
+		b.say("Hộp chưa được bảo vệ. Hãy chọn số 4.", "The box isn't protected yet. Choose 4.")
+		return
+	}
+	machine := b.ask("Tên của máy cần mở (để trống nếu muốn in tờ mới):",
+		"The name of the machine to unlock (nothing, for a new sheet):")
+	if machine != "" {
+		request := b.ask("Mã yêu cầu hiện trên máy đó (thường để trống):",
+			"The request that it shows (usually nothing):")
+		sheet := b.askSecret("Mã trên tờ khôi phục của văn phòng:", "The code on the office's recovery sheet:")
+		b.talk(b.password+sheet+"\n", "sheet", "code", "--request="+request, "--machine="+machine)
+	} else if b.agrees("In tờ khôi phục mới, dùng cho mọi máy của văn phòng?",
+		"Make a new recovery sheet, for all machines of the office?") {
+		b.talk(b.password, "sheet", "new")
+	}
+	b.hideSheet()
+}
+
 // hideSheet clears the screen, once the person has read it, so that a recovery code doesn't stay there.
 func (b *box) hideSheet() {
 	b.ask("Nhấn Enter để xóa mã khỏi màn hình.", "Press Enter to clear the code from the screen.")

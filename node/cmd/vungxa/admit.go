@@ -89,7 +89,8 @@ func (c *console) admitOnly(ctx context.Context, dir string, opts daemon.Options
 // admitBySheet wants the recovery sheet on a protected machine whose passwords, which are in the store, can't be read.
 func (c *console) admitBySheet(dir, command string) error {
 	admits := func(code string) bool {
-		return daemon.IsRecoveryCode(dir, code) || cmdguard.MayUseOfficeCode(command) && protection.IsOfficeCode(dir, code)
+		return daemon.IsRecoveryCode(dir, code) ||
+			cmdguard.MayUseOfficeCode(command) && protection.IsOfficeCode(dir, code)
 	}
 	if !daemon.NeedsRecoveryCode(dir) || admits(c.typedPassword) {
 		return nil

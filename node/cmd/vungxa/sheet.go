@@ -36,13 +36,15 @@ func (s sheetNew) Run(ctx context.Context, c *console) error {
 	if err := door.Do(ctx, protection.ShareJob, sheet, nil, &protection.Acknowledged{}); err != nil || s.JSON {
 		return err
 	}
-	c.say("Đây là tờ khôi phục của cả văn phòng. Hãy giữ các tờ cũ: chúng vẫn cần cho bản sao lưu cũ và máy chưa đồng bộ.",
-		"This is the whole office's sheet. Keep the former ones: older backups and machines that haven't synced need them.")
+	c.say("Đây là tờ khôi phục của cả văn phòng. "+
+		"Hãy giữ các tờ cũ: chúng vẫn cần cho bản sao lưu cũ và máy chưa đồng bộ.",
+		"This is the whole office's sheet. "+
+			"Keep the former ones: older backups and machines that haven't synced need them.")
 	return nil
 }
 
 type sheetCode struct {
-	Machine string `arg:"" help:"The name or number of the machine to unlock." vi:"Tên hoặc mã của máy cần mở."`
+	Machine string `required:"" placeholder:"NAME" help:"The name or number of the machine to unlock." vi:"Tên hoặc mã của máy cần mở."`
 	Dir     string `required:"" type:"path" help:"The directory of the office's main machine, which must be running." vi:"Thư mục của máy chính; nút phải đang chạy."`
 	Request string `placeholder:"DIGITS" help:"The request that the machine or its backup shows; without it, the last one that it has sent." vi:"Mã yêu cầu mà máy đó hoặc bản sao lưu của nó hiện; không có thì dùng mã gửi gần nhất."`
 	JSON    bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
@@ -59,7 +61,8 @@ func (s sheetCode) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	request := officesheet.CodeRequest{Machine: s.Machine, Request: s.Request}
-	request.Sheet, err = c.askCredential("Mã trên tờ khôi phục của văn phòng: ", "The code on the office's recovery sheet: ")
+	request.Sheet, err = c.askCredential("Mã trên tờ khôi phục của văn phòng: ",
+		"The code on the office's recovery sheet: ")
 	if err != nil {
 		return err
 	}

@@ -35,8 +35,8 @@ type InviterConfig struct {
 	Revoked func(crdt.Device) bool
 	// Sheet returns the key of the office's sheet and its day, if the office shares its access. It may be nil.
 	Sheet func() (key keyring.OfficeKey, day string, ok bool)
-	// Credentials returns the officers' shared credentials. If the administrator who invites has no password among them,
-	// it first makes her a slip, so that somebody can unlock the new machine.
+	// Credentials returns the officers' shared credentials. If the administrator who invites has no password among
+	// them, it first makes her a slip, so that somebody can unlock the new machine.
 	Credentials func(ctx context.Context, officer string) ([]byte, *payload.FirstSlip, error)
 
 	Network     string        // this machine's address on the office's network; empty for all of its addresses

@@ -28,7 +28,8 @@ func (noOfficers) StoreOfficers([]byte) error    { return nil }
 // newSharingInviter returns the main machine of an office that shares its access, and the key of its sheet.
 func newSharingInviter(t *testing.T) (*Inviter, *memoryStore, keyring.OfficeKey) {
 	v, store := newInviter(t)
-	key := testkit.Must(keyring.OfficeKeyOf(testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))))
+	sheet := testkit.Must(keyring.SheetSecret(testkit.Must(keyring.NewSheet(rand.Reader))))
+	key := testkit.Must(keyring.OfficeKeyOf(sheet))
 	accounts := testkit.Must(auth.New(noOfficers{}, time.Now, rand.Reader))
 	shared := passwords.New(passwords.Config{Self: v.cfg.Self, Auth: func() *auth.Auth { return accounts }})
 	v.cfg.Self.Config.Protected = true
@@ -70,7 +71,8 @@ func TestMachineWhoseCodeIsTypedJoinsProtectedWithItsNameAndDigit(t *testing.T) 
 	call := CallInviter(t.Context(), n, code, address)
 	testkit.Check(t, errors.Join(call.Join(t.Context()), call.Close()))
 	self, state := wantSharing(t, n, key), outcome(v)
-	if self.Claims.Name != "Máy một cửa" || store.digits[state.Device] != 2 || !state.Shared || state.Slip.Officer != officer {
+	if self.Claims.Name != "Máy một cửa" || store.digits[state.Device] != 2 ||
+		!state.Shared || state.Slip.Officer != officer {
 		t.Errorf("it is called %q, and the inviter says %+v", self.Claims.Name, state)
 	}
 }
@@ -135,7 +137,8 @@ func TestReleasedNewcomerIsAskedForASheetByAnOfficeThatShares(t *testing.T) {
 		conn.Send(testkit.Must(join.NewMachineRequest(newNewcomer(t.TempDir()).keys, request.Machine))),
 		conn.Receive(&welcome), conn.Send(join.Agreed{Same: true}), v.AgreeWords(true), conn.Receive(&answer),
 	))
-	if welcome.Office.Format != join.ProtectedFormat || answer.Office.Format != join.ProtectedFormat || len(answer.Others) != 1 {
+	if welcome.Office.Format != join.ProtectedFormat || answer.Office.Format != join.ProtectedFormat ||
+		len(answer.Others) != 1 {
 		t.Errorf("it is sent the format %d, with %d certificates", answer.Office.Format, len(answer.Others))
 	}
 }

@@ -106,7 +106,8 @@ func (s *Service) requestFor(machine SheetMachine, sheet keyring.Secret, typed s
 	case machine.key != keyText(key):
 		day, _ := time.Parse(time.DateOnly, machine.Day) // It was formatted that way.
 		return "", node.Errorf(node.Invalid,
-			"Theo lần đồng bộ cuối, %s dùng một tờ khác, in ngày %s. Hãy gõ tờ đó, hoặc gõ mã yêu cầu hiện trên máy đó.",
+			"Theo lần đồng bộ cuối, %s dùng một tờ khác, in ngày %s. "+
+				"Hãy gõ tờ đó, hoặc gõ mã yêu cầu hiện trên máy đó.",
 			"when it last synced, %s took another sheet, printed on %s; type that one, or the request that it shows",
 			machine.Name, day.Format("02/01/2006"))
 	}

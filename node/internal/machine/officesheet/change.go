@@ -106,7 +106,8 @@ func (s *Service) confirm(ctx context.Context, caller route.Caller, in *struct{ 
 		return none, err
 	}
 	by := caller.Officer.Name
-	if err := s.cfg.Audit(ctx, acts.Act{Kind: acts.Keys, By: by, About: "nhận tờ khôi phục của văn phòng"}); err != nil {
+	event := acts.Act{Kind: acts.Keys, By: by, About: "nhận tờ khôi phục của văn phòng"}
+	if err := s.cfg.Audit(ctx, event); err != nil {
 		return none, err
 	}
 	text := node.Textf("%s đã cho tờ khôi phục của văn phòng mở được %s. Máy này đọc được hồ sơ hạn chế.",

@@ -121,7 +121,8 @@ func (o *office) sync(machines ...*machine) {
 func (m *machine) state() OfficeSheet { return testkit.Must(m.State(m.office.t.Context())) }
 
 func (m *machine) answer(to *machine, sheet, request string) (MachineRecovery, error) {
-	return m.Answer(m.office.t.Context(), "Hoa", CodeRequest{Machine: to.device().String(), Sheet: sheet, Request: request})
+	r := CodeRequest{Machine: to.device().String(), Sheet: sheet, Request: request}
+	return m.Answer(m.office.t.Context(), "Hoa", r)
 }
 
 func (m *machine) request() string { return testkit.Must(keyring.OfficeRequest(m.cfg.Dir)) }

@@ -200,8 +200,11 @@ func (s *Service) learn() (map[crdt.RecordID]map[string]any, error) {
 	err := s.cfg.Engine.EachPlaced(collection, func(p engine.Placed) error {
 		recorded[p.ID] = p.Values
 		raw, _ := base64.StdEncoding.DecodeString(records.Statement.Get(p.Values))
-		if len(raw) == statementSize && !slices.Contains(s.known, statement(raw)) && statement(raw).isValid(s.cfg.Self) {
-			s.known = append(s.known, statement(raw))
+		if len(raw) != statementSize {
+			return nil
+		}
+		if st := statement(raw); !slices.Contains(s.known, st) && st.isValid(s.cfg.Self) {
+			s.known = append(s.known, st)
 			s.shares.Store(true)
 		}
 		return nil

@@ -36,7 +36,7 @@ func TestCodeOpensOnlyTheChosenMachineAndOnlyOnce(t *testing.T) {
 	if pc.opensWith(code) || !pc.opensWith(testkit.Must(main.answer(pc, sheet, "")).Code) {
 		t.Error("the used code must be spent, and the next one work")
 	}
-	testkit.Equal(t, "the audit events and notices", []int{len(main.events), len(pc.events), len(main.notices)}, "[2 1 0]")
+	testkit.Equal(t, "events and notices", []int{len(main.events), len(pc.events), len(main.notices)}, "[2 1 0]")
 }
 
 func TestAnswerRefusesWhatWouldOpenAnotherMachineOrNone(t *testing.T) {
@@ -111,7 +111,7 @@ func TestMarkedMachineTakesASheetOnlyWhenThatIsConfirmedAtIt(t *testing.T) {
 
 	main.print()
 	o.sync()
-	testkit.Refused(t, "a sheet that the page didn't show", pc.confirmSheet(t.Context(), shown.Key, "right"), node.Conflict)
+	testkit.Refused(t, "a sheet that wasn't shown", pc.confirmSheet(t.Context(), shown.Key, "right"), node.Conflict)
 	code := testkit.Must(main.answer(pc, sheet, "")).Code
 	if pc.restart(true); pc.opensWith(code) || !pc.takes(sheet) {
 		t.Error("spending a code must not let the unconfirmed sheet in")
@@ -147,7 +147,8 @@ func TestErasedStatementsTurnNothingBack(t *testing.T) {
 	for _, p := range testkit.Must(records.Where(pc.cfg.Engine, func(p engine.Placed) bool {
 		return records.Statement.Has(p.Values)
 	})) {
-		testkit.Check(t, records.Save(t.Context(), pc.cfg.Engine, "owner", records.Update(p.ID, records.Statement.Set(""))))
+		erase := records.Update(p.ID, records.Statement.Set(""))
+		testkit.Check(t, records.Save(t.Context(), pc.cfg.Engine, "owner", erase))
 	}
 	o.sync()
 	pc.restart(false)

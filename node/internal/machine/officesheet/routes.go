@@ -24,7 +24,9 @@ func (s *Service) Part() part.Part {
 	}
 	p := part.Part{Name: "office sheet", Routes: Routes(s), Jobs: []part.Job{part.NewJob(CodeJob, answer)}}
 	if s.inOffice() {
-		p.Loops = []loop.Loop{{Name: "officesheet.follow", Every: time.Hour, Watch: []string{collection}, Run: s.Follow}}
+		p.Loops = []loop.Loop{{
+			Name: "officesheet.follow", Every: time.Hour, Watch: []string{collection}, Run: s.Follow,
+		}}
 	}
 	return p
 }

@@ -127,7 +127,8 @@ func IsRecoveryCode(dir, typed string) bool {
 func IsOfficeCode(dir, typed string) bool {
 	secrets, err := keyring.RecoverySecrets(typed)
 	if err == nil {
-		_, err = open(dir, slices.DeleteFunc(secrets, func(s keyring.Secret) bool { return s.Kind != keyring.OfficeSheet })...)
+		isOther := func(s keyring.Secret) bool { return s.Kind != keyring.OfficeSheet }
+		_, err = open(dir, slices.DeleteFunc(secrets, isOther)...)
 	}
 	return err == nil
 }

@@ -122,7 +122,9 @@ func (s *Service) replaceSheet(ctx context.Context, c ProtectionChange, confirm 
 	}
 	label := SheetLabel(s.cfg.Now())
 	if shared {
-		return s.cfg.Office.Replace(ctx, sheet, label, func() error { return confirm("tờ khôi phục mới của văn phòng") })
+		return s.cfg.Office.Replace(ctx, sheet, label, func() error {
+			return confirm("tờ khôi phục mới của văn phòng")
+		})
 	}
 	if err := confirm("tờ khôi phục mới"); err != nil {
 		return err
