@@ -285,12 +285,15 @@ func noSlot(slot int) error {
 		"the key file has no slot %d; `vungxa keys list` shows them", slot)
 }
 
-// Replace gives a slot another secret of any kind, in one step.
+// Replace gives a slot another secret of any kind, in one step. It refuses the slot of the shared passwords.
 func (r *Ring) Replace(slot int, s Secret) error {
 	return r.change(func(slots []*block) ([]*block, error) {
 		i := slices.IndexFunc(slots, func(b *block) bool { return int(b.Slot) == slot })
 		if i < 0 {
 			return nil, noSlot(slot)
+		}
+		if slots[i].Kind == Shared {
+			return nil, errReplacesShared
 		}
 		b, err := r.newSlot(uint8(slot), s, slots[i].Label)
 		slots[i] = b

@@ -20,6 +20,7 @@ import (
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -40,6 +41,10 @@ const (
 	slipAlphabet = "0123456789ABCDEFGHJKMNPQRSTVWXYZ"
 	slipSymbols  = 16
 )
+
+var errReplacesShared = node.Errorf(node.Conflict,
+	"Đây là cách mở của mọi mật khẩu chung. Hãy đổi mật khẩu chung trên trang, ở mục Đổi mật khẩu.",
+	"this slot serves all shared passwords; change yours on the page, with Change password")
 
 // PasswordKeys are the private keys that a shared password or a slip's code stands for.
 type PasswordKeys struct {

@@ -70,6 +70,9 @@ func TestSharedPasswordAndSlipOpenAStoreWhereTheyWereNeverTyped(t *testing.T) {
 	if slot := must(ring.SlotOf(TypedPassword(sharedPassword))); slot != 2 {
 		t.Errorf("the password opens slot %d", slot)
 	}
+	if err := ring.Replace(2, TypedPassword("chỉ một người biết")); node.CodeOf(err) != node.Conflict {
+		t.Errorf("replacing everybody's slot with one password gives %v", err)
+	}
 }
 
 func TestNameSavesTheHashesOfTwoHundredOfficers(t *testing.T) {

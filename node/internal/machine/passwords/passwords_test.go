@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -284,4 +285,31 @@ func TestCommandsAtRestTakeASharedPasswordOnlyOnAnOrdinaryPC(t *testing.T) {
 	check(t, identify(a, first))
 	refused(t, "a wrong password", identify(a, second), node.Forbidden)
 	refused(t, "the main machine", identify(main, first), node.Forbidden)
+}
+
+func TestLargestOfficeGetsItsSlipsAndPasswords(t *testing.T) {
+	o, main, a, _ := newOffice(t)
+	for len(o.officers) < auth.MaxOfficers {
+		handle := fmt.Sprintf("%032d", len(o.officers))
+		o.officers = append(o.officers, auth.Officer{ID: handle, Name: "Cán bộ " + handle, Roles: lan.Roles})
+	}
+	var handles []string
+	for _, officer := range o.officers {
+		handles = append(handles, officer.ID)
+	}
+	main.runLoops()
+	slips := testkit.Must(main.NewSlips(t.Context(), hoa, handles))
+	meet(main, a)
+	equal(t, "slips that unlock", len(a.ring.SharedKeys()), auth.MaxOfficers)
+	var passwords [][]byte
+	for _, slip := range slips {
+		her := a.account(slip.Officer)
+		key := keyring.KeysOfSlip(slip.Code, her.slip.Salt).Sign
+		passwords = append(passwords, testkit.Must(her.successor(her.slip, key, quickKeys(first, her.slip.Salt))))
+	}
+	check(t, a.save(t.Context(), program, passwords...))
+	meet(a, main)
+	main.start(main.cfg)
+	equal(t, "officers with a password", len(main.stateFor(hoa).WithPassword), auth.MaxOfficers)
+	equal(t, "machines behind", main.stateFor(o.officers[auth.MaxOfficers-1]).Behind, []string{"PC b"})
 }

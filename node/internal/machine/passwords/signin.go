@@ -68,7 +68,7 @@ func (s *Service) Used(officer string) {
 	s.wake.Notify()
 }
 
-// IsReused reports whether a password of the main or a marked machine is, or was, also one of the officer's shared ones.
+// IsReused reports whether a password of the main or a marked machine is, or was, also a shared one of its officer.
 func (s *Service) IsReused(officer, password string) bool {
 	if s.kind() == kindOrdinary {
 		return false
@@ -100,7 +100,9 @@ func (s *Service) Explain() node.Text {
 }
 
 // Replace sets the officer's shared password, with the key of her slip or her present password.
-func (s *Service) Replace(ctx context.Context, o auth.Officer, old auth.SharedKey, password string) (*auth.SharedKey, error) {
+func (s *Service) Replace(ctx context.Context, o auth.Officer, old auth.SharedKey, password string) (
+	*auth.SharedKey, error,
+) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	a := s.account(o.ID)
@@ -110,8 +112,8 @@ func (s *Service) Replace(ctx context.Context, o auth.Officer, old auth.SharedKe
 			"the password was changed elsewhere just now; sign in again")
 	}
 	if signer.isSlip() && keyring.KeysOfSlip(password, signer.Salt).Public() == signer.Unlock {
-		text := node.Text{VI: "Hãy chọn mật khẩu khác với mã trên phiếu.", EN: "Choose something other than the slip's code."}
-		return nil, &node.Error{Code: node.Invalid, Message: text, Fields: []node.FieldError{{Field: "password", Message: text}}}
+		return nil, node.Errorf(node.Invalid, "Hãy chọn mật khẩu khác với mã trên phiếu.",
+			"choose a password other than the slip's code")
 	}
 	keys := s.derive(password, signer.Salt)
 	raw, err := a.successor(signer, old.Sign, keys)
