@@ -29,6 +29,19 @@ type showCodeInput struct {
 	}
 }
 
+// untilOpened lifts the guard of a setup operation once the node has opened, so that a waiting page can be told that.
+func (s *server) untilOpened(op route.Operation) route.Operation {
+	guard := op.Guard.Check
+	op.Guard.Check = func(ctx huma.Context, next func(huma.Context)) {
+		if s.Setup == nil {
+			next(ctx)
+			return
+		}
+		guard(ctx, next)
+	}
+	return op
+}
+
 func (s *server) registerNewcomer() {
 	answer := func(err error) (Entering, error) {
 		if err != nil {
@@ -41,9 +54,12 @@ func (s *server) registerNewcomer() {
 		func(_ context.Context, _ route.Caller, in *struct{ Body EnterOrder }) (Entering, error) {
 			return answer(s.Setup.Newcomer.Enter(in.Body))
 		}))
-	s.add(route.New(s.atSetup(http.MethodPost, "/setup/join/code", "show-code",
-		"The code to type on an office's main machine. From the first request on, this machine looks for that one."),
+	s.add(route.New(s.untilOpened(s.atSetup(http.MethodPost, "/setup/join/code", "show-code",
+		"The code to type on an office's main machine. From the first request on, this machine looks for that one.")),
 		func(_ context.Context, _ route.Caller, in *showCodeInput) (Entering, error) {
+			if s.Setup == nil {
+				return Entering{State: "joined"}, nil
+			}
 			return s.Setup.ShowCode(in.Body.Address)
 		}))
 	s.add(route.New(s.atSetup(http.MethodGet, "/setup/sticks", "enter-sticks", "Sticks that are plugged in."),
@@ -57,15 +73,7 @@ func (s *server) registerNewcomer() {
 		}))
 	op := s.atSetup(http.MethodGet, "/setup/join", "entering",
 		"How the joining is doing. Once the node has opened, everybody is told that it has.")
-	guard := op.Guard.Check
-	op.Guard.Check = func(ctx huma.Context, next func(huma.Context)) {
-		if s.Setup == nil {
-			next(ctx)
-			return
-		}
-		guard(ctx, next)
-	}
-	s.add(route.New(op, func(context.Context, route.Caller, *struct{}) (Entering, error) {
+	s.add(route.New(s.untilOpened(op), func(context.Context, route.Caller, *struct{}) (Entering, error) {
 		if s.Setup == nil {
 			return Entering{State: "joined"}, nil
 		}

@@ -3,7 +3,6 @@ import { TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import type { Api } from '../../base/api/client'
-import type { Entering } from '../../base/api/types'
 import { pick, useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
@@ -15,21 +14,11 @@ const lookMs = 1000
 
 type Props = { api: Api; secret: string; onJoined: () => void }
 
-/** A node that has opened refuses the wizard's requests, so an error may mean that the machine has joined. */
-async function look(api: Api, secret: string): Promise<Pick<Entering, 'state' | 'code' | 'problem'>> {
-  try {
-    return await api.joinCode(secret)
-  } catch (error) {
-    if (await api.setupNeeded()) throw error
-    return { state: 'joined', code: '', problem: null }
-  }
-}
-
 export function JoinCode({ api, secret, onJoined }: Props) {
   const { t, language } = useWords()
   const { data: now, error } = useQuery({
     queryKey: ['join-code'],
-    queryFn: () => look(api, secret),
+    queryFn: () => api.joinCode(secret),
     gcTime: 0,
     refetchInterval: ({ state }) => (state.data?.state === 'joined' ? false : lookMs),
     refetchIntervalInBackground: true,

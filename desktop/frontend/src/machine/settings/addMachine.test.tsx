@@ -64,9 +64,9 @@ it('shows a new PC’s code, calls a typed address, and goes on when its node ha
   let joined = false
   const api = fakeApi({
     joinCode: vi.fn<Api['joinCode']>((_, address) => {
-      if (joined) return Promise.reject(new Problem('conflict', 409, 'đã được lập'))
-      joined = address !== undefined
-      return Promise.resolve({ state: 'looking', code: 'ABCD-EFGH', office: '', words: [], problem: null })
+      const state = joined ? 'joined' : 'looking'
+      joined ||= address !== undefined
+      return Promise.resolve({ state, code: 'ABCD-EFGH', office: '', words: [], problem: null })
     }),
   })
   const onJoined = vi.fn()
