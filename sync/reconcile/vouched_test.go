@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
@@ -66,5 +67,32 @@ func TestACertificateComesWithThoseAboveIt(t *testing.T) {
 	settle(t, x, y)
 	if got := len(heads(t, other)); got != 1 || len(other.Directory.Authorities()) != 1 {
 		t.Errorf("it has %d of 1 logs and %d authorities; refusals: %v, %v", got, len(other.Directory.Authorities()), x.refusal, y.refusal)
+	}
+}
+
+// The office's machine pins the admission key, so that its hello brings what that key has signed.
+func TestHelloWithAdmissionKeysCertificateIsRefused(t *testing.T) {
+	key := memlog.Key("admission")
+	admission, admissionErr := identity.IssueAuthority(root, identity.Authority{
+		Issuer: "p/04", Name: "p/04", ID: [16]byte{1}, Key: identity.Public(key), Role: identity.AuthorityProvince,
+		Scopes: []crdt.Scope{identity.ScopeAdmission, scope},
+	})
+	office, officeErr := identity.IssueAuthority(key, identity.Authority{
+		Issuer: "p/04", Name: "office", ID: [16]byte{2}, Key: identity.Public(memlog.Key("office")),
+		Role: identity.AuthorityOffice, Scopes: []crdt.Scope{scope},
+	})
+	hub := newNode(t, "hub", identity.RoleHub)
+	if err := errors.Join(admissionErr, officeErr, hub.Directory.Learn(admission)); err != nil {
+		t.Fatal(err)
+	}
+	box := certifiedBy(t, "office", officeCertified(t), newNode(t, "box", identity.RoleBox))
+	x, y := resume(t, disk{}, box, hub, func(c *reconcile.Config) {
+		if c.Peer == hub.Claims.Device {
+			c.Root, c.Authorities = identity.Public(key), [][]byte{office}
+		}
+	})
+	settle(t, x, y)
+	if _, known := hub.Directory.ByDevice(box.Claims.Device); known || len(hub.Directory.Authorities()) != 1 {
+		t.Errorf("the hub has taken the office from a peer; refusals: %v, %v", x.refusal, y.refusal)
 	}
 }
