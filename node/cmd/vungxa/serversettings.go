@@ -25,9 +25,12 @@ func (p provinceAdmission) Run(ctx context.Context, c *console) error {
 		change.Passphrase, err = c.askPassphrase()
 		return err
 	}
-	stopped := func(at api.Province) (struct{}, error) { return at.(*authority.Desk).SetAdmission(ctx, *change) }
-	if _, err := askProvince(ctx, c, p.atProvince, authority.AdmissionJob, change, stopped); err != nil || p.JSON {
-		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(map[string]bool{"on": change.On}) })
+	stopped := func(at api.Province) (authority.AdmissionState, error) {
+		return at.(*authority.Desk).SetAdmission(ctx, *change)
+	}
+	now, err := askProvince(ctx, c, p.atProvince, authority.AdmissionJob, change, stopped)
+	if err != nil || p.JSON {
+		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(now) })
 	}
 	if change.On {
 		c.say("Từ nay {xã} được mời tự tham gia, không phải chờ. {Xã} tham gia lần thứ hai vẫn chờ lệnh certify.",

@@ -23,18 +23,24 @@ type AdmissionChange struct {
 	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"One more directory in which to look for that key."`
 }
 
+// AdmissionState says whether there is an admission key.
+type AdmissionState struct {
+	On bool `json:"on"`
+}
+
 // Routes returns the desk's own routes. d may be nil if they are only described.
 func Routes(d *Desk) []route.Route {
 	op := route.Put("/province/admission", schema.Manage, "set-admission", "Make an admission key, or revoke it.")
-	set := func(ctx context.Context, caller route.Caller, in *struct{ Body AdmissionChange }) (struct{}, error) {
-		return struct{}{}, d.setAdmission(ctx, caller.Officer.Name, in.Body)
+	set := func(ctx context.Context, caller route.Caller, in *struct{ Body AdmissionChange }) (AdmissionState, error) {
+		return AdmissionState{in.Body.On}, d.setAdmission(ctx, caller.Officer.Name, in.Body)
 	}
 	return []route.Route{route.New(op, set)}
 }
 
 // SetAdmission carries out a request of the command line.
-func (d *Desk) SetAdmission(ctx context.Context, change AdmissionChange) (struct{}, error) {
-	return struct{}{}, d.setAdmission(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, d.cfg.Console), change)
+func (d *Desk) SetAdmission(ctx context.Context, change AdmissionChange) (AdmissionState, error) {
+	by := cmp.Or(cmdguard.OperatorOf(ctx).Name, d.cfg.Console)
+	return AdmissionState{change.On}, d.setAdmission(ctx, by, change)
 }
 
 // setAdmission replaces the admission key by a new one, or by none. The offices that it has admitted stay.

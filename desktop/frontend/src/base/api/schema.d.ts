@@ -5251,6 +5251,9 @@ export interface components {
             /** @description One more directory in which to look for that key. */
             stick?: string;
         };
+        AdmissionState: {
+            on: boolean;
+        };
         Admitted: {
             /** @description The commune had joined before. */
             again?: boolean;
@@ -8391,7 +8394,6 @@ export interface components {
             term: components["schemas"]["Label"];
             when: string;
         };
-        "OutputAdmissionChange }Struct {}Body": Record<string, never>;
         OverviewAbout: {
             /** @enum {string} */
             better?: "high" | "low";
@@ -18024,7 +18026,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutputAdmissionChange }Struct {}Body"];
+                    "application/json": components["schemas"]["AdmissionState"];
                 };
             };
             /** @description A problem */

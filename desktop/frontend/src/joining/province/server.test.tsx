@@ -22,7 +22,7 @@ const province: ProvinceCommunes = {
 }
 
 it('turns admission on with the passphrase', async () => {
-  const setAdmission = vi.fn(() => Promise.resolve({}))
+  const setAdmission = vi.fn(() => Promise.resolve({ on: true }))
   await draw(<Certify province={province} waits={0} />, { api: fakeApi({ setAdmission }) })
   await userEvent.click(screen.getByRole('button', { name: 'Bật tự tiếp nhận' }))
   const dialog = within(await screen.findByRole('dialog'))
