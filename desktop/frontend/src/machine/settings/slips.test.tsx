@@ -11,18 +11,17 @@ import { PasswordDialog } from '../signin/PasswordDialog'
 import { SignInPage } from '../signin/SignInPage'
 import { OfficersPage } from './OfficersPage'
 
-const officer = (id: string, name: string, more: Partial<OfficeOfficer> = {}) =>
-  ({
-    id,
-    name,
-    roles: [],
-    fields: [],
-    left: null,
-    last_seen_ms: null,
-    password_set: false,
-    stand_in: '',
-    ...more,
-  }) as OfficeOfficer
+const officer = (id: string, name: string, more: Partial<OfficeOfficer> = {}): OfficeOfficer => ({
+  id,
+  name,
+  roles: [],
+  fields: [],
+  left: null,
+  last_seen_ms: null,
+  password_set: false,
+  stand_in: '',
+  ...more,
+})
 
 const officers = [
   officer('hoa', 'Hoa'),
@@ -133,7 +132,7 @@ it("offers the leader's code for a machine as soon as it is marked", async () =>
   const marking = { offices: [{ encrypts: false, province: false, machines }], exposed: 0, waiting: [] }
   const api = office('Hộp', {
     marking: () => Promise.resolve(marking),
-    markMachine: vi.fn<Api['markMachine']>().mockResolvedValue(marking as never),
+    markMachine: vi.fn<Api['markMachine']>().mockResolvedValue(marking),
     officerCode: vi.fn(() => Promise.resolve({ code: 'AAAA-BBBB-CCCC', device_name: 'PC 1', until_ms: 0 })),
   })
   await draw(<MarkingPage />, { api })
