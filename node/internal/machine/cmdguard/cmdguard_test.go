@@ -91,3 +91,12 @@ func TestGuessingDoesNotLockOutTheRecoverySheet(t *testing.T) {
 	testkit.Equal(t, "the log", m.log,
 		[]string{"command-refused dump by ", "command-refused dump by ", "command dump by tờ khôi phục", "notice"})
 }
+
+func TestACodeFromTheMainMachineAdmitsOnlyARescueOrARepair(t *testing.T) {
+	for _, job := range []string{"rescue", "repair", "signin", "token", "keys", "backup"} {
+		m := newMachine(t)
+		m.cfg.IsOfficeCode = func(typed string) bool { return typed == "the code" }
+		_, err := m.Admit(t.Context(), request(job, "the code"))
+		testkit.Equal(t, job+" is admitted", err == nil, job == "rescue" || job == "repair")
+	}
+}
