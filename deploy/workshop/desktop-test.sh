@@ -133,10 +133,11 @@ save_reception() {
 }
 
 open_window
-sees 'Lập văn phòng' 01-new
+sees 'Thiết lập máy này' 01-new
+keys Tab Tab # The office has no letter.
 types 'dong van tuyen quang'
 sees 'Xã Đồng Văn'
-keys Return Tab Tab
+keys Return Tab
 types "$officer"
 keys Tab
 types "$password"

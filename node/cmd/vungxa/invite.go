@@ -165,8 +165,8 @@ func (i inviteCmd) tell(c *console, now api.Invitation) error {
 		c.say("%s", "%s", c.text(node.Text(problem)))
 	}
 	if now.State == "waiting" {
-		c.say("Trên máy mới, chọn “Thêm máy này vào văn phòng đã có” và gõ mã, hoặc chạy: vungxa new --dir THƯ_MỤC --join MÃ",
-			"On the new machine choose “Add this machine to an office” and type the code, or run: vungxa new --dir DIR --join CODE")
+		c.say("Trên máy mới, chọn “Cách khác” và gõ mã, hoặc chạy: vungxa new --dir THƯ_MỤC --join MÃ",
+			"On the new machine choose “Other ways” and type the code, or run: vungxa new --dir DIR --join CODE")
 		c.say("\n    mã:       %s", "\n    code:     %s", now.Code)
 		c.say("    địa chỉ:  %s  (nếu máy mới không tự tìm thấy)\n", "    address:  %s  (where the new machine doesn't find it by itself)\n", strings.Join(now.Addresses, ", "))
 	}

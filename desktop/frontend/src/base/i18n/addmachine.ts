@@ -16,7 +16,7 @@ export const addMachineVi = {
       'Máy mới sẽ cần tờ khôi phục riêng. Để thêm máy chỉ bằng một mã, hãy chuyển sang dùng chung trong Cài đặt › Khóa dữ liệu.',
     signInShared: 'Ở máy đó, cán bộ đăng nhập bằng mật khẩu chung hoặc phiếu đăng nhập của mình.',
     slip: 'Bạn chưa có mật khẩu chung. Ở máy đó, hãy đăng nhập bằng tên {{name}} và gõ mã này vào ô mật khẩu. Mã sẽ không hiện lại.',
-    onNew: 'Trên máy mới, mở Vùng Xa, bấm “Thêm máy này vào văn phòng đã có” rồi gõ mã này:',
+    onNew: 'Trên máy mới, mở Vùng Xa, bấm “Cách khác” rồi gõ mã này:',
     address: 'Nếu máy mới không tự tìm thấy máy này, gõ thêm địa chỉ: {{address}}',
     until: 'Mã dùng được đến {{until}}.',
     compare: '{{name}} đang xin kết nối. Bốn từ này có giống hệt trên máy đó không?',
@@ -32,7 +32,7 @@ export const addMachineVi = {
     byStick: 'Máy mới ở nơi khác? Dùng USB',
     byLine: 'Hai máy cùng mạng? Dùng mã ngắn',
     stickHow:
-      'Trên máy mới, mở Vùng Xa, bấm “Thêm máy này vào văn phòng đã có”, rồi “Dùng USB”. Mang USB đó sang đây, cắm vào, và gõ mã đang hiện trên máy mới.',
+      'Trên máy mới, mở Vùng Xa, bấm “Cách khác”, rồi “Dùng USB”. Mang USB đó sang đây, cắm vào, và gõ mã đang hiện trên máy mới.',
     stickCode: 'Mã trên máy mới',
     stickTake: 'Thêm máy bằng USB này',
     stickWorking: 'Đang ghi hồ sơ lên USB… Đừng rút ra.',
@@ -50,12 +50,12 @@ export const addMachineVi = {
     open: 'Mở tường lửa',
   },
   enter: {
-    choose: 'Thêm máy này vào văn phòng đã có',
-    found: 'Lập văn phòng mới',
+    choose: 'Cách khác: qua USB, hoặc máy chính chạy bản cũ',
+    found: 'Quay lại',
     title: 'Thêm máy vào văn phòng',
     about:
       'Trên máy chính của văn phòng, mở Cài đặt › Các máy, bấm “Thêm máy” rồi “Cách khác”, và gõ mã hiện ở đó vào đây.',
-    showCode: 'Nếu văn phòng đã có máy chính: ở đó, mở Cài đặt › Các máy, bấm “Thêm máy” và gõ mã này.',
+    showCode: 'Trên máy chính, mở Cài đặt › Các máy, bấm “Thêm máy” và gõ mã này.',
     notFound: 'Máy chính không tìm thấy máy này?',
     addressShown: 'Máy chính hiện địa chỉ của nó sau khi bạn gõ mã.',
     call: 'Gọi địa chỉ này',
@@ -102,7 +102,7 @@ export const addMachineEn: typeof addMachineVi = {
       'The new machine will need a recovery sheet of its own. To add machines by one code, move to one sheet under Settings › Data keys.',
     signInShared: 'Officers sign in there with their shared passwords or their slips.',
     slip: 'You have no shared password yet. Sign in there as {{name}}, with this code as the password. It won’t be shown again.',
-    onNew: 'On the new machine, open Vùng Xa, choose “Add this machine to an office”, and type this code:',
+    onNew: 'On the new machine, open Vùng Xa, choose “Other ways”, and type this code:',
     address: 'If the new machine doesn’t find this one by itself, type its address too: {{address}}',
     until: 'The code is good until {{until}}.',
     compare: '{{name}} asks to join. Does it show these same four words?',
@@ -118,7 +118,7 @@ export const addMachineEn: typeof addMachineVi = {
     byStick: 'The new machine is elsewhere? Use a USB drive',
     byLine: 'Both are on one network: use the short code',
     stickHow:
-      'On the new machine, open Vùng Xa, choose “Add this machine to an office”, then “Use a USB drive”. Bring that USB drive here, plug it in, and type the code that the new machine shows.',
+      'On the new machine, open Vùng Xa, choose “Other ways”, then “Use a USB drive”. Bring that USB drive here, plug it in, and type the code that the new machine shows.',
     stickCode: 'Code on the new machine',
     stickTake: 'Add the machine by this USB drive',
     stickWorking: 'Writing the records on the USB drive… Don’t pull it out.',
@@ -137,13 +137,13 @@ export const addMachineEn: typeof addMachineVi = {
     open: 'Open the firewall',
   },
   enter: {
-    choose: 'Add this machine to an office',
-    found: 'Set up a new office',
+    choose: 'Other ways: by USB drive, or with an older main machine',
+    found: 'Back',
     title: 'Join an office',
     about:
       'On the office’s main machine, open Settings › Machines and press “Add a machine”, then “Other ways”. Type the code that appears there.',
     showCode:
-      'If the office has its main machine: there, open Settings › Machines, press “Add a machine”, and type this code.',
+      'On the main machine, open Settings › Machines, press “Add a machine”, and type this code.',
     notFound: 'The main machine doesn’t find this one?',
     addressShown: 'The main machine shows it once you have typed the code.',
     call: 'Call this address',

@@ -245,7 +245,9 @@ export const officeVi = {
     here: 'máy này',
   },
   setup: {
-    title: 'Lập văn phòng',
+    title: 'Thiết lập máy này',
+    first: 'Đây là máy đầu tiên của văn phòng',
+    further: 'Văn phòng đã có máy chính',
     letter: 'Thư mời của tỉnh',
     letterHint: 'Gõ dòng trong khung của thư. Hồ sơ của văn phòng sẽ được gửi lên tỉnh. Chưa có thư thì để trống.',
     letterShort: 'Hãy gõ đủ địa chỉ, dấu gạch chéo và 20 chữ của mã, hoặc để trống ô này.',
@@ -517,7 +519,9 @@ export const officeEn = {
     here: 'this machine',
   },
   setup: {
-    title: 'Set up your office',
+    title: 'Set up this machine',
+    first: 'This is the office’s first machine',
+    further: 'The office has a main machine',
     letter: 'The province’s letter',
     letterHint:
       'Type the line in its frame. The office’s records will go to the province. Leave it empty if you have none.',

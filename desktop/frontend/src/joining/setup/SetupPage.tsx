@@ -6,20 +6,17 @@ import { Note } from '../../base/ui/Note'
 import { Entrance } from '../../machine/signin/Entrance'
 import css from '../../machine/signin/signin.module.css'
 import { useDraft, WizardDraft } from './draft'
+import { JoinCode } from './JoinCode'
 import { JoinForm } from './JoinForm'
 import { OfficeSetup } from './OfficeSetup'
 import { ProvinceSetup } from './ProvinceSetup'
 
 type Props<Secret> = { api: Api; secret: Secret; onFounded: (signedIn: SignedIn) => void; onJoined: () => void }
 
-/** What else can be begun here. */
-const others = {
-  setup: [
-    { to: 'enter', words: 'enter.choose' },
-    { to: 'foundProvince', words: 'foundProvince.choose' },
-  ],
-  enter: [{ to: 'setup', words: 'enter.found' }],
-  foundProvince: [{ to: 'setup', words: 'foundProvince.back' }],
+/** The words of the way back to the first screen. */
+const back = {
+  enter: 'enter.found',
+  foundProvince: 'foundProvince.back',
 } as const
 
 export function SetupPage({ secret, ...props }: Props<string | null>) {
@@ -41,18 +38,36 @@ function Wizard({ api, secret, onFounded, onJoined }: Props<string>) {
   const { t } = useWords()
   const [way, setWay] = useDraft('way')
   const [step] = useDraft('step')
-  const what = way === 'enter' || way === 'foundProvince' ? way : 'setup'
+  const link = (to: string, words: string) =>
+    step === '' && (
+      <button type="button" className={css.other} onClick={() => setWay(to)}>
+        {words}
+      </button>
+    )
+  if (way === 'enter' || way === 'foundProvince')
+    return (
+      <Entrance title={t(`${way}.title`)} wide>
+        {way === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
+        {way === 'foundProvince' && <ProvinceSetup api={api} secret={secret} onFounded={onFounded} />}
+        {link('', t(back[way]))}
+      </Entrance>
+    )
   return (
-    <Entrance title={t(`${what}.title`)} wide>
-      {what === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
-      {what === 'foundProvince' && <ProvinceSetup api={api} secret={secret} onFounded={onFounded} />}
-      {what === 'setup' && <OfficeSetup api={api} secret={secret} onFounded={onFounded} />}
-      {step === '' &&
-        others[what].map((other) => (
-          <button key={other.to} type="button" className={css.other} onClick={() => setWay(other.to)}>
-            {t(other.words)}
-          </button>
-        ))}
+    <Entrance title={t('setup.title')} wide>
+      <div className={css.ways} data-both={step === '' ? '' : undefined}>
+        <section className={css.form}>
+          {step === '' && <h2>{t('setup.first')}</h2>}
+          <OfficeSetup api={api} secret={secret} onFounded={onFounded} />
+        </section>
+        {step === '' && (
+          <section className={css.form}>
+            <h2>{t('setup.further')}</h2>
+            <JoinCode api={api} secret={secret} onJoined={onJoined} />
+            {link('enter', t('enter.choose'))}
+          </section>
+        )}
+      </div>
+      {link('foundProvince', t('foundProvince.choose'))}
     </Entrance>
   )
 }

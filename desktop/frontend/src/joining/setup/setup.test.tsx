@@ -94,7 +94,7 @@ it('joins an office by its code once the four words are the same, and keeps what
   })
   const onJoined = vi.fn()
   await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={onJoined} />, { api })
-  await userEvent.click(await screen.findByRole('button', { name: 'Thêm máy này vào văn phòng đã có' }))
+  await userEvent.click(await screen.findByRole('button', { name: /^Cách khác/ }))
   await userEvent.type(await screen.findByLabelText('Mã'), 'hd3z-m5fg{Enter}')
   await screen.findByText('Mã gõ sai.')
   await userEvent.type(screen.getByLabelText('Mã'), '{Enter}')
