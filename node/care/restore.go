@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -174,7 +175,9 @@ func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backu
 	if err := obeyLater(ctx, s, set, m); err != nil {
 		return nil, err
 	}
-	err = s.Update(func(tx *store.Tx) error { return BeginEpoch(tx, opts.Now().Unix()) })
+	err = s.Update(func(tx *store.Tx) error {
+		return errors.Join(BeginEpoch(tx, opts.Now().Unix()), rollback.RecordRestore(tx, m.MadeMS, opts.Now().UnixMilli()))
+	})
 	return files, err
 }
 

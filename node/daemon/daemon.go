@@ -38,6 +38,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
@@ -122,6 +123,7 @@ type Daemon struct {
 	scans       *scanstore.Service // nil except on a server
 	engine      *engine.Engine
 	numbers     *reception.Numbers
+	rollback    *rollback.Service // any node with an engine has one
 	journal     journal.Journal
 
 	// Syncing.

@@ -134,6 +134,9 @@ func (d *Daemon) openEngine() (err error) {
 				"use that version, or another --dir: %w", d.dir, err)
 	}
 	d.onClose(d.engine.Close)
+	if err := d.openRollback(); err != nil {
+		return err
+	}
 	d.makeCluster()
 	d.makeRouter()
 	if err := d.openLost(); err != nil {

@@ -83,7 +83,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log,
 		Setup: &api.Setup{
 			Secret: s.secret, Found: s.wizard.FoundOffice, FoundProvince: s.wizard.FoundProvince, Newcomer: s.wizard,
-			ShowCode: s.wizard.ShowCode,
+			ShowCode:     s.wizard.ShowCode,
 			SafeDocument: s.wizard.SafeDocument,
 		},
 		Routes: append(setup.Routes(s.wizard), protection.SheetRoute(s.opts.Rand)),

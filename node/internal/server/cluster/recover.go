@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -97,8 +98,13 @@ func (c *Cluster) becomeOnlyMember(items []part.Item, roster members.Roster, old
 	if err != nil {
 		return err
 	}
+	newestMS, err := rollback.NewestMS(c.cfg.Engine, c.cfg.Now())
+	if err != nil {
+		return err
+	}
 	err = c.cfg.Store.Update(func(tx *store.Tx) error {
 		return errors.Join(
+			rollback.Record(tx, rollback.MemberRecovered, newestMS, c.cfg.Now().UnixMilli()),
 			care.BeginEpoch(tx, max(c.cfg.Now().Unix(), int64(oldEpoch)+1)),
 			tx.PutLocal(engine.KindGroup, certificateName(roster.Group), roster.Group),
 			tx.PutLocal(kindMembers, nameRoster, value),

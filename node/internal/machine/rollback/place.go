@@ -1,0 +1,64 @@
+package rollback
+
+import (
+	"bytes"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// namePlace names the fingerprint of the data directory. The engine keeps one too, but that has also been kept by
+// releases which knew no rollbacks, and a directory that was moved in their time isn't one.
+const namePlace = "place"
+
+// RecordRestore notes, in a store that was just filled from a backup, that it has gone back to when that was made.
+func RecordRestore(tx *store.Tx, madeMS, nowMS int64) error {
+	if err := tx.DeleteLocal(Kind, namePlace); err != nil {
+		return err
+	}
+	return Record(tx, Restored, madeMS, nowMS)
+}
+
+// CheckPlace notices a rollback if dir is a copy of the directory in which the store last ran. newestMS returns the
+// time of the newest thing in the store. If it is nil, a copy is no rollback.
+func (s *Service) CheckPlace(dir string, newestMS func() (int64, error)) error {
+	var kept []byte
+	err := s.cfg.Store.View(func(tx *store.Tx) (err error) {
+		kept, err = tx.Local(Kind, namePlace)
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	place, moved, err := home.Elsewhere(dir, kept)
+	if err != nil || bytes.Equal(place, kept) {
+		return err
+	}
+	var toMS int64
+	if moved = moved && newestMS != nil; moved {
+		if toMS, err = newestMS(); err != nil {
+			return err
+		}
+	}
+	return s.update(func(tx *store.Tx) error {
+		if err := tx.PutLocal(Kind, namePlace, place); err != nil || !moved {
+			return err
+		}
+		return Record(tx, Copied, toMS, s.cfg.Now().UnixMilli())
+	})
+}
+
+// NewestMS returns the time of the newest entry or contact that an engine has.
+func NewestMS(e *engine.Engine, now time.Time) (newest int64, err error) {
+	devices, err := e.Devices()
+	for _, device := range devices {
+		for _, atMS := range []*int64{device.LastHeardMS, device.NewestEntryMS} {
+			if atMS != nil && *atMS <= now.UnixMilli() {
+				newest = max(newest, *atMS)
+			}
+		}
+	}
+	return newest, err
+}

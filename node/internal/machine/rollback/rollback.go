@@ -1,0 +1,116 @@
+// Package rollback is the one place that knows that a machine has gone back in time: it was restored from a backup,
+// its data directory or its whole disk was put back, or it is the survivor of a province's members.
+//
+// Whoever finds that out calls [Service.Notice]. The rollback then stays open, and is shown, until an administrator
+// closes it. Other features ask [Service.Open] whether decisions may be missing, and add what a person must still
+// check with [Service.AddChecks].
+package rollback
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Config holds what a [Service] needs.
+type Config struct {
+	Store *store.Store
+	Now   func() time.Time
+}
+
+// Service keeps a machine's latest rollback. It is safe for concurrent use.
+type Service struct {
+	cfg    Config
+	checks []func(context.Context) ([]Check, error)
+
+	writing sync.Mutex // held from reading the stored state until state is replaced
+	mu      sync.Mutex // guards what follows
+	state   *State     // never changed in place
+	changed chan struct{}
+}
+
+// Check is something that a person must still check after a rollback.
+type Check struct {
+	Text node.Text
+	Page string // the path of the page on which she does it, or empty
+}
+
+// Load returns the service of an open store.
+func Load(cfg Config) (*Service, error) {
+	s := &Service{cfg: cfg, changed: make(chan struct{})}
+	err := cfg.Store.View(func(tx *store.Tx) (err error) {
+		s.state, err = Read(tx)
+		return err
+	})
+	if node.CodeOf(err) == node.Damaged {
+		err = nil // A damaged node must still open, so that it can be repaired.
+	}
+	return s, err
+}
+
+// Notice notes that the machine has gone back to the moment toMS. Further evidence of a rollback that is known already,
+// by a moment before it was noticed, changes nothing.
+func (s *Service) Notice(cause Cause, toMS int64) error {
+	return s.update(func(tx *store.Tx) error { return Record(tx, cause, toMS, s.cfg.Now().UnixMilli()) })
+}
+
+// Recovered notes that the journal has brought back all decisions. Call it after Notice. The counts of calls add up.
+func (s *Service) Recovered(r Recovery) error {
+	return s.update(func(tx *store.Tx) error { return RecordRecovery(tx, r) })
+}
+
+// State returns the rollback that no administrator has closed yet, or nil. The caller must not change it.
+func (s *Service) State() *State {
+	if state := s.latest(); state.IsOpen() {
+		return state
+	}
+	return nil
+}
+
+// Open reports whether decisions may still be missing: no journal has closed the gap, and no administrator the notice.
+func (s *Service) Open() bool {
+	state := s.State()
+	return state != nil && state.Recovery == nil
+}
+
+// Changed returns a channel that is closed when the state next changes.
+func (s *Service) Changed() <-chan struct{} {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.changed
+}
+
+// AddChecks adds a source of what a person must still check. Call it while the parts are constructed.
+func (s *Service) AddChecks(source func(context.Context) ([]Check, error)) {
+	s.checks = append(s.checks, source)
+}
+
+func (s *Service) latest() *State {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.state
+}
+
+// update changes the stored state, and then the one in memory.
+func (s *Service) update(change func(*store.Tx) error) error {
+	s.writing.Lock()
+	defer s.writing.Unlock()
+	var state *State
+	err := s.cfg.Store.Update(func(tx *store.Tx) (err error) {
+		if err = change(tx); err == nil {
+			state, err = Read(tx)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	close(s.changed)
+	s.state, s.changed = state, make(chan struct{})
+	return nil
+}
