@@ -133,8 +133,9 @@ func (a *Auth) adopt(i int, shared memberCopy) error {
 	if err := a.storeWith(next, revisions); err != nil {
 		return err
 	}
-	if before.Hash == shared.Hash && bytes.Equal(before.Factor.key(), shared.Factor.key()) {
-		return nil
+	keepsPassword := before.Hash == "" || before.Hash == shared.Hash
+	if keepsPassword && (before.Factor == nil || bytes.Equal(before.Factor.Key, shared.Factor.key())) {
+		return nil // Nothing was replaced, as on a server that has just joined.
 	}
 	for _, s := range a.sessions {
 		if s.Officer.ID == before.ID {

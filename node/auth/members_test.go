@@ -50,7 +50,11 @@ func TestMembersKeepOlderPasswordsUntilOneIsSet(t *testing.T) {
 	one.withPassword("lan", "the first server")
 	there, _ := two.withPassword("lan", "the second server")
 	one.revisions, two.revisions = nil, nil // as an earlier release has stored them
+	byCode, _ := joined.signIn("lan")
 	exchange(t, shared, one, two, joined)
+	if joined.sessions[byCode.Tag] == nil {
+		t.Error("a session at a new server ends when the first password arrives")
+	}
 	one.must(one.try("a", "lan", "the first server"))
 	two.must(two.try("a", "lan", "the second server"))
 	joined.must(joined.try("a", "lan", "the first server"))

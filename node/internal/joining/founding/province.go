@@ -42,10 +42,10 @@ type ProvinceRequest struct {
 	Sheet keyring.Secret
 
 	// The rest is optional.
-	Key        ed25519.PrivateKey // the province's key, if it was drawn beforehand
-	Admit      bool               // make an admission key
-	Address    string             // where offices reach the server, as a person types it
-	Credential *keyring.Secret    // the key that systemd hands to a protected server
+	Key        *ed25519.PrivateKey // the province's key, if it was drawn beforehand
+	Admit      bool                // make an admission key
+	Address    string              // where offices reach the server, as a person types it
+	Credential *keyring.Secret     // the key that systemd hands to a protected server
 }
 
 func errNoProvince(code string) error {
@@ -80,18 +80,19 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 		config.Scopes = append(config.Scopes, downlink.ScopeOf(commune.Code))
 	}
 	if r.Key == nil {
-		if r.Key, err = identity.NewKey(cfg.Rand); err != nil {
+		r.Key = new(ed25519.PrivateKey)
+		if *r.Key, err = identity.NewKey(cfg.Rand); err != nil {
 			return "", err
 		}
 	}
-	n, err := newProvince(config, machine, r.Key, cfg.Rand)
+	n, err := newProvince(config, machine, *r.Key, cfg.Rand)
 	if err != nil {
 		return "", err
 	}
 	n.secret, n.credential, n.password = r.Sheet, r.Credential, r.Password
 	n.finish = func(ring *keyring.Ring) error { return cfg.equip(r, n, ring) }
 	err = Create(cfg.Dir, func() error {
-		if err := province.PutKey(cfg.Dir, r.Key, r.Passphrase, cfg.Rand); err != nil {
+		if err := province.PutKey(cfg.Dir, *r.Key, r.Passphrase, cfg.Rand); err != nil {
 			return err
 		}
 		return cfg.write(ctx, n)
@@ -122,7 +123,7 @@ func (c Config) equip(r ProvinceRequest, n firstNode, ring *keyring.Ring) error 
 		if !r.Admit {
 			return nil
 		}
-		item, err := admission.NewItem(r.Key, n.config.Province.Name, n.config.Scopes, c.Rand)
+		item, err := admission.NewItem(*r.Key, n.config.Province.Name, n.config.Scopes, c.Rand)
 		if err != nil {
 			return err
 		}

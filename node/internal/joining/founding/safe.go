@@ -57,7 +57,7 @@ func (s *Safe) Document(code string) ([]byte, error) {
 
 // Complete makes a request one for a protected server with these secrets, which admits invited communes by itself.
 func (s *Safe) Complete(r *ProvinceRequest) (err error) {
-	r.Key, r.Passphrase, r.Admit = s.Key, s.Passphrase, true
+	r.Key, r.Passphrase, r.Admit = &s.Key, s.Passphrase, true
 	r.Sheet, err = keyring.SheetSecret(s.Sheet)
 	return err
 }
