@@ -78,6 +78,7 @@ export function useFounding({ machine, submitLabel, ...options }: Options) {
     <SheetForm
       sheet={sheet}
       machine={machine}
+      shared
       onSubmit={found.mutate}
       mutation={found}
       submitLabel={submitLabel}
