@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"context"
+	"errors"
 	"path/filepath"
 	"slices"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
@@ -34,7 +36,7 @@ func (d *Daemon) lock() error {
 		return err
 	}
 	d.onClose(unlock)
-	return home.Finish(d.dir)
+	return errors.Join(home.Finish(d.dir), refound.Finish(d.dir))
 }
 
 // readSelf reads the node's configuration, keys and certificates. A damaged certificate is an error.

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
+	"github.com/vungxa/vungxa/node/internal/joining/refound"
 	"github.com/vungxa/vungxa/node/internal/joining/setup"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
@@ -95,6 +96,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeSheet.Part(),
 		d.passwordsPart(),
 		d.blocks.Part(),
+		d.refoundingPart(),
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
 		d.consecutiveNumbersPart(),
@@ -216,6 +218,7 @@ func describedRoutes() []route.Route {
 		signin.Routes(nil),
 		backups.Routes(nil),
 		blocklist.Routes(nil),
+		refound.Routes(nil),
 		privacy.Routes(nil),
 		residents.Routes(nil),
 		restricted.Routes(nil),

@@ -126,6 +126,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     firewall: vi.fn(() => Promise.resolve({ state: 'clear' as const, ports: [] })),
     openFirewall: vi.fn(refuse),
     blocking: vi.fn(() => Promise.resolve({})),
+    refounding: vi.fn(refuse),
+    refound: vi.fn(refuse),
     blockMachine: vi.fn(refuse),
     numbering: vi.fn(() => Promise.resolve({ today: '2026-11-23', series: [], duplicates: [], machines: [] })),
     appointHolder: vi.fn(refuse),

@@ -124,6 +124,9 @@ func (l *List) Follow(ctx context.Context) error {
 		recorded[b.Device.String()] = true
 		l.obey(b, signed)
 	})
+	if err == nil {
+		err = l.blockFormer(ctx, recorded)
+	}
 	if err := errors.Join(err, l.store()); err != nil {
 		return err
 	}

@@ -144,7 +144,7 @@ func (v *Vault) publish(ctx context.Context, o *office, officer string, machines
 		return err
 	}
 	signed := signedList{List: encoded}
-	if v.reads(o) {
+	if v.reads(o) && !v.lacksRoot(o) {
 		signed.Signer, signed.Signature = v.self(), v.cfg.Self.Sign(append([]byte(listContext), encoded...))
 	} else if signed.Signature, err = identity.IssueMarking(v.cfg.Self.Keys.Office, encoded); err != nil {
 		return err
@@ -159,9 +159,25 @@ func (v *Vault) publish(ctx context.Context, o *office, officer string, machines
 	return v.refresh()
 }
 
+// lacksRoot reports whether this is a main machine whose key has signed none of the lists, in an office without a
+// province. It has then founded the office anew, and a machine that joins could verify no mark.
+func (v *Vault) lacksRoot(o *office) bool {
+	self := v.cfg.Self
+	if self.Keys.Office == nil || len(self.Directory.Above(identity.AuthorityProvince)) > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(o.lists, func(raw []byte) bool {
+		c, ok := v.verify(o.scope, raw)
+		return ok && c.signer == ""
+	})
+}
+
 // reconcile signs this marked machine's list again if another that names it says otherwise, as happens when two
 // machines change the marks while apart. All then end with the machines that both lists have. The caller holds v.mu.
 func (v *Vault) reconcile(ctx context.Context, o *office) error {
+	if v.reads(o) && v.lacksRoot(o) {
+		return v.publish(ctx, o, engine.CopyAuthor, []string{v.self()}, v.self())
+	}
 	differs := slices.ContainsFunc(v.changes(o), func(c change) bool {
 		return c.Version < o.Marks.Version+maxAhead && slices.Contains(c.Machines, v.self()) &&
 			!slices.Equal(c.Machines, o.Marks.Machines)

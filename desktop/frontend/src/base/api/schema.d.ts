@@ -2523,6 +2523,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/refounding": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether a new office can be founded on this PC, and what it would leave behind.
+         * @description Needs the right manage.
+         */
+        get: operations["refounding"];
+        put?: never;
+        /**
+         * Found a new office on this PC, with its records, after the main machine was lost. It can't be undone.
+         * @description Needs the right manage.
+         */
+        post: operations["refound-office"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/sign-in": {
         parameters: {
             query?: never;
@@ -9647,6 +9671,22 @@ export interface components {
             /** @description As a person has typed it from the paper. */
             typed: string;
         };
+        RefoundRequest: {
+            /** @description Of the administrator who is signed in. */
+            password: string;
+            /** @description The new office's. A protected machine needs one. */
+            sheet?: components["schemas"]["RecoverySheet"];
+        };
+        Refounding: {
+            /** @description The machine is protected. */
+            needs_sheet: boolean;
+            /** @description Why it can't be done here. Absent if it can. */
+            obstacle?: components["schemas"]["Text"];
+            /** @description The other PCs, which have to be added again. */
+            others: string[];
+            /** @description The machines that read restricted records, if this can't. */
+            readers: string[];
+        };
         RefusedRecord: {
             /**
              * Format: int64
@@ -16598,6 +16638,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["JoiningState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    refounding: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Refounding"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "refound-office": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RefoundRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Acknowledged"];
                 };
             };
             /** @description A problem */

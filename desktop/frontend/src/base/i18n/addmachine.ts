@@ -142,8 +142,7 @@ export const addMachineEn: typeof addMachineVi = {
     title: 'Join an office',
     about:
       'On the office’s main machine, open Settings › Machines and press “Add a machine”, then “Other ways”. Type the code that appears there.',
-    showCode:
-      'On the main machine, open Settings › Machines, press “Add a machine”, and type this code.',
+    showCode: 'On the main machine, open Settings › Machines, press “Add a machine”, and type this code.',
     notFound: 'The main machine doesn’t find this one?',
     addressShown: 'The main machine shows it once you have typed the code.',
     call: 'Call this address',

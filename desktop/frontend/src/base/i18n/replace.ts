@@ -18,23 +18,17 @@ export const replaceVi = {
     step: {
       revoke: 'Ngăn máy cũ ngay, để người đang giữ nó không lấy thêm và không sửa được gì.',
       passwords:
-        'Đổi mật khẩu của những người từng đăng nhập ở máy đó. Mỗi máy giữ mật khẩu riêng, nên từng người phải bấm vào tên mình và chọn “Đổi mật khẩu” ở mọi máy mình dùng.',
+        'Cho mọi người đặt mật khẩu mới: in phiếu mới ở Cài đặt › Cán bộ. Nếu văn phòng chưa dùng mật khẩu chung, từng người bấm “Đổi mật khẩu” ở mọi máy mình dùng.',
       keep: 'Đừng cắt máy cũ và đừng bật lại nó. Máy khôi phục mang danh tính của máy cũ, nên sẽ bị cắt theo.',
       restore:
         'Cài Vùng Xa lên máy mới, không lập văn phòng. Khôi phục bằng lệnh sau, rồi khởi động Vùng Xa. Nếu máy cũ chưa được bảo vệ, thêm --identity và tệp khóa khôi phục. Ở hộp có bảng chọn, chọn “Khôi phục từ bản sao lưu”.',
       rejoin: 'Nếu bản sao lưu có từ trước khi tham gia tỉnh, gõ lại mã cũ ở Cài đặt › Kết nối với tỉnh.',
       letter: 'Tỉnh in thư mời có mã mới và gửi cho xã.',
-      found:
-        'Cài Vùng Xa lên máy mới và lập lại văn phòng của xã, không khôi phục. Gõ mã mới ở Cài đặt › Kết nối với tỉnh.',
+      found: 'Cài Vùng Xa lên máy mới và gõ thư mời ngay ở trang đầu. Đừng khôi phục bản sao lưu.',
       certify:
-        'Tỉnh chứng nhận ở trang Mời các xã, rồi xã đồng ý ở Cài đặt › Kết nối với tỉnh. Hồ sơ đã tới tỉnh tự về máy mới, qua mạng hoặc USB.',
-      digit: 'Trước khi tiếp nhận hồ sơ, ở Cài đặt › Các máy, chọn cho máy mới một đầu số chưa máy nào dùng.',
+        'Tỉnh bấm “Chứng nhận” ở trang Mời các xã. Hồ sơ tự về máy mới, và các máy khác trong cùng mạng tự tìm thấy nó.',
       officers:
-        'Ở Cài đặt › Cán bộ, cấp mã đăng nhập ở máy mới cho từng người. Nếu máy cũ được đọc hồ sơ hạn chế, hãy đánh dấu máy mới và xin tỉnh cấp lại khóa.',
-      pcs: 'Bật các máy khác trong cùng mạng. Trong vài phút chúng tự tìm thấy máy mới và gửi những gì còn giữ. Trên Windows, mở tường lửa nếu Cài đặt › Các máy nhắc. Máy nào vẫn không kết nối, hãy lấy hồ sơ ra bằng vungxa rescue --all, cất thư mục dữ liệu đi rồi thêm lại.',
-      inbox: 'Ở các máy đó, mở “Việc cần xem”: những gì máy cũ lưu mà chưa tới tỉnh nằm ở đó. Lưu lại cái đúng.',
-      rescueBackup:
-        'Mở bản sao lưu vào một thư mục tạm, chỉ để lấy việc ra. Nếu máy cũ chưa được bảo vệ, thêm --identity và tệp khóa khôi phục.',
+        'Ở Cài đặt › Cán bộ, in phiếu mới để mọi người đặt mật khẩu mới. Nếu máy cũ được đọc hồ sơ hạn chế, hãy đánh dấu máy mới và xin tỉnh cấp lại khóa.',
       rescue:
         'Nếu còn dữ liệu của máy cũ (chính máy đó, hoặc một bản đã khôi phục), lấy những việc chưa gửi bằng lệnh sau. Xem từng bảng trong tệp, Nhập từ Excel ở máy mới và đính kèm lại các tệp. Sau đó xóa tệp và thư mục đó.',
       retire:
@@ -43,10 +37,26 @@ export const replaceVi = {
       foundAlone:
         'Cài Vùng Xa lên máy mới và lập văn phòng mới, không khôi phục. Thêm lại cán bộ, thôn và các cài đặt.',
       moveAll:
-        'Lấy mọi hồ sơ bằng lệnh sau, ở máy còn lại hoặc từ thư mục tạm. Ở máy mới, Nhập từ Excel từng bảng và đính kèm lại các tệp. Lịch sử sửa không đi theo.',
+        'Lấy mọi hồ sơ ra khỏi bản sao lưu bằng các lệnh sau. Ở máy mới, Nhập từ Excel từng bảng và đính kèm lại các tệp. Lịch sử sửa không đi theo.',
       nothingLeft: 'Không nơi nào còn giữ hồ sơ cũ. Hãy nhập lại từ sổ giấy hoặc từ các tệp đã xuất.',
-      addAgain: 'Khi máy mới đã đủ hồ sơ, cất thư mục dữ liệu của từng máy còn lại đi, rồi thêm chúng như máy mới.',
+      addAgain:
+        'Ở từng máy khác, đóng Vùng Xa và đổi tên thư mục dữ liệu. Rồi mở lại và thêm nó như máy mới. Trước đó máy ấy không đồng bộ với ai ở đây, và vẫn tin máy cũ.',
       finish: 'Ở Cài đặt › Sao lưu, xem máy mới đã tự sao lưu hằng ngày chưa. Hộp đã được bảo vệ cần khóa mới của nó.',
+      unsent:
+        'Lấy lại những việc chưa tới tỉnh. Ở các máy khác, chúng nằm trong “Việc cần xem”. Từ bản sao lưu, lấy ra bằng các lệnh sau rồi Nhập từ Excel ở máy mới.',
+      refound:
+        'Chọn một máy còn lại làm máy chính của văn phòng mới, giữ nguyên hồ sơ, tệp và cán bộ. Máy cũ và khóa của nó không còn giá trị ở đó.',
+    },
+    refound: {
+      open: 'Lấy máy này làm máy chính…',
+      submit: 'Lập văn phòng mới',
+      others:
+        'Trước hết hãy cho các máy sau đồng bộ với máy này, vì những gì chỉ chúng giữ sẽ không đi theo: {{names}}.',
+      readers:
+        'Máy này không đọc được hồ sơ hạn chế người xem, và sau bước này không máy nào của văn phòng mới đọc được nữa. Hãy làm việc này ở {{names}}, nếu máy đó vẫn còn.',
+      lose: 'Vẫn làm, chấp nhận mất hồ sơ hạn chế người xem',
+      forGood: 'Việc này không hoàn lại được.',
+      password: 'Sau đó bạn sẽ đặt một mật khẩu riêng cho máy này, khác với mật khẩu chung.',
     },
     trapped: 'Để văn phòng làm việc lại và không mất việc chưa gửi:',
     trappedPC: 'Nếu đây không phải máy chính, chỉ cần làm bước cuối rồi thêm lại máy này như một máy mới.',
@@ -83,24 +93,17 @@ export const replaceEn: typeof replaceVi = {
     step: {
       revoke: 'Shut the old machine out now, so that whoever has it can neither get nor change anything.',
       passwords:
-        'Change the passwords of everyone who has signed in on it. Each machine keeps its own, so each of them has to click her name and choose “Change password” on every machine that she uses.',
+        'Have everyone choose a new password: print new slips under Settings › Officers. In an office without shared passwords, each of them presses “Change password” on every machine that she uses.',
       keep: 'Don’t revoke the old machine, and never start it again. The restored one has its identity, and would be revoked with it.',
       restore:
         'Install Vùng Xa on the new machine, but don’t found an office. Restore with this command, and start Vùng Xa. If the old machine wasn’t protected, add --identity with the recovery key’s file. On a box with a menu, choose “Restore a backup”.',
       rejoin: 'If the backup is from before the office joined, type the old code under Settings › Join the province.',
       letter: 'The province prints a letter with a new code, and sends it to the commune.',
-      found:
-        'Install Vùng Xa on the new machine and found the commune’s office again, without restoring. Type the new code under Settings › Join the province.',
+      found: 'Install Vùng Xa on the new machine, and type the letter on its first page. Don’t restore a backup.',
       certify:
-        'The province certifies the office under Invite communes, and the office agrees under Settings › Join the province. The records that had reached the province come back, by network or USB drive.',
-      digit: 'Before it receives dossiers, give the new machine a digit that none has had, under Settings › Machines.',
+        'The province presses “Certify” under Invite communes. The records then come back by themselves, and the office’s other machines find the new one on their network.',
       officers:
-        'Under Settings › Officers, give everyone a sign-in code for the new machine. If the old one could read restricted records, mark the new one and ask the province for the keys.',
-      pcs: 'Turn on the other machines, on the same network. Within minutes they find the new one and send what they hold. On Windows, open the firewall if Settings › Machines asks for it. If one still doesn’t connect, take its records out with vungxa rescue --all, put its data directory away, and add it again.',
-      inbox:
-        'On those machines, open “Needs a decision”. It lists the old machine’s saves that hadn’t reached the province. Save again what is right.',
-      rescueBackup:
-        'Open the backup into a spare directory, only to take work out. If the old machine wasn’t protected, add --identity with the recovery key’s file.',
+        'Under Settings › Officers, print new slips, so that everyone chooses a new password. If the old machine could read restricted records, mark the new one and ask the province for the keys.',
       rescue:
         'If you have the old machine’s data, on itself or in a restored copy, take the unsent work out with this command. Look through each workbook, import it on the new machine, and attach the files again. Then remove the archive and that directory.',
       retire:
@@ -109,12 +112,26 @@ export const replaceEn: typeof replaceVi = {
       foundAlone:
         'Install Vùng Xa on the new machine and found a new office, without restoring. Enter the officers, hamlets and settings again.',
       moveAll:
-        'Take all records out with this command, on a surviving machine or from the spare directory. Import each workbook on the new machine, and attach the files again. The history of changes doesn’t move.',
+        'Take all records out of the backup with these commands. Import each workbook on the new machine, and attach the files again. The history of changes doesn’t move.',
       nothingLeft: 'The old records are nowhere else. Enter them again from paper, or from earlier exports.',
       addAgain:
-        'When the new machine has all records, put the other machines’ data directories away, and add them as new machines.',
+        'On each other PC, close Vùng Xa and rename its data directory. Then start it, and add it as a new machine. Until then it syncs with nobody here, and still trusts the old machine.',
       finish:
         'Under Settings › Backup, check that the new machine makes daily backups. A protected box needs a new key of its own.',
+      unsent:
+        'Bring back work that hadn’t reached the province. On the other machines it waits under “Needs a decision”. From a backup, take it out with these commands, and import the workbooks on the new machine.',
+      refound:
+        'Make one of the remaining PCs the main machine, in a new office with all its records, files and officers. The old machine and its key no longer count there.',
+    },
+    refound: {
+      open: 'Make this PC the main machine…',
+      submit: 'Found the new office',
+      others: 'First let these PCs sync with this one, since what only they hold stays behind: {{names}}.',
+      readers:
+        'This PC can’t read the restricted records, and after this step no machine of the new office can. Do it on {{names}}, if you still have that.',
+      lose: 'Go on without the restricted records',
+      forGood: 'This can’t be undone.',
+      password: 'Afterwards you choose a password for this machine, which must differ from your shared one.',
     },
     trapped: 'To get the office working again without losing unsent work:',
     trappedPC: 'If this isn’t the main machine, do only the last step, and then add it again as a new machine.',

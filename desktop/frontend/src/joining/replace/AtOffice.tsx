@@ -8,6 +8,7 @@ import { BlockForm } from '../../machine/settings/BlockMachine'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { ReplaceDialog } from './Guide'
+import { Refound } from './Refound'
 
 export function ReplaceAtOffice({ machine, close }: { machine: CoveredDevice; close: () => void }) {
   const { t, language } = useWords()
@@ -35,7 +36,12 @@ export function ReplaceAtOffice({ machine, close }: { machine: CoveredDevice; cl
       main={machine.role === 'box'}
       revoked={machine.lost !== undefined}
       joined={province !== ''}
-      controls={{ revoke: block, retire: province === '' ? block : call, letter: call }}
+      controls={{
+        revoke: block,
+        retire: province === '' ? block : call,
+        letter: call,
+        refound: <Refound close={close} />,
+      }}
       close={close}
     />
   )

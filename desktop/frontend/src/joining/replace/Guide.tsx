@@ -67,11 +67,11 @@ function Question({ id, answer, onAnswer, disabled = false }: QuestionProps) {
 
 export function Steps({ steps, controls = {} }: { steps: Step[]; controls?: Props['controls'] }) {
   const { t } = useWords()
-  const commands: Partial<Record<Step, string>> = {
-    restore: t('replace.command.restore'),
-    rescueBackup: t('replace.command.rescueBackup'),
-    rescue: t('replace.command.rescue'),
-    moveAll: t('replace.command.moveAll'),
+  const commands: Partial<Record<Step, string[]>> = {
+    restore: [t('replace.command.restore')],
+    rescue: [t('replace.command.rescue')],
+    unsent: [t('replace.command.rescueBackup'), t('replace.command.rescue')],
+    moveAll: [t('replace.command.rescueBackup'), t('replace.command.moveAll')],
   }
   return (
     <div className={css.guide}>
@@ -79,7 +79,9 @@ export function Steps({ steps, controls = {} }: { steps: Step[]; controls?: Prop
         {steps.map((step) => (
           <li key={step} data-step={step}>
             {t(`replace.step.${step}`)}
-            {step in commands && <code>{commands[step]}</code>}
+            {commands[step]?.map((command) => (
+              <code key={command}>{command}</code>
+            ))}
             {step in controls && <div>{controls[step]}</div>}
           </li>
         ))}

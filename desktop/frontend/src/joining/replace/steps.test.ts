@@ -15,13 +15,17 @@ it('never restores a machine that is stolen or revoked, and never revokes a rest
 
 it('always ends with exactly one new machine', () => {
   for (const situation of situations)
-    expect(stepsFor(situation).filter((step) => ['restore', 'found', 'foundAlone', 'add'].includes(step))).toHaveLength(
-      1,
-    )
+    expect(
+      stepsFor(situation).filter((step) => ['restore', 'found', 'foundAlone', 'refound', 'add'].includes(step)),
+    ).toHaveLength(1)
 })
 
 it('revokes a stolen main machine first, and a broken one after the other machines have sent its saves', () => {
   const main = { main: true, revoked: false, joined: true, backup: false, survivor: true }
   expect(stepsFor({ ...main, stolen: true })[0]).toBe('revoke')
-  expect(stepsFor({ ...main, stolen: false }).slice(-3)).toEqual(['pcs', 'retire', 'finish'])
+  expect(stepsFor({ ...main, stolen: false }).at(-1)).toBe('retire')
+})
+
+it('never has more than six steps', () => {
+  for (const situation of situations) expect(stepsFor(situation).length).toBeLessThanOrEqual(6)
 })

@@ -24,31 +24,11 @@ function chosen({ main, revoked, joined, stolen, backup, survivor }: Situation):
   // A broken machine is revoked last, so that its saves on the other machines still count.
   const revokeLast = !stolen && !revoked && 'retire'
   if (!main) return [revokeFirst, stolen && 'passwords', 'add', 'rescue', revokeLast]
-  if (backup && !stolen && !revoked)
-    return ['keep', 'restore', joined && 'rejoin', 'digit', survivor && 'pcs', 'finish']
-  if (joined)
-    return [
-      revokeFirst,
-      stolen && 'passwords',
-      'letter',
-      'found',
-      'certify',
-      'digit',
-      'officers',
-      survivor && 'pcs',
-      survivor && (stolen || revoked) && 'inbox',
-      backup && 'rescueBackup',
-      (backup || revoked) && 'rescue',
-      revokeLast,
-      'finish',
-    ]
-  return [
-    stolen && 'passwords',
-    'foundAlone',
-    !survivor && backup && 'rescueBackup',
-    survivor || backup ? 'moveAll' : 'nothingLeft',
-    'digit',
-    survivor && 'addAgain',
-    'finish',
-  ]
+  if (backup && !stolen && !revoked) return ['keep', 'restore', joined && 'rejoin', 'finish']
+  if (joined) {
+    const unsent = backup || revoked || (survivor && stolen)
+    return [revokeFirst, 'letter', 'found', 'certify', 'officers', unsent && 'unsent', revokeLast]
+  }
+  if (survivor) return ['refound', 'passwords', 'addAgain', 'finish']
+  return ['foundAlone', backup ? 'moveAll' : 'nothingLeft']
 }

@@ -28,7 +28,7 @@ export function RevokedPage({ why }: { why: Reason }) {
         {pick(why, language)}
       </Note>
       <p>{t('replace.trapped')}</p>
-      <Steps steps={['letter', 'found', 'certify', 'digit', 'officers', 'rescue']} />
+      <Steps steps={['letter', 'found', 'certify', 'officers', 'rescue']} />
       <p>{t('replace.trappedPC')}</p>
     </Entrance>
   )

@@ -1,0 +1,109 @@
+// This PC becomes the main machine of a new office, in place of a lost one.
+import { Button, Checkbox } from '@mantine/core'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { Api } from '../../base/api/client'
+import type { Schemas } from '../../base/api/calls'
+import { useApi, useNode } from '../../base/api/queries'
+import { pick, useWords } from '../../base/i18n'
+import { Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { Loaded } from '../../base/ui/Page'
+import { readSession } from '../../base/api/session'
+import { OwnPassword } from '../../machine/protection/OfficeSheet'
+import { SheetForm, useSheet } from '../../machine/protection/Sheet'
+
+const retryMs = 500
+const retries = 60
+
+export function Refound({ close }: { close: () => void }) {
+  const { t, language } = useWords()
+  const plan = useQuery({ queryKey: ['refounding'], queryFn: useApi().refounding })
+  const [begun, setBegun] = useState(false)
+  const [accepted, setAccepted] = useState(false)
+  return (
+    <Loaded query={plan}>
+      {({ obstacle, others, readers, needs_sheet }) => {
+        if (obstacle !== undefined) return <Note tone="wait">{pick(obstacle, language)}</Note>
+        if (begun) return <Confirmation needsSheet={needs_sheet} done={close} cancel={() => setBegun(false)} />
+        return (
+          <>
+            {others.length > 0 && <p>{t('replace.refound.others', { names: others.join(', ') })}</p>}
+            {readers.length > 0 && (
+              <Note tone="bad">
+                <p>{t('replace.refound.readers', { names: readers.join(', ') })}</p>
+                <Checkbox
+                  label={t('replace.refound.lose')}
+                  checked={accepted}
+                  onChange={(event) => setAccepted(event.currentTarget.checked)}
+                />
+              </Note>
+            )}
+            <Button size="xs" disabled={readers.length > 0 && !accepted} onClick={() => setBegun(true)}>
+              {t('replace.refound.open')}
+            </Button>
+          </>
+        )
+      }}
+    </Loaded>
+  )
+}
+
+/** The new sheet gives her a sign-in code once the node has opened again, so she chooses this machine's password. */
+async function codeBySheet(api: Api, code: string, officer: string): Promise<string> {
+  for (let tried = 1; ; tried++) {
+    try {
+      return (await api.recover({ code, officer })).sign_in_code
+    } catch (error) {
+      if (tried === retries) throw error
+      await new Promise((resolve) => setTimeout(resolve, retryMs))
+    }
+  }
+}
+
+type ConfirmationProps = { needsSheet: boolean; done: () => void; cancel: () => void }
+
+function Confirmation({ needsSheet, done, cancel }: ConfirmationProps) {
+  const { t } = useWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const node = useNode().data
+  const officer = readSession()?.officer.id ?? ''
+  const sheet = useSheet(api)
+  const [password, setPassword] = useState('')
+  const send = useMutation({
+    mutationFn: async (request: Schemas['RefoundRequest']) => {
+      await api.refound(request)
+      if (request.sheet !== undefined) location.hash = `code=${await codeBySheet(api, request.sheet.code, officer)}`
+    },
+    onSuccess: () => {
+      done()
+      void client.invalidateQueries()
+    },
+    gcTime: 0,
+  })
+  const form = { mutation: send, submitLabel: t('replace.refound.submit'), onCancel: cancel }
+  const fields = (
+    <>
+      <OwnPassword value={password} onChange={setPassword} />
+      <p>
+        {t('replace.refound.forGood')} {needsSheet && t('replace.refound.password')}
+      </p>
+    </>
+  )
+  return needsSheet ? (
+    <SheetForm
+      {...form}
+      shared
+      sheet={sheet}
+      machine={node?.commune?.name ?? ''}
+      onSubmit={(typedBack) => send.mutate({ password, sheet: typedBack })}
+    >
+      {fields}
+    </SheetForm>
+  ) : (
+    <Form {...form} onSubmit={() => send.mutate({ password })}>
+      {fields}
+    </Form>
+  )
+}

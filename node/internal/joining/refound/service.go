@@ -1,0 +1,163 @@
+package refound
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/jsontype"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// Config is what a Service needs.
+type Config struct {
+	Self *home.Self
+	Ring *keyring.Ring
+	// Connected reports whether a machine is syncing with this one now.
+	Connected func(crdt.Device) bool
+	// IsMarked reports whether a machine may read restricted records.
+	IsMarked func(crdt.Device) bool
+	// Reopen has the node close, calls change, and opens the node again.
+	Reopen func(ctx context.Context, change func(dir string) error) error
+	Audit  func(context.Context, acts.Act) error
+	Now    func() time.Time
+	Rand   io.Reader
+}
+
+// Service lets an administrator found a new office on this PC.
+type Service struct{ cfg Config }
+
+// New returns a Service.
+func New(cfg Config) *Service { return &Service{cfg} }
+
+// Part returns what refounding adds to an office's machine.
+func (s *Service) Part() part.Part { return part.Part{Name: "refounding", Routes: Routes(s)} }
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	refound := route.Post("/office/refounding", schema.Manage, "refound-office",
+		"Found a new office on this PC, with its records, after the main machine was lost. It can't be undone.")
+	refound.Local = true
+	return []route.Route{
+		route.New(route.Get("/office/refounding", schema.Manage, "refounding",
+			"Whether a new office can be founded on this PC, and what it would leave behind."), s.describe),
+		route.New(refound, s.refound),
+	}
+}
+
+// Refounding says what founding a new office on this PC would mean.
+type Refounding struct {
+	Obstacle   *node.Text            `json:"obstacle,omitempty" doc:"Why it can't be done here. Absent if it can."`
+	NeedsSheet bool                  `json:"needs_sheet" doc:"The machine is protected."`
+	Others     jsontype.List[string] `json:"others" doc:"The other PCs, which have to be added again."`
+	Readers    jsontype.List[string] `json:"readers" doc:"The machines that read restricted records, if this can't."`
+}
+
+func (s *Service) describe(context.Context, route.Caller, *struct{}) (Refounding, error) {
+	self := s.cfg.Self
+	answer := Refounding{NeedsSheet: self.Config.Protected}
+	if err := s.obstacle(); err != nil {
+		answer.Obstacle = new(node.Reason(err))
+	}
+	for _, machine := range self.Directory.All() {
+		if machine.Device == self.Claims.Device || self.Directory.IsBlocked(machine.Device) {
+			continue
+		}
+		if machine.Role == identity.RoleLaptop {
+			answer.Others = append(answer.Others, machine.Name)
+		}
+		if s.cfg.IsMarked(machine.Device) && !s.cfg.IsMarked(self.Claims.Device) {
+			answer.Readers = append(answer.Readers, machine.Name)
+		}
+	}
+	return answer, nil
+}
+
+func (s *Service) obstacle() error {
+	self := s.cfg.Self
+	if self.Keys.Office != nil {
+		return node.Errorf(node.Conflict, "Máy này đang là máy chính của văn phòng.",
+			"this is the office's main machine")
+	}
+	for _, machine := range self.Directory.All() {
+		switch {
+		case machine.Role == identity.RoleHub:
+			return node.Errorf(node.Conflict, "Văn phòng đã kết nối với tỉnh. Hãy xin tỉnh thư mời mới.",
+				"the office has joined its province; ask there for a new letter")
+		case machine.Role == identity.RoleBox && s.cfg.Connected(machine.Device):
+			return node.Errorf(node.Conflict, "%s đang kết nối với máy này, nên chưa bị mất. Hãy tắt nó trước.",
+				"%s is connected to this machine, so it isn't lost; turn it off first", machine.Name)
+		}
+	}
+	return nil
+}
+
+// RefoundRequest confirms a refounding.
+type RefoundRequest struct {
+	Password string                 `json:"password" maxLength:"256" doc:"Of the administrator who is signed in."`
+	Sheet    *payload.RecoverySheet `json:"sheet,omitempty" doc:"The new office's. A protected machine needs one."`
+}
+
+func (s *Service) refound(ctx context.Context, caller route.Caller, in *struct{ Body RefoundRequest }) (
+	begun protection.Acknowledged, err error,
+) {
+	if err := s.obstacle(); err != nil {
+		return begun, err
+	}
+	sheet, err := s.sheetOf(in.Body)
+	if err != nil {
+		return begun, err
+	}
+	if err := caller.Confirm(ctx, in.Body.Password); err != nil {
+		return begun, err
+	}
+	self := s.cfg.Self
+	p, err := newPlan(self, s.cfg.Ring.Keys(), s.cfg.Rand)
+	if err != nil {
+		return begun, err
+	}
+	event := acts.Act{Kind: acts.Found, By: caller.Officer.Name, About: self.Claims.Issuer, Why: "máy chính bị mất"}
+	if err := s.cfg.Audit(ctx, event); err != nil {
+		return begun, err
+	}
+	return begun, s.cfg.Reopen(ctx, func(dir string) error {
+		if err := s.keepSheet(dir, sheet); err != nil {
+			return err
+		}
+		return p.begin(dir)
+	})
+}
+
+// sheetOf returns the secret of the request's sheet, which is empty on an unprotected machine.
+func (s *Service) sheetOf(r RefoundRequest) (keyring.Secret, error) {
+	switch {
+	case !s.cfg.Self.Config.Protected:
+		return keyring.Secret{}, nil
+	case r.Sheet == nil:
+		return keyring.Secret{}, node.Errorf(node.Invalid, "Văn phòng mới cần một tờ khôi phục mới.",
+			"the new office needs a new recovery sheet")
+	}
+	return protection.SheetSecret(*r.Sheet)
+}
+
+// keepSheet comes before the plan, because no shared password unlocks a main machine.
+func (s *Service) keepSheet(dir string, sheet keyring.Secret) error {
+	if sheet.Kind != keyring.Sheet {
+		return nil
+	}
+	ring, err := keyring.Open(dir, s.cfg.Rand, s.cfg.Ring.Secret())
+	if err != nil {
+		return err
+	}
+	return ring.SetOfficeSheet(sheet, protection.SheetLabel(s.cfg.Now()))
+}
