@@ -12,7 +12,6 @@ import (
 	"context"
 	"crypto/ed25519"
 	"encoding/base64"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -21,7 +20,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -36,8 +34,7 @@ import (
 )
 
 const (
-	keeper          = "passwords" // of both collections, and the kind of this machine's local item
-	itemMemory      = "memory"
+	keeper          = "passwords" // of both collections, and the kind of this machine's local items
 	collection      = "credentials"
 	fieldCredential = "DaKy"
 	program         = "vungxa" // the author of the entries that no officer has asked for
@@ -60,7 +57,7 @@ type Config struct {
 	Pack    *schema.Pack
 	Auth    func() *auth.Auth
 	KeyFile func() KeyFile
-	// Shares reports whether the office shares its access. Only then does its main machine make slips.
+	// Shares reports whether the office shares its access. It must not block.
 	Shares func() bool
 	// IsMarked reports whether a machine may read restricted records. It must not block.
 	IsMarked func(crdt.Device) bool
@@ -77,25 +74,13 @@ type Service struct {
 	protected bool
 	wake      loop.Signal
 
-	// Package auth reads these while it holds its own lock.
-	history atomic.Pointer[history]
-	shares  atomic.Bool
+	history atomic.Pointer[history] // package auth reads it while it holds its own lock
 
 	mu       sync.Mutex // held while credentials are read or written; guards the fields below
 	memory   memory
-	stored   string // the local item as it was last written
-	followed string // what the last pass that succeeded has worked from
-}
-
-// memory is what a machine keeps in a local item. Deleting a record takes none of it back.
-type memory struct {
-	Credentials [][]byte `json:"credentials,omitempty"` // all verified
-	// Superseded names the officers whose password of this machine is to end, once their shared one unlocks it.
-	Superseded []string `json:"superseded,omitempty"`
-	// Ordinary is set on an ordinary PC, for commands that run while the node doesn't.
-	Ordinary bool `json:"ordinary,omitempty"`
-	// CaughtUp is set once the records have brought all the credentials with which this machine was added.
-	CaughtUp bool `json:"caught_up,omitempty"`
+	verified [][]byte // all credentials, in the order in which they were verified
+	stored   string   // the memory's item as it was last written
+	followed string   // what the last pass that succeeded has worked from
 }
 
 // New returns a Service that knows no credentials until its part is opened.
@@ -116,31 +101,14 @@ func (s *Service) Part() part.Part {
 }
 
 func (s *Service) open() error {
-	stored, err := s.cfg.Engine.Local(keeper, itemMemory)
-	if err != nil && node.CodeOf(err) != node.Damaged {
-		return fmt.Errorf("read the shared passwords: %w", err)
+	if err := s.remember(s.cfg.Engine.Local); err != nil {
+		return err
 	}
-	s.remember(stored)
 	if _, s.protected = s.cfg.Auth().Policy(); s.protected {
 		s.cfg.Auth().Shared = s
 	}
-	_, err = s.takeRecords()
+	_, err := s.takeRecords()
 	return err
-}
-
-// remember loads the local item. If that is unreadable, the records say the same, unless they were tampered with.
-func (s *Service) remember(stored []byte) {
-	if json.Unmarshal(stored, &s.memory) != nil {
-		s.memory = memory{}
-	}
-	var verified []*credential
-	for _, raw := range s.memory.Credentials {
-		if c, ok := parse(raw); ok {
-			verified = append(verified, c)
-		}
-	}
-	s.stored = string(stored)
-	s.history.Store(new(history{}.plus(verified)))
 }
 
 func (s *Service) scope() crdt.Scope { return s.cfg.Self.Config.Scopes[0] }
@@ -149,7 +117,7 @@ func (s *Service) account(officer string) account { return (*s.history.Load())[o
 
 // Shares reports whether the office shares its access. Passwords outlast the main machine that began that. It doesn't
 // block.
-func (s *Service) Shares() bool { return s.shares.Load() }
+func (s *Service) Shares() bool { return len(*s.history.Load()) > 0 || s.cfg.Shares() }
 
 // The kinds of machine, by what a shared password does there.
 const (
@@ -202,7 +170,6 @@ func (s *Service) Follow(ctx context.Context) error {
 
 // follow is Follow for a caller that holds s.mu.
 func (s *Service) follow(ctx context.Context) error {
-	s.shares.Store(len(*s.history.Load()) > 0 || s.cfg.Shares())
 	officers := s.cfg.Auth().Officers()
 	from := fmt.Sprint(s.cfg.Engine.Revision(collection), s.Shares(), s.kind(), s.cfg.Now().Unix()/3600, officers,
 		s.cfg.Auth().PasswordStamps())
@@ -251,17 +218,16 @@ func (s *Service) takeRecords() (recorded [][]byte, err error) {
 		}
 	}
 	for _, c := range added {
-		s.memory.Credentials = append(s.memory.Credentials, c.raw)
+		s.verified = append(s.verified, c.raw)
 	}
 	s.history.Store(&next)
-	s.shares.Store(len(next) > 0 || s.cfg.Shares())
 	s.memory.Ordinary = s.kind() == kindOrdinary
 	return recorded, s.store()
 }
 
 // noteChange does what follows from a new credential, if that is an officer's second or later password.
 func (s *Service) noteChange(a account, c *credential) error {
-	if c.isSlip() || !a.hasChanged() || a.find(c.id) == nil {
+	if c.isSlip() || a.find(c.id) == nil || !a.hasChanged() {
 		return nil
 	}
 	if s.kind() == kindOrdinary && !slices.Contains(s.memory.Superseded, c.Officer) {
@@ -275,18 +241,6 @@ func (s *Service) noteChange(a account, c *credential) error {
 	return readonly.Ignore(s.cfg.Notices.ForgetRead(c.Officer))
 }
 
-// store writes the local item. On a full disk the credentials are used all the same.
-func (s *Service) store() error {
-	encoded, err := json.Marshal(s.memory)
-	if err != nil || string(encoded) == s.stored || len(s.memory.Credentials) == 0 {
-		return err
-	}
-	if err = s.cfg.Engine.StoreLocal(keeper, itemMemory, encoded); err == nil {
-		s.stored = string(encoded)
-	}
-	return readonly.Ignore(err)
-}
-
 // restoreRecords has the main machine write again what was deleted or altered, for machines that have yet to see it.
 func (s *Service) restoreRecords(ctx context.Context, recorded [][]byte) error {
 	if s.cfg.Self.Claims.Role != identity.RoleBox {
@@ -296,7 +250,7 @@ func (s *Service) restoreRecords(ctx context.Context, recorded [][]byte) error {
 	for _, raw := range recorded {
 		there[string(raw)] = true
 	}
-	missing := slices.DeleteFunc(slices.Clone(s.memory.Credentials), func(raw []byte) bool { return there[string(raw)] })
+	missing := slices.DeleteFunc(slices.Clone(s.verified), func(raw []byte) bool { return there[string(raw)] })
 	return s.save(ctx, program, missing...)
 }
 

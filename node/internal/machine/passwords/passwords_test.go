@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -312,4 +313,27 @@ func TestLargestOfficeGetsItsSlipsAndPasswords(t *testing.T) {
 	main.start(main.cfg)
 	equal(t, "officers with a password", len(main.stateFor(hoa).WithPassword), auth.MaxOfficers)
 	equal(t, "machines behind", main.stateFor(o.officers[auth.MaxOfficers-1]).Behind, []string{"PC b"})
+}
+
+func TestThousandsOfChangesStopNoMachineFromStartingOrBeingMarked(t *testing.T) {
+	o, main, a, _ := newOffice(t)
+	main.change(thang, main.slipFor(thang), first)
+	code := main.slipFor(lan)
+	meet(main, a)
+	signer := a.account(lan.ID).slip
+	key, keys := keyring.KeysOfSlip(code, signer.Salt).Sign, quickKeys(first, signer.Salt)
+	var changes [][]byte
+	for size := 0; size < store.MaxValue*3/4; size += len(signer.raw) { // They are stored in base64.
+		signer, _ = parse(testkit.Must(account{}.successor(signer, key, keys)))
+		key, changes = keys.Sign, append(changes, signer.raw)
+	}
+	check(t, a.save(t.Context(), program, changes...))
+	a.start(a.cfg)
+	o.marked[a.cfg.Self.Claims.Device] = true
+	a.runLoops()
+	a.want(thang, first, nothing)
+
+	remembered := New(Config{})
+	check(t, remembered.remember(a.engine.Local))
+	equal(t, "her remembered credentials", len(remembered.account(lan.ID).all), len(changes)+1)
 }

@@ -49,7 +49,7 @@ func (s *Service) state(_ context.Context, caller route.Caller, _ *struct{}) (Sh
 	state := SharedPasswordsState{
 		Behind: []string{}, Machines: []PasswordMachine{}, WithPassword: []string{}, WithSlip: []string{},
 	}
-	if state.Shares = s != nil && (s.Shares() || s.cfg.Shares()); !state.Shares {
+	if state.Shares = s != nil && s.Shares(); !state.Shares {
 		return state, nil
 	}
 	reports, err := s.reports()

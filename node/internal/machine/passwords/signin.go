@@ -2,7 +2,6 @@ package passwords
 
 import (
 	"context"
-	"slices"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
@@ -165,16 +164,9 @@ type resting struct {
 // AtRest lets accounts take the shared passwords as they were when the node last ran, if it is an ordinary PC.
 func AtRest(accounts *auth.Auth, st *store.Store) error {
 	s := New(Config{})
-	err := st.View(func(tx *store.Tx) error {
-		stored, err := tx.Local(keeper, itemMemory)
-		s.remember(slices.Clone(stored))
-		return err
-	})
+	err := st.View(func(tx *store.Tx) error { return s.remember(tx.Local) })
 	if s.memory.Ordinary {
 		accounts.Shared = resting{service: s}
-	}
-	if node.CodeOf(err) == node.Damaged { // The recovery sheet is then the way in.
-		return nil
 	}
 	return err
 }

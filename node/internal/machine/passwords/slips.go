@@ -30,7 +30,7 @@ func (s *Service) whyNoSlips() error {
 	switch {
 	case s == nil || s.cfg.Self.Claims.Role != identity.RoleBox:
 		return errNotMain
-	case !s.protected || !s.Shares() && !s.cfg.Shares():
+	case !s.protected || !s.Shares():
 		return node.Errorf(node.Conflict,
 			"Văn phòng chưa dùng mật khẩu chung. Hãy in tờ khôi phục của văn phòng ở Cài đặt › Khóa dữ liệu trước.",
 			"the office doesn't share passwords yet; first print the office's recovery sheet under Settings › Data keys")
