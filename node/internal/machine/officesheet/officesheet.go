@@ -233,10 +233,8 @@ func (s *Service) renewSlot(ctx context.Context, ring *keyring.Ring, confirmed s
 	self := s.cfg.Self.Claims
 	key, hasSlot := ring.OfficeKey()
 	newest, ok := s.newest()
-	// A slot for an unknown key came with the answer to joining, and is ahead of the records.
-	isBehind := ok && (!hasSlot || key != newest.key() && s.dayOf(keyText(key)) != "")
 	switch {
-	case isBehind && !s.cfg.IsMarked(self.Device), ok && confirmed == keyText(newest.key()):
+	case s.isBehind(ring) && !s.cfg.IsMarked(self.Device), ok && confirmed == keyText(newest.key()):
 		key = newest.key()
 	case !hasSlot || !s.unspent:
 		return nil
@@ -250,6 +248,16 @@ func (s *Service) renewSlot(ctx context.Context, ring *keyring.Ring, confirmed s
 	err := ring.Swap(key.For(subjectOf(self.Device)), day, isSlot)
 	s.unspent = s.unspent && err != nil
 	return err
+}
+
+// isBehind reports whether there is a newer sheet than the one that a PC's key file takes. A key that it doesn't know
+// came with the answer to joining. Its record may be on the way, or may never come, so the days decide then. The caller
+// holds s.mu.
+func (s *Service) isBehind(ring *keyring.Ring) bool {
+	key, _ := ring.OfficeKey()
+	newest, ok := s.newest()
+	return ok && key != newest.key() &&
+		(key == keyring.OfficeKey{} || s.dayOf(keyText(key)) != "" || SlotDay(ring.Protection()) < newest.day())
 }
 
 func isSlot(slot keyring.Slot) bool { return slot.Is(keyring.OfficeSheet) }

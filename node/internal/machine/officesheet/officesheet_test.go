@@ -190,6 +190,24 @@ func TestNewPCKeepsTheSheetThatIsAheadOfItsRecords(t *testing.T) {
 	}
 }
 
+func TestNewPCGivesUpASheetWhoseRecordNeverCameForALaterOne(t *testing.T) {
+	o, lost := newOffice(t)
+	pc, marked := o.pc("Máy 2"), o.pc("Máy 3")
+	o.marked[marked.device()] = true
+	lost.print()
+	key, day, _ := lost.Current()
+	for _, m := range []*machine{pc, marked} {
+		testkit.Must(m.cfg.Ring.Add(key.For(subjectOf(m.device())), day))
+		m.restart(false)
+	}
+	main := o.add("Máy thay thế", identity.RoleBox)
+	sheet := main.print()
+	if o.sync(main, pc, marked); !pc.takes(sheet) {
+		t.Error("a PC keeps the sheet that was replaced")
+	}
+	testkit.Equal(t, "the marked machine's next step", marked.state().Todo, TodoConfirm)
+}
+
 func TestRestoredMainMachineAsksForANewSheet(t *testing.T) {
 	o, main := newOffice(t)
 	pc := o.pc("Máy 2")

@@ -118,10 +118,9 @@ func (s *Service) State(ctx context.Context) (OfficeSheet, error) {
 	}
 	err = s.cfg.ChangeKeys(func(ring *keyring.Ring) error {
 		switch own, hasSlot := ring.OfficeKey(); {
-		case hasSlot && (keyText(own) == state.Key || s.dayOf(keyText(own)) == ""): // or the records are behind
-		case state.Main:
+		case state.Main && (!hasSlot || keyText(own) != state.Key && s.dayOf(keyText(own)) != ""):
 			state.Todo = TodoPrint
-		case state.Key != "" && s.cfg.IsMarked(s.cfg.Self.Claims.Device):
+		case !state.Main && s.isBehind(ring) && s.cfg.IsMarked(s.cfg.Self.Claims.Device):
 			state.Todo = TodoConfirm
 		}
 		return nil
