@@ -78,6 +78,11 @@ export const signInVi = {
       marked: '{{name}} (đã đánh dấu, mật khẩu riêng)',
       other: '{{name}} (chưa nhận mật khẩu chung)',
     },
+    notAtMain: {
+      only: 'Văn phòng chưa có máy thường nào, mà phiếu không mở khóa được {{name}} sau khi bật máy.',
+      marked: '{{name}} đã được đánh dấu, nên phiếu không mở khóa hay đăng nhập được ở đó.',
+      instead: 'Ai làm việc ở máy đó cần mã riêng của máy: bấm “Cấp mã đăng nhập” cạnh tên người đó, rồi chọn {{name}}.',
+    },
     elsewhere: 'Phiếu đăng nhập được in trên trang của máy chính, {{name}}.',
     noMain: 'Phiếu đăng nhập được in trên máy chính, mà văn phòng hiện không có máy chính. Hãy lập máy thay thế.',
     unlock: 'Mọi cán bộ có mật khẩu chung hoặc phiếu chưa dùng đều mở được máy này.',
@@ -200,6 +205,11 @@ export const signInEn: typeof signInVi = {
       main: '{{name}} (main machine, own password)',
       marked: '{{name}} (marked, own password)',
       other: '{{name}} (takes no shared passwords yet)',
+    },
+    notAtMain: {
+      only: 'The office has no ordinary PC yet, and a slip doesn’t unlock {{name}} after it is switched on.',
+      marked: '{{name}} is marked, so a slip neither unlocks it nor signs anyone in there.',
+      instead: 'Whoever works there needs its own code: press “Sign-in code” beside her name, and choose {{name}}.',
     },
     elsewhere: 'Sign-in slips are printed on the page of the main machine, {{name}}.',
     noMain: 'Sign-in slips are printed on the main machine, and the office has none now. Set up a replacement.',

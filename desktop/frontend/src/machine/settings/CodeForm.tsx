@@ -9,7 +9,7 @@ import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Reading } from '../../base/ui/Reading'
-import { MadeSlips, SlipsElsewhere, useMakeSlips } from './Slips'
+import { hasOrdinaryPC, MadeSlips, SlipsElsewhere, useMakeSlips } from './Slips'
 import css from './settings.module.css'
 
 const here = ''
@@ -46,7 +46,9 @@ function useChoices() {
       value: machine.here ? here : machine.device,
       label: t(`slips.own.${marked ? 'marked' : main ? 'main' : 'other'}`, { name }),
     }))
-  return self?.main === true ? [{ value: slip, label: t('slips.choice') }, ...own] : own
+  if (self?.main !== true) return own
+  const slips = { value: slip, label: t('slips.choice') }
+  return hasOrdinaryPC(shared.machines) ? [slips, ...own] : [...own, slips] // The first one is proposed.
 }
 
 type Props = {

@@ -24,6 +24,22 @@ export function useMakeSlips() {
 
 const isAtMain = (machines: Machine[]) => machines.some(({ here, main }) => here && main)
 
+export const hasOrdinaryPC = (machines: Machine[]) => machines.some(({ main, marked }) => !main && !marked)
+
+/** Says what to hand out instead, where slips won't let an officer start work at the main machine. */
+function SlipsLimit() {
+  const { t } = useWords()
+  const machines = useSetting('sharedPasswords').data?.machines ?? []
+  const main = machines.find((machine) => machine.main)
+  if (main === undefined || (!main.marked && hasOrdinaryPC(machines))) return null
+  const { name, marked } = main
+  return (
+    <Note tone="wait" title={t(`slips.notAtMain.${marked ? 'marked' : 'only'}`, { name })}>
+      {t('slips.notAtMain.instead', { name })}
+    </Note>
+  )
+}
+
 /** Shows the way to the main machine's page, unless this is it. */
 export function SlipsElsewhere({ machines }: { machines: Machine[] }) {
   const { t } = useWords()
@@ -92,6 +108,7 @@ function SlipsForm({ officers, withSlip, onDone }: FormProps) {
       submitProps={{ 'data-autofocus': true }}
       onCancel={onDone}
     >
+      <SlipsLimit />
       <Checkbox.Group label={t('slips.forWhom')} value={chosen} onChange={choose}>
         {officers.map(({ id, name }) => (
           <Checkbox key={id} value={id} label={name} description={withSlip.includes(id) && t('slips.hasOne')} mt={6} />
@@ -105,6 +122,7 @@ export function MadeSlips({ slips, onDone }: { slips: Slip[]; onDone: () => void
   const { t } = useWords()
   return (
     <Stack>
+      <SlipsLimit />
       <p>{t('slips.onlyNow')}</p>
       <Group>
         <Button onClick={() => window.print()} autoFocus>

@@ -97,6 +97,32 @@ it('offers one officer a slip first, and codes only for machines that take no sh
   expect(api.signInSlips).toHaveBeenCalledWith(['hoa'])
 })
 
+const box = { device: 'Hộp', name: 'Hộp', here: true, main: true, marked: false, shared: false }
+const pc = { device: 'PC 1', name: 'PC 1', here: false, main: false, marked: false, shared: true }
+
+it('proposes the own code of a main machine that is the only one', async () => {
+  const officerCode = vi.fn(() => Promise.resolve({ code: 'AAAA-BBBB-CCCC', device_name: 'Hộp', until_ms: 0 }))
+  await draw(<OfficersPage schema={schema} />, { api: office('Hộp', { officerCode }, { machines: [box] }) })
+  expect(await openCodeOfHoa()).toEqual(['Hộp (máy chính, mật khẩu riêng)', 'Mọi máy thường (phiếu đăng nhập)'])
+  await userEvent.click(screen.getByRole('dialog').querySelector('button[type=submit]') as HTMLElement)
+  await screen.findByText('AAAA-BBBB-CCCC')
+  expect(officerCode).toHaveBeenCalledWith('hoa', '')
+})
+
+it.each([
+  ['the only machine', [box], /phiếu không mở khóa được Hộp.*cần mã riêng/],
+  ['marked', [{ ...box, marked: true }, pc], /Hộp đã được đánh dấu.*cần mã riêng/],
+  ['one of several', [box, pc], /^(?!.*cần mã riêng)/],
+])('says whether slips are enough for a main machine that is %s', async (_, machines, text) => {
+  await draw(<OfficersPage schema={schema} />, { api: office('Hộp', {}, { machines }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'In phiếu đăng nhập…' }))
+  const make = await screen.findByRole('button', { name: 'Cấp phiếu' })
+  expect(screen.getByRole('dialog').textContent).toMatch(text)
+  await userEvent.click(make)
+  await screen.findByRole('button', { name: 'In' })
+  expect(screen.getByRole('dialog').textContent).toMatch(text)
+})
+
 it('sends an administrator at a PC to the main machine for slips', async () => {
   await draw(<OfficersPage schema={schema} />, { api: office('PC 1') })
   expect(await openCodeOfHoa()).toEqual(['PC 3 (chưa nhận mật khẩu chung)'])
