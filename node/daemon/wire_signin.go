@@ -34,7 +34,11 @@ func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdgua
 		Auth: accounts, Pack: d.pack, Tokens: book, Revoked: func() error { return checkpoints.CheckRevoked(d.store) },
 		IsRecoveryCode: func(typed string) bool { return IsRecoveryCode(d.dir, typed) },
 		IsOfficeCode:   func(typed string) bool { return protection.IsOfficeCode(d.dir, typed) },
-		Record:         d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
+		NoSheet: func() bool {
+			request, _ := keyring.OfficeRequest(d.dir) // The node has opened that file.
+			return request != "" || d.officeSheet != nil && d.officeSheet.Shares() && !d.officeSheet.IsMain()
+		},
+		Record: d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
 		Machine: d.self.Claims.Name, Now: d.opts.Now, Rand: d.opts.Rand,
 	})
 }

@@ -113,7 +113,9 @@ func TestASecondPCJoinsByItsCodeAndIsRecoveredWithTheOfficesSheet(t *testing.T) 
 	// A code that still opens the PC lets nobody into an account.
 	code = main.codeFor("Máy số 2")
 	wantStatus(t, http.StatusForbidden, pc.page.ask("POST", "recovery", values{"code": code}, nil))
-	given(t, code+"\n", "signin", "--dir", pc.dir).says(t, 1, "")
+	given(t, code+"\n", "signin", "--dir", pc.dir).says(t, 1, "never the office's recovery sheet")
+	given(t, "\n", "signin", "--dir", main.dir).says(t, 1, "or the recovery sheet's code")
+	given(t, "", "keys", "list", "--dir", pc.dir).says(t, 0, "shared passwords and slips")
 	pc.process.stop(t, syscall.SIGTERM)
 
 	// The backup has an earlier request than the PC, and shows it.

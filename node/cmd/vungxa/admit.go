@@ -96,12 +96,15 @@ func (c *console) admitBySheet(dir, command string) error {
 		return nil
 	}
 	vi, en := "Mã trên tờ khôi phục: ", "The recovery sheet's code: "
+	wrong := node.Errorf(node.Forbidden, "Đó không phải mã trên tờ khôi phục.", "that is not the recovery sheet's code")
 	if c.showOfficeRequest(dir) {
 		vi, en = "Mã khôi phục của máy này: ", "This machine's recovery code: "
+		wrong = node.Errorf(node.Forbidden, "Mã đó không dùng được cho lệnh này ở máy này.",
+			"that code doesn't admit this command on this machine")
 	}
 	code, err := c.askCredential(vi, en)
 	if err == nil && !admits(code) {
-		err = node.Errorf(node.Forbidden, "Đó không phải mã trên tờ khôi phục.", "that is not the recovery sheet's code")
+		err = wrong
 	}
 	return err
 }
@@ -128,14 +131,22 @@ func (c *console) admit(
 		case admission.Needs == cmdguard.NeedsSecondFactor:
 			r.SecondFactor, err = c.askSecondFactor()
 		default:
-			r.Password, err = c.askCredential("Mật khẩu của người quản trị (hoặc mã trên tờ khôi phục): ",
-				"An administrator's password (or the recovery sheet's code): ")
+			r.Password, err = c.askAdministrator(admission.NoSheet)
 			r.Unlocked, c.typedPassword = false, r.Password
 		}
 		if err != nil {
 			return admission, err
 		}
 	}
+}
+
+func (c *console) askAdministrator(noSheet bool) (string, error) {
+	if noSheet {
+		return c.askCredential("Mật khẩu của người quản trị (đừng gõ tờ khôi phục của văn phòng ở đây): ",
+			"An administrator's password (never the office's recovery sheet): ")
+	}
+	return c.askCredential("Mật khẩu của người quản trị (hoặc mã trên tờ khôi phục): ",
+		"An administrator's password (or the recovery sheet's code): ")
 }
 
 func (c *console) askSecondFactor() (string, error) {

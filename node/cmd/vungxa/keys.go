@@ -121,14 +121,15 @@ func (k keysFlags) besideStays(c *console, slots []keyring.Slot) {
 }
 
 var slotNames = map[string]node.Text{
-	"password":       {VI: "mật khẩu", EN: "password"},
-	"key-file":       {VI: "tệp khóa để nơi khác", EN: "key file kept elsewhere"},
-	"environment":    {VI: "môi trường hoặc systemd", EN: "environment or systemd"},
-	"none":           {VI: "khóa nằm cạnh đĩa", EN: "key beside the disk"},
-	"recovery-sheet": {VI: "tờ khôi phục", EN: "recovery sheet"},
-	"office-sheet":   {VI: "tờ khôi phục của văn phòng", EN: "the office's recovery sheet"},
-	"province":       {VI: "khóa của tỉnh", EN: "the province's key"},
-	"damaged":        {VI: "hỏng", EN: "damaged"},
+	"password":         {VI: "mật khẩu", EN: "password"},
+	"key-file":         {VI: "tệp khóa để nơi khác", EN: "key file kept elsewhere"},
+	"environment":      {VI: "môi trường hoặc systemd", EN: "environment or systemd"},
+	"none":             {VI: "khóa nằm cạnh đĩa", EN: "key beside the disk"},
+	"recovery-sheet":   {VI: "tờ khôi phục", EN: "recovery sheet"},
+	"office-sheet":     {VI: "tờ khôi phục của văn phòng", EN: "the office's recovery sheet"},
+	"shared-passwords": {VI: "mật khẩu chung và phiếu", EN: "shared passwords and slips"},
+	"province":         {VI: "khóa của tỉnh", EN: "the province's key"},
+	"damaged":          {VI: "hỏng", EN: "damaged"},
 }
 
 type keysAdd struct {

@@ -71,12 +71,7 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 	if ask.silent || !takesPasswords && !p.HasSheet() || needsNone && !u.PasswordStdin {
 		return secrets, nil
 	}
-	vi, en := "Mật khẩu của kho: ", "The store's password: "
-	if p.Has(keyring.Sheet) {
-		vi, en = "Mật khẩu của bạn, hoặc mã khôi phục: ", "Your password, or the recovery code: "
-	} else if p.HasSheet() {
-		vi, en = "Mật khẩu của bạn, hoặc mã do máy chính cấp: ", "Your password, or a code from the main machine: "
-	}
+	vi, en := unlockQuestion(dir, p)
 	line := ask.console.typedPassword
 	if !u.again || line == "" {
 		line, err = ask.line(vi, en)
@@ -93,6 +88,18 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 		return append(secrets, recovery...), err
 	}
 	return append(secrets, keyring.TypedPassword(line)), nil
+}
+
+// unlockQuestion never invites typing the office's sheet on a PC, even if that also has a sheet of its own.
+func unlockQuestion(dir string, p keyring.Protection) (vi, en string) {
+	switch request, _ := keyring.OfficeRequest(dir); { // Whoever opens a damaged file reports it.
+	case request != "":
+		return "Mật khẩu của bạn, hoặc mã khôi phục của máy này (đừng gõ tờ của văn phòng ở đây): ",
+			"Your password, or this machine's recovery code (never the office's sheet): "
+	case p.HasSheet():
+		return "Mật khẩu của bạn, hoặc mã khôi phục: ", "Your password, or the recovery code: "
+	}
+	return "Mật khẩu của kho: ", "The store's password: "
 }
 
 // isRecoveryCode reports whether a line has far more digits than a password, so that a mistyped code is named as such.

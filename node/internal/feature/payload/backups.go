@@ -5,7 +5,7 @@ import "github.com/vungxa/vungxa/node/internal/base/jsontype"
 // KeySlot is one way to open the encrypted store, such as a password or a key file.
 type KeySlot struct {
 	Number int    `json:"number"`
-	Kind   string `json:"kind" enum:"password,key-file,environment,none,unknown,damaged,recovery-sheet,office-sheet,province" doc:"none: a key beside the disk, which opens the store without asking."`
+	Kind   string `json:"kind" enum:"password,key-file,environment,none,unknown,damaged,recovery-sheet,office-sheet,shared-passwords,province" doc:"none: a key beside the disk, which opens the store without asking."`
 	Label  string `json:"label" doc:"What people call it."`
 }
 

@@ -103,6 +103,8 @@ const (
 type Admission struct {
 	Needs string `json:"needs,omitempty"`
 	Grant string `json:"grant,omitempty"`
+	// NoSheet says that the question for a password must not invite typing the office's recovery sheet.
+	NoSheet bool `json:"no_sheet,omitempty"`
 	// Operator is the zero value where no credentials are needed.
 	Operator Operator `json:"-"`
 }
@@ -139,6 +141,8 @@ type Config struct {
 	IsRecoveryCode func(typed string) bool
 	// IsOfficeCode, unless nil, reports whether a text is the main machine's code for this one.
 	IsOfficeCode func(typed string) bool
+	// NoSheet, unless nil, reports whether this is a PC of an office whose sheet is typed only on its main machine.
+	NoSheet func() bool
 	// Revoked, unless nil, returns why this machine takes no tokens any more, or nil.
 	Revoked func() error
 	// Record writes an event about a job to the audit log, in the name of the context's operator.
@@ -185,7 +189,7 @@ func (g *Guard) Admit(ctx context.Context, r Request) (Admission, error) {
 		return Admission{}, nil
 	}
 	if r.Password == "" && r.Token == "" {
-		return Admission{Needs: NeedsPassword}, nil
+		return g.needsPassword(), nil
 	}
 	command := commandOf(r.Job)
 	operator, err := g.identify(ctx, command, r.Credentials)
@@ -194,7 +198,7 @@ func (g *Guard) Admit(ctx context.Context, r Request) (Admission, error) {
 	case errors.Is(err, auth.ErrSecondFactorNeeded):
 		return Admission{Needs: NeedsSecondFactor}, nil
 	case err != nil && r.Unlocked && operator.ID == "":
-		return Admission{Needs: NeedsPassword}, nil
+		return g.needsPassword(), nil
 	case node.CodeOf(err) == node.Forbidden || node.CodeOf(err) == node.Invalid:
 		return Admission{}, errors.Join(err, g.cfg.Record(ctx, acts.CommandRefused, command))
 	case err != nil:
@@ -208,6 +212,10 @@ func (g *Guard) Admit(ctx context.Context, r Request) (Admission, error) {
 		err = readonly.Ignore(g.cfg.Notify(ctx, g.copyNotice(operator, command)))
 	}
 	return Admission{Operator: operator}, err
+}
+
+func (g *Guard) needsPassword() Admission {
+	return Admission{Needs: NeedsPassword, NoSheet: g.cfg.NoSheet != nil && g.cfg.NoSheet()}
 }
 
 func (g *Guard) identify(ctx context.Context, command string, c Credentials) (Operator, error) {
@@ -307,8 +315,9 @@ func (g *Guard) issueGrant(ctx context.Context, r Request) (Admission, error) {
 
 // ErrNotAdmitted refuses a command that has no valid credentials.
 var ErrNotAdmitted = node.Errorf(node.Forbidden,
-	"Máy này đã được bảo vệ: lệnh cần mật khẩu của người quản trị, tờ khôi phục, hoặc mã truy cập trong VUNGXA_TOKEN.",
-	"this machine is protected: the command needs an administrator's password, the recovery sheet, "+
+	"Máy này đã được bảo vệ: lệnh cần mật khẩu của người quản trị, tờ khôi phục của chính máy này, "+
+		"hoặc mã truy cập trong VUNGXA_TOKEN.",
+	"this machine is protected: the command needs an administrator's password, this machine's own recovery sheet, "+
 		"or a token in VUNGXA_TOKEN")
 
 // Authorize implements the function of that name in api.Control.
