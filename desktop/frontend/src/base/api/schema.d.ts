@@ -7332,7 +7332,7 @@ export interface components {
              * @description none: a key beside the disk, which opens the store without asking.
              * @enum {string}
              */
-            kind: "password" | "key-file" | "environment" | "none" | "unknown" | "damaged" | "recovery-sheet" | "office-sheet" | "province";
+            kind: "password" | "key-file" | "environment" | "none" | "unknown" | "damaged" | "recovery-sheet" | "office-sheet" | "shared-passwords" | "province";
             /** @description What people call it. */
             label: string;
             /** Format: int64 */

@@ -81,7 +81,8 @@ export const signInVi = {
     notAtMain: {
       only: 'Văn phòng chưa có máy thường nào, mà phiếu không mở khóa được {{name}} sau khi bật máy.',
       marked: '{{name}} đã được đánh dấu, nên phiếu không mở khóa hay đăng nhập được ở đó.',
-      instead: 'Ai làm việc ở máy đó cần mã riêng của máy: bấm “Cấp mã đăng nhập” cạnh tên người đó, rồi chọn {{name}}.',
+      instead:
+        'Ai làm việc ở máy đó cần mã riêng của máy: bấm “Cấp mã đăng nhập” cạnh tên người đó, rồi chọn {{name}}.',
     },
     elsewhere: 'Phiếu đăng nhập được in trên trang của máy chính, {{name}}.',
     noMain: 'Phiếu đăng nhập được in trên máy chính, mà văn phòng hiện không có máy chính. Hãy lập máy thay thế.',
