@@ -139,21 +139,38 @@ func (n *Numbers) Give(ctx context.Context, officer, device string, digit int) e
 	return n.save(ctx, officer, device, desk{digit, incarnation})
 }
 
-// Take claims for this machine the digit that it was assigned elsewhere, or the founder's.
+// Take claims for this machine the digit that it was assigned elsewhere, or the founder's. A founder that replaces a
+// lost main machine moves to a free digit when it learns that the founder's digit was used before.
 func (n *Numbers) Take(ctx context.Context) error {
 	n.mu.Lock()
 	err := n.refresh()
 	here, given := n.desks[n.Device]
+	shared, free := n.othersUse(here.digit), 1
+	for n.othersUse(free) {
+		free++
+	}
 	n.mu.Unlock()
 	switch {
 	case err != nil:
 		return err
 	case !given && n.Founder && n.desks != nil:
-		here.digit = 1
+		here.digit = free % 10
+	case n.Founder && here.digit == 1 && shared && free <= 9:
+		here.digit = free
 	case here.digit == 0 || here.incarnation != "":
 		return nil
 	}
 	return n.save(ctx, "vungxa", n.Device, desk{here.digit, n.Engine.Incarnation().String()})
+}
+
+// othersUse reports whether another machine has a digit. The caller holds mu.
+func (n *Numbers) othersUse(digit int) bool {
+	for device, d := range n.desks {
+		if device != n.Device && d.digit == digit {
+			return true
+		}
+	}
+	return false
 }
 
 func (n *Numbers) save(ctx context.Context, officer, device string, d desk) error {

@@ -199,3 +199,16 @@ func TestLettersOfANumber(t *testing.T) {
 		t.Errorf("got %v", got)
 	}
 }
+
+func TestANewMainMachineLeavesTheDigitsOfTheFormerMachines(t *testing.T) {
+	m := start(t, "successor", t.TempDir(), true, 1)
+	defer m.close()
+	testkit.Check(t, m.numbers.Take(t.Context()))
+	for digit, former := range []string{"lost", "pc"} { // The office's records come back from the province.
+		testkit.Check(t, m.numbers.save(t.Context(), "a", former, desk{digit + 1, "earlier"}))
+	}
+	testkit.Check(t, m.numbers.Take(t.Context()))
+	if got := m.receive(morning); got != "BL-261223-3001" {
+		t.Errorf("got %s; want the first free digit", got)
+	}
+}
