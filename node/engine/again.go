@@ -127,3 +127,33 @@ func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 	}
 	return all
 }
+
+// EachSavedAgain calls f with each record that this device created on the losing side of a fork and has saved again:
+// with the id that it had there, the time of its creation, and its id now.
+func (e *Engine) EachSavedAgain(f func(former crdt.RecordID, madeMS int64, now crdt.RecordID)) error {
+	return e.cfg.Store.View(func(tx *store.Tx) error {
+		return ledger.EachAside(tx, func(a *ledger.Aside) error {
+			at := a.SavedAt()
+			if a.Log.Device != e.cfg.Device || at.Seq == 0 {
+				return nil
+			}
+			l, err := tx.Log(at.Log)
+			if err != nil || l.Head.Seq < at.Seq { // That log has lost a fork too.
+				return err
+			}
+			entry, err := ledger.Read(tx, l, at.Seq)
+			if err != nil {
+				return unlessDamaged(err)
+			}
+			for _, op := range entry.Ops {
+				former := op.Record
+				former.Dot.Log = a.LogID()
+				madeHere := op.Record.Dot.Log == crdt.BranchName(a.LogID(), a.First) && op.Record.Dot.Seq == a.Seq
+				if madeHere && op.Field == crdt.FieldExistence {
+					f(former.ID(), entry.Stamp.Millis(), op.Record.ID())
+				}
+			}
+			return nil
+		})
+	})
+}

@@ -40,6 +40,18 @@ func (e *Engine) EraseFields(rule erasure.Rule) error {
 	return errors.Join(err, damage)
 }
 
+// RuleMadeMS returns the [erasure.Rule.MadeMS] of a rule about a record that this node holds, and otherwise 0.
+func (e *Engine) RuleMadeMS(collection string, id crdt.RecordID) (madeMS int64, err error) {
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		record, err := tx.Record(collection, id)
+		if record != nil {
+			madeMS = erasure.MadeMS(tx, record.Ref)
+		}
+		return unlessDamaged(err)
+	})
+	return madeMS, err
+}
+
 // ErasedCount returns how many operations were erased here. It only grows, also across restarts.
 func (e *Engine) ErasedCount() int64 { return e.erasedCount.Load() }
 
@@ -116,7 +128,7 @@ func (e *Engine) withoutErased(tx *store.Tx, entry *crdt.Entry, raw []byte) (*cr
 // orderLate stores an order for what the rules cover of an arriving entry. The order isn't done until the next purge,
 // because the entry may have been staged on its way here.
 func (e *Engine) orderLate(tx *store.Tx, entry *crdt.Entry, raw []byte) error {
-	order := e.rules.Covered(entry, raw)
+	order := e.rules.CoveredIn(tx, entry, raw)
 	if len(order.Ops) == 0 {
 		return nil
 	}
@@ -146,6 +158,9 @@ func (e *Engine) dropDrafts(rule erasure.Rule) error {
 	marks := draftMarks{{rule.Record.String()}}
 	var gone []string
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		if rule.MissesIn(tx) {
+			return nil
+		}
 		c, known := e.cfg.Pack.Collection(rule.Collection)
 		if known && len(c.People()) > 0 && rule.Permanent() {
 			held, _ := e.held(tx, c, rule.Record) // Without the record, only its own forms are found.

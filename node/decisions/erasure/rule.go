@@ -5,6 +5,8 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -30,6 +32,8 @@ type Rule struct {
 	// Through limits the rule to the readable writes at or below these positions; encrypted ones stay. If it is empty,
 	// the rule is permanent: it covers every write, and the fields take no value again.
 	Through []crdt.Pos
+	// MadeMS, unless 0, is what [MadeMS] gave for the record. The rule spares one of another history with the same id.
+	MadeMS int64
 }
 
 // Permanent reports whether the rule covers future writes too.
@@ -94,7 +98,8 @@ func (r Rule) Order(tx *store.Tx) (order Order, damaged bool, err error) {
 	if err != nil {
 		return order, damaged, err
 	}
-	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return !r.reaches(o.Pos()) || spared[o.Dot()] })
+	misses := r.MissesIn(tx)
+	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return misses || !r.reaches(o.Pos()) || spared[o.Dot()] })
 	var only Rules
 	only.Add(r)
 	aside, err := only.CoveredAside(tx)
@@ -116,7 +121,8 @@ func (all *Rules) Add(r Rule) {
 		all.byRecord = map[ledger.RecordName][]Rule{}
 	}
 	same := func(other Rule) bool {
-		return other.Scope == r.Scope && slices.Equal(other.Fields, r.Fields) && slices.Equal(other.Through, r.Through)
+		return other.Scope == r.Scope && other.MadeMS == r.MadeMS &&
+			slices.Equal(other.Fields, r.Fields) && slices.Equal(other.Through, r.Through)
 	}
 	if !slices.ContainsFunc(all.byRecord[r.record()], same) {
 		all.byRecord[r.record()] = append(all.byRecord[r.record()], r)
@@ -131,7 +137,7 @@ func (all *Rules) Closed(record *crdt.Record) (fields []uint32) {
 		return nil
 	}
 	for _, r := range all.byRecord[ledger.NameOf(record)] {
-		if r.Permanent() && r.Scope == record.Scope {
+		if r.Permanent() && r.Scope == record.Scope && r.isOf(shownMadeMS(record)) {
 			fields = append(fields, r.Fields...)
 		}
 	}
@@ -140,6 +146,11 @@ func (all *Rules) Closed(record *crdt.Record) (fields []uint32) {
 
 // Covered returns the order that names an entry's operations which a rule covers and which still have their payload.
 func (all *Rules) Covered(entry *crdt.Entry, raw []byte) (order Order) {
+	return all.covered(entry, raw, func(crdt.Ref) int64 { return 0 })
+}
+
+// covered asks madeMS when a record was made that an earlier entry has created.
+func (all *Rules) covered(entry *crdt.Entry, raw []byte, madeMS func(crdt.Ref) int64) (order Order) {
 	all.mu.RLock()
 	defer all.mu.RUnlock()
 	if len(all.byRecord) == 0 {
@@ -148,8 +159,15 @@ func (all *Rules) Covered(entry *crdt.Entry, raw []byte) (order Order) {
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
 		rules := all.byRecord[ledger.RecordOf(op)]
+		if len(rules) == 0 {
+			continue
+		}
+		made := entry.Stamp.Millis()
+		if op.Record.ByKey() || !entry.Makes(i) {
+			made = madeMS(op.Record)
+		}
 		at := slices.IndexFunc(rules, func(r Rule) bool {
-			return r.hasField(op.Field) && r.reaches(entry.Pos()) && !r.spares(op.Elem, op.Value)
+			return r.isOf(made) && r.hasField(op.Field) && r.reaches(entry.Pos()) && !r.spares(op.Elem, op.Value)
 		})
 		if at >= 0 && op.Erased == (crdt.Hash{}) {
 			order.Number = rules[at].Number
@@ -161,6 +179,7 @@ func (all *Rules) Covered(entry *crdt.Entry, raw []byte) (order Order) {
 
 // CoveredAside is like Covered, for all entries from the losing sides of forked logs.
 func (all *Rules) CoveredAside(tx *store.Tx) (order Order, err error) {
+	losing := losingHistories{}
 	err = ledger.EachAside(tx, func(a *ledger.Aside) error {
 		if len(a.Entry) == 0 {
 			return nil
@@ -169,7 +188,9 @@ func (all *Rules) CoveredAside(tx *store.Tx) (order Order, err error) {
 		if err != nil {
 			return err
 		}
-		if covered := all.Covered(entry, a.Entry); len(covered.Ops) > 0 {
+		losing[losingEntry{a.First, a.Seq}] = entry.Stamp.Millis()
+		madeMS := func(record crdt.Ref) int64 { return losing.madeMS(tx, a, record) }
+		if covered := all.covered(entry, a.Entry, madeMS); len(covered.Ops) > 0 {
 			order.Number, order.Ops = covered.Number, append(order.Ops, covered.Ops...)
 		}
 		return nil
@@ -196,7 +217,10 @@ func (r Rule) encode() (name string, encoded []byte, err error) {
 	}
 	encoded, err = wire.Marshal(stored)
 	sum := sha256.Sum256(encoded)
-	return hex.EncodeToString(sum[:]), encoded, err
+	if name = hex.EncodeToString(sum[:]); r.MadeMS != 0 { // Older programs refuse a longer value, and ignore the name.
+		name += "/" + strconv.FormatInt(r.MadeMS, 10)
+	}
+	return name, encoded, err
 }
 
 // Note stores the erasure rule with its state, [Ordered] or [Done].
@@ -236,6 +260,9 @@ func EachRule(s *store.Store, f func(r Rule, state byte)) error {
 			r := Rule{
 				Number: stored.Number, Scope: stored.Scope, Collection: stored.Collection, Record: stored.Record,
 				Fields: stored.Fields,
+			}
+			if _, madeMS, has := strings.Cut(name, "/"); err == nil && has {
+				r.MadeMS, err = strconv.ParseInt(madeMS, 10, 64)
 			}
 			if err == nil && len(stored.Through) > 0 {
 				r.Through, err = wire.DecodePositions(stored.Through)

@@ -50,7 +50,12 @@ func (n *Node) RestartWith(pack *schema.Pack) {
 
 // Backup copies the node's directory as it is now, and returns a function that opens that copy as a further node with
 // the same key. That is a restored machine, or a second copy of one that still runs. It begins logs of its own.
-func (n *Node) Backup() (open func() *Node) {
+func (n *Node) Backup() (open func() *Node) { return n.copy(true) }
+
+// Image is like Backup, for a whole disk: the node that it opens can't tell that it is a copy, and goes on in its logs.
+func (n *Node) Image() (open func() *Node) { return n.copy(false) }
+
+func (n *Node) copy(notices bool) (open func() *Node) {
 	w := n.world
 	w.t.Helper()
 	dir := w.t.TempDir()
@@ -62,7 +67,9 @@ func (n *Node) Backup() (open func() *Node) {
 		w.nodes++
 		restored := &Node{ID: n.ID, world: w, dir: dir, key: n.key, config: n.config, savesLeft: -1}
 		restored.config.Rand = rand.NewChaCha8(sha256.Sum256(fmt.Append(nil, "node ", w.nodes)))
-		restored.config.Elsewhere = func(kept []byte) ([]byte, bool, error) { return []byte(dir), string(kept) != dir, nil }
+		restored.config.Elsewhere = func(kept []byte) ([]byte, bool, error) {
+			return []byte(dir), notices && string(kept) != dir, nil
+		}
 		restored.open()
 		w.t.Cleanup(func() { Check(w.t, restored.Close()) })
 		return restored

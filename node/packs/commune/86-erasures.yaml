@@ -13,8 +13,10 @@ collections:
       - {id: 1, name: HoSo, label: {vi: Hồ sơ và các ô, en: Records and fields}, type: list, max: 8000, required: true}
       - {id: 2, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 300, sortable: true}
       - {id: 3, name: NguoiRa, label: {vi: Người ra lệnh, en: Ordered by}, type: text}
+      # "RECORD MILLISECONDS", which tells a record from one that has the same id in another history of its log.
+      - {id: 4, name: LucTao, label: {vi: Lúc tạo các hồ sơ, en: When the records were made}, type: list, max: 8000}
     sections:
-      - {label: {vi: Lệnh xóa, en: Order}, fields: [HoSo, LyDo, NguoiRa]}
+      - {label: {vi: Lệnh xóa, en: Order}, fields: [HoSo, LyDo, NguoiRa, LucTao]}
 
   - id: erasure_receipts
     label: {vi: Máy đã thực hiện lệnh xóa, en: Machines that have erased}

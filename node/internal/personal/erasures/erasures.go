@@ -45,6 +45,7 @@ const (
 
 const (
 	fieldTargets = "HoSo"
+	fieldMade    = "LucTao"
 	fieldReason  = "LyDo"
 	fieldBy      = "NguoiRa"
 	fieldMachine = "May"
@@ -118,6 +119,13 @@ type Request struct {
 // Order orders the targets erased on every machine, and erases them from this one's records before it returns. Many
 // targets take several orders. The caller has checked that the request is allowed.
 func (s *Service) Order(ctx context.Context, r Request) (orders []crdt.RecordID, err error) {
+	if orders, err = s.save(ctx, r); err != nil {
+		return orders, err
+	}
+	return orders, s.Apply(ctx)
+}
+
+func (s *Service) save(ctx context.Context, r Request) (orders []crdt.RecordID, err error) {
 	var saves []engine.Save
 	for targets := range slices.Chunk(r.Targets, targetsPerOrder) {
 		save, err := s.compose(r, targets)
@@ -133,7 +141,7 @@ func (s *Service) Order(ctx context.Context, r Request) (orders []crdt.RecordID,
 		}
 		orders = append(orders, ids[0])
 	}
-	return orders, s.Apply(ctx)
+	return orders, nil
 }
 
 // EraseCopies orders the texts erased that a province has sent to the centre, with all their earlier versions.
@@ -147,7 +155,7 @@ func (s *Service) EraseCopies(ctx context.Context, copies []crdt.RecordID) error
 }
 
 func (s *Service) compose(r Request, targets []Target) (engine.Save, error) {
-	var items []string
+	var items, made []string
 	var notes []engine.Change
 	for _, t := range targets {
 		item, err := s.encode(t)
@@ -155,11 +163,21 @@ func (s *Service) compose(r Request, targets []Target) (engine.Save, error) {
 			return engine.Save{}, err
 		}
 		items = append(items, item)
+		madeMS, err := s.cfg.Engine.RuleMadeMS(t.Collection, t.Record)
+		if err != nil {
+			return engine.Save{}, err
+		}
+		if madeMS != 0 {
+			made = append(made, fmt.Sprint(t.Record, " ", madeMS))
+		}
 		if len(t.Note) > 0 {
 			notes = append(notes, engine.Change{Collection: t.Collection, Record: &t.Record, Values: t.Note})
 		}
 	}
 	values := map[string]any{fieldTargets: items}
+	if len(made) > 0 {
+		values[fieldMade] = slices.Compact(slices.Sorted(slices.Values(made)))
+	}
 	for name, text := range map[string]string{fieldReason: r.Reason, fieldBy: r.By} {
 		if text != "" {
 			values[name] = text
@@ -265,6 +283,7 @@ func (s *Service) Orders() (orders []Order, err error) {
 		for _, item := range items {
 			if rule, err := s.decode(item); err == nil {
 				rule.Number, rule.Scope = Number(order.ID), order.Scope
+				rule.MadeMS = madeMS(fields.List(fieldMade).Get(record.Values), rule.Record)
 				order.Rules = append(order.Rules, s.withLaterFields(rule))
 			}
 		}

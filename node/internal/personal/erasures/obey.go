@@ -39,10 +39,15 @@ func (s *Service) Part() part.Part {
 }
 
 // Apply erases the values of new orders from records and logs.
-func (s *Service) Apply(context.Context) error {
+func (s *Service) Apply(ctx context.Context) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	orders, failed := s.Orders()
+	added, err := s.followSavedAgain(ctx, orders)
+	if added {
+		orders, failed = s.Orders()
+	}
+	failed = errors.Join(failed, err)
 	for _, order := range orders {
 		if _, done := s.erased[order.ID]; done {
 			continue
