@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
@@ -52,10 +53,10 @@ func (s *server) overview() (desk *overview.Desk, err error) {
 // contacts returns each commune's contact state by code, as the page of offices shows it, so that the overview agrees.
 func (s *server) contacts() (map[string]overview.Contact, error) {
 	all, err := s.Offices.Offices()
-	contacts := map[string]overview.Contact{}
+	contacts, unheard := map[string]overview.Contact{}, officestatus.Unheard(all)
 	for _, o := range all.Offices {
 		contacts[o.Code] = overview.Contact{
-			State: fleet.State(o.State), LastMS: o.LastMS,
+			State: fleet.State(o.State), LastMS: o.LastMS, Unheard: slices.Contains(unheard, o.Code),
 			MachineMissing: slices.ContainsFunc(o.Needs, func(n OfficeNeed) bool { return n.Kind == "missing" }),
 		}
 	}

@@ -97,8 +97,11 @@ type Auth struct {
 	revisions map[string]revision // by handle; see members.go
 	codes     map[digest]code
 	sessions  map[string]*Session // by tag
-	pace      pacer
-	policy    *Policy // nil: none is enforced
+
+	endedBecause map[string]error // by tag; see EndSessions
+
+	pace   pacer
+	policy *Policy // nil: none is enforced
 }
 
 type account struct {

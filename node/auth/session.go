@@ -120,6 +120,9 @@ func (a *Auth) Check(p Proof) (*Session, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	s, ok := a.sessions[p.Tag]
+	if why := a.endedBecause[p.Tag]; !ok && why != nil {
+		return nil, why
+	}
 	if !ok || subtle.ConstantTimeCompare(s.cookie[:], cookie[:])&subtle.ConstantTimeCompare(s.secret[:], secret[:]) != 1 {
 		return nil, noSession()
 	}
@@ -159,6 +162,19 @@ func (a *Auth) SignOut(s *Session) {
 	defer a.mu.Unlock()
 	if a.sessions[s.Tag] == s {
 		a.end(s)
+	}
+}
+
+// EndSessions ends the sessions that began before a moment. Whoever goes on using one gets the error why.
+func (a *Auth) EndSessions(before time.Time, why error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	a.endedBecause = map[string]error{}
+	for _, s := range a.sessions {
+		if s.begun.Before(before) {
+			a.endedBecause[s.Tag] = why
+			a.end(s)
+		}
 	}
 }
 

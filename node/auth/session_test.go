@@ -159,3 +159,17 @@ func TestAPasswordChangedMeanwhile(t *testing.T) {
 	}
 	d.wants(node.Unauthenticated, d.try("s", "lan", "một mật khẩu"))
 }
+
+func TestEndSessionsSaysWhyAndSparesLaterOnes(t *testing.T) {
+	d := newDesk(t)
+	_, earlier := d.signIn("lan")
+	d.clock = d.clock.Add(time.Minute)
+	_, later := d.signIn("hung")
+	why := errors.New("the machine was put back")
+	d.EndSessions(d.clock, why)
+	if _, err := d.Check(earlier); !errors.Is(err, why) {
+		t.Errorf("the earlier session: %v", err)
+	}
+	_, err := d.Check(later)
+	d.must(err)
+}

@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/machine/stafflist"
 	"github.com/vungxa/vungxa/node/internal/machine/updater"
@@ -59,6 +60,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.noticeBoard().Part(),
 		d.guardPart(),
 		d.auditPart(),
+		d.rollback.Part(),
 		d.accessLog().Part(),
 		d.protectionPart(),
 		d.usbDrivePart(),
@@ -212,6 +214,7 @@ func describedRoutes() []route.Route {
 		ways.Routes(nil),
 		lookup.Routes(nil),
 		loopstatus.Routes(nil),
+		rollback.Routes(nil),
 		diagnostics.Routes(nil),
 		accesslog.Routes(nil),
 		notices.Routes(nil),

@@ -78,9 +78,10 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,
-		Log: d.cluster.SharingEngine(), Ingest: d.ingest, Sign: d.receipt,
+		Log: watchedLog{d.cluster.SharingEngine(), d.rollback}, Ingest: d.ingest, Sign: d.receipt,
 		Hear: contactRecorder{d.engine, d.health}, Asides: d.peerClocks, Notes: d.engine,
-		Files: d.transfer.Beside(d.files), Checkpoints: d.checkpoints, Carrier: carrier, Meets: d.acceptPeer,
+		Files: d.transfer.Beside(d.files), Carrier: carrier, Meets: d.acceptPeer,
+		Checkpoints: watchedCheckpoints{d.checkpoints, d.rollback},
 		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
 		DiskFull: func(err error) bool { return readonly.Is(err) && !d.store.ReadOnly() },
 
@@ -93,7 +94,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 
 // ingest stores verified segments from a peer. A fork of a known log becomes the protocol's refusal.
 func (d *Daemon) ingest(ctx context.Context, segments []*wire.Segment) error {
-	err := d.commit(ctx, segments)
+	err := d.rollback.Ingest(segments, func() error { return d.commit(ctx, segments) })
 	if errors.Is(err, engine.ErrFork) {
 		return reconcile.Refuse(reconcile.Fork, "%v", err)
 	}

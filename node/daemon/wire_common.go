@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/ed25519"
+	"errors"
 	"strings"
 	"time"
 
@@ -85,12 +86,13 @@ func (d *Daemon) signInPart() part.Part {
 	return d.signIn.Part()
 }
 
-// numberingPart lets an office's machine number dossiers as soon as the records give it a digit for that.
+// numberingPart lets an office's machine number dossiers as soon as it is given a digit, or may renew its own.
 func (d *Daemon) numberingPart() part.Part {
+	digit := d.digit()
 	return part.Part{Name: "numbering", Loops: []loop.Loop{{
 		Name: "numbers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{d.engine.Changed},
 		Backoff: loop.Backoff{Max: 5 * time.Second},
-		Run:     func(context.Context) error { return d.takeDigit() },
+		Run:     func(ctx context.Context) error { return errors.Join(d.takeDigit(), digit.Renew(ctx)) },
 	}}}
 }
 

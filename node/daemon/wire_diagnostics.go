@@ -38,6 +38,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 		Stored: &diagnostics.Stored{
 			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,
+			Rollback:   d.rollback.Report,
 			OfficeName: func() string { return d.Pack().Successors.OfficeName },
 			Conflicts: func() (int, error) {
 				waiting, err := d.engine.Waiting(maxConflictsCounted)

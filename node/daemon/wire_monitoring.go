@@ -15,7 +15,9 @@ func (d *Daemon) newMonitoring() *monitoring.Service {
 		ClusterFacts: func(facts *watch.Facts) error {
 			silent, err := d.uplink.Outage()
 			facts.MembersOut, facts.CentreSilent = d.cluster.Unavailable(), silent != nil
-			facts.RestoredMS = d.cluster.RestoredAtMS()
+			if state := d.rollback.State(); state != nil {
+				facts.RestoredMS = state.NoticedMS
+			}
 			return err
 		},
 		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,

@@ -1,22 +1,104 @@
 package daemon
 
 import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
 // openRollback reads whether this machine has gone back in time, and looks whether its directory is a copy.
 func (d *Daemon) openRollback() (err error) {
-	if d.rollback, err = rollback.Load(rollback.Config{Store: d.store, Now: d.opts.Now}); err != nil {
+	cfg := rollback.Config{
+		Store: d.store, Engine: d.engine, Device: d.self.Claims.Device, Scope: d.self.Config.Scopes[0], Now: d.opts.Now,
+		Server: d.self.Claims.Role == identity.RoleHub, Member: d.self.Config.Group != nil,
+		Offices:        d.officesSinceRollback,
+		TemporaryCodes: func() (*node.Text, error) { return d.digit().WhyTemporary() },
+		EndSessions:    func(before time.Time, why error) { d.signIn.Auth.EndSessions(before, why) },
+		RevokeTokens:   func(ctx context.Context, ms int64) error { return d.integrations.Tokens.RevokeBefore(ctx, ms) },
+		Audit: func(ctx context.Context, officer, about string) error {
+			return d.acts().Note(ctx, acts.Act{Kind: acts.Restore, By: officer, About: about})
+		},
+	}
+	if own := d.self.Config.Province; own != nil {
+		cfg.Level = level.Of(own.Code)
+	}
+	if d.rollback, err = rollback.Load(cfg); err != nil {
 		return err
 	}
-	newestMS := func() (int64, error) { return rollback.NewestMS(d.engine, d.opts.Now()) }
-	if d.self.Config.Group != nil { // The other members refill it, so the province hasn't gone back.
-		newestMS = nil
+	return d.orLater(func() error { return d.rollback.CheckPlace(d.dir) })
+}
+
+func (d *Daemon) officesSinceRollback() (total int, unheard []string, err error) {
+	if d.desk == nil { // It isn't running, or belongs to no province.
+		return 0, nil, nil
 	}
-	err = d.orLater(func() error { return d.rollback.CheckPlace(d.dir, newestMS) })
-	if node.CodeOf(err) == node.Damaged {
-		return nil // The node must open to be repaired, and looks again at its next start.
+	all, err := d.monitoring.Offices()
+	codes := officestatus.Unheard(all)
+	for _, office := range all.Offices {
+		if slices.Contains(codes, office.Code) {
+			unheard = append(unheard, office.Name)
+		}
+		if office.Machines > 0 {
+			total++
+		}
 	}
-	return err
+	return total, unheard, err
+}
+
+// digit returns what renews this machine's digit for dossier numbers.
+func (d *Daemon) digit() *rollback.Digit {
+	return &rollback.Digit{
+		Engine: d.engine, Numbers: d.numbers, Scope: d.self.Config.Scopes[0],
+		Announce: func() error { return d.auditor().CatchUp(d.dir) },
+		Alone: func() bool {
+			return d.provinceName() == "" && !slices.ContainsFunc(d.self.Directory.All(), func(c identity.Claims) bool {
+				return c.Device != d.self.Claims.Device && !d.isLost(c)
+			})
+		},
+	}
+}
+
+// backupKnowsMore is told that a destination has a backup of an office's machine which that has forgotten.
+func (d *Daemon) backupKnowsMore(madeMS int64) error {
+	if d.self.Claims.Role == identity.RoleHub {
+		return nil // Its journal of decisions says more.
+	}
+	return d.rollback.NoticeBackup(madeMS)
+}
+
+// watchedLog lets package rollback see the history for which a log gives way.
+type watchedLog struct {
+	cluster.SharingEngine
+	rollback *rollback.Service
+}
+
+func (l watchedLog) GiveWay(segment *wire.Segment) error {
+	if err := l.rollback.GivingWay(segment); err != nil {
+		return err
+	}
+	return l.SharingEngine.GiveWay(segment)
+}
+
+// watchedCheckpoints lets it see the checkpoints that peers bring.
+type watchedCheckpoints struct {
+	*checkpoints.Follower
+	rollback *rollback.Service
+}
+
+func (c watchedCheckpoints) Believe(ctx context.Context, verified reconcile.Believe) error {
+	if err := c.rollback.Believing(verified); err != nil {
+		return err
+	}
+	return c.Follower.Believe(ctx, verified)
 }

@@ -13,6 +13,7 @@ type Contact struct {
 	State          fleet.State
 	LastMS         *int64 // when it was last in touch; nil if never
 	MachineMissing bool   // the office is in touch, but one of its machines has long been absent
+	Unheard        bool   // the server has gone back in time, and hasn't heard from the office since
 }
 
 // Coverage counts the communes whose figures are complete up to their last expected contact. A commune that syncs
@@ -26,7 +27,7 @@ type Coverage struct {
 type Gap struct {
 	Code   string `json:"code"`
 	Name   string `json:"name"`
-	Reason string `json:"reason" enum:"never,late,explained,silent,cut,machine,unsent"`
+	Reason string `json:"reason" enum:"never,late,explained,silent,cut,machine,unsent,restored"`
 	LastMS *int64 `json:"last_ms" doc:"When it was last in touch; null: never."`
 	Unsent int    `json:"unsent" doc:"Saves that its machines declared and that aren't here."`
 }
@@ -67,6 +68,8 @@ func (c Contact) gapReason(unsent int) string {
 	switch {
 	case c.LastMS == nil:
 		return "never"
+	case c.Unheard:
+		return "restored"
 	case c.State != fleet.Well && c.State != fleet.Due && c.State != fleet.New:
 		return string(c.State)
 	case c.MachineMissing:

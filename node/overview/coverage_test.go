@@ -21,6 +21,7 @@ func TestCoverageCountsCommunesByTheirOwnRhythm(t *testing.T) {
 		"late":    {State: fleet.Late, LastMS: heard},
 		"storm":   {State: fleet.Explained, LastMS: heard},
 		"laptop":  {State: fleet.Well, LastMS: heard, MachineMissing: true},
+		"waited":  {State: fleet.Well, LastMS: heard, Unheard: true},
 		"sending": {State: fleet.Well, LastMS: heard},
 	}
 	machines := []overview.Machine{{Commune: "sending", HeardMS: heard, Unsent: new(3)}}
@@ -40,6 +41,7 @@ func TestCoverageCountsCommunesByTheirOwnRhythm(t *testing.T) {
 	}
 	want := map[string]string{
 		"unheard": "never", "late": "late", "storm": "explained", "laptop": "machine", "sending": "unsent",
+		"waited": "restored",
 	}
 	if all.Communes != len(contacts) || !maps.Equal(reasons, want) {
 		t.Errorf("of %d communes, the incomplete ones are %v; want %v of %d", all.Communes, reasons, want, len(contacts))

@@ -22,8 +22,8 @@ const (
 
 // Numbers determines the prefix of the dossier numbers that this machine assigns. An administrator gives each machine
 // that receives citizens its own digit, so that machines needn't coordinate. The digit is tied to the machine's current
-// incarnation: a copied or restored machine could assign a number twice, so it has no digit until it is given one
-// again.
+// incarnation: a copied or restored machine could assign a number twice, so it has no digit until it takes or is given
+// one again.
 type Numbers struct {
 	Engine interface {
 		EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
@@ -111,6 +111,19 @@ func (n *Numbers) Digits() (map[string]int, error) {
 		digits[n.Device] = own.Digit
 	}
 	return digits, nil
+}
+
+// Lapsed returns the digit that this machine had under another incarnation and can't use now, or 0.
+func (n *Numbers) Lapsed() (digit int, err error) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if err := n.refresh(); err != nil {
+		return 0, err
+	}
+	if here := n.desks[n.Device]; here.incarnation != "" && here.incarnation != n.Engine.Incarnation().String() {
+		return here.digit, nil
+	}
+	return 0, nil
 }
 
 // Give assigns a machine a digit that no other has. The digit 0 removes the assignment.

@@ -100,6 +100,8 @@ var localKinds = map[string]LocalKind{
 	"admission": {false, Dropped, NoValues}, // a restored server has forgotten which letters were used
 	"account":   {false, Dropped, NoValues}, // each member has taken them into its own list
 
+	// That the machine has gone back in time. A restore from a backup that has it may still lack what it lacked.
+	"rollback": {true, Kept, NoValues},
 	// The access log.
 	"access":      {true, Kept, NoValues},
 	"access-ends": {true, Kept, NoValues},

@@ -3,7 +3,8 @@
 //
 // A token ends when it is revoked, when it expires, or when the officer who made it is disabled.
 //
-// Tokens are kept out of logs and backups, so a restore can't bring back a revoked one.
+// Tokens are kept out of logs and backups, so a restore can't bring back a revoked one. A machine that has gone back
+// in time in another way refuses all that it had then.
 package tokens
 
 import (
@@ -23,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -230,13 +232,20 @@ func (b *Book) Check(secret string) (t *Token, err error) {
 			return nil, err
 		}
 	}
-	err = b.Store.View(func(tx *store.Tx) error {
+	var back *rollback.State
+	err = b.Store.View(func(tx *store.Tx) (err error) {
+		if back, err = rollback.Read(tx); err != nil {
+			return err
+		}
 		kept, err := tx.Local(Kind, keyOf(secret))
 		if err != nil || kept == nil {
 			return err
 		}
 		return json.Unmarshal(kept, &t)
 	})
+	if err == nil && isLostTo(back, t) {
+		return nil, errRolledBack
+	}
 	if err == nil && (t == nil || t.RevokedMS != 0) {
 		return nil, node.Errorf(node.Unauthenticated, "Máy này không biết mã truy cập đó, hoặc mã đã bị thu hồi. Hãy hỏi người quản trị.",
 			"this machine doesn't know the token, or it was revoked; ask the administrator")
@@ -253,6 +262,11 @@ func (b *Book) Check(secret string) (t *Token, err error) {
 var (
 	errExpired = node.Errorf(node.Unauthenticated, "Mã truy cập đã hết hạn. Hãy xin người quản trị mã mới.",
 		"the token has expired; ask the administrator for a new one")
+	errRolledBack = node.Errorf(node.Unauthenticated,
+		"Dữ liệu của máy này đã được đưa về thời điểm cũ, nên mã truy cập cấp trước đó không còn dùng được. "+
+			"Hãy xin người quản trị mã mới.",
+		"this machine's data were put back to an earlier state, so tokens from before that are refused; "+
+			"ask the administrator for a new one")
 	errMakerDisabled = node.Errorf(node.Unauthenticated,
 		"Người cấp mã truy cập này đã thôi làm việc nên mã không còn hiệu lực. Hãy xin người quản trị mã mới.",
 		"the token has ended because the officer who made it has left; ask the administrator for a new one")
@@ -282,6 +296,25 @@ func (b *Book) RevokeEnded(ctx context.Context) error {
 			break // The revoked ones come last.
 		}
 		if err = b.checkEnded(t); errors.Is(err, errExpired) || errors.Is(err, errMakerDisabled) {
+			err = b.Revoke(ctx, "", t.Name)
+		}
+	}
+	return err
+}
+
+// isLostTo reports whether a rollback, which may be nil, is why a token is refused. t is nil for an unknown token.
+func isLostTo(back *rollback.State, t *Token) bool {
+	if t == nil {
+		return back.IsOpen()
+	}
+	return back != nil && !back.OnlyMoved && t.MadeMS < back.NoticedMS && (back.IsOpen() || t.RevokedMS != 0)
+}
+
+// RevokeBefore revokes the tokens that were made before a moment.
+func (b *Book) RevokeBefore(ctx context.Context, ms int64) error {
+	all, err := b.List()
+	for _, t := range all {
+		if err == nil && t.RevokedMS == 0 && t.MadeMS < ms {
 			err = b.Revoke(ctx, "", t.Name)
 		}
 	}

@@ -15,8 +15,6 @@ import (
 const (
 	// unreachableAfter is how long no office may be connected. Offices call again within seconds.
 	unreachableAfter = 10 * time.Minute
-	// restoredDays is how long the offices that haven't been heard since a restore are listed.
-	restoredDays = 30
 )
 
 func (s *survey) provinceNeeds() (needs []officestatus.ProvinceNeed) {
@@ -63,16 +61,14 @@ func (o *office) shouldBeConnected(now time.Time) bool {
 	return o.LastMS == nil
 }
 
-// unheardSinceRestore lists the offices not heard from since the server was restored, whose revocations it may lack.
+// unheardSinceRestore lists the offices not heard from since the server noticed that it has gone back in time.
 func (s *survey) unheardSinceRestore() officestatus.ProvinceNeed {
 	need := officestatus.ProvinceNeed{Kind: officestatus.NeedRestored, SinceMS: s.RestoredMS}
-	if s.Now.UnixMilli()-s.RestoredMS > restoredDays*dayMS {
+	if s.RestoredMS == 0 {
 		return need
 	}
 	for _, o := range s.offices {
-		// The time of a restore is rounded down to the second, so a contact in that second may be from before it.
-		heard := o.since().UnixMilli()
-		if o.Machines > 0 && (heard < s.RestoredMS || heard < s.RestoredMS+1000 && !o.Connected) {
+		if o.Machines > 0 && !o.Connected && o.since().UnixMilli() < s.RestoredMS {
 			need.Communes = append(need.Communes, o.Code)
 		}
 	}

@@ -29,7 +29,7 @@ type Facts struct {
 
 	MembersOut   []string // the province's other members that don't serve, by name
 	CentreSilent bool     // the member that has sent to the centre is away or gone
-	RestoredMS   int64    // when this server was last restored from a backup; 0 if never
+	RestoredMS   int64    // when this server noticed that it has gone back in time; 0 if it hasn't, or that is settled
 }
 
 // Commune is a commune of the province, with its office's machines.

@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
+	"github.com/vungxa/vungxa/node/internal/machine/rollback"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -90,6 +91,7 @@ type Stored struct {
 	LastBackup  func() (time.Time, bool)
 	Daily       func() (backups.DailyBackups, error)
 	Machines    func() ([]MachineFacts, error)
+	Rollback    func(context.Context) (rollback.RollbackReport, error)
 	// OfficeName returns the name that the province has given the commune since the office was founded, or "".
 	OfficeName func() string
 	// PublicAddresses returns those that a server has announced. It is nil in an office.

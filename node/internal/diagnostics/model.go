@@ -64,7 +64,7 @@ const (
 
 // HealthCheck is one finding.
 type HealthCheck struct {
-	ID      string     `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock"`
+	ID      string     `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock,rollback"`
 	Result  string     `json:"result" enum:"ok,note,warning,failed"`
 	Finding node.Text  `json:"finding"`
 	Advice  *node.Text `json:"advice,omitempty" doc:"What to do."`

@@ -7,6 +7,7 @@ import { useWords } from '../base/i18n'
 import { DuplicateNumbers } from '../office/numbering/Notes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
+import { RollbackNotice } from '../machine/node/Rollback'
 import { Note } from '../base/ui/Note'
 import { useSession } from '../base/ui/session'
 import noteCss from '../base/ui/note.module.css'
@@ -51,6 +52,7 @@ export function Alerts({ live }: { live: boolean }) {
         </Note>
       )}
       {failed && <Note tone="bad">{t('view.failed')}</Note>}
+      <RollbackNotice />
       <DuplicateNumbers />
       <UnreadNotices />
       <ProtectionAsked />

@@ -31,6 +31,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     revoked: vi.fn(() => Promise.resolve(null)),
     nodeStatus: vi.fn(refuse),
     nodeDoctor: vi.fn(refuse),
+    rollback: vi.fn(() => Promise.resolve({ incomplete: false, may_be_moved: false })),
+    closeRollback: vi.fn(refuse),
     enterOffice: vi.fn(refuse),
     entering: vi.fn(refuse),
     sameWords: vi.fn(refuse),

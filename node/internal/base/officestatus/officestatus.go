@@ -40,6 +40,16 @@ type ProvinceNeed struct {
 	Communes jsontype.List[string] `json:"communes"`
 }
 
+// Unheard returns the codes of the offices that haven't been in touch since the server went back in time.
+func Unheard(all ProvinceOffices) []string {
+	for _, need := range all.Needs {
+		if need.Kind == NeedRestored {
+			return need.Communes
+		}
+	}
+	return nil
+}
+
 // Office is the status of one office.
 type Office struct {
 	Code      string                    `json:"code"`

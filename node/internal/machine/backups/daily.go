@@ -74,6 +74,9 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	if err != nil {
 		return report, err
 	}
+	if err := readonly.Ignore(s.compareLatest(d, root)); err != nil {
+		return report, err
+	}
 	folder := s.cfg.FolderOn(filepath.Join(root, dailyFolder))
 	request := care.BackupOrder{To: folder, Recipients: plan.Recipients, Program: s.cfg.Version}
 	report, err = s.make(ctx, request)
@@ -100,12 +103,17 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 }
 
 func (s *Scheduler) rememberGood(id, root string, report care.BackupReport) error {
-	return readonly.Ignore(s.edit(func(plan *schedule) error {
+	good := destination{id, root, filepath.Base(report.To), report.Number, report.MadeMS}
+	err := s.edit(func(plan *schedule) error {
 		if i := slices.IndexFunc(plan.Destinations, func(d destination) bool { return d.ID == id }); i >= 0 {
-			plan.Destinations[i] = destination{id, root, filepath.Base(report.To), report.Number, report.MadeMS}
+			plan.Destinations[i] = good
 		}
 		return nil
-	}))
+	})
+	if err == nil {
+		good.noteLatest(root)
+	}
+	return readonly.Ignore(err)
 }
 
 // makeRoom removes the older half of a full drive's backups, and reports whether it did. It never removes the last good

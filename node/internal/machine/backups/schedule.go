@@ -65,6 +65,8 @@ type SchedulerConfig struct {
 	SameDisk func(a, b string) bool
 	// Colleagues returns when another machine with the same records was last backed up, or the zero time.
 	Colleagues func() time.Time
+	// KnowsMore, unless nil, gets the time of a backup on a destination that the store has forgotten.
+	KnowsMore func(madeMS int64) error
 	// Audit records a change of the setting in the audit log.
 	Audit func(ctx context.Context, by, about string) error
 }
@@ -101,6 +103,7 @@ func (s *Scheduler) Part() part.Part {
 		Jobs:   []part.Job{part.NewJob(JobDaily, s.Configure), part.NewJob(JobStopDaily, s.Configure)},
 		Loops: []loop.Loop{
 			{Name: "backups.daily", Delay: 2 * time.Minute, Every: time.Minute, Wake: s.wake, Run: s.RunDue},
+			{Name: "backups.compare", Run: s.compareAll},
 		},
 	}
 }

@@ -21,32 +21,21 @@ func RecordRestore(tx *store.Tx, madeMS, nowMS int64) error {
 	return Record(tx, Restored, madeMS, nowMS)
 }
 
-// CheckPlace notices a rollback if dir is a copy of the directory in which the store last ran. newestMS returns the
-// time of the newest thing in the store. If it is nil, a copy is no rollback.
-func (s *Service) CheckPlace(dir string, newestMS func() (int64, error)) error {
-	var kept []byte
-	err := s.cfg.Store.View(func(tx *store.Tx) (err error) {
-		kept, err = tx.Local(Kind, namePlace)
-		return err
-	})
+// CheckPlace notices a rollback if dir is a copy of the directory in which the store last ran.
+func (s *Service) CheckPlace(dir string) error {
+	kept, err := s.cfg.Engine.Local(Kind, namePlace)
 	if err != nil {
-		return err
+		return ignoreDamage(err)
 	}
 	place, moved, err := home.Elsewhere(dir, kept)
 	if err != nil || bytes.Equal(place, kept) {
-		return err
-	}
-	var toMS int64
-	if moved = moved && newestMS != nil; moved {
-		if toMS, err = newestMS(); err != nil {
-			return err
-		}
+		return ignoreDamage(err)
 	}
 	return s.update(func(tx *store.Tx) error {
-		if err := tx.PutLocal(Kind, namePlace, place); err != nil || !moved {
+		if err := tx.PutLocal(Kind, namePlace, place); err != nil || !moved || s.cfg.Member {
 			return err
 		}
-		return Record(tx, Copied, toMS, s.cfg.Now().UnixMilli())
+		return Record(tx, Copied, s.startedWithMS, s.cfg.Now().UnixMilli())
 	})
 }
 

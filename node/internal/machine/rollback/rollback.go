@@ -11,20 +11,42 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/store"
 )
 
 // Config holds what a [Service] needs.
 type Config struct {
-	Store *store.Store
-	Now   func() time.Time
+	Store  *store.Store
+	Engine *engine.Engine
+	Device crdt.Device
+	Scope  crdt.Scope // the one that this machine writes to
+	Server bool       // it is a province's or the centre's
+	// Member is set on a server with several members. The others refill it, so its own rollback isn't the province's.
+	Member bool
+	Level  level.Level
+
+	// Offices counts a server's offices, and names those that haven't been in touch since the rollback.
+	Offices func() (total int, unheard []string, err error)
+	// TemporaryCodes is [Digit.WhyTemporary]. It may be nil.
+	TemporaryCodes func() (*node.Text, error)
+	// EndSessions and RevokeTokens end those that are older than a moment.
+	EndSessions  func(before time.Time, why error)
+	RevokeTokens func(ctx context.Context, beforeMS int64) error
+	Audit        func(ctx context.Context, officer, about string) error
+	Now          func() time.Time
 }
 
 // Service keeps a machine's latest rollback. It is safe for concurrent use.
 type Service struct {
 	cfg    Config
 	checks []func(context.Context) ([]Check, error)
+
+	startedWithMS int64 // the time of the newest thing that the store had when it was opened
+	endedMS       int64 // the NoticedMS for which sessions were ended; only EndCredentials uses it
 
 	writing sync.Mutex // held from reading the stored state until state is replaced
 	mu      sync.Mutex // guards what follows
@@ -34,8 +56,8 @@ type Service struct {
 
 // Check is something that a person must still check after a rollback.
 type Check struct {
-	Text node.Text
-	Page string // the path of the page on which she does it, or empty
+	Text node.Text `json:"text"`
+	Page string    `json:"page,omitempty" doc:"The path of the page on which she does it."`
 }
 
 // Load returns the service of an open store.
@@ -45,10 +67,18 @@ func Load(cfg Config) (*Service, error) {
 		s.state, err = Read(tx)
 		return err
 	})
-	if node.CodeOf(err) == node.Damaged {
-		err = nil // A damaged node must still open, so that it can be repaired.
+	if err == nil {
+		s.startedWithMS, err = NewestMS(cfg.Engine, cfg.Now())
 	}
-	return s, err
+	return s, ignoreDamage(err)
+}
+
+// ignoreDamage lets a damaged node open and sync, so that it can be repaired.
+func ignoreDamage(err error) error {
+	if node.CodeOf(err) == node.Damaged {
+		return nil
+	}
+	return err
 }
 
 // Notice notes that the machine has gone back to the moment toMS. Further evidence of a rollback that is known already,
@@ -92,6 +122,18 @@ func (s *Service) latest() *State {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.state
+}
+
+// edit changes the open rollback, if there is one.
+func (s *Service) edit(change func(*State)) error {
+	return s.update(func(tx *store.Tx) error {
+		state, err := Read(tx)
+		if err != nil || !state.IsOpen() {
+			return err
+		}
+		change(state)
+		return write(tx, state)
+	})
 }
 
 // update changes the stored state, and then the one in memory.

@@ -33,6 +33,7 @@ type State struct {
 	ToMS      int64     `json:"to_ms"`      // what happened after this moment may be missing; 0 if it is unknown
 	NoticedMS int64     `json:"noticed_ms"` // never 0
 	Recovery  *Recovery `json:"recovery,omitempty"`
+	CameBack  int       `json:"came_back,omitempty"`  // entries from the lost time that peers have brought
 	ClosedMS  int64     `json:"closed_ms,omitempty"`  // when an administrator closed it
 	OnlyMoved bool      `json:"only_moved,omitempty"` // she said that the directory was moved, and nothing was lost
 }

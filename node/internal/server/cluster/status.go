@@ -68,15 +68,6 @@ func (c *Cluster) MajorityLost() bool {
 	return able <= voters/2
 }
 
-// RestoredAtMS returns when the province was last restored from a backup or recovered, or zero if it never was.
-func (c *Cluster) RestoredAtMS() int64 {
-	const earliest = 1_000_000_000 // Such an epoch is the time in seconds. A new province has a small one.
-	if raft := c.cfg.Raft(); raft != nil && raft.Epoch() >= earliest {
-		return int64(raft.Epoch()) * 1000
-	}
-	return 0
-}
-
 // stateLost is the state of a cluster whose majority can't be reached.
 const stateLost = "lost"
 

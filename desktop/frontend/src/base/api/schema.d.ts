@@ -1850,6 +1850,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/rollback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether this machine has gone back in time, what has come back, and what is left to check. */
+        get: operations["rollback"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/node/rollback/close": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Say that all has been checked after a rollback.
+         * @description Needs the right manage.
+         */
+        post: operations["close-rollback"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node/status": {
         parameters: {
             query?: never;
@@ -5659,6 +5696,11 @@ export interface components {
             /** @description Gets a POST with JSON; empty: none. */
             webhook: string;
         };
+        Check: {
+            /** @description The path of the page on which she does it. */
+            page?: string;
+            text: components["schemas"]["Text"];
+        };
         Checking: {
             /**
              * Format: int64
@@ -6923,7 +6965,7 @@ export interface components {
             detail?: string;
             finding: components["schemas"]["Text"];
             /** @enum {string} */
-            id: "node" | "certificate" | "connection" | "unsent" | "members" | "disk" | "store" | "backup" | "update" | "loops" | "dns" | "proxy" | "port" | "tls" | "listen" | "clock";
+            id: "node" | "certificate" | "connection" | "unsent" | "members" | "disk" | "store" | "backup" | "update" | "loops" | "dns" | "proxy" | "port" | "tls" | "listen" | "clock" | "rollback";
             /** @enum {string} */
             result: "ok" | "note" | "warning" | "failed";
         };
@@ -8568,7 +8610,7 @@ export interface components {
             last_ms: number | null;
             name: string;
             /** @enum {string} */
-            reason: "never" | "late" | "explained" | "silent" | "cut" | "machine" | "unsent";
+            reason: "never" | "late" | "explained" | "silent" | "cut" | "machine" | "unsent" | "restored";
             /**
              * Format: int64
              * @description Saves that its machines declared and that aren't here.
@@ -10394,6 +10436,24 @@ export interface components {
             rights: ("read" | "write" | "figures" | "manage")[];
             /** @description From a new officer. */
             withholds?: ("export" | "delete" | "deleted" | "fee")[];
+        };
+        RollbackClosing: {
+            /** @description The directory was moved and nothing is lost, so tokens work again. */
+            only_moved?: boolean;
+        };
+        RollbackReport: {
+            /** @description What has come back since, and from whom. */
+            came_back?: components["schemas"]["Text"][] | null;
+            /** @description What a person must still check. */
+            checks?: components["schemas"]["Check"][] | null;
+            /** @description To which moment, and why. Absent unless a rollback is open. */
+            finding?: components["schemas"]["Text"];
+            /** @description Not everybody has been heard from since, so no coverage is complete. */
+            incomplete: boolean;
+            /** @description The directory may only have been moved, in which case nothing is lost. */
+            may_be_moved: boolean;
+            /** @description Why this machine has lost its digit, if it has. */
+            temporary_codes?: components["schemas"]["Text"];
         };
         RolloutEvent: {
             /** Format: int64 */
@@ -15290,6 +15350,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RegisterPending"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rollback: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollbackReport"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "close-rollback": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RollbackClosing"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RollbackReport"];
                 };
             };
             /** @description A problem */

@@ -16,6 +16,7 @@ import { editorEn } from './editor'
 import { communeListsEn } from './communeLists'
 import { mergersEn } from './mergers'
 import { openDataEn, postersEn } from './opendata'
+import { rollbackEn } from './rollback'
 import { officeSheetEn } from './officeSheet'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
@@ -423,6 +424,7 @@ export const en: typeof vi = {
   definitions: definitionsEn,
   protect: protectionEn,
   officeSheet: officeSheetEn,
+  rollback: rollbackEn,
   access: accessEn,
   privacy: privacyEn,
   restricted: restrictedEn,

@@ -68,6 +68,7 @@ export const figuresVi = {
         cut: 'Đã cắt khỏi tỉnh',
         machine: 'Máy chính mất liên lạc',
         unsent: 'Còn việc chờ gửi',
+        restored: 'Chưa liên lạc từ khi máy chủ khôi phục',
       },
     },
     ranking: {
@@ -262,6 +263,7 @@ export const figuresEn = {
         cut: 'Revoked',
         machine: 'Its box is silent',
         unsent: 'Saves are waiting to be sent',
+        restored: 'Not in touch since the server was restored',
       },
     },
     ranking: {

@@ -172,7 +172,7 @@ export const officeVi = {
     digitIs: 'Số hồ sơ bắt đầu bằng {{digit}}',
     noDigit: 'Không tiếp nhận hồ sơ',
     digitHow:
-      'Mỗi máy tiếp nhận hồ sơ có một đầu số riêng, nên vẫn cấp số được khi mất mạng. Máy chưa có đầu số thì dùng mã tạm. Với máy vừa khôi phục, hãy chọn đầu số chưa máy nào dùng.',
+      'Mỗi máy tiếp nhận hồ sơ có một đầu số riêng, nên vẫn cấp số được khi mất mạng. Máy chưa có đầu số thì dùng mã tạm. Máy vừa khôi phục tự lấy đầu số mới khi đồng bộ.',
     openPage: 'Mở trang',
     lost: 'Đã cắt {{at}}',
     lostWhy: 'Đã cắt {{at}}: {{reason}}',
@@ -447,7 +447,7 @@ export const officeEn = {
     digitIs: 'Its numbers begin with {{digit}}',
     noDigit: 'Receives no dossiers',
     digitHow:
-      'Each machine that receives citizens has a digit of its own, so that it gives numbers without a line. One without a digit gives temporary codes. Give a restored machine one that no machine has had.',
+      'Each machine that receives citizens has a digit of its own, so that it gives numbers without a line. One without a digit gives temporary codes. A restored machine takes a new digit when it has synced.',
     openPage: 'Open its page',
     lost: 'Revoked {{at}}',
     lostWhy: 'Revoked {{at}}: {{reason}}',

@@ -69,9 +69,6 @@ export const replaceVi = {
     server: 'Máy chủ',
     unreachable: 'Không xã nào kết nối được từ {{since}}',
     unreachableDo: 'Kiểm tra tường lửa, tên miền và đường truyền của máy chủ: vungxa doctor',
-    restored: 'Máy chủ được khôi phục {{since}}; {{n}} xã chưa liên lạc lại',
-    restoredDo:
-      'Lệnh cắt máy sau bản sao lưu chỉ trở về khi xã liên lạc. Xã đã thay máy chính sau bản sao lưu cần thư mời mới: {{names}}',
   },
 }
 
@@ -144,8 +141,5 @@ export const replaceEn: typeof replaceVi = {
     server: 'The server',
     unreachable: 'No office has been connected since {{since}}',
     unreachableDo: 'Check the server’s firewall, name and connection: vungxa doctor',
-    restored: 'The server was restored {{since}}; offices not in touch since: {{n}}',
-    restoredDo:
-      'Revocations after the backup come back only when an office is in touch. One that has replaced its main machine since the backup needs a new letter: {{names}}',
   },
 }

@@ -16,6 +16,7 @@ import { editorVi } from './editor'
 import { communeListsVi } from './communeLists'
 import { mergersVi } from './mergers'
 import { openDataVi, postersVi } from './opendata'
+import { rollbackVi } from './rollback'
 import { officeSheetVi } from './officeSheet'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
@@ -412,6 +413,7 @@ export const vi = {
   definitions: definitionsVi,
   protect: protectionVi,
   officeSheet: officeSheetVi,
+  rollback: rollbackVi,
   access: accessVi,
   privacy: privacyVi,
   restricted: restrictedVi,

@@ -4,6 +4,7 @@ import type { Reach } from '../../base/api/figures'
 import { showCount } from '../../base/format/number'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { useRollbackDoubt } from '../../machine/node/Rollback'
 import css from './kpi.module.css'
 
 function useCoverWords() {
@@ -46,10 +47,11 @@ export function useCoverText() {
 export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cover; children?: string | undefined }) {
   const { t, communes, doubts } = useCoverWords()
   const open = doubts(reach, cover, false)
+  const doubt = useRollbackDoubt()
   return (
     <p
       className={css.reach}
-      data-coverage={open.length === 0 && cover.heard === cover.communes ? 'complete' : 'incomplete'}
+      data-coverage={open.length === 0 && !doubt && cover.heard === cover.communes ? 'complete' : 'incomplete'}
     >
       {cover.provinces === 0
         ? t('centre.cover.none')
@@ -59,6 +61,7 @@ export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cov
             at: showMoment(cover.as_of_ms),
           })}{' '}
       {children} {open.length > 0 && <b className={css.doubt}>{open.join('; ')}.</b>}
+      {doubt && <b className={css.doubt}> {doubt}</b>}
     </p>
   )
 }

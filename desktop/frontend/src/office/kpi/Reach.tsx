@@ -4,6 +4,7 @@ import { CoverLine } from './Cover'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { CoverageLine } from './Coverage'
+import { useRollbackDoubt } from '../../machine/node/Rollback'
 import css from './kpi.module.css'
 
 function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missing'][number], t: Translate): string {
@@ -21,6 +22,7 @@ type Props = { reach: Reach; cards?: Card[]; children?: string | undefined }
 export function ReachLine({ reach, cards = [], children }: Props) {
   const { t, label } = useWords()
   const { cover, coverage, missing, unread } = reach
+  const doubt = useRollbackDoubt()
   if (cover !== undefined)
     return (
       <CoverLine reach={reach} cover={cover}>
@@ -32,8 +34,9 @@ export function ReachLine({ reach, cards = [], children }: Props) {
   const asOf = coverage && t('figures.coverage.asOf', { at: showMoment(reach.as_of_ms) })
   const note = [asOf, children].filter(Boolean).join(' ')
   return (
-    <p className={css.reach} title={note} data-coverage={lacking === 0 ? 'complete' : 'incomplete'}>
+    <p className={css.reach} title={note} data-coverage={lacking === 0 && !doubt ? 'complete' : 'incomplete'}>
       {coverage === undefined ? <Machines reach={reach} /> : <CoverageLine coverage={coverage} cards={cards} />}{' '}
+      {doubt && <b className={css.doubt}>{doubt} </b>}
       {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
       {mergers.length > 0 && (
         <span title={mergers.join('\n')} data-mergers>

@@ -4,12 +4,14 @@ import { showDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
+import { useRollbackDoubt } from '../../machine/node/Rollback'
 import css from './reports.module.css'
 
 /** One line on how a report stands. */
 export function Facts({ report, children }: { report: Report; children?: ReactNode }) {
   const { t } = useWords()
   const province = useSeat() === 'province'
+  const doubt = useRollbackDoubt()
   const late = report.due_ms < (useNow() ?? 0)
   return (
     <p className={css.facts}>
@@ -24,6 +26,7 @@ export function Facts({ report, children }: { report: Report; children?: ReactNo
         <b data-late>{t('reports.reminded', { at: showMoment(report.reminded_ms) })}</b>
       )}
       {province && <span>{t('reports.answered', { n: report.answered, of: report.communes })}</span>}
+      {doubt && <b data-late>{doubt}</b>}
       {report.disaster && report.due_ms > 0 && <span>{t('reports.urgent')}</span>}
       {report.closed && <span>{t('reports.closed')}</span>}
       {children}

@@ -12,7 +12,7 @@ export type ProvinceNeed = { id: string; who: string; text: string; detail?: str
 const refetchInterval = 30_000
 
 /** Returns what the province itself needs, or null while no need is known and some answers are still to come. */
-export function useProvinceNeeds({ offices, needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
+export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
   const { t } = useWords()
   const api = useApi()
   const enabled = useRights().may('manage')
@@ -36,9 +36,9 @@ export function useProvinceNeeds({ offices, needs, now_ms: now }: ProvinceOffice
   else if (members !== undefined && members.centre !== null)
     rows.push({ id: 'centre', who, text: t('members.noCentre'), to: paths.setting('centre'), action: steps })
 
-  for (const { kind, since_ms: since, communes: codes } of needs ?? []) {
-    const names = offices.filter(({ code }) => codes.includes(code)).map(({ name }) => name)
-    const values = { since: showSince(since, now), n: codes.length, names: names.join(', ') }
+  for (const { kind, since_ms: since } of needs ?? []) {
+    if (kind === 'restored') continue // The notice above the page says it.
+    const values = { since: showSince(since, now) }
     const [text, detail] = [t(`attention.${kind}`, values), t(`attention.${kind}Do`, values)]
     rows.push({ id: kind, who: whole, text, detail, to: paths.communes, action: t('offices.open') })
   }

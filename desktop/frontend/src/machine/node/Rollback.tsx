@@ -1,0 +1,85 @@
+// That this machine has gone back in time: to when, what has come back, and what is left to check.
+import { Button, Group } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useLocation } from 'wouter'
+import type { RollbackReport } from '../../base/api/diagnosis'
+import { useApi, useRights, useWrite } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { Link } from '../../base/ui/router'
+
+const minuteMs = 60_000
+
+function useRollback() {
+  const api = useApi()
+  // Under the key of the node, so that it is read again whenever a connection changes.
+  return useQuery({ queryKey: ['node', 'rollback'], queryFn: api.rollback, refetchInterval: minuteMs }).data
+}
+
+/** The doubt that belongs beside any coverage until everybody has been heard from again, or else false. */
+export function useRollbackDoubt() {
+  const { t } = useWords()
+  return useRollback()?.incomplete === true && t('rollback.incomplete')
+}
+
+/** Above every page until an administrator closes it. Its checks are unfolded on the first page. */
+export function RollbackNotice() {
+  const { t, label } = useWords()
+  const report = useRollback()
+  const manages = useRights().may('manage')
+  const [location] = useLocation()
+  if (report === undefined) return null
+  return (
+    <>
+      {report.finding !== undefined && (
+        <Note tone="wait" title={label(report.finding)}>
+          <p>{report.came_back?.map(label).join(' ')}</p>
+          <details open={location === '/'} data-rollback>
+            <summary>{t('rollback.checks')}</summary>
+            {report.checks?.map(({ text, page }) => (
+              <p key={text.en}>
+                {label(text)} {manages && page !== undefined && <Link to={page}>{t('rollback.open')}</Link>}
+              </p>
+            ))}
+            {manages && <Closing report={report} />}
+          </details>
+        </Note>
+      )}
+      {report.temporary_codes !== undefined && <Note tone="wait">{label(report.temporary_codes)}</Note>}
+    </>
+  )
+}
+
+function Closing({ report }: { report: RollbackReport }) {
+  const { t } = useWords()
+  const [asking, setAsking] = useState(false)
+  const close = useWrite(['node'], useApi().closeRollback)
+  return (
+    <Group gap="xs" mt="xs">
+      {report.may_be_moved && (
+        <Button variant="default" size="compact-sm" disabled={close.isPending} onClick={() => close.mutate(true)}>
+          {t('rollback.onlyMoved')}
+        </Button>
+      )}
+      <Button variant="default" size="compact-sm" onClick={() => setAsking(true)}>
+        {t('rollback.close')}
+      </Button>
+      {close.isError && !asking && <ProblemNote error={close.error} />}
+      {asking && (
+        <FormDialog
+          title={t('rollback.closeTitle')}
+          submitLabel={t('rollback.checked')}
+          mutation={close}
+          onSubmit={() => close.mutate(false)}
+          onClose={() => setAsking(false)}
+        >
+          <p>{t('rollback.closeHow')}</p>
+          {report.incomplete && <Note tone="wait">{t('rollback.closeIncomplete')}</Note>}
+        </FormDialog>
+      )}
+    </Group>
+  )
+}

@@ -1,0 +1,129 @@
+package rollback
+
+import (
+	"context"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
+)
+
+// RollbackReport says what a person should know about a machine that has gone back in time.
+type RollbackReport struct {
+	Finding  *node.Text  `json:"finding,omitempty" doc:"To which moment, and why. Absent unless a rollback is open."`
+	CameBack []node.Text `json:"came_back,omitempty" doc:"What has come back since, and from whom."`
+	Checks   []Check     `json:"checks,omitempty" doc:"What a person must still check."`
+
+	Incomplete bool `json:"incomplete" doc:"Not everybody has been heard from since, so no coverage is complete."`
+	MayBeMoved bool `json:"may_be_moved" doc:"The directory may only have been moved, in which case nothing is lost."`
+
+	TemporaryCodes *node.Text `json:"temporary_codes,omitempty" doc:"Why this machine has lost its digit, if it has."`
+}
+
+// Report describes the open rollback, if there is one.
+func (s *Service) Report(ctx context.Context) (r RollbackReport, err error) {
+	if s.cfg.TemporaryCodes != nil {
+		if r.TemporaryCodes, err = s.cfg.TemporaryCodes(); err != nil {
+			return r, err
+		}
+	}
+	state := s.State()
+	if state == nil {
+		return r, nil
+	}
+	r.Finding, r.MayBeMoved, r.Checks = new(state.finding()), state.Cause == Copied, s.usualChecks(state)
+	if journal := state.Recovery; journal != nil {
+		r.CameBack = append(r.CameBack, node.Textf("Nơi sao lưu đã trả lại mọi quyết định tới %s.",
+			"The backup's place has given back all decisions up to %s.", moment(journal.ThroughMS)))
+	}
+	r.CameBack = append(r.CameBack, node.Textf("Các máy khác đã trả lại %d lần lưu của khoảng thời gian đó.",
+		"Saves from that time that other machines have given back: %d.", state.CameBack))
+	heard, complete, err := s.heardSince()
+	if err != nil {
+		return r, err
+	}
+	if r.Incomplete = !complete; heard != (node.Text{}) {
+		r.CameBack = append(r.CameBack, heard)
+	}
+	for _, source := range s.checks {
+		checks, err := source(ctx)
+		if err != nil {
+			return r, err
+		}
+		r.Checks = append(r.Checks, checks...)
+	}
+	return r, nil
+}
+
+func (s *State) finding() node.Text {
+	why := map[Cause]node.Text{
+		Restored: {VI: "Nó được khôi phục từ bản sao lưu.", EN: "It was restored from a backup."},
+		MemberRecovered: {
+			VI: "Nó tiếp tục một mình sau khi mất các máy chủ khác.",
+			EN: "It went on alone after the other servers were lost.",
+		},
+		BackupKnowsMore: {VI: "Nơi sao lưu có bản mới hơn của nó.", EN: "The backup's place has a later state of it."},
+		PeerKnowsMore: {
+			VI: "Máy khác giữ những việc mà nó đã làm rồi quên, như sau khi đưa lại ảnh đĩa cũ.",
+			EN: "Another machine holds what it did and has forgotten, as after an old disk image was put back.",
+		},
+	}
+	if s.Cause == Copied {
+		return node.Textf("Dữ liệu của máy này là bản chép. Nếu máy gốc còn chạy sau %s thì việc từ đó có thể bị thiếu.",
+			"This machine's data are a copy. If the original still ran after %s, what it did since may be missing.",
+			moment(s.ToMS))
+	}
+	return node.Textf("Dữ liệu của máy này đã lùi về %s. %s", "This machine's data have gone back to %s. %s",
+		moment(s.ToMS), why[s.Cause])
+}
+
+// heardSince says who has been in touch since the rollback, and reports whether that is everybody who is needed.
+func (s *Service) heardSince() (heard node.Text, complete bool, err error) {
+	if !s.cfg.Server {
+		if complete, err = hasCaughtUp(s.cfg.Engine, s.cfg.Scope); complete {
+			return node.Textf("Máy đã đồng bộ lại.", "It has synced since."), true, err
+		}
+		return node.Textf("Từ đó máy chưa đồng bộ với máy nào.", "It hasn't synced with any machine since."), false, err
+	}
+	total, unheard, err := s.cfg.Offices()
+	if err != nil || total == 0 {
+		return heard, true, err
+	}
+	heard = s.cfg.Level.Textf("%d trên %d {xã} đã liên lạc lại.", "%d of %d {communes} have been in touch since.",
+		total-len(unheard), total)
+	if len(unheard) > 0 {
+		const most = 5
+		names := strings.Join(unheard[:min(most, len(unheard))], ", ")
+		if len(unheard) > most {
+			names += ", …"
+		}
+		heard = node.Textf("%s Còn chờ: %s.", "%s Still to come: %s.", heard, names)
+	}
+	return heard, len(unheard) == 0, nil
+}
+
+// usualChecks returns what no peer gives back.
+func (s *Service) usualChecks(state *State) (checks []Check) {
+	switch {
+	case !s.cfg.Server:
+		checks = append(checks, Check{Text: node.Textf(
+			"Đối chiếu sổ giấy và phiếu hẹn từ lúc đó: việc chưa kịp sang máy khác phải nhập lại.",
+			"Compare the paper registers and slips since then: what hadn't reached another machine must be typed again.")})
+	case state.Recovery == nil:
+		checks = append(checks, Check{Page: "/settings/acts", Text: node.Textf(
+			"Làm lại những quyết định từ lúc đó mà nhật ký quản trị không còn: gửi, thu hồi, cắt máy, khóa cán bộ.",
+			"Repeat the decisions since then that the audit log lacks: what was sent, withdrawn, revoked or disabled.")})
+	}
+	return append(checks, Check{Page: "/settings/tokens", Text: node.Textf(
+		"Mã truy cập cũ của các chương trình không dùng được nữa. Mật khẩu đổi sau lúc đó có thể phải đổi lại.",
+		"Programs' earlier tokens are refused. Passwords that were changed since then may have to be changed again.")})
+}
+
+func moment(ms int64) node.Text {
+	if ms == 0 {
+		return node.Text{VI: "một lúc chưa rõ", EN: "an unknown moment"}
+	}
+	t := time.UnixMilli(ms).In(due.Vietnam)
+	return node.Text{VI: t.Format("15:04 02/01/2006"), EN: t.Format("2006-01-02 15:04")}
+}

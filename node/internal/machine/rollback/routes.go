@@ -1,0 +1,94 @@
+package rollback
+
+import (
+	"context"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Part returns what the feature adds to a node.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "rollback", Routes: Routes(s), Loops: []loop.Loop{{
+		Name: "rollback.refuse", Changed: []func() <-chan struct{}{s.Changed}, Run: s.EndCredentials,
+	}}}
+}
+
+// RollbackClosing is what an administrator says when she closes the notice.
+type RollbackClosing struct {
+	OnlyMoved bool `json:"only_moved,omitempty" doc:"The directory was moved and nothing is lost, so tokens work again."`
+}
+
+type closingInput struct{ Body RollbackClosing }
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	report := route.Get("/node/rollback", route.Anyone, "rollback",
+		"Whether this machine has gone back in time, what has come back, and what is left to check.")
+	closing := route.Post("/node/rollback/close", schema.Manage, "close-rollback",
+		"Say that all has been checked after a rollback.")
+	return []route.Route{
+		route.New(report, func(ctx context.Context, _ route.Caller, _ *struct{}) (RollbackReport, error) {
+			return s.Report(ctx)
+		}),
+		route.New(closing, func(ctx context.Context, c route.Caller, in *closingInput) (r RollbackReport, err error) {
+			if err := s.Close(ctx, c.Officer.Name, in.Body.OnlyMoved); err != nil {
+				return r, err
+			}
+			return s.Report(ctx)
+		}),
+	}
+}
+
+var errSessionEnded = node.Errorf(node.Unauthenticated,
+	"Dữ liệu của máy này đã được đưa về thời điểm cũ, nên mọi phiên làm việc đã kết thúc. Hãy đăng nhập lại.",
+	"this machine's data were put back to an earlier state, so all sessions have ended; sign in again")
+
+// EndCredentials ends the sessions and revokes the tokens from before an open rollback, since the machine may have
+// forgotten that they were ended. The tokens of a directory that may only have been moved are refused, but kept.
+func (s *Service) EndCredentials(ctx context.Context) error {
+	state := s.State()
+	if state == nil {
+		return nil
+	}
+	if s.endedMS != state.NoticedMS {
+		s.cfg.EndSessions(time.UnixMilli(state.NoticedMS), errSessionEnded)
+		s.endedMS = state.NoticedMS
+	}
+	if state.Cause == Copied {
+		return nil
+	}
+	return s.cfg.RevokeTokens(ctx, state.NoticedMS)
+}
+
+// Close ends the open rollback on an administrator's word, if there is one.
+func (s *Service) Close(ctx context.Context, officer string, onlyMoved bool) error {
+	state := s.State()
+	if state == nil {
+		return nil
+	}
+	about := "Đã kiểm tra sau khi dữ liệu lùi về " + moment(state.ToMS).VI
+	switch {
+	case onlyMoved && state.Cause != Copied:
+		return node.Errorf(node.Conflict, "Dữ liệu không chỉ được chuyển chỗ. %s", "the data weren't merely moved. %s",
+			state.finding())
+	case onlyMoved:
+		about = "Chỉ chuyển chỗ, không mất gì"
+	default:
+		if err := s.cfg.RevokeTokens(ctx, state.NoticedMS); err != nil {
+			return err
+		}
+	}
+	if err := s.cfg.Audit(ctx, officer, about); err != nil {
+		return err
+	}
+	return s.edit(func(now *State) {
+		if now.NoticedMS == state.NoticedMS && now.Cause == state.Cause { // Otherwise she hasn't seen the latest.
+			now.ClosedMS, now.OnlyMoved = max(s.cfg.Now().UnixMilli(), 1), onlyMoved
+		}
+	})
+}
