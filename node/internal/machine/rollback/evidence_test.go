@@ -68,6 +68,20 @@ func TestAMemberThatIsRefilledIsNoRollback(t *testing.T) {
 	member.wantNone()
 }
 
+func TestARestoredMemberIsNoRollbackButAServerThatGainsMembersKeepsItsOwn(t *testing.T) {
+	w, dir := newWorld(t), newDirectory(t)
+	n := w.Province(testkit.Commune)
+	check(t, n.Store.Update(func(tx *store.Tx) error { return rollback.RecordRestore(tx, 5000, 6000) }))
+	member := start(t, w, n, asMember)
+	check(t, member.CheckPlace(dir))
+	member.wantNone()
+
+	check(t, start(t, w, n, asServer).Notice(rollback.MemberRecovered, 5000))
+	member = start(t, w, n, asMember)
+	check(t, member.CheckPlace(dir))
+	member.wantState(rollback.MemberRecovered, 5000)
+}
+
 func TestOrdinarySyncingIsNoRollback(t *testing.T) {
 	w := newWorld(t)
 	box, laptop := w.Box(testkit.Commune), start(t, w, w.Laptop(testkit.Commune))

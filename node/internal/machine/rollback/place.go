@@ -32,6 +32,11 @@ func (s *Service) CheckPlace(dir string) error {
 		return ignoreDamage(err)
 	}
 	return s.update(func(tx *store.Tx) error {
+		if kept == nil && s.cfg.Member { // It may just have been restored. If nobody refills it, its recovery is noted.
+			if err := tx.DeleteLocal(Kind, nameState); err != nil {
+				return err
+			}
+		}
 		if err := tx.PutLocal(Kind, namePlace, place); err != nil || !moved || s.cfg.Member {
 			return err
 		}
