@@ -46,6 +46,8 @@ type Restored struct {
 	Items     uint64 `json:"items"`
 	Bytes     uint64 `json:"bytes"`
 	Dir       string `json:"dir"` // the restored node's data directory
+	// DecisionsMS is until when a server's decisions have all come back from the set's journal, or zero.
+	DecisionsMS int64 `json:"decisions_ms,omitempty"`
 }
 
 // Restore makes a node from a backup, in an empty directory. It is the same device with a

@@ -59,10 +59,17 @@ func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error
 }
 
 // Restore restores a backup as [care.Restore] does, within an office's memory limit, since even a hub may be restored
-// on a small machine.
+// on a small machine. A server also gets back what it has decided since.
 func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Restored, error) {
 	maintenance.LimitMemory()
-	return care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
+	r, err := care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
+	if err != nil {
+		return r, err
+	}
+	if r.DecisionsMS, err = restoreDecisions(ctx, dir, o, opts); err != nil {
+		return r, errDecisionsNotRestored(dir, err)
+	}
+	return r, nil
 }
 
 // Rotate opens a stopped node and changes its data key. drop allows removing the key slots that opts.Secrets don't

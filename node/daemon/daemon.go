@@ -31,6 +31,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
+	"github.com/vungxa/vungxa/node/internal/machine/backupjournal"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
@@ -194,6 +195,7 @@ type services struct {
 	merges        *duplicates.Index // see duplicates
 
 	// At a province or the centre.
+	decisions  *backupjournal.Journal // see backupJournal
 	desk       *authority.Desk
 	signer     *authority.Signer
 	admin      *cluster.Admin
@@ -234,6 +236,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.limitMemory,
 		d.loadPack,
 		d.openStore,
+		d.takeDecisions,
 		d.openAttachments,
 		d.openEngine,
 		d.openNumbers,

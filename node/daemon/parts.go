@@ -158,6 +158,7 @@ func (d *Daemon) serverParts() []part.Part {
 		d.signerPart(),
 		d.serverHeartbeatsPart(),
 		d.scans.Part(),
+		d.backupJournal().Part(d.journalServer()),
 		passwords.Unavailable(),
 	}
 }

@@ -25,6 +25,7 @@ func (d *Daemon) dailyBackups() *backups.Scheduler {
 		d.scheduler = backups.NewScheduler(backups.SchedulerConfig{
 			Service: service, Zone: due.Vietnam, SameDisk: home.SameDisk, Colleagues: d.colleaguesBackup,
 			Announce: d.announceBackup, KnowsMore: d.backupKnowsMore,
+			Journal: d.journalState(),
 			Audit: func(ctx context.Context, by, about string) error {
 				about = fmt.Sprintf("%.300s", about) // A path can be longer than an event has room for.
 				return d.acts().Note(ctx, acts.Act{Kind: acts.DailyBackup, By: by, About: about})

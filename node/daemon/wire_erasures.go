@@ -25,7 +25,8 @@ func (d *Daemon) erasures() *erasures.Service {
 	if d.self.Claims.Role == identity.RoleHub {
 		cfg.Scrub = func(ctx context.Context) error {
 			// Raft's files are scrubbed even while the bucket keeps a file, which may last.
-			return errors.Join(d.scans.DeleteErased(ctx), d.currentHub().Scrub(ctx))
+			return errors.Join(d.scans.DeleteErased(ctx), d.currentHub().Scrub(ctx),
+				d.backupJournal().Purged(ctx, d.journalServer()))
 		}
 		cfg.SaveIn, cfg.Silent = d.writer.SaveIn, d.isCentre()
 		cfg.Nightly = d.purgesAtNight

@@ -102,6 +102,12 @@ var localKinds = map[string]LocalKind{
 
 	// That the machine has gone back in time. A restore from a backup that has it may still lack what it lacked.
 	"rollback": {true, Kept, NoValues},
+
+	// The journal of decisions in a server's backups. Without its marks, a repaired server reads all of it again.
+	"journal-key":     {true, Kept, NoValues},
+	"journal-version": {true, Kept, NoValues},
+	"journal-mark/":   {true, Dropped, NoValues},
+
 	// The access log.
 	"access":      {true, Kept, NoValues},
 	"access-ends": {true, Kept, NoValues},

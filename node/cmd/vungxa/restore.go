@@ -80,6 +80,10 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	c.say("Đã khôi phục %q vào %s từ bản số %d, lúc %s: %d mẩu dữ liệu, %s.",
 		"Restored %q to %s from backup %d, of %s: %d pieces of data, %s.",
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
+	if done.DecisionsMS != 0 {
+		c.say("Các quyết định sau bản sao lưu cũng đã trở lại, đến %s.",
+			"The decisions since that backup are back too, up to %s.", c.when(done.DecisionsMS))
+	}
 	c.say("Khóa cơ quan cấp: %s", "Authority: %s", done.Authority)
 	if r.ForRescue {
 		c.say("Lấy những việc chưa gửi: vungxa rescue viec.zip --dir %s",
@@ -132,12 +136,8 @@ func adviseAfterRestore(c *console, dir string) {
 				"key: vungxa keys add environment --dir %s", osfile.Quote(dir))
 	}
 	if serverIn(dir) != "" {
-		c.say("Máy chủ này phải dùng địa chỉ cũ. Các lệnh cắt máy sau bản sao lưu tự về khi từng xã kết nối lại; "+
-			"trang Các xã liệt kê những xã chưa về. "+
-			"Hãy mời lại những xã đã tham gia hoặc thay máy chính sau bản sao lưu.",
-			"This server needs the old address. Revocations since the backup come back as each office syncs, and the "+
-				"page Communes lists the offices that haven't. Invite again those that have joined or replaced "+
-				"their main machine since the backup.")
+		c.say("Máy chủ này phải dùng địa chỉ cũ. Trang đầu của nó cho biết những gì đã trở lại và những gì cần kiểm tra.",
+			"This server needs the old address. Its first page says what has come back, and what you have to check.")
 		return
 	}
 	c.say("Đừng nhờ tỉnh cắt máy cũ: máy này sẽ bị cắt theo. Nếu máy cũ bị mất cắp thì đừng dùng máy này; "+

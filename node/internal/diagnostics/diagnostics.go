@@ -106,6 +106,8 @@ type Live struct {
 	Members func(context.Context) (payload.ProvinceMembers, error)
 	// Communes says how far each has come in joining. It is nil in an office.
 	Communes func() (payload.ProvinceCommunes, error)
+	// Journal returns the state of the journal of decisions in the backups. It is nil except on a server.
+	Journal func() backups.JournalState
 	// ColleaguesBackup returns the newest backup of another machine with the same records, or the zero time.
 	ColleaguesBackup func() time.Time
 	// Update returns what this machine reports of the newest version that it was offered.

@@ -212,6 +212,26 @@ func (s *Service) checkStore() []HealthCheck {
 	return nil
 }
 
+// checkJournal warns if a running server's decisions don't reach its backups.
+func (s *Service) checkJournal(destinations int) []HealthCheck {
+	const id = "backup"
+	if s.cfg.Live == nil || s.cfg.Live.Journal == nil || destinations == 0 {
+		return nil
+	}
+	switch state := s.cfg.Live.Journal(); {
+	case state.Problem != nil:
+		return []HealthCheck{check(id, Warning, "Không chép được các quyết định vào bản sao lưu: %s",
+			"Decisions can't be copied to the backups: %s", *state.Problem)}
+	case !state.BehindSince.IsZero():
+		return []HealthCheck{check(id, Warning,
+			"Các quyết định từ %s chưa được chép vào bản sao lưu, nên khôi phục lúc này sẽ làm mất chúng.",
+			"Decisions since %s aren't in the backups, so a restore would lose them.", moment(state.BehindSince)).advise(
+			"Hãy cắm lại ổ sao lưu, rồi xem ở Cài đặt › Sao lưu.",
+			"Connect the drive for backups again, and see Settings › Backup.")}
+	}
+	return nil
+}
+
 func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 	const id = "backup"
 	if s.cfg.Stored == nil {
@@ -227,6 +247,7 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 				"The latest daily backup has failed: %s", *to.Problem))
 		}
 	}
+	checks = append(checks, s.checkJournal(len(daily.Destinations))...)
 	isRecent := func(made time.Time) bool { return s.cfg.Now().Sub(made) < officestatus.BackupOldAfter }
 	own := time.UnixMilli(d.BackupMS)
 	found := check(id, Warning, "Bản sao lưu mới nhất đã cũ: %s.", "The newest backup is old: %s.", moment(own))

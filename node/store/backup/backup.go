@@ -50,6 +50,7 @@ const (
 	fileLock    = "lock"
 	fileNew     = "new-" // the prefix that temporary files used to have
 	dirParts    = "parts"
+	dirJournal  = "journal-" // followed by the set's id
 	endManifest = ".backup"
 )
 
@@ -143,6 +144,11 @@ func (s *Set) Close() error {
 // ID returns the set's random identifier.
 func (s *Set) ID() [16]byte { return s.keys.StoreID }
 
+// JournalKeys returns the keys of the set's journal, which open nothing else of the set.
+func (s *Set) JournalKeys() keyring.Keys {
+	return keyring.Keys{StoreID: s.keys.StoreID, Data: s.derive("journal")}
+}
+
 // Recipients returns the public recovery keys (age1...) that the set is encrypted for, besides the store's key.
 func (s *Set) Recipients() []string { return s.recipients }
 
@@ -163,6 +169,9 @@ func (s *Set) lock() error {
 // clean removes the temporary files of an interrupted backup.
 func (s *Set) clean() error {
 	return filepath.WalkDir(s.dir, func(name string, d fs.DirEntry, err error) error {
+		if err == nil && d.IsDir() && name != s.dir && strings.HasPrefix(d.Name(), dirJournal) {
+			return fs.SkipDir // It is written without the lock.
+		}
 		if err == nil && !d.IsDir() && (strings.HasPrefix(d.Name(), fileNew) || durable.Unfinished(name)) {
 			err = os.Remove(name)
 		}

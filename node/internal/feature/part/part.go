@@ -53,6 +53,9 @@ type Item struct {
 	// Apply is called on every member for each committed item, and again after a crash, so it must be idempotent. It
 	// calls store to keep the item. If Apply is nil, the item is simply stored.
 	Apply func(item hub.Item, store func() error) error
+	// Withheld keeps the values out of the journal in a server's backups, because they are secret or hold only in one
+	// hub epoch. That an item was emptied is still copied.
+	Withheld bool
 }
 
 // Job is a task that the command line sends to the running node, because only one process can open the store.

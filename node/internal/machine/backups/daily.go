@@ -28,10 +28,7 @@ func (s *Scheduler) RunDue(ctx context.Context) error {
 	defer s.working.Unlock()
 	plan, err := s.load()
 	for _, d := range plan.Destinations {
-		if !s.isDue(d) {
-			continue
-		}
-		if root, connected := s.locate(d); connected {
+		if root, connected := s.locate(d); connected && s.isDue(d, root) {
 			if _, err := s.backUp(ctx, d, root); err != nil && ctx.Err() == nil {
 				s.cfg.Node.Log.Warn("a daily backup has failed", "destination", d.ID, "error", err)
 			}
@@ -41,7 +38,7 @@ func (s *Scheduler) RunDue(ctx context.Context) error {
 }
 
 // isDue compares days for equality, so that a clock that was set back doesn't stop the backups.
-func (s *Scheduler) isDue(d destination) bool {
+func (s *Scheduler) isDue(d destination, root string) bool {
 	s.mu.Lock()
 	last, tried := s.attempts[d.ID]
 	s.mu.Unlock()
@@ -52,7 +49,11 @@ func (s *Scheduler) isDue(d destination) bool {
 	case tried: // The stored time may be older, if this machine's own disk is full.
 		return s.dayOf(last.at) != s.dayOf(now)
 	}
-	return d.GoodMS == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now)
+	if d.GoodMS == 0 || s.dayOf(time.UnixMilli(d.GoodMS)) != s.dayOf(now) {
+		return true
+	}
+	_, canAdd := s.ownSet(d, root)
+	return !canAdd // Today's backup is of the machine from which this one was restored.
 }
 
 func (s *Scheduler) dayOf(t time.Time) string {

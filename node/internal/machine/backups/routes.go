@@ -3,6 +3,7 @@ package backups
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"filippo.io/age"
 
@@ -33,21 +34,28 @@ func Routes(s *Scheduler) []route.Route {
 type BackupAge struct {
 	Warning string `json:"warning" enum:",none,old" doc:"Empty: it is recent."`
 	LastMS  int64  `json:"last_ms,omitempty"`
+	// DecisionsAtRisk is only ever set on a server.
+	DecisionsAtRisk bool `json:"decisions_at_risk,omitempty" doc:"What is decided now is copied to no place for backups."`
 }
 
-func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (BackupAge, error) {
-	newest := s.cfg.Colleagues()
+func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (answer BackupAge, err error) {
+	colleagues := s.cfg.Colleagues()
+	newest := colleagues
 	if own, ok := s.cfg.LastTime(); ok && own.After(newest) {
 		newest = own
 	}
+	isOld := func(made time.Time) bool { return s.cfg.Node.Now().Sub(made) >= officestatus.BackupOldAfter }
 	if newest.IsZero() {
-		return BackupAge{Warning: officestatus.BackupNone}, nil
-	}
-	answer := BackupAge{LastMS: newest.UnixMilli()}
-	if s.cfg.Node.Now().Sub(newest) >= officestatus.BackupOldAfter {
+		answer.Warning = officestatus.BackupNone
+	} else if answer.LastMS = newest.UnixMilli(); isOld(newest) {
 		answer.Warning = officestatus.BackupOld
 	}
-	return answer, nil
+	if s.cfg.Journal == nil || !isOld(colleagues) {
+		return answer, nil
+	}
+	plan, err := s.load()
+	answer.DecisionsAtRisk = len(plan.Destinations) == 0 || !s.cfg.Journal().BehindSince.IsZero()
+	return answer, err
 }
 
 // DailyBackups is the state of a machine's daily backups.

@@ -67,6 +67,8 @@ type SchedulerConfig struct {
 	Colleagues func() time.Time
 	// KnowsMore, unless nil, gets the time of a backup on a destination that the store has forgotten.
 	KnowsMore func(madeMS int64) error
+	// Journal returns the state of the journal of decisions. It is nil except on a running server.
+	Journal func() JournalState
 	// Audit records a change of the setting in the audit log.
 	Audit func(ctx context.Context, by, about string) error
 }
@@ -95,14 +97,19 @@ func NewScheduler(cfg SchedulerConfig) *Scheduler {
 	return &Scheduler{cfg: cfg, wake: loop.NewSignal(), make: cfg.Make, attempts: map[string]attempt{}}
 }
 
-// Part returns what daily backups add to a node. The first pass waits, so that it doesn't slow down a PC's start.
+// Part returns what daily backups add to a node. The first pass waits, so that it doesn't slow down a PC's start. A
+// server doesn't wait, because after a restore it has no journal until it has made a backup.
 func (s *Scheduler) Part() part.Part {
+	delay := 2 * time.Minute
+	if s.cfg.Journal != nil {
+		delay = 0
+	}
 	return part.Part{
 		Name:   "daily backups",
 		Routes: Routes(s),
 		Jobs:   []part.Job{part.NewJob(JobDaily, s.Configure), part.NewJob(JobStopDaily, s.Configure)},
 		Loops: []loop.Loop{
-			{Name: "backups.daily", Delay: 2 * time.Minute, Every: time.Minute, Wake: s.wake, Run: s.RunDue},
+			{Name: "backups.daily", Delay: delay, Every: time.Minute, Wake: s.wake, Run: s.RunDue},
 			{Name: "backups.compare", Run: s.compareAll},
 		},
 	}

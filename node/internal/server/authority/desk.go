@@ -112,7 +112,7 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 func (d *Desk) Part() part.Part {
 	p := part.Part{
 		Name:   "desk",
-		Items:  []part.Item{{Kind: kindInvitation}, {Kind: admission.ItemKind}},
+		Items:  []part.Item{{Kind: kindInvitation}, {Kind: admission.ItemKind, Withheld: true}},
 		Routes: Routes(d),
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),

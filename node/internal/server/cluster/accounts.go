@@ -30,7 +30,7 @@ func (c *Cluster) AccountsPart(accounts Accounts) part.Part {
 		defer accounts.Changed.Notify()
 		return store()
 	}
-	p := part.Part{Name: "accounts", Items: []part.Item{{Kind: kindAccount, Apply: apply}}}
+	p := part.Part{Name: "accounts", Items: []part.Item{{Kind: kindAccount, Apply: apply, Withheld: true}}}
 	if !c.Clustered() {
 		return p
 	}

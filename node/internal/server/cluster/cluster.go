@@ -122,7 +122,7 @@ func (c *Cluster) MemberPart() part.Part {
 		Items: []part.Item{
 			{Kind: kindCertificate, Apply: c.applyCertificate},
 			{Kind: engine.KindGroup, Apply: c.applyCertificate},
-			{Kind: kindMembers, Apply: c.applyRoster},
+			{Kind: kindMembers, Apply: c.applyRoster, Withheld: true},
 		},
 		Loops: []loop.Loop{loop.Service("cluster.answer", c.answerUntilDone), c.followRosterLoop()},
 	}

@@ -84,14 +84,7 @@ func (a *Admin) checkRecoverable(ctx context.Context, status payload.ProvinceMem
 // becomeOnlyMember changes the directory of a member whose Raft is closed. node.json is written last. Until then the
 // server starts as a member without a majority, and the recovery can be repeated.
 func (c *Cluster) becomeOnlyMember(items []part.Item, roster members.Roster, oldEpoch uint64) error {
-	raft := c.raftConfig(items)
-	if err := hub.Drain(raft); err != nil {
-		return err
-	}
-	if err := c.cfg.Engine.ApplySegments(0, nil); err != nil { // The new Raft log starts at index zero.
-		return err
-	}
-	if err := RemoveDir(raft.Dir); err != nil {
+	if err := c.closeRaftLog(items); err != nil {
 		return err
 	}
 	value, err := json.Marshal(roster)
@@ -114,6 +107,30 @@ func (c *Cluster) becomeOnlyMember(items []part.Item, roster members.Roster, old
 		return err
 	}
 	return writeGroup(c.cfg.Dir, nil)
+}
+
+// BeginEpoch makes a single server, whose Raft is closed, go on in a new hub epoch. After a crash it can be repeated.
+func (c *Cluster) BeginEpoch(items []part.Item) error {
+	err := c.cfg.Store.Update(func(tx *store.Tx) error { return care.BeginEpoch(tx, c.cfg.Now().Unix()) })
+	if err != nil {
+		return err
+	}
+	return c.closeRaftLog(items)
+}
+
+// closeRaftLog applies all of Raft's log and removes it, so that the next start begins a new one.
+func (c *Cluster) closeRaftLog(items []part.Item) error {
+	raft := c.raftConfig(items)
+	if err := hub.Drain(raft); err != nil {
+		return err
+	}
+	if err := c.cfg.Engine.ApplySegments(0, nil); err != nil { // The new Raft log starts at index zero.
+		return err
+	}
+	if _, err := os.Stat(raft.Dir); errors.Is(err, os.ErrNotExist) {
+		return nil
+	}
+	return RemoveDir(raft.Dir)
 }
 
 // RemoveDir removes a directory so that, after a crash, it is either complete or gone.

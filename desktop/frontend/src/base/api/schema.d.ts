@@ -5431,6 +5431,8 @@ export interface components {
             unseen_rules: number;
         };
         BackupAge: {
+            /** @description What is decided now is copied to no place for backups. */
+            decisions_at_risk?: boolean;
             /** Format: int64 */
             last_ms?: number;
             /**

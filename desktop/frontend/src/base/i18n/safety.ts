@@ -90,6 +90,9 @@ export const dailyVi = {
     office: { none: 'Cơ quan chưa có bản sao lưu nào.', old: 'Bản sao lưu gần nhất của cơ quan là từ {{day}}.' },
     server: { none: 'Máy chủ chưa có bản sao lưu nào.', old: 'Bản sao lưu gần nhất của máy chủ là từ {{day}}.' },
   },
+  notCopied: 'Máy chủ không có ổ tự sao lưu nào đang dùng được.',
+  atStake:
+    'Nếu phải khôi phục máy chủ, những gì đã quyết định sau bản sao lưu gần nhất có thể mất: văn bản đã gửi, sáp nhập, lệnh cắt máy, thay đổi cán bộ.',
   setUp: 'Mở phần sao lưu',
   tell: 'Hãy báo người quản trị.',
   communes_one: '{{count}} xã chưa có bản sao lưu, hoặc bản sao lưu đã cũ.',
@@ -123,6 +126,9 @@ export const dailyEn: typeof dailyVi = {
     office: { none: 'The office has no backup.', old: 'The office’s newest backup is from {{day}}.' },
     server: { none: 'The server has no backup.', old: 'The server’s newest backup is from {{day}}.' },
   },
+  notCopied: 'The server has no working drive for daily backups.',
+  atStake:
+    'If the server has to be restored, what was decided since its last backup may be lost: what was sent, mergers, revocations and changes of officers.',
   setUp: 'Open the backups',
   tell: 'Tell the administrator.',
   communes_one: '{{count}} commune has no backup, or only an old one.',

@@ -87,6 +87,15 @@ it('never says that nothing needs a hand while nobody is reachable or the server
   expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
 })
 
+it('says what is at stake when a server with a recent backup copies its decisions nowhere', async () => {
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs: [] }),
+    backupAge: () => Promise.resolve({ warning: '' as const, last_ms: now, decisions_at_risk: true }),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('row', { name: /không có ổ tự sao lưu nào.*có thể mất/ })
+})
+
 it('does not say that nothing needs a hand before all answers have come', async () => {
   let answerBackup: (age: { warning: '' }) => void = () => {}
   const api = fakeApi({

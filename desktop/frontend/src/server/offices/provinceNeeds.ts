@@ -49,9 +49,11 @@ export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): Provi
     rows.push({ id: 'waiting', who: whole, text, detail, to: paths.communes, action: t('invite.certify') })
   }
 
-  if (backup !== undefined && backup.warning !== '') {
-    const text = t(`daily.warning.server.${backup.warning}`, { day: showDay(backup.last_ms ?? 0) })
-    rows.push({ id: 'backup', who, text, to: paths.setting('backup'), action: t('daily.setUp') })
+  if (backup !== undefined && (backup.warning !== '' || backup.decisions_at_risk === true)) {
+    const day = showDay(backup.last_ms ?? 0)
+    const text = backup.warning === '' ? t('daily.notCopied') : t(`daily.warning.server.${backup.warning}`, { day })
+    const stake = backup.decisions_at_risk === true ? { detail: t('daily.atStake') } : {}
+    rows.push({ id: 'backup', who, text, ...stake, to: paths.setting('backup'), action: t('daily.setUp') })
   }
   return loading && rows.length === 0 ? null : rows
 }
