@@ -69,3 +69,18 @@ func (d *Daemon) isCentre() bool {
 	p := d.self.Config.Province
 	return p != nil && p.Code == places.Country.Code
 }
+
+// SharedKinds returns the kinds of shared items that the parts of a stopped node declare.
+func SharedKinds(dir string, opts Options) (kinds []string, err error) {
+	d, err := OpenToDiagnose(dir, opts)
+	if err == nil {
+		_, err = d.open(d.makeParts)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, item := range d.sharedItems() {
+		kinds = append(kinds, item.Kind)
+	}
+	return kinds, d.Close()
+}
