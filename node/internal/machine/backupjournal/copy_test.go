@@ -52,6 +52,18 @@ func TestDecisionsAreCopiedEncryptedAndAnIdleServerWritesNothing(t *testing.T) {
 	equal(t, "the rollback", s.Rollback.State(), "<nil>")
 }
 
+func TestOnePassOfTheLoopCopiesADecisionAndIsDueWithinAMinute(t *testing.T) {
+	s := newServer(t)
+	copier := s.journal.Part(s.Server).Loops[0]
+	s.decide("chỉ đạo mới")
+	s.put("watch", "alarms", "trực ban")
+	check(t, copier.Run(t.Context()))
+	equal(t, "the journal has both", s.journalHas("chỉ đạo mới") && s.journalHas("trực ban"), "true")
+	if wait := copier.Delay + copier.Every + copier.Backoff.Max; copier.Every == 0 || wait > time.Minute {
+		t.Errorf("a pass comes every %v, and after a failure within %v", copier.Every, wait)
+	}
+}
+
 func TestWithheldItemIsCopiedOnlyOnceItIsEmpty(t *testing.T) {
 	s := newServer(t)
 	s.put("admission", "key", "khóa bí mật")
