@@ -77,6 +77,29 @@ func TestTwinOfAServerWhoseDirectoryIsPutBack(t *testing.T) {
 	d.wantLike(twin)
 }
 
+func TestTwinOfACentreThatWarnsUntilItHasAPlaceForBackups(t *testing.T) {
+	t.Parallel()
+	d := &workingDay{cluster: &cluster{T: t}, drive: otherDisk(t)}
+	d.server = server(t, t.TempDir(), "centre", "centre", "new")
+	warns := func() any { return d.do("GET", "office/backup/age", nil)["decisions_at_risk"] }
+	officers := func() (all []values) {
+		d.must(d.server.page.ask("GET", "office/officers", nil, &all))
+		return all
+	}
+	testkit.Equal(t, "the warning without a place", warns(), "true")
+	d.backUp(d.server)
+	d.halt(d.server)
+	putBack := d.snapshot(d.server)
+	d.must(d.server.run())
+	testkit.Equal(t, "the warning with a place", warns(), "<nil>")
+	d.do("POST", "office/officers", values{"name": "Giàng Thị Mới", "roles": officers()[0]["roles"]})
+	d.halt(d.server)
+
+	putBack()
+	d.must(d.server.run())
+	testkit.Equal(t, "the officers", len(officers()), "2")
+}
+
 // snapshot copies the directory of a stopped server, and returns what puts that copy back.
 func (d *workingDay) snapshot(server *place) (putBack func()) {
 	kept := d.TempDir()
@@ -158,6 +181,7 @@ func (d *workingDay) work() (twin map[string]string) {
 		d.wantDayAt(office)
 		d.server.has(d.T, office.dossier(d.T, "Lý Văn Mẫu")) // It arrives behind the receipts for all that.
 	}
+	d.attachScan()
 	twin = d.answers()
 	d.halt(d.online, d.joiner, d.server)
 	return twin
@@ -192,9 +216,27 @@ func (d *workingDay) wantLike(twin map[string]string) {
 		}
 		return differences
 	})
+	d.wantScan()
 	d.must(d.offline.run())
 	d.wantDayAt(d.offline)
 	awaitTotal(d.T, d.offline, atRisk, 1)
+}
+
+const scanContent = "ảnh chụp tờ khai"
+
+// attachScan has the commune that joined during the day send an attachment.
+func (d *workingDay) attachScan() {
+	files := "collections/dossiers/records/" + d.joiner.dossier(d.T, "Lò Văn Mẫu").ID + "/files"
+	var with struct{ Files []struct{ Hash string } }
+	d.must(d.joiner.page.ask("POST", files+"?name=a.txt", scanContent, &with))
+	d.scan = files + "/" + with.Files[0].Hash
+	d.wantScan()
+}
+
+func (d *workingDay) wantScan() {
+	var got string
+	eventually(d.T, "the scan at the server", func() error { return d.server.page.ask("GET", d.scan, nil, &got) })
+	testkit.Equal(d.T, "the scan", got, scanContent)
 }
 
 // wantErased looks at the row whose erasure an office had ordered, while no office has been in touch.
@@ -242,6 +284,7 @@ func routesOf(t *testing.T, p *place) (routes []string) {
 // notCompared are the GET routes whose answers rightly differ, with the reason.
 var notCompared = map[string]string{
 	"events":                               "it is a stream",
+	"reports/{id}/workbook":                "it is no JSON, and is made from the answer of reports/{id}",
 	"session":                              "it is another one",
 	"office/tokens":                        "backups leave tokens out, so wantLike tries the revoked one",
 	"office/backup":                        "each machine has its own backups",
@@ -262,9 +305,17 @@ var notCompared = map[string]string{
 	"collections/{c}/records/{id}/readers": "it is the access log",
 }
 
-// volatile are the fields that tell of a moment, a contact, the newest checkpoint or the rollback, and of no decision.
-var volatile = regexp.MustCompile(`^((now|as_of|until|contact|heard|last|last_heard|last_seen)_ms|` +
-	`position|connected|proposed|full|stretches|trouble|tick|witnessed|gaps|needs)$`)
+// volatile are the fields that tell of no decision, with what they tell of.
+var volatile = map[string]string{
+	"now_ms": "the clock", "as_of_ms": "the clock", "until_ms": "the clock, in a stretch that is going on",
+	"heard_ms": "the latest contact", "last_ms": "the latest contact", "last_heard_ms": "the latest contact",
+	"last_seen_ms": "the latest sign-in",
+	"connected":    "a connection", "proposed": "a connection, which makes a USB drive needless",
+	"stretches": "when an office was connected", "full": "how full a disk is",
+	"contact_ms": "the latest call to the portal", "trouble": "the latest call to the portal",
+	"tick": "the newest checkpoint", "witnessed": "the newest checkpoint",
+	"position": "a count of the store's own transactions",
+}
 
 // answers asks every GET route. A parameter is filled with what the day has made, if it has made something there.
 func (d *workingDay) answers() map[string]string {
@@ -292,17 +343,24 @@ func (d *workingDay) answers() map[string]string {
 	return all
 }
 
+// withoutVolatile also drops the gaps and needs that only say that an office hasn't called since the rollback.
 func withoutVolatile(answer any) any {
 	switch answer := answer.(type) {
 	case values:
-		maps.DeleteFunc(answer, func(key string, _ any) bool { return volatile.MatchString(key) })
-		for _, inner := range answer {
-			withoutVolatile(inner)
+		for key, inner := range answer {
+			answer[key] = withoutVolatile(inner)
+			if volatile[key] != "" || key == "needs" && fmt.Sprint(answer[key]) == "[]" {
+				delete(answer, key)
+			}
 		}
 	case []any:
+		kept := []any{}
 		for _, inner := range answer {
-			withoutVolatile(inner)
+			if object, _ := inner.(values); object["reason"] != "restored" && object["kind"] != "restored" {
+				kept = append(kept, withoutVolatile(inner))
+			}
 		}
+		return kept
 	}
 	return answer
 }

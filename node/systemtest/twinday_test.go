@@ -36,6 +36,7 @@ type workingDay struct {
 
 	ids   map[string]string // of what was made, by the start of the paths that take them
 	token string            // which is revoked during the day
+	scan  string            // the path of an office's attachment
 	used  []string          // the requests that were made, as "POST path"
 }
 
