@@ -63,6 +63,7 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 		writeProblem(w, r, err)
 		return
 	}
+	ctx = huma.WithContext(ctx, route.WithActor(ctx.Context(), session.Officer.ID))
 	next(huma.WithValue(ctx, sessionKey{}, session))
 }
 

@@ -8,6 +8,9 @@
 // one-time code opens the officer's account there. An administrator who gets into an account can therefore not read a
 // notice away: its owner sees it on her own machine, or on that one as soon as she has her account back.
 //
+// Nobody is told of what she has just done herself: it counts as read by the officer of [route.WithActor]. She could
+// have marked it herself, so this hides nothing more from the owner of her account.
+//
 // Administrators can list all notices, and they sync to the province, so a notice never names a citizen.
 package notices
 
@@ -107,10 +110,13 @@ func (b *Board) save(ctx context.Context, n Notice) error {
 	if len(n.Officers) > 0 {
 		values[fieldOfficers] = n.Officers
 	}
-	_, err := b.cfg.Engine.Save(ctx, engine.Save{
+	ids, err := b.cfg.Engine.Save(ctx, engine.Save{
 		Officer: "vungxa", Class: crdt.ClassRecords, Keeper: Collection,
 		Changes: []engine.Change{{Collection: Collection, Values: values}},
 	})
+	if actor := route.ActorOf(ctx); err == nil && actor != "" {
+		return b.MarkRead(actor, []string{ids[0].String()})
+	}
 	return err
 }
 

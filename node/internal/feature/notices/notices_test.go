@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
@@ -53,6 +54,20 @@ func TestANoticeReachesItsRecipientsOnEveryMachineUntilEachHasReadItThere(t *tes
 
 	w.Sync(boxNode, provinceNode)
 	wantUnread(t, boardOf(w, provinceNode, testkit.ProvinceScope), "chairman")
+}
+
+func TestNobodyIsToldOfHerOwnActWhereSheDidIt(t *testing.T) {
+	w := testkit.NewWorld(t)
+	boxNode, laptopNode := w.Box("00001"), w.Laptop("00001")
+	box, laptop := boardOf(w, boxNode, "c/00001"), boardOf(w, laptopNode, "c/00001")
+	notice := Notice{Text: node.Text{VI: "her act"}, Officers: []string{"hoa"}, Leaders: true}
+	testkit.Check(t, box.Post(route.WithActor(t.Context(), "hoa"), notice))
+	wantUnread(t, box, "hoa")
+	wantUnread(t, box, "chairman", "her act")
+	w.Sync(boxNode, laptopNode)
+	wantUnread(t, laptop, "hoa", "her act")
+	testkit.Check(t, box.ForgetRead("hoa"))
+	wantUnread(t, box, "hoa", "her act")
 }
 
 func TestANoticeFromACommandAtRestIsPostedOnceAtTheNextStart(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/tokens"
 )
@@ -25,9 +26,10 @@ func (s *Service) IsLeader(handle string) bool {
 	})
 }
 
-// announceCode reports that a one-time code is about to open an officer's account. She is always told. The leaders are
-// told too if it replaces her password, if she is one of them, or if this machine is marked, because her account opens
-// the restricted records that she works on there. It refuses a code whose issuer has left since.
+// announceCode reports that a one-time code is about to open an officer's account. She reads that on her other
+// machines, and on this one after the next code. The leaders are told too if it replaces her password, if she is one of
+// them, or if this machine is marked, because her account opens the restricted records that she works on there. It
+// refuses a code whose issuer has left since.
 func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer) error {
 	if source == SourceFounding {
 		return nil
@@ -49,10 +51,10 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	text.VI, text.EN = text.VI+origin.VI, text.EN+origin.EN
 	toLeaders := o.PasswordSet || s.IsLeader(o.ID) || s.cfg.IsMarked(s.cfg.Self.Claims.Device)
 	notice := notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: toLeaders}
-	if err := s.cfg.Notices.Post(context.Background(), notice); err != nil {
+	if err := s.cfg.Notices.ForgetRead(o.ID); err != nil {
 		return err
 	}
-	return s.cfg.Notices.ForgetRead(o.ID)
+	return s.cfg.Notices.Post(route.WithActor(context.Background(), o.ID), notice)
 }
 
 // checkIssuer refuses the code of an administrator who has left, since she may have kept it for herself. A code from

@@ -77,16 +77,20 @@ func TestLeadersAreToldOfEveryWayToALeadersAccess(t *testing.T) {
 	}
 }
 
-func TestAFirstCodeIsReportedToItsOfficerAndForALeaderToAllLeaders(t *testing.T) {
+func TestAFirstCodeIsReportedToLeadersIfItIsALeadersAndToItsOfficerAfterTheNext(t *testing.T) {
 	s := newOffice(t, true)
 	for officer, toLeaders := range map[string]bool{"hoa": false, "thang": true} {
-		code, err := s.Auth.NewCode(officer)
-		testkit.Check(t, err)
-		_, _, err = s.Auth.SignInByCode("here", code)
-		testkit.Check(t, err)
-		hers, leaders := takeNotices(t, s, officer), takeNotices(t, s, "observer")
-		if !strings.Contains(hers, "A sign-in code opened") || (leaders != "") != toLeaders {
-			t.Errorf("%s is told %q, and the leaders %q", officer, hers, leaders)
+		signIn := func() (hers, leaders string) {
+			_, _, err := s.Auth.SignInByCode("here", testkit.Must(s.Auth.NewCode(officer)))
+			testkit.Check(t, err)
+			return takeNotices(t, s, officer), takeNotices(t, s, "observer")
+		}
+		if hers, leaders := signIn(); strings.Contains(hers, "code") || (leaders != "") != toLeaders {
+			t.Errorf("at her own sign-in %s is told %q, and the leaders %q", officer, hers, leaders)
+		}
+		// Whoever used the first code may not have been her.
+		if hers, _ := signIn(); strings.Count(hers, "A sign-in code opened") != 1 {
+			t.Errorf("after a second code %s is told %q, want only of the first", officer, hers)
 		}
 	}
 }
@@ -150,7 +154,8 @@ func TestTheNoticeOfACodeNamesItsIssuerOrElseItsMachine(t *testing.T) {
 	for _, c := range []struct{ code, want string }{{local.Code, "issued by Lan."}, {remote, "issued on Máy một."}} {
 		_, _, err = s.Auth.SignInByCode("here", c.code)
 		testkit.Check(t, err)
-		// A code makes her earlier notices unread again, and under a fixed clock they come in any order.
+		// As at her next code, her notices become unread again. Under a fixed clock they come in any order.
+		testkit.Check(t, s.cfg.Notices.ForgetRead("hoa"))
 		if told := takeNotices(t, s, "hoa"); strings.Count(told, c.want) != 1 {
 			t.Errorf("she is told %q; want %q once", told, c.want)
 		}
