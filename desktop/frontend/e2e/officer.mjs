@@ -102,9 +102,24 @@ export async function toSection({ page }, name) {
     await menu.getByRole('link', { name, exact: true }).click()
   else {
     await menu.getByRole('link', { name: 'Sổ khác' }).click()
-    await page.locator('main').getByRole('link', { name }).click()
+    await fromDirectory({ page }, name)
   }
   await page.getByRole('heading', { level: 1 }).waitFor()
+}
+
+/** Opens a row of the settings or of "other registers" by the search box, which also finds the folded ones. */
+export async function fromDirectory({ page }, name) {
+  await page
+    .locator('main')
+    .getByRole('searchbox', { name: /^(Tìm sổ|Tìm cài đặt)/ })
+    .fill(name)
+  await page.locator('main').getByRole('link', { name }).first().click()
+}
+
+/** Opens the list of what the program has to tell, and returns it. */
+export async function openAlerts({ page }) {
+  await page.locator('nav [data-alerts]').click()
+  return page.getByRole('dialog', { name: 'Thông báo' })
 }
 
 /** Cuts or restores every line of this node. */

@@ -65,7 +65,7 @@ code_lists:
 
 collections:
   - id: households
-    label: {vi: Hộ gia đình, en: Households}
+    label: {vi: Danh sách hộ, en: List of households}
     confidential: true
     title: ChuHo
     columns: [ChuHo, Thon, MaHo, DiaChi]

@@ -9,7 +9,7 @@ export const scenes = [
     async ({ box }) => {
       const { page } = box
       await as.toSection(box, 'Cài đặt')
-      await page.getByRole('link', { name: /^Phần mềm khác/ }).click()
+      await as.fromDirectory(box, 'Phần mềm khác')
       await page.getByRole('button', { name: 'Cấp mã truy cập' }).click()
       await page.getByRole('textbox', { name: 'Tên phần mềm' }).fill('tong-dai')
       await page.getByRole('checkbox', { name: /^Phản ánh/ }).check()
@@ -34,7 +34,7 @@ export const scenes = [
     async ({ box }) => {
       const { page } = box
       await as.toSection(box, 'Cài đặt')
-      await page.getByRole('link', { name: /^Giao diện lập trình/ }).click()
+      await as.fromDirectory(box, 'Giao diện lập trình')
       await page.getByText('GET /api/v0/changes', { exact: true }).click()
       await page.locator('details details summary', { hasText: 'changes' }).click()
       await page.getByText(/remove your copy/).waitFor()

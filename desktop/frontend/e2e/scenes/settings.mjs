@@ -28,6 +28,7 @@ export const scenes = [
     'on a telephone, office hours are found, changed from a later day, and deleted again',
     onTelephone(async ({ page, base }, fits) => {
       await page.goto(`${base}/settings`)
+      await page.getByRole('button', { name: 'Xem thêm: Giờ làm việc' }).click()
       await page.getByRole('link', { name: /^Giờ làm việc Thứ Hai đến thứ Sáu/ }).waitFor()
       await fits('the settings')
       await page.getByRole('searchbox').fill('GIO lam')

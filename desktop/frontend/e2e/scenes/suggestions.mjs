@@ -83,7 +83,7 @@ export const scenes = [
     'a switch in the settings turns a suggestion off and on',
     async ({ box }) => {
       await as.toSection(box, 'Cài đặt')
-      await box.page.getByRole('link', { name: /^Gợi ý của máy/ }).click()
+      await as.fromDirectory(box, 'Gợi ý của máy')
       const toggle = (checked) => box.page.getByRole('switch', { name: 'Thêm dấu', checked })
       await toggle(true).click()
       await toggle(false).waitFor()

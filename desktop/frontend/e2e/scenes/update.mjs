@@ -1,5 +1,6 @@
 // What an office's administrator sees of updates. `make updates` installs one.
 import { accessible } from '../accessible.mjs'
+import * as as from '../officer.mjs'
 
 export const scenes = [
   [
@@ -7,7 +8,7 @@ export const scenes = [
     async ({ box }) => {
       const { page, base } = box
       await page.goto(`${base}/settings`)
-      await page.getByRole('link', { name: /^Cập nhật/ }).click()
+      await as.fromDirectory(box, 'Cập nhật')
       await page.getByText(/Máy này đang chạy bản \S+\./).waitFor()
       await accessible(page, 'updates')
     },

@@ -29,7 +29,7 @@ async function enterAndAddUp(offices) {
   const { box, province } = offices
   const { page } = box
   await page.goto(`${box.base}/other`)
-  await page.getByRole('link', { name: register }).click()
+  await as.fromDirectory(box, register)
   await page.getByText('Sổ này chưa có gì.').waitFor()
   await page.getByRole('button', { name: /^Thêm mới/ }).click()
   await page.getByRole('textbox', { name: 'Họ và tên' }).fill('Lù Văn Thử')

@@ -39,7 +39,7 @@ async function handOutRows({ box, province }) {
   await accessible(page, 'the preview of a hand-out')
   await press(dialog, 'Gửi 2 dòng cho 1 xã')
   await box.page.goto(`${box.base}/other`)
-  await box.page.getByRole('link', { name: register }).click()
+  await as.fromDirectory(box, register)
   await box.page.getByText('Vàng Thị Mẫu').waitFor()
   // A node answers 503 while it indexes and counts the new register, and the page asks again.
   for (const { faults } of [box, province])

@@ -1,4 +1,6 @@
-// Warnings above every page, such as a node that doesn't answer, a damaged store, or figures that can't be computed.
+// Everything that the program tells on any page, such as a node that doesn't answer, or a question of the province.
+import { useState, type ReactNode } from 'react'
+import { usePathname } from 'wouter/use-browser-location'
 import { useNode } from '../base/api/queries'
 import { readHome } from '../base/api/session'
 import { FromProvince } from '../office/asks/FromProvince'
@@ -8,56 +10,102 @@ import { DuplicateNumbers } from '../office/numbering/Notes'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { RollbackNotice } from '../machine/node/Rollback'
-import { Note } from '../base/ui/Note'
+import { BackupWarning } from '../machine/settings/BackupWarning'
+import { Alert, AlertBoard, usePostedAlerts } from '../base/ui/alerts'
+import { Dialog } from '../base/ui/Dialog'
 import { useSession } from '../base/ui/session'
 import noteCss from '../base/ui/note.module.css'
+import { useHasToday } from './menu'
 import css from './shell.module.css'
 
-export function Alerts({ live }: { live: boolean }) {
+export type Indicator = { count: number; open: () => void }
+
+/** Returns what goes above the page, and what the menu needs for its indicator. */
+export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicator } {
   const { t } = useWords()
-  const node = useNode().data
-  const failed = node?.views.some((view) => view.state === 'failed') === true
-  const { session, askPassword } = useSession()
-  const home = readHome()
-  return (
-    <div role="status" className={css.alerts}>
-      {!live && <Note tone="wait">{t('problem.nodeLost')}</Note>}
-      {node !== undefined && node.damage.count > 0 && (
-        <div data-damage={node.damage.count}>
-          <Note tone="bad" title={t('damage.title', { count: node.damage.count })}>
-            {t(node.damage.read_only ? 'damage.readOnly' : 'damage.known')}
-          </Note>
-        </div>
-      )}
-      {node?.unflushed === true && (
-        <Note tone="bad" title={t('unflushed.title')}>
-          {t('unflushed.advice')}
-        </Note>
-      )}
-      {node?.visited === true && (
-        <Note tone="plain">
-          <p>
-            {t('care.visiting', { name: node.name })} {home !== null && <a href={home}>{t('care.home')}</a>}
-          </p>
-        </Note>
-      )}
-      {session.byCode && (
-        <Note tone="plain">
-          <p>
-            {t('password.byCode')}{' '}
-            <button type="button" className={noteCss.inNote} onClick={askPassword}>
-              {t('header.setPassword')}
-            </button>
-          </p>
-        </Note>
-      )}
-      {failed && <Note tone="bad">{t('view.failed')}</Note>}
+  const { post, first, count, isEmpty } = usePostedAlerts()
+  const [line, setLine] = useState<HTMLElement | null>(null)
+  const [list, setList] = useState<HTMLElement | null>(null)
+  // The list belongs to the page on which it was opened, and closes with its last alert.
+  const pathname = usePathname()
+  const [openedAt, setOpenedAt] = useState<string | null>(null)
+  if (openedAt !== null && (isEmpty || openedAt !== pathname)) setOpenedAt(null)
+  const open = () => setOpenedAt(pathname)
+  const close = () => setOpenedAt(null)
+  const above = (
+    <AlertBoard value={{ post, first, line, list, openList: open }}>
+      <div ref={setLine} role="status" className={css.line} />
+      <Dialog opened={openedAt !== null} title={t('alerts.title')} onClose={close} size="lg">
+        <div
+          ref={setList}
+          className={css.alerts}
+          onClick={({ target }) => (target as Element).closest('a, [data-leaves]') !== null && close()}
+        />
+      </Dialog>
+      <OfThisMachine live={live} />
       <RollbackNotice />
       <DuplicateNumbers />
       <UnreadNotices />
       <ProtectionAsked />
+      <OfficeBackups />
       <FromProvince />
       <PendingRegisters />
-    </div>
+    </AlertBoard>
+  )
+  return { above, indicator: { count, open } }
+}
+
+/** A server's first page says itself that backups are missing. */
+function OfficeBackups() {
+  return useHasToday() === true && <BackupWarning />
+}
+
+function OfThisMachine({ live }: { live: boolean }) {
+  const { t } = useWords()
+  const node = useNode().data
+  const { session, askPassword } = useSession()
+  const home = readHome()
+  const details = t('alerts.details')
+  return (
+    <>
+      {!live && (
+        <Alert tone="wait" urgency="lost">
+          {t('problem.nodeLost')}
+        </Alert>
+      )}
+      {node !== undefined && node.damage.count > 0 && (
+        <Alert
+          tone="bad"
+          urgency="damage"
+          title={t('damage.title', { count: node.damage.count })}
+          detailsLabel={details}
+        >
+          {t(node.damage.read_only ? 'damage.readOnly' : 'damage.known')}
+        </Alert>
+      )}
+      {node?.unflushed === true && (
+        <Alert tone="bad" urgency="damage" title={t('unflushed.title')} detailsLabel={details}>
+          {t('unflushed.advice')}
+        </Alert>
+      )}
+      {node?.visited === true && (
+        <Alert tone="plain" urgency="visit">
+          <p>
+            {t('care.visiting', { name: node.name })} {home !== null && <a href={home}>{t('care.home')}</a>}
+          </p>
+        </Alert>
+      )}
+      {session.byCode && (
+        <Alert tone="plain" urgency="password">
+          <p>
+            {t('password.byCode')}{' '}
+            <button type="button" className={noteCss.inNote} onClick={askPassword} data-leaves>
+              {t('header.setPassword')}
+            </button>
+          </p>
+        </Alert>
+      )}
+      {node?.views.some((view) => view.state === 'failed') === true && <Alert tone="bad">{t('view.failed')}</Alert>}
+    </>
   )
 }

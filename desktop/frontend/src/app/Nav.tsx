@@ -9,6 +9,7 @@ import { useWords } from '../base/i18n'
 import { NotForRealData } from '../machine/protection/notices'
 import { Icon } from '../base/ui/icons'
 import { LanguageSwitch } from '../base/ui/LanguageSwitch'
+import type { Indicator } from './Alerts'
 import { useMenu } from './menu'
 import { Link, navigate, paths, type Route } from '../base/ui/router'
 import { useSession } from '../base/ui/session'
@@ -16,7 +17,7 @@ import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { Standing } from '../feature/network/Standing'
 
-export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
+export function Nav({ route, alerts, onHelp }: { route: Route; alerts: Indicator; onHelp: () => void }) {
   const { t } = useWords()
   const node = useNode().data
   const { menu, inSettings } = useMenu(route)
@@ -32,7 +33,7 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
       aria-label={t('app.menu')}
       aria-busy={!settled}
       data-unfolded={unfolded}
-      onClick={({ target }) => (target as Element).closest('a') !== null && setUnfolded(false)}
+      onClick={({ target }) => (target as Element).closest('a, [data-alerts]') !== null && setUnfolded(false)}
       onKeyDown={({ key }) => key === 'Escape' && setUnfolded(false)}
     >
       <div className={css.who} data-role={node?.role}>
@@ -51,6 +52,11 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
           </li>
         ))}
       </ul>
+      {alerts.count > 0 && (
+        <button type="button" className={css.indicator} data-alerts={alerts.count} onClick={alerts.open}>
+          <Icon name="bell" /> <span>{t('alerts.title')}</span> <span className={css.count}>{alerts.count}</span>
+        </button>
+      )}
       {node !== undefined && route.page !== 'home' && (
         <div className={css.standing}>
           <Standing node={node} />

@@ -3,7 +3,9 @@ import userEvent from '@testing-library/user-event'
 import { expect, it } from 'vitest'
 import { boats, schema } from '../testkit/pack'
 import { draw, fakeApi } from '../testkit/render'
+import { AllPlaces } from './AllPlaces'
 import { OtherPage } from './OtherPage'
+import { groups, isPart, parts, type NodeKind } from './settings/parts'
 
 it('groups what is not in the menu, says how much a register holds, and searches without accents', async () => {
   const collections = ['A', 'B', 'Đơn thư'].map((vi, i) => ({ ...boats, id: `r${i}`, label: { vi, en: vi } }))
@@ -13,4 +15,43 @@ it('groups what is not in the menu, says how much a register holds, and searches
   expect(within(screen.getByRole('region', { name: 'Máy và trợ giúp' })).getByText('Máy này')).toBeDefined()
   await userEvent.keyboard('/DON')
   expect(screen.getAllByRole('link').map((link) => link.getAttribute('href'))).toEqual(['/c/r2'])
+})
+
+const many = Array.from({ length: 30 }, (_, i) => ({ ...boats, id: `r${i}`, label: { vi: `Sổ số ${i}`, en: `${i}` } }))
+const crowded = () => fakeApi({ schema: () => Promise.resolve({ ...schema, collections: many }) })
+const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'))
+
+it('shows at most ten entries however many registers there are, and unfolds the rest', async () => {
+  await draw(<OtherPage route={{ page: 'other' }} />, { api: crowded() })
+  const more = await screen.findByRole('button', { name: /^Xem thêm: .*Sổ số 29$/ })
+  expect(addresses().length).toBeLessThanOrEqual(10)
+  expect(addresses()).not.toContain('/c/r29')
+  await userEvent.click(more)
+  expect(addresses()).toContain('/c/r29')
+})
+
+it.each([
+  ['a folded register', 'so so 29', '/c/r29'],
+  ['a register of the menu', 'so so 0', '/c/r0'],
+  ['a setting', 'sao luu', '/settings/backup'],
+  ['a setting by its keywords', 'tet', '/settings/calendar'],
+])('finds %s', async (_, typed, address) => {
+  const page = (
+    <AllPlaces route={{ page: 'other' }}>
+      <OtherPage route={{ page: 'other' }} />
+    </AllPlaces>
+  )
+  await draw(page, { api: crowded() })
+  await screen.findByRole('button', { name: /Sổ số 29$/ })
+  await userEvent.type(screen.getByRole('searchbox'), typed)
+  expect(addresses()).toContain(address)
+})
+
+it.each(['commune', 'organisation', 'province', 'centre'] as const)('has at most twelve settings at a %s', (kind) => {
+  const atOffice = kind === 'commune' || kind === 'organisation'
+  const has = (id: string) =>
+    isPart(id) ? (parts[id].at as NodeKind[]).includes(kind) : id === 'rules' ? kind === 'province' : atOffice
+  const topics: (readonly string[])[] = Object.values(groups).flat()
+  expect(topics.filter((topic) => topic.some(has)).length).toBeLessThanOrEqual(12)
+  expect(Object.keys(parts).filter((id) => !topics.flat().includes(id))).toEqual([])
 })

@@ -7,41 +7,54 @@ import { Directory } from '../base/ui/Directory'
 import { useMenu, type Entry } from './menu'
 import type { Route } from '../base/ui/router'
 
-const groups = ['registers', 'work', 'province', 'tools'] as const
-
-/** The group of each entry that is neither a register nor a tool. */
-const groupOfEntry: Record<string, (typeof groups)[number]> = {
-  today: 'work',
-  inbox: 'work',
-  reminders: 'work',
-  households: 'work',
-  duplicates: 'work',
-  morning: 'work',
-  approvals: 'work',
-  overview: 'work',
-  directives: 'work',
-  reports: 'work',
-  posters: 'work',
-  rules: 'province',
-  registers: 'province',
-  roadmap: 'province',
-  asks: 'province',
+/**
+ * The groups, their topics, and each topic's entries, the most used first. There are ten topics, so nobody sees more
+ * entries than that. "*" stands for the registers that aren't named here, and "?" for any other page.
+ */
+const groups = {
+  registers: [
+    ['c/dossiers', 'c/copies'],
+    ['c/petitions', 'c/letters'],
+    ['c/tasks', 'c/meetings', 'c/conclusions'],
+    ['c/documents', 'c/outgoing'],
+    ['households', 'c/households', 'c/residents', 'c/payments', 'c/hamlets', 'duplicates'],
+    ['registers', '*'],
+  ],
+  work: [
+    ['today', 'morning', 'reminders', 'approvals', 'inbox'],
+    ['overview', 'reports', 'directives', 'posters'],
+    ['asks', 'rules', 'roadmap'],
+  ],
+  tools: [['demo', 'machine', 'stick', 'papers', 'access', 'settings', '?']],
 }
 
-const groupOf = ({ id, collection }: Entry) => (collection === undefined ? (groupOfEntry[id] ?? 'tools') : 'registers')
+const named = Object.values(groups).flat(2)
+const groupIds = Object.keys(groups) as (keyof typeof groups)[]
+
+/** So few entries are all shown. */
+const unfoldedAtMost = 10
+
+const nameOf = ({ id, collection }: Entry) => (named.includes(id) ? id : collection === undefined ? '?' : '*')
+
+/** What has work waiting is never folded away behind what has none. */
+const waitingFirst = (entries: Entry[]) => [
+  ...entries.filter(({ count }) => count !== undefined),
+  ...entries.filter(({ count }) => count === undefined),
+]
 
 export function OtherPage({ route }: { route: Route }) {
   const { t } = useWords()
   const { others } = useMenu(route)
   const rowOf = (entry: Entry) => ({ ...entry, keywords: entry.hint, state: <State {...entry} /> })
+  const topicsOf = (names: string[]) => {
+    const rows = waitingFirst(names.flatMap((name) => others.filter((entry) => nameOf(entry) === name))).map(rowOf)
+    return others.length > unfoldedAtMost ? [rows] : rows.map((row) => [row])
+  }
   return (
     <Directory
       title={t('app.other')}
       searchHint={t('other.search')}
-      groups={groups.map((group) => ({
-        title: t(`other.group.${group}`),
-        rows: others.filter((entry) => groupOf(entry) === group).map(rowOf),
-      }))}
+      groups={groupIds.map((id) => ({ title: t(`other.group.${id}`), topics: groups[id].flatMap(topicsOf) }))}
     />
   )
 }

@@ -4,7 +4,8 @@ import { usePathname } from 'wouter/use-browser-location'
 import { AccentKey } from '../office/ai/AccentKey'
 import { useCentreWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
-import { Alerts } from './Alerts'
+import { useAlerts } from './Alerts'
+import { AllPlaces } from './AllPlaces'
 import { HelpDialog } from './HelpDialog'
 import { useLiveUpdates } from './live'
 import { useSupervises } from './menu'
@@ -22,7 +23,7 @@ export function Shell() {
   const pathname = usePathname()
   const supervises = useSupervises()
   const bar = useSeat() === 'leader' || supervises ? paths.today : paths.home
-  const live = useLiveUpdates()
+  const alerts = useAlerts(useLiveUpdates())
   useCentreWords()
   useShortcuts({
     '?': () => setHelp(true),
@@ -39,11 +40,11 @@ export function Shell() {
         <a className="skip" href="#main" onClick={skipToMain}>
           {t('app.skip')}
         </a>
-        <Nav route={route} onHelp={() => setHelp(true)} />
+        <Nav route={route} alerts={alerts.indicator} onHelp={() => setHelp(true)} />
         <div className={css.content}>
-          <Alerts live={live} />
+          {alerts.above}
           <main id="main" tabIndex={-1} className={css.main}>
-            {page}
+            <AllPlaces route={route}>{page}</AllPlaces>
           </main>
         </div>
         <AccentKey />

@@ -37,11 +37,11 @@ it.each([
     as(['lanh-dao'], 'read', 'write', 'figures'),
     'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác',
   ],
-  ['an officer who sees residents', may('read', 'write', 'figures', 'residents'), 'Hôm nay, A, B, C, Báo cáo, Sổ khác'],
+  ['an officer who sees residents', may('read', 'write', 'figures', 'residents'), 'Hôm nay, A, B, C, Hộ dân, Sổ khác'],
   [
     'a specialist who sees residents',
     as(['chuyen-mon'], 'read', 'write', 'figures', 'residents'),
-    'Hôm nay, A, B, Hộ dân, Báo cáo, Sổ khác',
+    'Hôm nay, A, C, Hộ dân, Báo cáo, Sổ khác',
   ],
   ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác'],
   [
@@ -115,6 +115,18 @@ it("has the documents in a specialist's menu, in place of certification", async 
   const api = fakeApi({ schema: () => Promise.resolve(all), ...as(['chuyen-mon'], 'read', 'write', 'figures') })
   await draw(<Menu />, { api })
   expect((await screen.findByText('Hôm nay, A, C, Văn bản, Báo cáo, Sổ khác')).title).toContain('/c/copies')
+})
+
+it.each([
+  [0, 'Hôm nay, A, B, C, Hộ dân, Sổ khác'],
+  [1, 'Hôm nay, A, B, Văn bản, Hộ dân, Sổ khác'],
+])('has the documents in the menu of an officer once she has entered some: %d', async (total, want) => {
+  const all = { ...schema, collections: [...collections, { ...boats, id: 'documents' }] }
+  const search = vi.fn<Api['search']>(() => Promise.resolve({ items: [], total } as never))
+  const hers = may('read', 'write', 'figures', 'residents')
+  await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve(all), search, ...hers }) })
+  await vi.waitFor(() => expect(search.mock.calls[0]?.[1].filters?.[0]?.field).toBe('NguoiVaoSo'))
+  expect(await screen.findByText(want)).toBeDefined()
 })
 
 it("starts a province's supervisor on the first entry of her menu", async () => {

@@ -1,6 +1,16 @@
 // The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
+import { useQuery } from '@tanstack/react-query'
 import { useReadsAccessLog } from '../machine/access/columns'
-import { useApart, useInboxCounts, useNode, useRights, useSchema, useSticks } from '../base/api/queries'
+import {
+  useApart,
+  useApi,
+  useInboxCounts,
+  useNode,
+  useRights,
+  useSchema,
+  useSearchPage,
+  useSticks,
+} from '../base/api/queries'
 import type { Collection } from '../base/api/types'
 import { useSeat, type Seat } from '../base/api/seat'
 import { useOfficeAsks, useWaitingAsks } from '../office/asks/queries'
@@ -35,7 +45,7 @@ const entries = 6
 
 /** The rows that each seat wants in its menu, as far as there is room. Further registers fill what is left. */
 const menus: Record<Seat, string[]> = {
-  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'reports', 'overview', 'households'],
+  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'documents', 'households', 'reports', 'overview'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'provinces', 'sent'],
 }
@@ -298,20 +308,27 @@ function useRows(route: Route): Row[] {
     .map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
 }
 
-/** A specialist certifies nothing, so one entry for both registers of documents takes that place in her menu. */
-function withDocuments(menu: Row[], rows: Row[], label: string): Row[] {
-  const registers = rows.filter(({ collection }) => documentRegisters.includes(collection ?? ''))
-  const [first] = registers
-  if (first === undefined) return menu
-  const entry = { id: 'documents', to: first.to, label, shown: true, current: registers.some((row) => row.current) }
-  return menu.filter(({ id }) => id !== 'c/copies').flatMap((row) => (row.id === 'c/petitions' ? [row, entry] : [row]))
+/** What leaves an officer's menu while there is no room, first to last. Petitions also reach her in today's work. */
+const givingWay = ['overview', 'reports', 'c/petitions', 'c/copies']
+
+function fitted(wanted: Row[], room: number): Row[] {
+  const leaving = givingWay.filter((id) => wanted.some((row) => row.id === id))
+  const left = leaving.slice(0, Math.max(0, wanted.length - room))
+  return wanted.filter(({ id }) => !left.includes(id))
 }
 
-/** A specialist who sees households works on them more than on petitions, which reach her through today's work. */
-function withHouseholds(menu: Row[]): Row[] {
-  const households = menu.find(({ id }) => id === 'households')
-  if (households === undefined || !menu.some(({ id }) => id === 'c/petitions')) return menu
-  return menu.filter((row) => row !== households).map((row) => (row.id === 'c/petitions' ? households : row))
+/** One entry for both registers of documents, if there are any. */
+function documentsRow(rows: Row[], label: string): Row[] {
+  const registers = rows.filter(({ collection }) => documentRegisters.includes(collection ?? ''))
+  const current = registers.some((row) => row.current)
+  return registers.slice(0, 1).map(({ to }) => ({ id: 'documents', to, label, shown: true, current }))
+}
+
+/** No role says who keeps the documents. It is whoever has entered one. */
+function useKeepsDocuments(enabled: boolean): boolean {
+  const officer = useQuery({ queryKey: ['session'], queryFn: useApi().session }).data?.officer.id
+  const filters = [{ field: 'NguoiVaoSo', op: 'eq' as const, value: officer }]
+  return (useSearchPage('documents', { filters, limit: 1 }, enabled).data?.total ?? 0) > 0
 }
 
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
@@ -321,18 +338,23 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const collections = useSchema().data?.collections ?? []
   const pinned = rows.filter((row) => row.pinned === true)
   const seat = useSeat()
-  const { roles } = useRights()
-  const seesResidents = useSeesResidents()
-  const ids = menus[seat].filter((id) => id !== 'households' || seesResidents)
-  const usual = ids.flatMap((id) => rows.filter((row) => row.id === id))
-  const isSpecialist = seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
-  const wanted = isSpecialist ? withHouseholds(withDocuments(usual, rows, t('outgoing.documents'))) : usual
+  const { roles, may } = useRights()
+  const isOfficer = seat === 'officer'
+  const isSpecialist = isOfficer && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
+  const keepsDocuments = useKeepsDocuments(isOfficer && may('write') && rows.some(({ id }) => id === 'c/documents'))
+  const unwanted: Record<string, boolean> = {
+    households: !useSeesResidents(),
+    documents: !isSpecialist && !keepsDocuments,
+    'c/copies': isSpecialist,
+  }
+  const choice = [...rows, ...documentsRow(rows, t('outgoing.documents'))]
+  const wanted = menus[seat].flatMap((id) => choice.filter((row) => row.id === id && unwanted[id] !== true))
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
-  const room = entries - 1 // The last entry is "other registers".
-  const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
+  const room = entries - 1 - pinned.length // The last entry is "other registers".
+  const menu = [...[...(isOfficer ? fitted(wanted, room) : wanted), ...spare].slice(0, room), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
   const countOf = (id: string) => others.find((row) => row.id === id)?.count
-  // A USB drive takes the place of the reports in an officer's menu. A leader finds them among her approvals.
+  // The reports may have left an officer's menu. A leader finds them among her approvals.
   const count = countOf('inbox') ?? (seat === 'officer' ? countOf('reports') : undefined)
   const current =
     !menu.some((row) => row.id === 'documents' && row.current) &&

@@ -81,40 +81,29 @@ type PartId = keyof typeof parts
 export const isPart = (id: string | undefined): id is PartId => id !== undefined && Object.hasOwn(parts, id)
 
 /**
- * The rows of the index, in order. A name is a part, or else a register of the settings. "rules" leads to the
- * province's rules, and "*" stands for every register that isn't named here, such as those that a province adds.
+ * The index: its groups, their topics, and each topic's rows, the most used first. No kind of node has more than twelve
+ * topics. A name is a part, or else a register of the settings. "rules" leads to the province's rules, and "*" stands
+ * for every register that isn't named here, such as those that a province adds.
  */
 export const groups = {
-  office: ['office', 'officers', 'departments', 'hamlets', 'hamletMergers', 'hours', 'calendar', 'code_items'],
-  work: [
-    'own_procedures',
-    'terms',
-    'numbering',
-    'copy_fees',
-    'attestation_fees',
-    'attestation_wordings',
-    'pension_rules',
-    'slip_forms',
-    'templates',
-    'targets',
-    'import_words',
-    '*',
+  office: [
+    ['office', 'code_items', 'targets'],
+    ['officers', 'departments', 'signin'],
+    ['hamlets', 'hamletMergers'],
+    ['calendar', 'hours'],
   ],
-  communes: ['rules', 'lost', 'sites', 'communeMergers', 'alarms'],
-  safety: ['keys', 'signin', 'restricted', 'backup', 'acts', 'access', 'erasure', 'update'],
+  work: [
+    ['own_procedures', 'terms', 'pension_rules', 'suggestions', 'import_words', '*'],
+    ['copy_fees', 'attestation_fees', 'attestation_wordings'],
+    ['numbering', 'templates', 'slip_forms'],
+  ],
+  communes: [['rules'], ['lost', 'sites', 'alarms'], ['communeMergers']],
+  safety: [['backup'], ['keys', 'restricted', 'erasure'], ['acts', 'access']],
   connections: [
-    'machines',
-    'addresses',
-    'public',
-    'members',
-    'province',
-    'centre',
-    'portal',
-    'submissions',
-    'openData',
-    'suggestions',
-    'tokens',
-    'api',
+    ['machines', 'update'],
+    ['addresses', 'members'],
+    ['public', 'openData'],
+    ['province', 'centre', 'portal', 'submissions', 'tokens', 'api'],
   ],
 } as const
 

@@ -1,5 +1,6 @@
 // Words of the menu's entries, and of the page about this machine.
 export const menuVi = {
+  alerts: { title: 'Thông báo', details: 'Xem cần làm gì' },
   machine: {
     title: 'Máy này',
     lines: 'Kết nối',
@@ -27,7 +28,10 @@ export const menuVi = {
   other: {
     search: 'Tìm sổ hoặc chức năng',
     nothingFound: 'Không tìm thấy. Hãy thử từ khác.',
-    group: { registers: 'Các sổ', work: 'Điều hành', province: 'Giữa tỉnh và xã', tools: 'Máy và trợ giúp' },
+    more: 'Xem thêm: {{names}}',
+    pages: 'Trang',
+    elsewhere: 'Ở nơi khác',
+    group: { registers: 'Các sổ', work: 'Điều hành', tools: 'Máy và trợ giúp' },
     size_one: '{{n}} mục',
     size_other: '{{n}} mục',
     empty: 'Chưa có mục nào',
@@ -52,6 +56,7 @@ export const menuVi = {
 }
 
 export const menuEn = {
+  alerts: { title: 'Notices', details: 'See what to do' },
   machine: {
     title: 'This machine',
     lines: 'Connections',
@@ -78,7 +83,10 @@ export const menuEn = {
   other: {
     search: 'Find a register or a tool',
     nothingFound: 'Nothing was found. Try another word.',
-    group: { registers: 'Registers', work: 'Daily work', province: 'Province and communes', tools: 'Machine and help' },
+    more: 'More: {{names}}',
+    pages: 'Pages',
+    elsewhere: 'Elsewhere',
+    group: { registers: 'Registers', work: 'Daily work', tools: 'Machine and help' },
     size_one: '{{n}} record',
     size_other: '{{n}} records',
     empty: 'No records yet',

@@ -3,7 +3,9 @@ import type { ReactNode } from 'react'
 import { Icon } from './icons'
 import css from './note.module.css'
 
-type Props = { tone: 'plain' | 'wait' | 'bad'; title?: ReactNode; alert?: boolean; children?: ReactNode }
+export type Tone = 'plain' | 'wait' | 'bad'
+
+type Props = { tone: Tone; title?: ReactNode; alert?: boolean; children?: ReactNode }
 
 export function Note({ tone, title, alert = false, children }: Props) {
   return (

@@ -6,10 +6,11 @@ import { useLocation } from 'wouter'
 import type { RollbackReport } from '../../base/api/diagnosis'
 import { useApi, useRights, useWrite } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
+import { Alert } from '../../base/ui/alerts'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
-import { Link } from '../../base/ui/router'
+import { Link, paths } from '../../base/ui/router'
 
 const minuteMs = 60_000
 
@@ -25,7 +26,7 @@ export function useRollbackDoubt() {
   return useRollback()?.incomplete === true && t('rollback.incomplete')
 }
 
-/** Above every page until an administrator closes it. Its checks are unfolded on the first page. */
+/** An alert until an administrator closes it. It stands above the first page, and above all of hers. */
 export function RollbackNotice() {
   const { t, label } = useWords()
   const report = useRollback()
@@ -35,20 +36,23 @@ export function RollbackNotice() {
   return (
     <>
       {report.finding !== undefined && (
-        <Note tone="wait" title={label(report.finding)}>
+        <Alert
+          tone="wait"
+          urgency={manages || location === paths.home ? 'rollback' : undefined}
+          title={label(report.finding)}
+          detailsLabel={t('rollback.checks')}
+        >
           <p>{report.came_back?.map(label).join(' ')}</p>
-          <details open={location === '/'} data-rollback>
-            <summary>{t('rollback.checks')}</summary>
-            {report.checks?.map(({ text, page }) => (
-              <p key={text.en}>
-                {label(text)} {manages && page !== undefined && <Link to={page}>{t('rollback.open')}</Link>}
-              </p>
-            ))}
-            {manages && <Closing report={report} />}
-          </details>
-        </Note>
+          <b>{t('rollback.checks')}</b>
+          {report.checks?.map(({ text, page }) => (
+            <p key={text.en}>
+              {label(text)} {manages && page !== undefined && <Link to={page}>{t('rollback.open')}</Link>}
+            </p>
+          ))}
+          {manages && <Closing report={report} />}
+        </Alert>
       )}
-      {report.temporary_codes !== undefined && <Note tone="wait">{label(report.temporary_codes)}</Note>}
+      {report.temporary_codes !== undefined && <Alert tone="wait">{label(report.temporary_codes)}</Alert>}
     </>
   )
 }

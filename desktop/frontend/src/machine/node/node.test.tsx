@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Diagnosis, HealthCheck } from '../../base/api/diagnosis'
 import type { NodeState, Peer } from '../../base/api/types'
-import { Alerts as Bare } from '../../app/Alerts'
+import { useAlerts } from '../../app/Alerts'
 import { SessionProvider } from '../../base/ui/session'
 import { Standing } from '../../feature/network/Standing'
 import { nodeState } from '../../testkit/pack'
@@ -12,6 +12,7 @@ import { DemoPage } from './DemoPage'
 import { MachinePage } from './MachinePage'
 
 const session = { secret: 's', officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
+const Bare = ({ live }: { live: boolean }) => useAlerts(live).above
 const Alerts = ({ live }: { live: boolean }) => (
   <SessionProvider value={{ session, signOut: () => undefined, lock: () => undefined, askPassword: () => undefined }}>
     <Bare live={live} />

@@ -1,9 +1,9 @@
-// What an unprotected machine says about itself: a quiet line in the menu, and a note once someone asks for protection.
+// What an unprotected machine says about itself: a quiet line in the menu, and an alert once someone asks for protection.
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
+import { Alert } from '../../base/ui/alerts'
 import css from './protection.module.css'
 
 const lookMs = 5 * 60_000
@@ -31,7 +31,7 @@ export function ProtectionAsked() {
   const { may } = useRights()
   if (askedBy === undefined) return null
   return (
-    <Note tone="wait">
+    <Alert tone="wait">
       <p>
         {t(`protect.asked.${askedBy}`)}{' '}
         {may('manage') ? (
@@ -40,6 +40,6 @@ export function ProtectionAsked() {
           t('protect.asked.tellAdministrator')
         )}
       </p>
-    </Note>
+    </Alert>
   )
 }

@@ -1,10 +1,10 @@
-// A line on the first page while the office, or the province's server, has no recent backup.
-import { useApi, useNode, useRights } from '../../base/api/queries'
+// An alert while the office has no recent backup.
+import { useApi, useRights } from '../../base/api/queries'
 import { useQuery } from '@tanstack/react-query'
 import { Link, paths } from '../../base/ui/router'
 import { showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
+import { Alert } from '../../base/ui/alerts'
 
 const refreshMs = 60_000
 
@@ -13,14 +13,13 @@ export function BackupWarning() {
   const api = useApi()
   const age = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval: refreshMs }).data
   const manages = useRights().may('manage')
-  const whose = useNode().data?.role === 'province' ? 'server' : 'office'
   if (age === undefined || age.warning === '') return null
   return (
-    <Note tone="wait">
+    <Alert tone="wait">
       <span data-backup-warning={age.warning}>
-        {t(`daily.warning.${whose}.${age.warning}`, { day: showDay(age.last_ms ?? 0) })}{' '}
+        {t(`daily.warning.office.${age.warning}`, { day: showDay(age.last_ms ?? 0) })}{' '}
         {manages ? <Link to={paths.setting('backup')}>{t('daily.setUp')}</Link> : t('daily.tell')}
       </span>
-    </Note>
+    </Alert>
   )
 }

@@ -7,6 +7,11 @@ import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { SettingsPage } from '../../app/settings/SettingsPage'
 
+async function unfoldAll() {
+  await screen.findByRole('link', { name: /^Sao lưu/ })
+  for (const more of screen.getAllByRole('button', { name: /^Xem thêm:/ })) await userEvent.click(more)
+}
+
 const both = (vi: string) => ({ vi, en: vi })
 const office = {
   ...schema,
@@ -63,6 +68,7 @@ const addresses = () => screen.getAllByRole('link').map((link) => link.getAttrib
 it('says in each row how its setting stands', async () => {
   const officeOfficers = () => Promise.resolve([hoa, { ...hoa, id: 'gone', left: '2026-01-01' }])
   await draw(<SettingsPage schema={office} part={undefined} />, { api: fakeApi({ calendar, officeOfficers }) })
+  await unfoldAll()
   for (const name of [
     'Cán bộ 1 cán bộ',
     'Giờ làm việc Thứ Hai đến thứ Sáu, 7:30–11:30 và 13:30–17:00',
@@ -87,7 +93,7 @@ it.each([
 ])('shows %s only the settings that it can use', async (_, node, has, lacks) => {
   const api = fakeApi({ node: () => Promise.resolve({ ...nodeState, ...node }) })
   await draw(<SettingsPage schema={office} part={undefined} />, { api })
-  await screen.findByRole('link', { name: /^Sao lưu/ })
+  await unfoldAll()
   for (const part of has) expect(addresses()).toContain(`/settings/${part}`)
   for (const part of lacks) expect(addresses()).not.toContain(`/settings/${part}`)
   expect(addresses().includes('/c/moorings')).toBe(!('role' in node))

@@ -2,7 +2,7 @@ import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { FirewallStatus } from '../../base/api/firewall'
-import { Alerts } from '../../app/Alerts'
+import { useAlerts } from '../../app/Alerts'
 import { SessionProvider } from '../../base/ui/session'
 import { nodeState } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
@@ -22,9 +22,10 @@ it('offers to open the firewall where it blocks the program, and says when that 
 it('warns above every page when the build does not write saves to the disk', async () => {
   const session = { secret: 's', officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
   const nothing = () => undefined
+  const Alerts = () => useAlerts(true).above
   await draw(
     <SessionProvider value={{ session, signOut: nothing, lock: nothing, askPassword: nothing }}>
-      <Alerts live />
+      <Alerts />
     </SessionProvider>,
     { api: fakeApi({ node: () => Promise.resolve({ ...nodeState, unflushed: true }) }) },
   )

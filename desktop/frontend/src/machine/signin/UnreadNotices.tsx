@@ -1,10 +1,10 @@
-// What the program has to tell this officer. It stays above her pages until she says that she has read it.
+// What the program has to tell this officer. It stays among her alerts until she says that she has read it.
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
+import { Alert } from '../../base/ui/alerts'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './signin.module.css'
 
@@ -17,7 +17,7 @@ export function UnreadNotices() {
   const read = useWrite(queryKey, api.readNotices)
   if (unread.length === 0) return null
   return (
-    <Note tone="wait">
+    <Alert tone="wait" count={unread.length}>
       <div className={css.notices}>
         <ul aria-label={t('notices.title')} tabIndex={0}>
           {unread.map((notice) => (
@@ -31,6 +31,6 @@ export function UnreadNotices() {
         </Button>
       </div>
       {read.isError && <ProblemNote error={read.error} />}
-    </Note>
+    </Alert>
   )
 }

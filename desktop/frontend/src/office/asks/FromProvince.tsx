@@ -1,9 +1,9 @@
-// Above every page of an office: the province's answers, and what it waits for.
+// An office's alerts about its province: its answers, and what it waits for.
 import { useApi, useRights } from '../../base/api/queries'
 import { Link, paths, useRoute } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
+import { Alert } from '../../base/ui/alerts'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './asks.module.css'
 import { Due } from './parts'
@@ -29,7 +29,7 @@ export function FromProvince() {
   return (
     <>
       {answered !== undefined && (
-        <Note tone="plain" title={t('asks.help.answerTo', { text: brief(answered.text) })}>
+        <Alert tone="plain" title={t('asks.help.answerTo', { text: brief(answered.text) })}>
           <p className={css.said}>
             {answered.answer}{' '}
             <button type="button" className={noteCss.inNote} onClick={() => read.mutate(answered.id)}>
@@ -37,21 +37,21 @@ export function FromProvince() {
             </button>
           </p>
           {read.isError && <ProblemNote error={read.error} />}
-        </Note>
+        </Alert>
       )}
-      {(asked || ruled) && (
-        <Note tone="plain">
-          <p className={css.head}>
-            {asked && (
-              <span className={css.said}>
-                <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
-                {ask.text !== '' && `: ${brief(ask.text)}`} <Due ask={ask} />{' '}
-                {more.length > 0 && t('asks.more', { n: more.length })}
-              </span>
-            )}
-            {ruled && <Link to={paths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>}
+      {asked && (
+        <Alert tone="plain" count={1 + more.length}>
+          <p className={css.said}>
+            <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
+            {ask.text !== '' && `: ${brief(ask.text)}`} <Due ask={ask} />{' '}
+            {more.length > 0 && t('asks.more', { n: more.length })}
           </p>
-        </Note>
+        </Alert>
+      )}
+      {ruled && (
+        <Alert tone="plain">
+          <Link to={paths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>
+        </Alert>
       )}
     </>
   )

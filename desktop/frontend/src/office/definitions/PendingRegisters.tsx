@@ -1,7 +1,7 @@
-// Above every page: records that this machine holds but can't show yet, and versions of a register that it can't use.
+// Alerts about records that this machine holds but can't show yet, and versions of a register that it can't use.
 import { useRights } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
+import { Alert } from '../../base/ui/alerts'
 import { usePendingRegisters } from './queries'
 
 export function PendingRegisters() {
@@ -15,20 +15,20 @@ export function PendingRegisters() {
   return (
     <>
       {pending.unusable.map(({ id, label, version, using, too_old }) => (
-        <Note key={id} tone="wait">
+        <Alert key={id} tone="wait">
           <p>
             {t(too_old ? 'definitions.pending.tooOld' : 'definitions.pending.failed', { label, version })}{' '}
             {using > 0 && t('definitions.pending.goesOn', { version: using })}
           </p>
-        </Note>
+        </Alert>
       ))}
-      {waiting > 0 && <Note tone="wait">{t('definitions.pending.waiting', { n: waiting })}</Note>}
+      {waiting > 0 && <Alert tone="wait">{t('definitions.pending.waiting', { n: waiting })}</Alert>}
       {foreign.length > 0 && (
-        <Note tone="plain">
+        <Alert tone="plain">
           {t('definitions.pending.foreign', {
             names: foreign.map(({ id, records }) => `${id} (${records})`).join(', '),
           })}
-        </Note>
+        </Alert>
       )}
     </>
   )

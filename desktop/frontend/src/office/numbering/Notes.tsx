@@ -5,6 +5,7 @@ import { useApi, useRights, useWrite } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
+import { Alert } from '../../base/ui/alerts'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -12,15 +13,16 @@ import { ConfirmButton } from './Confirm'
 import { arrivalOf, yearOf } from './doubts'
 import { needsConfirmation, useNumbering, useSeriesName, useSeriesState, type Series } from './series'
 
-/** Above every page, for as long as two documents share a number. */
+/** An alert, for as long as two documents share a number. */
 export function DuplicateNumbers() {
   const { t } = useWords()
   const duplicates = useNumbering().data?.duplicates ?? []
   const mayRead = useRights().may('read')
   const [first] = duplicates
   if (first === undefined) return null
+  const title = t('numbering.duplicates', { count: duplicates.length })
   return (
-    <Note tone="bad" title={t('numbering.duplicates', { count: duplicates.length })}>
+    <Alert tone="bad" urgency="numbers" title={title} detailsLabel={t('alerts.details')}>
       <p data-duplicates={duplicates.length}>
         {t(first.register === 'documents' ? 'numbering.incoming' : 'numbering.outgoing')} {first.year}:{' '}
         {first.documents.map(({ id, number, deleted }, i) => (
@@ -32,7 +34,7 @@ export function DuplicateNumbers() {
         ))}
         . {t('numbering.duplicatesHint')}
       </p>
-    </Note>
+    </Alert>
   )
 }
 

@@ -1,4 +1,4 @@
-// One bar that finds people, records and procedures by any words or digits, answers questions, and begins a reception.
+// One bar that finds people, records, procedures and pages by any words, answers questions, and begins a reception.
 // What is found stands below in groups; Enter takes the first, unless that is an unsure guess.
 import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
@@ -14,6 +14,7 @@ import { useWords } from '../../base/i18n'
 import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { whenUncovered } from '../../base/ui/focus'
+import { findByLabel, usePlaces, type Place } from '../../base/ui/places'
 import css from './find.module.css'
 
 /** Something that Enter can take. */
@@ -21,6 +22,10 @@ type Choice = { key: string; to: string; item: FoundItem | null; group: FoundGro
 
 /** One letter means too much to be worth an answer. */
 const shortest = 2
+
+const pagesAtMost = 4
+
+const pageKey = ({ to, label }: Place) => `page ${to} ${label}`
 
 export function FindBar({ schema }: { schema: Schema }) {
   const { t } = useWords()
@@ -38,9 +43,12 @@ export function FindBar({ schema }: { schema: Schema }) {
   })
   const { groups, readings } = (ready ? found.data : undefined) ?? { groups: [], readings: [] }
   const choices = groups.flatMap(choicesOf)
+  const places = usePlaces()
+  const pages = ready ? findByLabel(places, asked).slice(0, pagesAtMost) : []
   // Words that were only partly understood as a question yield to what they find.
   const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
-  const sureKey = choices[0]?.item?.unsure === true ? undefined : choices[0]?.key
+  const isUnsure = choices[0] === undefined || choices[0].item?.unsure === true
+  const sureKey = isUnsure ? pages.map(pageKey)[0] : choices[0]?.key
   const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : sureKey
   const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
   const showList = useShowList()
@@ -50,6 +58,8 @@ export function FindBar({ schema }: { schema: Schema }) {
   const take = (key: string | undefined) => {
     const reading = readings.find((one) => readingKey(one) === key)
     if (reading !== undefined) return openReading(reading)
+    const page = pages.find((one) => pageKey(one) === key)
+    if (page !== undefined) return navigate(page.to)
     const choice = choices.find((one) => one.key === key)
     if (choice === undefined) return
     combobox.closeDropdown()
@@ -100,18 +110,20 @@ export function FindBar({ schema }: { schema: Schema }) {
         )}
         <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={t('find.label')}>
           {asking && understood}
+          {isUnsure && <Pages pages={pages} first={firstKey} />}
           {groups.map((group) => (
             <Group key={`${group.kind} ${group.collection}`} schema={schema} group={group} first={firstKey} />
           ))}
+          {!isUnsure && <Pages pages={pages} first={firstKey} />}
           {!asking && understood}
-          {groups.length + readings.length === 0 && <Combobox.Empty>{t('find.none')}</Combobox.Empty>}
+          {groups.length + readings.length + pages.length === 0 && <Combobox.Empty>{t('find.none')}</Combobox.Empty>}
         </Combobox.Options>
       </Combobox.Dropdown>
     </Combobox>
   )
 }
 
-const places = {
+const addresses = {
   people: (item: FoundItem) => paths.person(item.collection, item.id),
   records: (item: FoundItem) => paths.record(item.collection, item.id),
   procedures: (item: FoundItem, group: FoundGroup) => paths.receive(group.collection, item.id),
@@ -120,7 +132,7 @@ const places = {
 function choicesOf(group: FoundGroup): Choice[] {
   const all = group.items.map((item) => ({
     key: `${group.kind} ${item.collection} ${item.id}`,
-    to: places[group.kind](item, group),
+    to: addresses[group.kind](item, group),
     item,
     group,
   }))
@@ -132,6 +144,23 @@ function choicesOf(group: FoundGroup): Choice[] {
 function useShowList() {
   const { remember } = useListMemory()
   return (id: string, text: string) => remember(id, { ...firstState(), text })
+}
+
+function Pages({ pages, first }: { pages: Place[]; first: string | undefined }) {
+  const { t } = useWords()
+  if (pages.length === 0) return null
+  return (
+    <Combobox.Group label={t('other.pages')}>
+      {pages.map((page) => {
+        const key = pageKey(page)
+        return (
+          <Combobox.Option key={key} value={key} className={css.option} data-first={key === first || undefined}>
+            {page.label}
+          </Combobox.Option>
+        )
+      })}
+    </Combobox.Group>
+  )
 }
 
 function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; first: string | undefined }) {

@@ -16,7 +16,6 @@ import { Switch } from '../../feature/list/ViewBar'
 import { WaitingDocuments } from '../outgoing/Waiting'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
-import { BackupWarning } from '../../machine/settings/BackupWarning'
 import { ExportTasks } from '../../feature/sheets/ExportTasks'
 import { maxRows } from '../../feature/sheets/gather'
 import { SendReady } from '../submit/SendReady'
@@ -106,8 +105,6 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
             <Heaps heaps={heaps} shown={heap} />
             {heap === null && <ReminderLine />}
             {heap === null && <WaitingDocuments schema={schema} />}
-            {heap === null && <ProvinceRegisters schema={schema} />}
-            {heap === null && <BackupWarning />}
             {heap === null && <FirstSteps schema={schema} />}
             {heap === 'official' && mayReceive && (
               <PortalButtons waiting={total > 0}>
@@ -135,6 +132,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
                 </>
               )}
             </Tasks>
+            {heap === null && <ProvinceRegisters schema={schema} />}
           </>
         )}
       </Loaded>

@@ -1,0 +1,66 @@
+import { screen, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../base/api/client'
+import { SessionProvider } from '../base/ui/session'
+import { nodeState } from '../testkit/pack'
+import { draw, fakeApi } from '../testkit/render'
+import { useAlerts } from './Alerts'
+
+const session = { secret: 's', officer: { id: 'o1', name: 'Lò Thị Hòa' }, passwordSet: true, byCode: false }
+
+const Frame = ({ live = true }: { live?: boolean }) => (
+  <SessionProvider value={{ session, signOut: () => undefined, lock: () => undefined, askPassword: () => undefined }}>
+    <Board live={live} />
+  </SessionProvider>
+)
+
+function Board({ live }: { live: boolean }) {
+  const { above, indicator } = useAlerts(live)
+  return (
+    <>
+      {above}
+      <button type="button" onClick={indicator.open}>{`${indicator.count} more`}</button>
+    </>
+  )
+}
+
+const notices = ['một', 'hai'].map((id) => ({ id, at_ms: 0, vi: `Tin ${id}`, en: id }))
+const unreadNotices = () => Promise.resolve(notices)
+const damaged = () => Promise.resolve({ ...nodeState, damage: { ...nodeState.damage, count: 3, read_only: true } })
+const line = () => screen.getAllByRole('status')[0]?.textContent
+
+it('puts nothing above the page while nothing must be done now, and counts the rest', async () => {
+  await draw(<Frame />, { api: fakeApi({ unreadNotices }) })
+  await screen.findByRole('button', { name: '2 more' })
+  expect(line()).toBe('')
+  expect(screen.queryByText(/Tin một/)).toBeNull()
+})
+
+it('has only the gravest above the page, and counts what that hides', async () => {
+  await draw(<Frame live={false} />, { api: fakeApi({ unreadNotices, node: damaged }) })
+  await screen.findByRole('button', { name: '3 more' })
+  expect(line()).toMatch(/^Chương trình Vùng Xa trên máy này không trả lời\.[^.]*\.$/)
+})
+
+it('lists everything in full from the line above the page', async () => {
+  await draw(<Frame />, { api: fakeApi({ unreadNotices, node: damaged }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Xem cần làm gì' }))
+  const list = within(await screen.findByRole('dialog', { name: 'Thông báo' }))
+  expect(await list.findByText(/Tạm thời chỉ xem được/)).toBeDefined()
+  expect(list.getAllByRole('listitem')).toHaveLength(2)
+})
+
+it('closes the list when its last notice has been read', async () => {
+  let unread = notices
+  const readNotices = vi.fn<Api['readNotices']>(() => {
+    unread = []
+    return Promise.resolve(undefined as never)
+  })
+  await draw(<Frame />, { api: fakeApi({ unreadNotices: () => Promise.resolve(unread), readNotices }) })
+  await userEvent.click(await screen.findByRole('button', { name: '2 more' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Đã đọc (2)' }))
+  await screen.findByRole('button', { name: '0 more' })
+  expect(readNotices.mock.calls[0]?.[0]).toEqual(['một', 'hai'])
+  expect(screen.queryByRole('dialog')).toBeNull()
+})

@@ -1,0 +1,45 @@
+// Gathers every page that this officer can open, for the search boxes.
+import type { ReactNode } from 'react'
+import { useNode, useRights, useSchema } from '../base/api/queries'
+import { useWords } from '../base/i18n'
+import { Places, type Place } from '../base/ui/places'
+import { paths, type Route } from '../base/ui/router'
+import { receives } from '../office/reception/state'
+import { useHasOffices, useHasToday, useMenu } from './menu'
+import { useSettings } from './settings/useSettings'
+
+export function AllPlaces({ route, children }: { route: Route; children: ReactNode }) {
+  const { menu, others } = useMenu(route)
+  const all: Place[] = [
+    ...[...menu, ...others].map(({ to, label, hint }) => ({ to, label, keywords: hint })),
+    ...useSubpages(),
+    ...useSettings(useSchema().data).flatMap(({ topics }) =>
+      topics.flat().map(({ to, label, keywords }) => ({ to, label, keywords })),
+    ),
+  ]
+  const distinct = all.filter(
+    (place) => all.find(({ to, label }) => to === place.to && label === place.label) === place,
+  )
+  return <Places value={distinct}>{children}</Places>
+}
+
+/** The pages that are in no menu, because a button on another page leads to them. */
+function useSubpages(): Place[] {
+  const { t, label } = useWords()
+  const collections = useSchema().data?.collections ?? []
+  const hasOffices = useHasOffices()
+  const writes = useNode().data?.read_only === false
+  const atCounter = useHasToday() === true && writes
+  const receiving = useRights().may('write') && atCounter ? collections.find(receives) : undefined
+  // The books of certification have one entry in the menu, under the name of the first.
+  const otherBooks = atCounter ? collections.filter(({ copies }) => copies !== null).slice(1) : []
+  return [
+    receiving !== undefined && { to: paths.new(receiving.id), label: t('reception.title') },
+    receiving?.hamlet !== undefined && { to: paths.hamletNotices, label: t('hamlets.notices.title') },
+    receiving !== undefined && { to: paths.portal, label: t('portal.title') },
+    receiving !== undefined && { to: paths.portalList, label: t('portal.list') },
+    atCounter && collections.some(({ fee }) => fee !== undefined) && { to: paths.cash, label: t('cash.title') },
+    hasOffices && { to: paths.communes, label: t('invite.title') },
+    ...otherBooks.map((book) => ({ to: paths.list(book.id), label: label(book.label) })),
+  ].filter((place) => place !== false)
+}
