@@ -116,11 +116,8 @@ export async function fromDirectory({ page }, name) {
   await page.locator('main').getByRole('link', { name }).first().click()
 }
 
-/** Opens the list of what the program has to tell, and returns it. */
-export async function openAlerts({ page }) {
-  await page.locator('nav [data-alerts]').click()
-  return page.getByRole('dialog', { name: 'Thông báo' })
-}
+/** Opens the list of what the program has to tell. */
+export const openAlerts = ({ page }) => page.locator('nav [data-alerts]').click()
 
 /** Cuts or restores every line of this node. */
 export async function setLines(office, action) {

@@ -327,7 +327,7 @@ function documentsRow(rows: Row[], label: string): Row[] {
 /** No role says who keeps the documents. It is whoever has entered one. */
 function useKeepsDocuments(enabled: boolean): boolean {
   const officer = useQuery({ queryKey: ['session'], queryFn: useApi().session }).data?.officer.id
-  const filters = [{ field: 'NguoiVaoSo', op: 'eq' as const, value: officer }]
+  const filters = [{ field: 'NguoiVaoSo', op: 'eq' as const, value: officer ?? '' }]
   return (useSearchPage('documents', { filters, limit: 1 }, enabled).data?.total ?? 0) > 0
 }
 

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -117,7 +118,11 @@ func (s *Service) Replace(ctx context.Context, o auth.Officer, old auth.SharedKe
 	keys := s.derive(password, signer.Salt)
 	raw, err := a.successor(signer, old.Sign, keys)
 	if err == nil && signer.isSlip() {
-		err = s.cfg.Notices.Post(ctx, s.slipNotice(o, signer, len(a.passwords) > 0))
+		replaces := len(a.passwords) > 0
+		if replaces { // Of a replaced password she is told every time, so that she can count them.
+			ctx = route.WithActor(ctx, "")
+		}
+		err = s.cfg.Notices.Post(ctx, s.slipNotice(o, signer, replaces))
 	}
 	if err == nil {
 		err = s.save(ctx, o.Name, raw)

@@ -26,10 +26,10 @@ func (s *Service) IsLeader(handle string) bool {
 	})
 }
 
-// announceCode reports that a one-time code is about to open an officer's account. She reads that on her other
-// machines, and on this one after the next code. The leaders are told too if it replaces her password, if she is one of
-// them, or if this machine is marked, because her account opens the restricted records that she works on there. It
-// refuses a code whose issuer has left since.
+// announceCode reports that a one-time code is about to open an officer's account. Of her first code here she reads on
+// her other machines, and on this one after the next code. The leaders are told too if it replaces her password, if she
+// is one of them, or if this machine is marked, because her account opens the restricted records that she works on
+// there. It refuses a code whose issuer has left since.
 func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer) error {
 	if source == SourceFounding {
 		return nil
@@ -54,7 +54,11 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	if err := s.cfg.Notices.ForgetRead(o.ID); err != nil {
 		return err
 	}
-	return s.cfg.Notices.Post(route.WithActor(context.Background(), o.ID), notice)
+	ctx := context.Background()
+	if !o.PasswordSet { // Of a replaced password she is told every time, so that she can count them.
+		ctx = route.WithActor(ctx, o.ID)
+	}
+	return s.cfg.Notices.Post(ctx, notice)
 }
 
 // checkIssuer refuses the code of an administrator who has left, since she may have kept it for herself. A code from
