@@ -129,6 +129,15 @@ func (j *Joiner) enter(p *pending, answer *province.Answer) error {
 			return err
 		}
 	}
+	kept := membership{Root: answer.Root, Addresses: addressesOn(p.Code), JoinedMS: answer.TimeMS}
+	for _, cert := range answer.Certificates {
+		if identity.IsAuthority(cert) {
+			kept.Authorities = append(kept.Authorities, cert)
+		}
+	}
+	if err := save(j.cfg.Items, itemMembership, &kept); err != nil {
+		return err
+	}
 	if err := savePeers(j.cfg.Dir, answer.Peers); err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ const (
 	itemClock   = "clock" // a warning that the clocks differ, as a node.Text
 
 	itemCertificate = "certificate" // the province's certificate for this office's key
+	itemMembership  = "membership"  // a membership
 )
 
 // pending is an attempt to join that hasn't finished.

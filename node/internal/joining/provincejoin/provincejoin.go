@@ -74,6 +74,7 @@ type Joiner struct {
 
 	mu sync.Mutex // held during an exchange with the province, and while its answer is applied
 
+	refused   chan string // the address of a server that has hung up on this machine
 	wake      loop.Signal
 	justAsked atomic.Bool   // a person's request has just been sent, so the next retry is a whole retryMin away
 	delay     time.Duration // before the next retry; only the loop uses it
@@ -81,7 +82,7 @@ type Joiner struct {
 
 // New returns a Joiner.
 func New(cfg Config) *Joiner {
-	j := &Joiner{cfg: cfg, exchange: exchangeWith(cfg.Ways), wake: loop.NewSignal()}
+	j := &Joiner{cfg: cfg, exchange: exchangeWith(cfg.Ways), wake: loop.NewSignal(), refused: make(chan string, 1)}
 	j.justAsked.Store(true) // After a restart, too, the first retry waits.
 	return j
 }
@@ -91,7 +92,7 @@ func (j *Joiner) Part() part.Part {
 	return part.Part{
 		Name:  "provincejoin",
 		Jobs:  []part.Job{part.NewJob("join", j.Do)},
-		Loops: []loop.Loop{j.Loop()},
+		Loops: []loop.Loop{j.Loop(), j.PresentLoop()},
 	}
 }
 

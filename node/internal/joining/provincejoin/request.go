@@ -47,7 +47,17 @@ func EncodeRequest(
 func (j *Joiner) request(code join.Code) ([]byte, error) {
 	self := j.cfg.Self
 	office := founding.OfficeKey{Key: self.Keys.Office, Commune: *self.Config.Commune}
-	issuedByOffice, err := identity.New(identity.Public(office.Key))
+	machines, err := j.machines()
+	if err != nil {
+		return nil, err
+	}
+	return EncodeRequest(office, code, machines, j.cfg.Now(), j.cfg.Rand)
+}
+
+// machines returns the certificates that this office has issued, beginning with this machine's.
+func (j *Joiner) machines() ([][]byte, error) {
+	self := j.cfg.Self
+	issuedByOffice, err := identity.New(identity.Public(self.Keys.Office))
 	if err != nil {
 		return nil, err
 	}
@@ -58,5 +68,5 @@ func (j *Joiner) request(code join.Code) ([]byte, error) {
 			machines = append(machines, cert)
 		}
 	}
-	return EncodeRequest(office, code, machines, j.cfg.Now(), j.cfg.Rand)
+	return machines, nil
 }
