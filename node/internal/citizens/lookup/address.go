@@ -172,7 +172,7 @@ func (p *Province) records() (map[crdt.Scope]engine.Placed, error) {
 // recipients returns the records by scope, and the communes to tell: none, if no address was ever set.
 func (p *Province) recipients() (map[crdt.Scope]engine.Placed, []places.Commune, error) {
 	records, err := p.records()
-	if _, isSet := records[p.Scope]; err != nil || !isSet {
+	if err != nil || len(records) == 0 {
 		return nil, nil, err
 	}
 	communes, err := p.Joined()

@@ -213,7 +213,7 @@ func TestPublishFinishesAnInterruptedAttempt(t *testing.T) {
 	province.FailAfter(-1)
 	testkit.Check(t, province.Publish(t.Context()))
 	var rows []string
-	for _, p := range province.All(periodCollection) {
+	for _, p := range province.All(PeriodCollection) {
 		rows = append(rows, fmt.Sprintln(p.Scope, p.Values["TuNgay"], p.Values["DenNgay"], p.Values["MaXa"]))
 	}
 	slices.Sort(rows)

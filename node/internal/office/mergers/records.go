@@ -28,7 +28,9 @@ const (
 	keeper            = "mergers"
 	communeCollection = "commune_changes"
 	hamletCollection  = "hamlet_changes"
-	periodCollection  = "commune_successors"
+
+	// PeriodCollection has what has become of each commune, in its own scope.
+	PeriodCollection = "commune_successors"
 )
 
 // changeLog is a collection of decisions.
@@ -55,7 +57,7 @@ var periods = fields.Declare[struct {
 	Until     fields.Text `field:"DenNgay"`
 	Successor fields.Text `field:"MaXa"`
 	Name      fields.Text `field:"Ten"`
-}](periodCollection, keeper)
+}](PeriodCollection, keeper)
 
 // read returns the log's records in the order in which they were made, which is the same on every machine.
 func (l changeLog) read(records fields.Records) ([]engine.Placed, error) {
@@ -85,7 +87,7 @@ func (l changeLog) standing(records []engine.Placed) (changes []succession.Chang
 
 // Revision returns a number that rises whenever the records that [AddTo] reads have changed.
 func Revision(revision func(collection string) uint64) uint64 {
-	return revision(communeCollection) + revision(hamletCollection) + revision(periodCollection)
+	return revision(communeCollection) + revision(hamletCollection) + revision(PeriodCollection)
 }
 
 // AddTo returns a pack with the successors of a day. The pack must already have the office's hamlets as items.
@@ -105,7 +107,7 @@ func AddTo(pack *schema.Pack, records fields.Records, day string, atProvince boo
 		return &out, err
 	}
 	out.Successors.Hamlets = succession.On(day, ownHamletChanges(pack, hamlets), listedHamletName(pack))
-	if _, joinsProvince := pack.Collection(periodCollection); joinsProvince {
+	if _, joinsProvince := pack.Collection(PeriodCollection); joinsProvince {
 		out.Successors.OfficeName, out.Successors.FormerNames, err = officeNames(records, day)
 	}
 	return out.WithItems(changedHamlets(&out)), err

@@ -2,6 +2,7 @@ package mergers
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync"
@@ -61,6 +62,7 @@ func (s *Service) Part() part.Part {
 	if s.cfg.Province != nil {
 		p.Loops = []loop.Loop{{
 			Name: "mergers.publish", Run: s.Publish, Watch: []string{communeCollection}, LeaderOnly: true,
+			Every: time.Minute, // It finishes what was held back for a commune.
 		}}
 	}
 	return p
@@ -266,9 +268,9 @@ func (s *Service) save(ctx context.Context, officer string, change engine.Change
 		err = s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Merger, By: officer, About: fmt.Sprintf("%.300s", about)})
 	}
 	if err == nil && s.cfg.Province != nil {
-		err = s.Publish(ctx) // If this fails, the loop finishes it.
+		err = s.Publish(downlink.Derived(ctx)) // If this fails, the loop finishes it.
 	}
-	if err != nil {
+	if err != nil && !errors.Is(err, downlink.ErrHeld) {
 		return Mergers{}, err
 	}
 	return s.List()
