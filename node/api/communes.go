@@ -23,6 +23,17 @@ type Communes interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
+// unconfirmed returns the communes that a message which came back after a restore may have been meant for, by its key.
+func (s *server) unconfirmed(collection string) (map[string][]crdt.Scope, error) {
+	restored, ok := s.Communes.(interface {
+		Unconfirmed(collection string) (map[string][]crdt.Scope, error)
+	})
+	if !ok {
+		return nil, nil
+	}
+	return restored.Unconfirmed(collection)
+}
+
 func (s *server) registerCommunes() {
 	s.add(route.New(route.Get("/province/joined", route.Anyone, "joined-communes",
 		"The communes that the province can write to."),

@@ -33,7 +33,7 @@ func withBook[I, O any](s *server, do func(context.Context, *directives.Book, *I
 		}
 		book := &directives.Book{Desk: desk, Records: s.Engine, Officer: caller.Officer.Name}
 		if s.Communes != nil {
-			book.SaveIn = s.Communes.SaveIn
+			book.SaveIn, book.Unconfirmed = s.Communes.SaveIn, s.unconfirmed
 		}
 		return do(ctx, book, in)
 	}

@@ -50,7 +50,7 @@ func (s *server) registerReports() {
 func (s *server) reportDesk() *reports.Desk {
 	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
 	if s.Communes != nil {
-		d.SaveIn = s.Communes.SaveIn
+		d.SaveIn, d.Unconfirmed = s.Communes.SaveIn, s.unconfirmed
 		d.Scoped, _ = s.sight.Engine.(reports.ScopedRecords)
 	} else if c := s.Node.Info().Commune; c != nil {
 		d.Office = c.Name

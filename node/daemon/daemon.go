@@ -56,6 +56,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
@@ -124,6 +125,7 @@ type Daemon struct {
 	scans       *scanstore.Service // nil except on a server
 	engine      *engine.Engine
 	numbers     *reception.Numbers
+	handback    *handback.Service // nil unless there is a desk
 	rollback    *rollback.Service // any node with an engine has one
 	journal     journal.Journal
 

@@ -43,6 +43,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/internal/server/uplink"
@@ -169,6 +170,7 @@ func (d *Daemon) authorityParts() []part.Part {
 		d.clusterAdminPart(),
 		d.accountsPart(),
 		d.desk.Part(),
+		d.handback.Part(),
 		d.webSettings(d.Reopen).Part(),
 		d.addressServer().Part(),
 		d.revoker().Part(),
@@ -211,6 +213,7 @@ func describedRoutes() []route.Route {
 		templates.Routes(nil),
 		addresses.Routes(nil),
 		authority.Routes(nil),
+		handback.Routes(nil),
 		websettings.Routes(nil),
 		ways.Routes(nil),
 		lookup.Routes(nil),

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -48,7 +49,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 		}
 		return nil
 	})
-	group.Go(func() error { return d.runner.Run(ctx, d.loops()...) })
+	group.Go(func() error { return d.runner.Run(downlink.Derived(ctx), d.loops()...) })
 	d.front.serve()
 	d.front.setHandler(d.page)
 	group.Go(func() error {

@@ -94,7 +94,12 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 
 // ingest stores verified segments from a peer. A fork of a known log becomes the protocol's refusal.
 func (d *Daemon) ingest(ctx context.Context, segments []*wire.Segment) error {
-	err := d.rollback.Ingest(segments, func() error { return d.commit(ctx, segments) })
+	err := d.rollback.Ingest(segments, func() error {
+		if d.handback != nil {
+			return d.handback.Ingest(ctx, segments, d.commit)
+		}
+		return d.commit(ctx, segments)
+	})
 	if errors.Is(err, engine.ErrFork) {
 		return reconcile.Refuse(reconcile.Fork, "%v", err)
 	}

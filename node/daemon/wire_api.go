@@ -51,7 +51,7 @@ func (d *Daemon) configureOffice(cfg *api.Config) {
 
 // configureAuthority adds the services of a province or of the centre.
 func (d *Daemon) configureAuthority(cfg *api.Config) {
-	cfg.Province, cfg.Communes, cfg.Members, cfg.Cutting = d.desk, d.desk.Records(), d.admin, d.revoker()
+	cfg.Province, cfg.Communes, cfg.Members, cfg.Cutting = d.desk, d.communeRecords(), d.admin, d.revoker()
 	cfg.Offices, cfg.Watch, cfg.Alarms = d.monitoring, d.monitoring.Watch, d.monitoring.Alarms
 	cfg.Asking, cfg.Rules = d.provinceErrands.Asks, d.provinceErrands.Rules
 	cfg.Releases, cfg.Roadmap, cfg.Sender = d.updater.Releases, d.roadmap, d.sender

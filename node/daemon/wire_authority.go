@@ -21,9 +21,13 @@ func (d *Daemon) makeDesk() (err error) {
 		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack, Audit: d.acts().Note,
 		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
 		LastContacts:     func() map[crdt.Device]int64 { return d.health.LastContacts() },
+		Meet:             func(ctx context.Context, proof []byte) error { return d.handback.Meet(ctx, proof) },
 		AcceptTunnel:     d.acceptTunnel,
 		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
+	if err == nil {
+		d.makeHandback()
+	}
 	return err
 }
 

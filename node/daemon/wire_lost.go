@@ -50,7 +50,10 @@ func (d *Daemon) askWhyRefused(ctx context.Context, address string, peer ed25519
 	}
 	notice, err := d.host.AskNotice(ctx, address, peer)
 	if err != nil {
-		return // Most refusals have another cause, and the page already shows them.
+		if claims, _ := d.self.Directory.ByPeerKey(peer); claims.Role == identity.RoleHub {
+			d.provinceJoiner().Refused(address) // The province may have forgotten this office.
+		}
+		return // The page already shows the refusal.
 	}
 	_ = d.revocation.Accept(notice) // It logs the outcome.
 }

@@ -12,5 +12,9 @@ func (d *Daemon) mergersPart() part.Part {
 		_, communes, _ := places.Members(province.Code)
 		cfg.Province = &mergers.Province{Scope: d.self.Config.Scopes[0], Communes: communes, SaveIn: d.SaveIn}
 	}
-	return mergers.New(cfg).Part()
+	service := mergers.New(cfg)
+	if cfg.Province != nil {
+		d.handback.AddSource(mergers.PeriodCollection, service)
+	}
+	return service.Part()
 }

@@ -36,6 +36,7 @@ func (d *Daemon) publicParts() []part.Part {
 		Records: d.engine, Scope: config.Scopes[0], Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn,
 		Audit: d.acts().Note, Port: server.Status,
 	}
+	d.handback.AddSource(slipcode.AddressCollection, province)
 	address := province.Part()
 	if config.Demo && ports.Number(config.Public) > 0 { // A demo's port may differ from one start to the next.
 		address.Loops = append(address.Loops, loop.Loop{Name: "lookup.demo", Run: func(ctx context.Context) error {

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/usbdrive"
+	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -27,6 +28,8 @@ func (d *Daemon) usbDrivePart() part.Part {
 	d.usb = usbdrive.New(usbdrive.Config{
 		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
 		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup, Notices: d.revocation,
+		LeaveProof: func(drive *bundle.Stick) error { return d.provinceJoiner().LeaveProof(drive) },
+		TakeProofs: d.takeProofs,
 		Excluded: func(c identity.Claims) bool {
 			return d.isLost(c) || d.cluster.NeedsNoDrive(c.Device)
 		},

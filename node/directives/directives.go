@@ -35,6 +35,8 @@ type Book struct {
 	Officer string
 	// SaveIn writes in the communes' scopes. It is nil except at a province.
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+	// Unconfirmed, unless nil, returns the communes that a restored province may have directed, by the copies' batch.
+	Unconfirmed func(collection string) (map[string][]crdt.Scope, error)
 }
 
 // Directive is a leader's instruction, with its progress and its effects on the figures.
@@ -65,7 +67,7 @@ type Directive struct {
 
 // Copy is one commune's copy of a directive, with its delivery status.
 type Copy struct {
-	Record         string `json:"record"`
+	Record         string `json:"record" doc:"Empty while a restored province doesn't know whether it went to this commune."`
 	Commune        string `json:"commune"`
 	Name           string `json:"name"`
 	Arrived        bool   `json:"arrived" doc:"A machine of the office has signed for it."`
@@ -168,7 +170,7 @@ func (b *Book) List(ctx context.Context, limit int) (list []Directive, err error
 	all, err := b.all()
 	for _, d := range all {
 		if len(list) < limit && (b.SaveIn == nil || b.own(d)) {
-			if err := b.follow(ctx, d, all); err != nil {
+			if err := cmp.Or(b.follow(ctx, d, all), b.addUnconfirmed(d)); err != nil {
 				return nil, err
 			}
 			list = append(list, *d)
@@ -182,11 +184,24 @@ func (b *Book) Get(ctx context.Context, id string) (Directive, error) {
 	all, err := b.all()
 	for _, d := range all {
 		if slices.ContainsFunc(d.Copies, func(c Copy) bool { return c.Record == id }) {
-			err := b.follow(ctx, d, all)
+			err := cmp.Or(b.follow(ctx, d, all), b.addUnconfirmed(d))
 			return *d, err
 		}
 	}
 	return Directive{}, cmp.Or[error](err, node.Errorf(node.NotFound, "Không có chỉ đạo này trên máy này.", "there is no such directive on this machine"))
+}
+
+// addUnconfirmed lists the communes as waiting whose copies a restored province may have lost.
+func (b *Book) addUnconfirmed(d *Directive) error {
+	if b.Unconfirmed == nil || d.Collection != OfProvince {
+		return nil
+	}
+	unconfirmed, err := b.Unconfirmed(OfProvince)
+	for _, scope := range unconfirmed[ofProvince.Batch.Get(d.records[0].Values)] {
+		code := downlink.CommuneOf(scope)
+		d.Copies = append(d.Copies, Copy{Commune: code, Name: overview.OfficeName(b.Pack, code), scope: scope})
+	}
+	return err
 }
 
 func (b *Book) countTasks(ctx context.Context, collection string, c *Copy) error {

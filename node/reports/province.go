@@ -151,7 +151,7 @@ func (d *Desk) tell(ctx context.Context, officer, id string, v fields.Value, who
 	}
 	out := r.outbox(officer)
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
-		if p := r.parts[scope]; whom(r, p) {
+		if p := r.parts[scope]; whom(r, p) && !p.unconfirmed {
 			out.Add(scope, r.request(p.dueMS, v))
 		}
 	}

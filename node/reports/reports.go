@@ -47,6 +47,8 @@ type Desk struct {
 	Office string
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 	Scoped ScopedRecords // for a preview's trial numbers; without it there are none
+	// Unconfirmed, unless nil, returns the communes that a restored province may have asked, by the report's ID.
+	Unconfirmed func(collection string) (map[string][]crdt.Scope, error)
 
 	editing sync.Mutex // held from reading a draft to writing it
 	kept    cache
@@ -73,6 +75,7 @@ type part struct {
 	scope             crdt.Scope
 	dueMS, remindedMS int64
 	arrived           bool
+	unconfirmed       bool     // the commune has no request, but may have been meant to get one
 	answers           []answer // the oldest first
 }
 
@@ -138,6 +141,9 @@ func (d *Desk) all() ([]*report, error) {
 		r := requested(copies)
 		byID[r.id] = r
 	}
+	if err := d.addUnconfirmed(byID); err != nil {
+		return nil, err
+	}
 	// The answers are large, so they are read one at a time.
 	err = d.Engine.EachPlaced(answersCollection, func(x engine.Placed) error {
 		id := answers.Report.Get(x.Values)
@@ -163,6 +169,20 @@ func (d *Desk) all() ([]*report, error) {
 		}
 	}
 	return all, err
+}
+
+// addUnconfirmed counts the communes as missing whose requests a restored province may have lost.
+func (d *Desk) addUnconfirmed(byID map[string]*report) error {
+	if d.Unconfirmed == nil {
+		return nil
+	}
+	unconfirmed, err := d.Unconfirmed(requests.Name())
+	for id, r := range byID {
+		for _, scope := range unconfirmed[id] {
+			r.part(scope, r.own().dueMS).unconfirmed = true
+		}
+	}
+	return err
 }
 
 var errNoReport = node.Errorf(node.NotFound, "Không có báo cáo này trên máy này.", "there is no such report on this machine")

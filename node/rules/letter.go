@@ -47,6 +47,9 @@ func (b *Book) Post(ctx context.Context, l Letter, communes []string) error {
 	return out.Send(ctx, b.SaveIn)
 }
 
+// KeyOf returns the key that a rule's record has in the scope of each commune.
+func KeyOf(values map[string]any) string { return idOf(values) }
+
 // Holders lists the communes that a rule was sent to, and for which it still stands as it was sent.
 func (b *Book) Holders(id string) (communes []string, err error) {
 	copies, err := b.copiesOf(id)

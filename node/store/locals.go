@@ -102,6 +102,9 @@ var localKinds = map[string]LocalKind{
 
 	// That the machine has gone back in time. A restore from a backup that has it may still lack what it lacked.
 	"rollback": {true, Kept, NoValues},
+	// Which records and offices have been handed back to such a server, and what an administrator has said of them.
+	"handed-back":      {true, Kept, NoValues},
+	"forgotten-office": {true, Kept, NoValues},
 
 	// The journal of decisions in a server's backups. Without its marks, a repaired server reads all of it again.
 	"journal-key":     {true, Kept, NoValues},

@@ -58,6 +58,8 @@ type Service struct {
 type Check struct {
 	Text node.Text `json:"text"`
 	Page string    `json:"page,omitempty" doc:"The path of the page on which she does it."`
+	// Required keeps the notice from being closed, since nothing else leads to that page.
+	Required bool `json:"-"`
 }
 
 // Load returns the service of an open store.

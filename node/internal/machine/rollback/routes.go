@@ -71,6 +71,9 @@ func (s *Service) Close(ctx context.Context, officer string, onlyMoved bool) err
 	if state == nil {
 		return nil
 	}
+	if err := s.checkNothingRequired(ctx); err != nil {
+		return err
+	}
 	about := "Đã kiểm tra sau khi dữ liệu lùi về " + moment(state.ToMS).VI
 	switch {
 	case onlyMoved && state.Cause != Copied:

@@ -65,6 +65,10 @@ type Config struct {
 	BeforeExport func(context.Context)
 	// JoinRequests returns the communes whose requests to join lie on a drive.
 	JoinRequests func(path string) []string
+	// LeaveProof, unless nil, adds an office's proof of membership to a drive that has files for its province.
+	LeaveProof func(*bundle.Stick) error
+	// TakeProofs, unless nil, reads such proofs.
+	TakeProofs func(ctx context.Context, path string, drive *bundle.Stick) error
 }
 
 // Request is what the command line asks a node to do with a drive.
@@ -168,7 +172,7 @@ func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result p
 		return result, err
 	}
 	err = s.withDrive(r.Path, func(drive *bundle.Stick) error {
-		if err := s.takeNotice(drive); err != nil {
+		if err := s.takeSmallFiles(ctx, r.Path, drive); err != nil {
 			return err
 		}
 		swap, err := s.bundles.Swap(ctx, drive, to, r.GoOn)
@@ -182,6 +186,7 @@ func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result p
 			written := s.describeExport([]crdt.Device{device}, exported, swap.Failed[device])
 			result.Written = append(result.Written, written)
 		}
+		s.leaveProof(drive, result.Written)
 		s.leaveNotices(drive, swap.Files, &result)
 		order.Sort(result.Written, func(a, b payload.StickWritten) int { return strings.Compare(a.Name, b.Name) })
 		return nil
@@ -208,6 +213,7 @@ func (s *Service) Export(ctx context.Context, r Request) (result payload.StickSw
 			}
 			result.Written = append(result.Written, s.describeExport(group, exported, err))
 		}
+		s.leaveProof(drive, result.Written)
 		return nil
 	})
 	return result, err
@@ -222,7 +228,7 @@ func (s *Service) Import(ctx context.Context, r Request) (result payload.StickSw
 		return s.SwapStick(ctx, payload.StickOrder{Path: r.Path, To: []string{}})
 	}
 	err = s.withDrive(r.Path, func(drive *bundle.Stick) error {
-		if err := s.takeNotice(drive); err != nil {
+		if err := s.takeSmallFiles(ctx, r.Path, drive); err != nil {
 			return err
 		}
 		imported, err := s.bundles.Import(ctx, drive)
@@ -237,4 +243,24 @@ func (s *Service) Import(ctx context.Context, r Request) (result payload.StickSw
 		return nil
 	})
 	return result, err
+}
+
+// takeSmallFiles reads what a drive has for this node besides bundles.
+func (s *Service) takeSmallFiles(ctx context.Context, path string, drive *bundle.Stick) error {
+	if err := s.takeNotice(drive); err != nil || s.cfg.TakeProofs == nil {
+		return err
+	}
+	return s.cfg.TakeProofs(ctx, path, drive)
+}
+
+// leaveProof adds the office's proof of membership, if files were written for the province.
+func (s *Service) leaveProof(drive *bundle.Stick, written []payload.StickWritten) {
+	forProvince := slices.ContainsFunc(written, func(w payload.StickWritten) bool {
+		device, _ := crdt.ParseDevice(w.Device) // What can't be read names no machine.
+		recipient, _ := s.cfg.Self.Directory.ByDevice(device)
+		return len(w.Files) > 0 && recipient.Role == identity.RoleHub
+	})
+	if forProvince && s.cfg.LeaveProof != nil {
+		_ = s.cfg.LeaveProof(drive) // A drive that is full now still delivers its bundles, and few provinces need this.
+	}
 }

@@ -76,6 +76,8 @@ type DeskConfig struct {
 	LastContacts func() map[crdt.Device]int64
 	// MemberInvitation returns the invitation for a new member that has an ID, or nil.
 	MemberInvitation func(id [4]byte) *cluster.Invitation
+	// Meet takes the proof of an office that believes it has joined, and that this server refuses.
+	Meet func(ctx context.Context, proof []byte) error
 	// AcceptTunnel takes an office that comes to sync by WebSocket.
 	AcceptTunnel func(net.Conn) error
 	Now          func() time.Time
@@ -169,6 +171,9 @@ func (d *Desk) Listening() bool { return d.listener != nil }
 // serve answers offices and new members that ask to join, until ctx ends.
 func (d *Desk) serve(ctx context.Context) error {
 	secret := func(id [4]byte) ([]byte, bool) {
+		if code := provincejoin.ProofCode(d.Root); id == code.ID {
+			return code.Secret, true
+		}
 		if invitation := d.cfg.MemberInvitation(id); invitation != nil {
 			return invitation.Secret(), true
 		}
@@ -186,7 +191,9 @@ func (d *Desk) answerOver(ctx context.Context, conn *join.Conn) (err error) {
 	if err := conn.Receive(&request); err != nil {
 		return err
 	}
-	if invitation := d.cfg.MemberInvitation(conn.ID()); invitation != nil {
+	if conn.ID() == provincejoin.ProofCode(d.Root).ID {
+		answer, err = []byte{}, d.cfg.Meet(ctx, request)
+	} else if invitation := d.cfg.MemberInvitation(conn.ID()); invitation != nil {
 		answer, err = invitation.Answer(ctx, request)
 	} else if err = d.catchUpToAdmit(ctx); err == nil {
 		answer, err = provincejoin.Answer(d.Desk, conn.ID(), request)

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -31,6 +32,8 @@ type Writer struct {
 	Engine  *engine.Engine
 	Cluster *cluster.Cluster
 	Raft    func() *hub.Hub // returns nil on a node without Raft, which refuses to save
+	// Hold, unless nil, returns those of some derived saves that may be committed. See [downlink.Derived].
+	Hold func([]engine.Save) ([]engine.Save, error)
 
 	mu sync.Mutex // held from composing saves until they are applied, so that no two take the same place in a log
 }
@@ -56,6 +59,21 @@ func (w *Writer) SaveIn(ctx context.Context, saves []engine.Save) ([][]crdt.Reco
 	if err := w.Cluster.CatchUp(ctx); err != nil {
 		return nil, err
 	}
+	if w.Hold == nil || !downlink.IsDerived(ctx) {
+		return w.commit(ctx, saves)
+	}
+	allowed, err := w.Hold(saves)
+	if err != nil {
+		return nil, err
+	}
+	ids, err := w.commit(ctx, allowed)
+	if err == nil && len(allowed) < len(saves) {
+		return nil, downlink.ErrHeld
+	}
+	return ids, err
+}
+
+func (w *Writer) commit(ctx context.Context, saves []engine.Save) ([][]crdt.RecordID, error) {
 	b := batch{saves: saves, ids: make([][]crdt.RecordID, len(saves)), pending: map[int]int{}}
 	for i := range saves {
 		b.pending[i] = 0

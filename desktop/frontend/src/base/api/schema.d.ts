@@ -3522,6 +3522,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/handed-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The decisions and offices that this server had lost, and that wait for an administrator.
+         * @description Needs the right manage.
+         */
+        get: operations["handed-back"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/handed-back/decisions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Confirm a decision that communes have handed back and pass it on, or withdraw it.
+         * @description Needs the right manage.
+         */
+        put: operations["decide-handed-back"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/handed-back/offices/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Take back an office that this server had forgotten, or refuse it.
+         * @description Needs the right manage.
+         */
+        put: operations["take-office-back"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/help/{id}": {
         parameters: {
             query?: never;
@@ -6217,6 +6277,7 @@ export interface components {
             /** Format: int64 */
             done: number;
             name: string;
+            /** @description Empty while a restored province doesn't know whether it went to this commune. */
             record: string;
             /** Format: int64 */
             tasks: number;
@@ -6886,6 +6947,19 @@ export interface components {
             fields: string[];
             message: components["schemas"]["Label"];
         };
+        ForgottenOffice: {
+            commune: components["schemas"]["HandBackCommune"];
+            id: string;
+            /**
+             * Format: int64
+             * @description By its own word.
+             */
+            joined_ms: number;
+            /** @description The name of its main machine. */
+            machine: string;
+            /** @description The commune has another main machine, so one of them may be lost. */
+            rival: boolean;
+        };
         FoundProcedure: {
             code: string;
             field: string;
@@ -6959,6 +7033,21 @@ export interface components {
              * @description Not among them: a row of the payment list may be theirs.
              */
             unsure: number;
+        };
+        HandBackCommune: {
+            code: string;
+            name: string;
+        };
+        HandBackVerdict: {
+            /** @description Confirm the decision, or take the office back. Otherwise withdraw or refuse it. */
+            accept: boolean;
+            /** @description Those that lack a confirmed decision and are to get it. */
+            communes?: string[] | null;
+        };
+        HandedBack: {
+            /** @description The oldest first. */
+            decisions: components["schemas"]["ReturnedDecision"][];
+            offices: components["schemas"]["ForgottenOffice"][];
         };
         HealthCheck: {
             /** @description What to do. */
@@ -10374,6 +10463,26 @@ export interface components {
              * @description 0 if no term is known.
              */
             years: number;
+        };
+        ReturnedDecision: {
+            /**
+             * Format: int64
+             * @description When the province last wrote to it.
+             */
+            at_ms: number;
+            /**
+             * @description What the server had lost.
+             * @enum {string}
+             */
+            change: "sent" | "changed" | "withdrawn";
+            /** @description The communes that have handed it back. */
+            holders: components["schemas"]["HandBackCommune"][];
+            id: string;
+            kind: components["schemas"]["Text"];
+            /** @description Those to which it can be passed on. */
+            lacking: components["schemas"]["HandBackCommune"][];
+            title: string;
+            withdrawable: boolean;
         };
         ReviewDecision: {
             /**
@@ -18598,6 +18707,105 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Certifying"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "handed-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandedBack"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-handed-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandBackVerdict"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandedBack"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "take-office-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HandBackVerdict"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HandedBack"];
                 };
             };
             /** @description A problem */

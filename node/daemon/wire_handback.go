@@ -1,0 +1,45 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/server/authority"
+	"github.com/vungxa/vungxa/node/internal/server/handback"
+	"github.com/vungxa/vungxa/sync/bundle"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// makeHandback constructs the service that takes back what offices have kept and this server has lost.
+func (d *Daemon) makeHandback() {
+	cfg := handback.Config{
+		Engine: d.engine, Store: d.store, Scope: d.self.Config.Scopes[0], Pack: d.Pack, Rollback: d.rollback,
+		Members: d.cluster, Desk: d.desk, Audit: d.acts().Note, Now: d.opts.Now,
+		IsServer: func(device crdt.Device) bool {
+			role, _ := d.roleOf(device)
+			return role == identity.RoleHub
+		},
+	}
+	if !d.isCentre() {
+		cfg.SaveIn = d.SaveIn
+	}
+	d.handback = handback.New(cfg)
+	d.writer.Hold = d.handback.Hold
+}
+
+// takeProofs lists the forgotten offices whose proofs of membership are on a USB drive.
+func (d *Daemon) takeProofs(ctx context.Context, path string, drive *bundle.Stick) error {
+	if d.handback == nil {
+		return nil
+	}
+	return provincejoin.TakeProofs(path, drive, func(proof []byte) error { return d.handback.Meet(ctx, proof) })
+}
+
+// communeRecords is the communes' records, together with what is still unconfirmed about them.
+type communeRecords struct {
+	authority.CommuneRecords
+	*handback.Service
+}
+
+func (d *Daemon) communeRecords() communeRecords { return communeRecords{d.desk.Records(), d.handback} }
