@@ -27,6 +27,7 @@ import { ListPage } from '../feature/list/ListPage'
 import { DemoPage } from '../machine/node/DemoPage'
 import { MachinePage } from '../machine/node/MachinePage'
 import { StickPage } from '../machine/node/StickPage'
+import { HandedBackPage } from '../server/handback/HandedBackPage'
 import { OfficePage } from '../server/offices/OfficePage'
 import { OfficesPage } from '../server/offices/OfficesPage'
 import { PostersPage } from '../citizens/opendata/PostersPage'
@@ -93,6 +94,7 @@ const routes = [
 
   route('communes', '/communes', () => <CommunesPage />),
   route('office', '/offices/:commune', ({ commune }) => <OfficePage key={commune} commune={commune} />),
+  route('handedBack', '/handed-back', () => <HandedBackPage />),
   route('asks', '/asks', () => <AsksPage />),
   route('rules', '/rules', () => withSchema((schema) => <RulesPage schema={schema} />)),
   route('registers', '/registers', () => <RegistersPage />),

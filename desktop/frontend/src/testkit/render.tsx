@@ -19,6 +19,9 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
   const refuse = () => Promise.reject(new Problem('internal', 500, 'the test gave no answer'))
   return {
     setupNeeded: vi.fn(() => Promise.resolve(false)),
+    handedBack: vi.fn(refuse),
+    decideHandedBack: vi.fn(refuse),
+    takeOfficeBack: vi.fn(refuse),
     whose: vi.fn(() => Promise.resolve('Xã Mường Pồn · Hộp xã')),
     communes: vi.fn(() => Promise.resolve([])),
     found: vi.fn(refuse),

@@ -15,6 +15,7 @@ import { asProblem, Problem, problemFrom } from './problem'
 import { privacyCalls } from './privacy'
 import { residentCalls } from './residents'
 import { programCalls } from './programs'
+import { handbackCalls } from './handback'
 import { mergerCalls } from './mergers'
 import { openDataCalls } from './opendata'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
@@ -188,6 +189,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...askCalls(client, run),
     ...watchCalls(client, run),
     ...benefitCalls(client, run),
+    ...handbackCalls(client, run),
     ...mergerCalls(client, run),
     ...duplicateCalls(client, run),
     ...openDataCalls(client, run),

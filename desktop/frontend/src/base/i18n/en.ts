@@ -14,6 +14,7 @@ import { definitionsEn } from './definitions'
 import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { communeListsEn } from './communeLists'
+import { handbackEn } from './handback'
 import { mergersEn } from './mergers'
 import { openDataEn, postersEn } from './opendata'
 import { rollbackEn } from './rollback'
@@ -416,6 +417,7 @@ export const en: typeof vi = {
   ...replaceEn,
   update: updateEn,
   editor: editorEn,
+  handback: handbackEn,
   mergers: mergersEn,
   ...communeListsEn,
   duplicates: duplicatesEn,

@@ -14,6 +14,7 @@ import { definitionsVi } from './definitions'
 import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { communeListsVi } from './communeLists'
+import { handbackVi } from './handback'
 import { mergersVi } from './mergers'
 import { openDataVi, postersVi } from './opendata'
 import { rollbackVi } from './rollback'
@@ -405,6 +406,7 @@ export const vi = {
   ...replaceVi,
   update: updateVi,
   editor: editorVi,
+  handback: handbackVi,
   mergers: mergersVi,
   ...communeListsVi,
   duplicates: duplicatesVi,

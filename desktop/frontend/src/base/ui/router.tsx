@@ -42,6 +42,7 @@ export const paths = {
   access: '/access',
   inbox: '/inbox',
   papers: '/papers',
+  handedBack: '/handed-back',
   posters: '/posters',
   stick: '/stick',
   demo: '/demo',

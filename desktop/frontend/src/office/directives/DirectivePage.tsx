@@ -162,7 +162,9 @@ function Copies({ directive, open }: Props & { open: string }) {
       value: (copy) =>
         copy.acknowledged_ms !== null
           ? t('directives.acknowledged', { by: copy.acknowledged_by, at: showMoment(copy.acknowledged_ms) })
-          : t(copy.arrived || !province ? 'directives.arrived' : 'directives.onItsWay'),
+          : copy.record === ''
+            ? t('handback.unconfirmed')
+            : t(copy.arrived || !province ? 'directives.arrived' : 'directives.onItsWay'),
     },
     {
       id: 'tasks',
@@ -181,8 +183,8 @@ function Copies({ directive, open }: Props & { open: string }) {
           label={t('directives.copies')}
           columns={columns}
           rows={directive.copies}
-          rowKey={({ record }) => record}
-          href={({ record }) => paths.record(directive.collection, record)}
+          rowKey={({ record, commune }) => record + commune}
+          href={({ record }) => (record === '' ? undefined : paths.record(directive.collection, record))}
           rowProps={({ record }) => ({ tone: several && record === open ? 'current' : undefined })}
         />
       </div>
