@@ -40,7 +40,7 @@ func (p *place) answersWith(t *testing.T, path, text string) {
 	})
 }
 
-// The survivor was down while the others asked a question and admitted an office, and there are no backups.
+// The survivor's directory is from before a question was asked and an office was admitted, and there are no backups.
 func TestRecoveredMemberGetsDecisionsAndOfficesHandedBack(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, t.TempDir)
@@ -53,8 +53,8 @@ func TestRecoveredMemberGetsDecisionsAndOfficesHandedBack(t *testing.T) {
 	c.whole()
 	c.known()
 	survivor.kill()
-	c.is(first, "short")
-	c.leader()
+	putBack := (&workingDay{cluster: c}).snapshot(survivor)
+	c.back(survivor)
 
 	const question = "Cầu còn đi được không?"
 	c.must(first.page.ask("POST", "province/asks", values{"kind": "question", "text": question, "due": "2090-01-01"}, nil))
@@ -63,10 +63,11 @@ func TestRecoveredMemberGetsDecisionsAndOfficesHandedBack(t *testing.T) {
 	joiner := c.office(first, smallCommunes[1])
 	c.offices = append(c.offices, joiner)
 	c.known()
-	for _, p := range []*place{asked, joiner, first, c.members[1]} {
+	for _, p := range []*place{asked, joiner, first, c.members[1], survivor} {
 		p.kill()
 	}
 
+	putBack()
 	c.must(survivor.run())
 	c.recover(survivor)
 	survivor.kill()

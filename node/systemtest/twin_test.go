@@ -410,6 +410,9 @@ var kindsNotBack = map[string]string{
 	"account":   "passwords and second factors are withheld",
 	"admission": "the key is withheld",
 	"release":   "backups have no releases",
+
+	"handed-back":      "only a restore without a journal makes these",
+	"forgotten-office": "only a restore without a journal makes these",
 }
 
 // wantEveryKindBack fails for a kind of which the day has changed no item, and for a change that was undone.

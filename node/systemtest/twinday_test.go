@@ -270,6 +270,9 @@ var notOfTheDay = map[string]string{
 	"POST province/sites":       "it stores the same as PUT province/sites/{commune}",
 	"PUT province/addresses":    "the offices would call another address",
 	"PUT province/help/{id}":    "it needs an office's request for help",
+
+	"PUT province/handed-back/decisions/{id}": "it follows a restore without a journal",
+	"PUT province/handed-back/offices/{id}":   "it follows a restore without a journal",
 }
 
 // wantEveryRequestUsed fails for a request that only a province takes and that the day has left out.
