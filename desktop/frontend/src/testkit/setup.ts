@@ -7,6 +7,7 @@ configure({ asyncUtilTimeout: 20_000 })
 afterEach(() => {
   cleanup()
   sessionStorage.clear()
+  document.querySelector('iframe[data-slip]')?.remove()
 })
 
 class NoObserver {
@@ -28,6 +29,13 @@ Object.defineProperty(Element.prototype, 'scrollIntoView', {
 }) // as Chromium's
 Element.prototype.scrollTo = () => undefined
 Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true })
+Blob.prototype.arrayBuffer = function arrayBuffer() {
+  return new Promise((resolve) => {
+    const reader = new FileReader()
+    reader.addEventListener('load', () => resolve(reader.result as ArrayBuffer))
+    reader.readAsArrayBuffer(this)
+  })
+}
 Blob.prototype.text = function text() {
   return new Promise((resolve) => {
     const reader = new FileReader()
@@ -35,3 +43,11 @@ Blob.prototype.text = function text() {
     reader.readAsText(this)
   })
 }
+// A frame has a window of its own, which can't print either.
+document.addEventListener(
+  'load',
+  ({ target }) => {
+    if (target instanceof HTMLIFrameElement && target.contentWindow) target.contentWindow.print = () => undefined
+  },
+  true,
+)

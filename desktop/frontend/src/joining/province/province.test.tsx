@@ -7,8 +7,6 @@ import { draw, fakeApi } from '../../testkit/render'
 import { CommunesPage } from './CommunesPage'
 import { JoinPage } from './JoinPage'
 
-vi.mock('../../base/ui/print', () => ({ printHtml: vi.fn() }))
-
 const commune = (name: string, state: ProvinceCommune['state']): ProvinceCommune => ({
   code: name,
   name,

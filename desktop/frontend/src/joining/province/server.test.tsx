@@ -2,14 +2,12 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { ProvinceCommunes } from '../../base/api/types'
-import { printHtml } from '../../base/ui/print'
+import { printedHtml } from '../../testkit/print'
 import { draw, fakeApi } from '../../testkit/render'
 import { WizardDraft } from '../setup/draft'
 import { ProvinceSetup } from '../setup/ProvinceSetup'
 import { Certify } from './Certify'
 import { PublicPortForm } from './WebSettings'
-
-vi.mock('../../base/ui/print', () => ({ printHtml: vi.fn() }))
 
 const province: ProvinceCommunes = {
   name: 'Tỉnh Cao Bằng',
@@ -63,7 +61,7 @@ it('founds a province with one printed document, and asks for no passphrase', as
     { api },
   )
   await userEvent.click(await screen.findByRole('button', { name: 'In tài liệu' }))
-  expect(printHtml).toHaveBeenCalledWith('<p>két</p>')
+  expect(printedHtml()).toBe('<p>két</p>')
   await userEvent.type(screen.getByLabelText('Mã khôi phục ở mục 1 của bản in'), '123 456')
   await userEvent.click(screen.getByRole('button', { name: 'Lập máy chủ tỉnh' }))
   expect(foundProvince).toHaveBeenCalledExactlyOnceWith('s', {

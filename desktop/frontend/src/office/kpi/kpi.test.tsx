@@ -80,8 +80,6 @@ it.each([
   ['2026-03-03', '2026-03-05', '28/02 – 02/03/2026'],
 ])('goes back from %s..%s to %s', (from, to, before) => expect(showPeriod(beside({ from, to }, -1))).toBe(before))
 
-vi.mock('./Graph', () => ({ Graph: () => null })) // there is no canvas here
-
 it.each([120, 5001])('exports all %i rows behind a figure, or says why not', async (n) => {
   const period = { from: '2026-12-01', to: '2026-12-31' }
   const listed = { ...figure, now: known(n), direct: false, counts: true, file: '', definition: [] }

@@ -6,6 +6,7 @@ import type { Api } from '../../base/api/client'
 import type { Collection, Procedure, Values } from '../../base/api/types'
 import { entriesOf, nextOf, readLine } from '../portal/entry'
 import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
+import { drawPictures } from '../../testkit/pictures'
 import { draw, fakeApi } from '../../testkit/render'
 import { openAnswers, unreadLines } from './answers'
 import { roleOf, rolesOf } from './applicant'
@@ -15,9 +16,6 @@ import { DossierFee } from './DossierFee'
 import { nobody } from './person'
 import { ReceptionPage } from './ReceptionPage'
 import { emptyDraft, fields, type Draft } from './state'
-
-vi.mock('../../base/ui/print', () => ({ printHtml: vi.fn() }))
-vi.mock('../ai/picture', () => ({ pictureOf: () => Promise.resolve('AAAA') }))
 
 const words = (text: string) => ({ vi: text, en: text })
 const answer = { answer: true }
@@ -210,6 +208,7 @@ it('asks for a straight photo when no QR code was read', async () => {
   await draw(<PaperReader wanted={['name']} has={() => ''} onAccept={() => undefined} />, { api })
   await screen.findByRole('textbox')
   const input = document.querySelector('input[type="file"]') as HTMLInputElement
+  drawPictures()
   await userEvent.upload(input, new File(['x'], 'card.jpg', { type: 'image/jpeg' }))
   await screen.findByText(/chụp thẳng/)
 })
