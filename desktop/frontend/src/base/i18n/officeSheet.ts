@@ -4,6 +4,11 @@ export const officeSheetVi = {
   moveTitle: 'Một tờ khôi phục, một mật khẩu',
   moveWhy:
     'Hiện mỗi máy có tờ khôi phục và mật khẩu riêng. Sau khi chuyển, một tờ dùng cho mọi máy, mỗi cán bộ có một mật khẩu cho các máy thường, và thêm máy chỉ cần gõ một mã. Mật khẩu và tờ riêng của các máy khác vẫn dùng được. Đã chuyển thì không quay lại được.',
+  notMoved:
+    'Văn phòng chưa chuyển, nên hãy giữ tờ hiện có của từng máy. Tờ nào in ra trong một lần chuyển bị gián đoạn thì không mở được gì.',
+  earlier:
+    'Tờ trước đó của máy này, nếu có, chỉ còn mở được các bản sao lưu cũ. Tờ riêng của máy khác vẫn mở được máy đó.',
+  keepBoth: 'Chưa hủy tờ cũ. Nếu mất điện giữa chừng, hãy giữ cả hai tờ và mở lại trang này để xem tờ nào đang dùng.',
   move: 'Chuyển sang dùng chung',
   use: 'Dùng tờ này cho cả văn phòng',
   paper: 'Tờ này dùng cho mọi máy của văn phòng, nhưng chỉ được gõ trên máy chính.',
@@ -56,6 +61,12 @@ export const officeSheetEn: typeof officeSheetVi = {
   moveTitle: 'One recovery sheet and one password',
   moveWhy:
     'Each machine now has its own recovery sheet and passwords. After the move, one sheet serves all machines, each officer has one password for the ordinary PCs, and a machine is added by typing one code. Passwords and the other machines’ own sheets keep working. The move can’t be undone.',
+  notMoved:
+    'The office hasn’t moved, so keep each machine’s present sheet. A sheet that was printed for an interrupted move opens nothing.',
+  earlier:
+    'Any earlier sheet of this machine opens only older backups. Another machine’s own sheet still opens that machine.',
+  keepBoth:
+    'Don’t destroy the old sheet yet. If the power fails, keep both, and open this page again to see which one holds.',
   move: 'Move to one sheet',
   use: 'Use this sheet for the whole office',
   paper: 'This sheet serves all machines of the office, but is typed only on the main machine.',

@@ -194,7 +194,7 @@ function NewSheet({ change, shared, onDone, onCancel }: StepProps & { change: Ch
       onCancel={onCancel}
     >
       <OwnPassword value={password} onChange={setPassword} />
-      {converts && <p>{t('protect.pause')}</p>}
+      <p>{t(converts ? 'protect.pause' : 'officeSheet.keepBoth')}</p>
     </SheetForm>
   )
 }

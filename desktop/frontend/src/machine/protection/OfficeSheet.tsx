@@ -38,8 +38,10 @@ export function SheetAtMain({ office, onPrint }: { office: OfficeSheet; onPrint:
     <>
       <Card title={t(office.shares ? 'officeSheet.title' : 'officeSheet.moveTitle')}>
         {!office.shares && <p>{t('officeSheet.moveWhy')}</p>}
+        {!office.shares && <p>{t('officeSheet.notMoved')}</p>}
         {office.todo === 'print' && <Note tone="wait">{t('officeSheet.outdated')}</Note>}
         {office.day !== undefined && <p>{t('officeSheet.ofMain', { day: showDate(office.day) })}</p>}
+        {office.day !== undefined && office.todo === undefined && <p>{t('officeSheet.earlier')}</p>}
         {office.visited ? (
           <Note tone="plain">{t('officeSheet.visited')}</Note>
         ) : (

@@ -27,11 +27,24 @@ it('moves an office to one sheet, and leads on to the slips', async () => {
   const api = await drawKeys({}, { renewSheet: vi.fn(() => Promise.resolve({})) })
   await press('Chuyển sang dùng chung')
   await press('Tôi đã in hoặc chép xong')
+  await screen.findByText(/Nếu mất điện giữa chừng, hãy giữ cả hai tờ/)
   await userEvent.keyboard('000014')
   await typePassword()
   await screen.findByRole('link', { name: /in phiếu đăng nhập/ })
   const sheet = { code: '000014-006697', typed: '000014' }
   expect(api.renewSheet).toHaveBeenCalledExactlyOnceWith({ password: 'mùa lúa', sheet, shared: true })
+})
+
+const oldHolds = /chưa chuyển, nên hãy giữ tờ hiện có/
+const newHolds = /Tờ trước đó của máy này.*chỉ còn mở được các bản sao lưu cũ/
+
+it.each([
+  ['before', {}, oldHolds, newHolds],
+  ['after', sharing, newHolds, oldHolds],
+])('says which sheet holds if the power failed %s the move took effect', async (_, office, said, unsaid) => {
+  await drawKeys(office)
+  await screen.findByText(said)
+  expect(screen.queryByText(unsaid)).toBeNull()
 })
 
 it('names a machine that has a former sheet, and makes its code', async () => {
