@@ -128,7 +128,11 @@ func (d *Daemon) stuckLogsPart() part.Part {
 }
 
 func (d *Daemon) backups() backups.Service {
-	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Disks}
+	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Disks, AfterFirst: func() {
+		if d.heartbeats != nil { // A command on a stopped node sends none.
+			d.heartbeats.SendNow()
+		}
+	}}
 }
 
 // acts returns the audit log.

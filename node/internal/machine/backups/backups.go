@@ -40,6 +40,8 @@ type Service struct {
 	Version string // of the program, which a backup names
 	// Drives lists the USB drives that are plugged in.
 	Drives func() []payload.StickPlace
+	// AfterFirst, unless nil, is called when the machine has made its first backup.
+	AfterFirst func()
 }
 
 // Part returns what backups add to a node.
@@ -67,7 +69,11 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	if err != nil {
 		return report, err
 	}
+	_, hadOne := s.LastTime()
 	err = s.Node.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(itemKind, itemName, note) })
+	if err == nil && !hadOne && s.AfterFirst != nil {
+		s.AfterFirst()
+	}
 	return report, readonly.Ignore(err)
 }
 

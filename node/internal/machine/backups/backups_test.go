@@ -285,3 +285,18 @@ func TestNoBackupGoesToTheDriveThatHoldsTheBoxsKey(t *testing.T) {
 	p.after(0)
 	p.wantBackups(other, "[1]")
 }
+
+func TestOnlyTheFirstBackupIsAnnounced(t *testing.T) {
+	p, drive := newPC(t), t.TempDir()
+	var known []bool
+	p.cfg.AfterFirst = func() {
+		_, ok := p.cfg.LastTime()
+		known = append(known, ok)
+	}
+	p.Scheduler = NewScheduler(p.cfg)
+	testkit.Must(p.choose(drive))
+	p.after(0)
+	p.after(day)
+	p.wantBackups(drive, "[1 2]")
+	equal(t, "whether the backup could be read at each call", known, "[true]")
+}

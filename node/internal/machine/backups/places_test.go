@@ -1,12 +1,15 @@
 package backups
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/testkit"
 )
 
 func TestPlacesAreOnOtherDisksWithKnownDrivesFirst(t *testing.T) {
@@ -30,4 +33,24 @@ func TestBeginRefusesTheDatasOwnDiskAndLogsOnlyWhatItTakes(t *testing.T) {
 	if d := p.destination(); d.Path != drive || !slices.Equal(p.audited, []string{"+ " + drive}) {
 		t.Errorf("the destination is %+v, and the audit log has %q", d, p.audited)
 	}
+}
+
+func TestOnlyAMachineWithABackupWaitsAfterItsStart(t *testing.T) {
+	p := newPC(t)
+	testkit.Must(p.choose(t.TempDir()))
+	equal(t, "the wait without a backup", p.Part().Loops[0].Delay, "0s")
+	p.after(0)
+	equal(t, "the wait with one", p.Part().Loops[0].Delay, "2m0s")
+}
+
+func TestNoWarningWhileTheFirstBackupIsWritten(t *testing.T) {
+	p, during := newPC(t), "not asked"
+	testkit.Must(p.choose(t.TempDir()))
+	p.make = func(context.Context, care.BackupOrder) (care.BackupReport, error) {
+		during = p.warning()
+		return care.BackupReport{}, os.ErrPermission
+	}
+	p.after(0)
+	equal(t, "the warning meanwhile", during, "")
+	equal(t, "the warning after it has failed", p.warning(), "none")
 }

@@ -39,6 +39,9 @@ type BackupAge struct {
 }
 
 func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (answer BackupAge, err error) {
+	s.mu.Lock()
+	writing := s.running != ""
+	s.mu.Unlock()
 	colleagues := s.cfg.Colleagues()
 	newest := colleagues
 	if own, ok := s.cfg.LastTime(); ok && own.After(newest) {
@@ -46,7 +49,9 @@ func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (answer Backup
 	}
 	isOld := func(made time.Time) bool { return s.cfg.Node.Now().Sub(made) >= officestatus.BackupOldAfter }
 	if newest.IsZero() {
-		answer.Warning = officestatus.BackupNone
+		if !writing { // Otherwise there is nothing to ask of anyone.
+			answer.Warning = officestatus.BackupNone
+		}
 	} else if answer.LastMS = newest.UnixMilli(); isOld(newest) {
 		answer.Warning = officestatus.BackupOld
 	}

@@ -98,10 +98,11 @@ func NewScheduler(cfg SchedulerConfig) *Scheduler {
 }
 
 // Part returns what daily backups add to a node. The first pass waits, so that it doesn't slow down a PC's start. A
-// server doesn't wait, because after a restore it has no journal until it has made a backup.
+// server doesn't wait, because after a restore it has no journal until it has made a backup. Nor does a machine
+// that has no backup at all, such as one that the wizard has just founded.
 func (s *Scheduler) Part() part.Part {
 	delay := 2 * time.Minute
-	if s.cfg.Journal != nil {
+	if _, hasOne := s.cfg.LastTime(); !hasOne || s.cfg.Journal != nil {
 		delay = 0
 	}
 	return part.Part{

@@ -44,10 +44,16 @@ type Config struct {
 }
 
 // Sender sends one machine's heartbeats.
-type Sender struct{ cfg Config }
+type Sender struct {
+	cfg  Config
+	wake loop.Signal
+}
 
 // New returns a Sender that does nothing until its loops run.
-func New(cfg Config) *Sender { return &Sender{cfg} }
+func New(cfg Config) *Sender { return &Sender{cfg, loop.NewSignal()} }
+
+// SendNow has the machine measured without waiting for the hour, after a change that the province is waiting to see.
+func (s *Sender) SendNow() { s.wake.Notify() }
 
 // OfficePart returns what heartbeats add to an office's machine. That may be switched off every evening, so it prunes
 // old heartbeats with each new one, and not by a daily timer.
@@ -77,7 +83,7 @@ func (s *Sender) ServerPart(connected func() []crdt.Device) part.Part {
 
 func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 	return loop.Loop{
-		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every,
+		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every, Wake: s.wake,
 		Backoff: loop.Backoff{Min: health.Every},
 		Run: func(context.Context) error {
 			if err := s.send(false); err != nil {
