@@ -1,5 +1,6 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
+import { useState } from 'react'
 import { expect, test, vi } from 'vitest'
 import type { NextStep } from '../../base/api/communeLists'
 import type { Office } from '../../base/api/types'
@@ -31,4 +32,24 @@ test('once all are done the card is gone, and an old backup is still reported', 
   await show([], [office('Yên Thổ', { backup_warning: 'old' })])
   expect(await screen.findByText(/bản sao lưu đã cũ/)).toBeTruthy()
   expect(screen.queryByText(/Triển khai/)).toBeNull()
+})
+
+test('the counts follow at once when another office appears', async () => {
+  const nextSteps = vi
+    .fn(() => Promise.resolve({ done: 0, communes: [next('Cô Ba', 'backup'), next('Lý Bôn', 'backup')] }))
+    .mockResolvedValueOnce({ done: 0, communes: [next('Cô Ba', 'backup'), next('Lý Bôn', 'join')] })
+  function Joining() {
+    const [offices, setOffices] = useState([office('Cô Ba')])
+    return (
+      <>
+        <button onClick={() => setOffices([...offices, office('Lý Bôn')])}>join</button>
+        <NextSteps offices={offices} show={vi.fn()} />
+      </>
+    )
+  }
+  await draw(<Joining />, { api: fakeApi({ nextSteps }) })
+  await screen.findByRole('button', { name: 'Chưa kết nối 1' })
+  await userEvent.click(screen.getByRole('button', { name: 'join' }))
+  await screen.findByRole('button', { name: 'Chưa sao lưu 2' })
+  expect(screen.queryByRole('button', { name: /Chưa kết nối/ })).toBeNull()
 })

@@ -1,6 +1,6 @@
 // What each commune still has to set up. Once all are done, only the count of missing and old backups is left.
 import { Button, Group } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { NextStep } from '../../base/api/communeLists'
 import { useApi } from '../../base/api/queries'
@@ -12,6 +12,7 @@ import { paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
 import { TableExport } from '../../base/ui/TableExport'
 import { useAtCentre } from '../../feature/network/level'
+import { unprotectedMachines } from '../../machine/protection/offices'
 import { BackupsNote } from './BackupsNote'
 
 const steps = ['join', 'protect', 'backup', 'sign_in', 'unknown'] as const
@@ -21,7 +22,15 @@ export function NextSteps({ offices, show }: { offices: Office[]; show: (search:
   const { t } = useWords()
   const api = useApi()
   const enabled = !useAtCentre()
-  const query = useQuery({ queryKey: ['offices', 'nextSteps'], queryFn: api.nextSteps, refetchInterval, enabled })
+  // The steps are read again as soon as the offices show progress, so that the page's counts agree.
+  const progress = offices.map((office) => [office.code, unprotectedMachines(office), office.backup_warning])
+  const query = useQuery({
+    queryKey: ['offices', 'nextSteps', progress],
+    queryFn: api.nextSteps,
+    placeholderData: keepPreviousData,
+    refetchInterval,
+    enabled,
+  })
   const [chosen, setChosen] = useState<NextStep['step']>()
   if (query.isLoading) return null
   const { done = 0, communes = [] } = query.data ?? {}

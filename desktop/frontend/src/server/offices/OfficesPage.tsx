@@ -135,7 +135,7 @@ function Province({ province }: { province: ProvinceOffices }) {
           <div className={css.right}>
             <Card
               flush
-              title={t('offices.count', { n: offices.length })}
+              title={t('offices.joined', { n: offices.length })}
               aside={
                 <NativeSelect
                   size="xs"
