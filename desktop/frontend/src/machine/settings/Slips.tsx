@@ -110,8 +110,14 @@ function SlipsForm({ officers, withSlip, onDone }: FormProps) {
     >
       <SlipsLimit />
       <Checkbox.Group label={t('slips.forWhom')} value={chosen} onChange={choose}>
-        {officers.map(({ id, name }) => (
-          <Checkbox key={id} value={id} label={name} description={withSlip.includes(id) && t('slips.hasOne')} mt={6} />
+        {officers.map(({ id, name, post }) => (
+          <Checkbox
+            key={id}
+            value={id}
+            label={[name, post].filter(Boolean).join(', ')}
+            description={withSlip.includes(id) && t('slips.hasOne')}
+            mt={6}
+          />
         ))}
       </Checkbox.Group>
     </Form>
@@ -143,13 +149,15 @@ export function MadeSlips({ slips, onDone }: { slips: Slip[]; onDone: () => void
 function SlipList({ slips }: { slips: Slip[] }) {
   const { t } = useWords()
   const office = useNode().data?.commune?.name
+  const officers = useSetting('officeOfficers').data
+  const postOf = (officer: string) => officers?.find(({ id }) => id === officer)?.post
   return (
     <div>
       {slips.map(({ officer, name, code, until_ms }) => (
         <section key={officer} className={css.slip} data-slip={officer}>
           <p>{[t('app.name'), t('slips.title'), office].filter(Boolean).join(' · ')}</p>
           <p>
-            <b>{name}</b> · {t('slips.signInName', { name: officer })}
+            <b>{name}</b> · {[postOf(officer), t('slips.signInName', { name: officer })].filter(Boolean).join(' · ')}
           </p>
           <p className={css.code}>{code}</p>
           <p>{t('slips.how', { day: showDate(officeDay(until_ms)) })}</p>

@@ -84,6 +84,18 @@ it('prints slips for those who have neither a password nor a slip', async () => 
   expect(paper.getAllByText(/^CODE-/).map((code) => code.textContent)).toEqual(['CODE-minh', 'CODE-thang'])
 })
 
+it('tells namesakes apart by their posts, in the choice and on paper', async () => {
+  const namesakes = [officer('lan2', 'Lan', { post: 'Văn thư' }), officer('lan3', 'Lan', { post: 'Kế toán' })]
+  const api = office('Hộp', { officeOfficers: () => Promise.resolve(namesakes) })
+  await draw(<OfficersPage schema={schema} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'In phiếu đăng nhập…' }))
+  await screen.findByRole('checkbox', { name: 'Lan, Kế toán' })
+  await userEvent.click(screen.getByRole('button', { name: 'Cấp phiếu' }))
+  await screen.findByRole('button', { name: 'In' })
+  expect(document.querySelector('[data-paper] [data-slip=lan2]')?.textContent).toContain('Văn thư')
+  expect(document.querySelector('[data-paper] [data-slip=lan3]')?.textContent).toContain('Kế toán')
+})
+
 it('offers one officer a slip first, and codes only for machines that take no shared password', async () => {
   const api = office('Hộp')
   await draw(<OfficersPage schema={schema} />, { api })
