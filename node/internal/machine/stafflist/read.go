@@ -37,6 +37,7 @@ type entry struct {
 	name, post string
 	roles      []string
 	birth      string         // tells namesakes with the same post apart
+	notes      string         // those in brackets beside the name, which do so too
 	commune    communes.Match // the zero Match if the list has no such column
 	hasCommune bool
 	fault      node.Text // why the row can't be used
@@ -146,7 +147,8 @@ func join(row sheet.Row, columns []int, separator string) string {
 }
 
 func (l layout) entryOf(row sheet.Row, kind imports.RowKind, pack *schema.Pack, index *communes.Index) entry {
-	e := entry{row: row.Number, name: tidyName(join(row, l.name, " ")), post: join(row, l.post, ", ")}
+	e := entry{row: row.Number, post: join(row, l.post, ", ")}
+	e.name, e.notes = tidyName(join(row, l.name, " "))
 	e.birth, e.hasCommune = join(row, l.birth, " "), l.commune != nil
 	if e.hasCommune {
 		e.commune = index.InRow(row, l.commune)
@@ -184,7 +186,7 @@ func faultOf(e entry, kind imports.RowKind) node.Text {
 func markRepeats(all []entry) {
 	first := map[string]int{}
 	for i, e := range all {
-		key := strings.ToLower(strings.Join([]string{e.name, e.post, e.birth, e.commune.Code}, "\n"))
+		key := strings.ToLower(strings.Join([]string{e.name, e.post, e.birth, e.notes, e.commune.Code}, "\n"))
 		switch row, seen := first[key]; {
 		case e.fault.VI != "" || e.hasCommune && e.commune.Code == "":
 		case seen:
@@ -193,22 +195,4 @@ func markRepeats(all []entry) {
 			first[key] = e.row
 		}
 	}
-}
-
-var comrade = regexp.MustCompile(`(?i)^(?:đ/c[.:]? ?|đồng chí )`)
-
-// tidyName drops a title before a name, and capitalises a name that is all in upper or in lower case.
-func tidyName(name string) string {
-	name = comrade.ReplaceAllString(name, "")
-	if name != strings.ToUpper(name) && name != strings.ToLower(name) {
-		return name
-	}
-	inWord := false
-	return strings.Map(func(r rune) rune {
-		begins := !inWord
-		if inWord = unicode.IsLetter(r) || unicode.IsMark(r); begins {
-			return unicode.ToUpper(r)
-		}
-		return unicode.ToLower(r)
-	}, name)
 }
