@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"golang.org/x/term"
 
@@ -72,7 +73,7 @@ func (s serverSetup) found(ctx context.Context, q questions, r *daemon.ProvinceF
 	if err != nil {
 		return "", err
 	}
-	document, documentErr := safe.Document(r.Province)
+	document, documentErr := safe.Document(r.Province, time.Now())
 	key, secret, keyErr := newCredential()
 	if err := errors.Join(documentErr, keyErr, safe.Complete(r)); err != nil {
 		return "", err

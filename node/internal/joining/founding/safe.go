@@ -7,7 +7,9 @@ import (
 	"errors"
 	"html/template"
 	"io"
+	"time"
 
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -39,7 +41,7 @@ func NewSafe(rand io.Reader) (*Safe, error) {
 }
 
 // Document returns the HTML page to print for the server of a province, or of the centre.
-func (s *Safe) Document(code string) ([]byte, error) {
+func (s *Safe) Document(code string, now time.Time) ([]byte, error) {
 	p, _, ok := places.Members(code)
 	if !ok {
 		return nil, errNoProvince(code)
@@ -51,6 +53,7 @@ func (s *Safe) Document(code string) ([]byte, error) {
 	var page bytes.Buffer
 	err = form.Execute(&page, map[string]any{
 		"Name": p.Name, "Sheet": s.Sheet, "Passphrase": s.Passphrase, "Lines": province.Paper(s.Key),
+		"Day": now.In(due.Vietnam).Format("02/01/2006"),
 	})
 	return page.Bytes(), err
 }

@@ -21,7 +21,7 @@ func (w *Wizard) SafeDocument(province string) (document payload.SafeDocument, e
 			return document, err
 		}
 	}
-	html, err := w.safe.Document(province)
+	html, err := w.safe.Document(province, w.cfg.Founding.Now())
 	return payload.SafeDocument{HTML: string(html), Code: w.safe.Sheet}, err
 }
 

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/testkit"
@@ -22,5 +23,13 @@ func TestSafeDocumentOutlastsReloadButNotRestart(t *testing.T) {
 	})
 	if !errors.Is(err, errOtherDocument) || isDone(after) {
 		t.Errorf("founding with another start's document: %v", err)
+	}
+}
+
+func TestSafeDocumentHasTheDayInVietnam(t *testing.T) {
+	w := newWizard(t, t.TempDir())
+	w.cfg.Founding.Now = func() time.Time { return time.Date(2027, 3, 4, 18, 0, 0, 0, time.UTC) }
+	if html := testkit.Must(w.SafeDocument("04")).HTML; !strings.Contains(html, "In ngày 05/03/2027") {
+		t.Errorf("the document lacks its day:\n%s", html)
 	}
 }

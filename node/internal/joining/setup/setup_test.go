@@ -29,7 +29,9 @@ func newWizard(t *testing.T, dir string) *Wizard {
 		Dir: dir, HTTP: page, Network: "127.0.0.1", Now: time.Now, Rand: rand.Reader, Log: log,
 	})
 	testkit.Check(t, err)
-	w := New(Config{Page: page, Founding: founding.Config{Dir: dir, Rand: rand.Reader}, Newcomer: newcomer, Log: log})
+	w := New(Config{
+		Page: page, Founding: founding.Config{Dir: dir, Now: testkit.Now, Rand: rand.Reader}, Newcomer: newcomer, Log: log,
+	})
 	t.Cleanup(w.Close)
 	return w
 }
