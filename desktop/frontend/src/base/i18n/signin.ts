@@ -97,13 +97,13 @@ export const signInVi = {
   factor: {
     code: 'Mã trong ứng dụng, hoặc mã dự phòng',
     lost: 'Mất điện thoại? Hãy gõ một mã dự phòng đã in. Nếu mất cả mã, hãy xin người quản trị khác một mã đăng nhập, hoặc dùng tờ khôi phục.',
-    why: 'Ngoài mật khẩu, người quản trị cần mã từ một ứng dụng xác thực trên điện thoại. Hãy cài một ứng dụng như vậy; ứng dụng không cần mạng. Mỗi máy chủ được thiết lập riêng.',
+    why: 'Ngoài mật khẩu, người quản trị cần mã từ một ứng dụng xác thực trên điện thoại. Hãy cài một ứng dụng như vậy; ứng dụng không cần mạng.',
     whyAgain: 'Khi làm xong, mã của điện thoại cũ và các mã dự phòng cũ sẽ không dùng được nữa.',
     scan: 'Trong ứng dụng xác thực, hãy quét hình này hoặc gõ dãy chữ bên cạnh.',
     picture: 'Mã QR cho ứng dụng xác thực',
     appCode: 'Sáu chữ số mà ứng dụng đang hiện',
     printed:
-      'Mã dự phòng cho {{machine}}. Mỗi mã thay được điện thoại một lần. Hãy cất riêng, xa điện thoại; các mã chỉ hiện lần này.',
+      'Mã dự phòng, cấp ở {{machine}}. Mỗi mã thay được điện thoại một lần. Hãy cất riêng, xa điện thoại; các mã chỉ hiện lần này.',
     print: 'In',
     kept: 'Tôi đã in hoặc chép lại các mã này',
     next: 'Tiếp tục',
@@ -225,13 +225,13 @@ export const signInEn: typeof signInVi = {
   factor: {
     code: 'The app’s code, or a printed code',
     lost: 'Lost your phone? Type one of your printed codes. Without those, ask another administrator for a sign-in code, or use the recovery sheet.',
-    why: 'Besides a password, an administrator needs a code from an authenticator app on a phone. Install such an app; it needs no connection. Each server is set up separately.',
+    why: 'Besides a password, an administrator needs a code from an authenticator app on a phone. Install such an app; it needs no connection.',
     whyAgain: 'When you have finished, the old phone’s codes and the old printed codes stop working.',
     scan: 'In the authenticator app, scan this picture or type the letters beside it.',
     picture: 'QR code for the authenticator app',
     appCode: 'The six digits that the app shows',
     printed:
-      'Printed codes for {{machine}}. Each stands in for the phone once. Keep them apart from it; they are shown only now.',
+      'Printed codes, issued at {{machine}}. Each stands in for the phone once. Keep them apart from it; they are shown only now.',
     print: 'Print',
     kept: 'I have printed or copied these codes',
     next: 'Continue',
