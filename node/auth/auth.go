@@ -98,7 +98,8 @@ type Auth struct {
 	codes     map[digest]code
 	sessions  map[string]*Session // by tag
 
-	endedBecause map[string]error // by tag; see EndSessions
+	endedBecause error           // see EndSessions
+	endedSince   map[string]bool // the tags of sessions that have ended for other reasons since then
 
 	pace   pacer
 	policy *Policy // nil: none is enforced

@@ -120,8 +120,8 @@ func (a *Auth) Check(p Proof) (*Session, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	s, ok := a.sessions[p.Tag]
-	if why := a.endedBecause[p.Tag]; !ok && why != nil {
-		return nil, why
+	if !ok && p.Tag != "" && a.endedBecause != nil && !a.endedSince[p.Tag] {
+		return nil, a.endedBecause
 	}
 	if !ok || subtle.ConstantTimeCompare(s.cookie[:], cookie[:])&subtle.ConstantTimeCompare(s.secret[:], secret[:]) != 1 {
 		return nil, noSession()
@@ -165,17 +165,17 @@ func (a *Auth) SignOut(s *Session) {
 	}
 }
 
-// EndSessions ends the sessions that began before a moment. Whoever goes on using one gets the error why.
+// EndSessions ends the sessions that began before a moment. Whoever goes on using one gets the error why, and
+// so does whoever has a session from before the program started.
 func (a *Auth) EndSessions(before time.Time, why error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	a.endedBecause = map[string]error{}
 	for _, s := range a.sessions {
 		if s.begun.Before(before) {
-			a.endedBecause[s.Tag] = why
 			a.end(s)
 		}
 	}
+	a.endedBecause, a.endedSince = why, map[string]bool{}
 }
 
 // Officer returns the current details of a session's officer.
@@ -196,6 +196,9 @@ func (a *Auth) ByCode(s *Session) bool {
 }
 
 func (a *Auth) end(s *Session) {
+	if a.endedBecause != nil {
+		a.endedSince[s.Tag] = true
+	}
 	delete(a.sessions, s.Tag)
 	close(s.done)
 }

@@ -173,3 +173,18 @@ func TestEndSessionsSaysWhyAndSparesLaterOnes(t *testing.T) {
 	_, err := d.Check(later)
 	d.must(err)
 }
+
+func TestEndSessionsExplainsThoseOfAnEarlierStartButNoOthers(t *testing.T) {
+	_, earlier := newDesk(t).signIn("lan")
+	d, why := newDesk(t), errors.New("the machine was restored")
+	d.EndSessions(d.clock, why)
+	if _, err := d.Check(earlier); !errors.Is(err, why) {
+		t.Errorf("the session of an earlier start: %v", err)
+	}
+	session, signedOut := d.signIn("hung")
+	d.SignOut(session)
+	for _, proof := range []Proof{signedOut, {}} {
+		_, err := d.Check(proof)
+		d.wants(node.Unauthenticated, err)
+	}
+}

@@ -46,9 +46,9 @@ function useTranslatedTheme() {
 }
 
 function wire() {
-  let signedOut = () => {}
-  const api = createApi({ language: currentLanguage, onSignedOut: () => signedOut() })
-  const onSignedOut = (listener: () => void) => {
+  let signedOut: (why?: string) => void = () => {}
+  const api = createApi({ language: currentLanguage, onSignedOut: (why) => signedOut(why) })
+  const onSignedOut = (listener: typeof signedOut) => {
     signedOut = listener
   }
   return { api, client: createQueryClient(), onSignedOut }

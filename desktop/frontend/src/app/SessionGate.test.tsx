@@ -11,7 +11,7 @@ const hoa = { id: 'o1', name: 'Lò Thị Hòa' }
 const pao = { id: 'o2', name: 'Vàng A Páo' }
 const session: StoredSession = { secret: 's1', officer: hoa, passwordSet: true, byCode: false }
 
-let expire = () => {}
+let expire: (why?: string) => void = () => {}
 
 function Page() {
   const { session: mine, signOut } = useSession()
@@ -53,6 +53,12 @@ it('hides a half-written form when the session ends and gives it back to the sam
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'mật khẩu{Enter}')
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
   expect(readSession()?.secret).toBe('s2')
+})
+
+it('shows the reason that the node gives for ending the session', async () => {
+  await gate({ kind: 'in', session })
+  act(() => expire('Dữ liệu đã được khôi phục.'))
+  expect((await screen.findByRole('alert')).textContent).toContain('Dữ liệu đã được khôi phục.')
 })
 
 it('takes the whole link where a code is asked for, and says that opening it here would lose what was typed', async () => {

@@ -26,7 +26,7 @@ export type Phase =
   | { kind: 'out'; reason: 'none' | 'signedOut' }
   | { kind: 'in'; session: StoredSession }
   /** The node no longer knows the session; the pages wait, hidden. */
-  | { kind: 'expired'; session: StoredSession; reason: 'expired' | 'locked' }
+  | { kind: 'expired'; session: StoredSession; reason: 'expired' | 'locked'; why?: string | undefined }
 
 type Props = {
   api: Api
@@ -34,7 +34,7 @@ type Props = {
   /** The one-time code that the page was opened with. */
   code: string | null
   /** Registers what is to happen when the node says that the session is over. */
-  onSignedOut: (listener: () => void) => void
+  onSignedOut: (listener: (why?: string) => void) => void
   children: ReactNode
 }
 
@@ -45,9 +45,11 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   const [code, forgetCode] = useLinkCode(firstCode, setPhase)
 
   useEffect(() => {
-    onSignedOut(() => {
+    onSignedOut((why) => {
       writeSession(null)
-      setPhase((last) => (last.kind === 'in' ? { kind: 'expired', session: last.session, reason: 'expired' } : last))
+      setPhase((last) =>
+        last.kind === 'in' ? { kind: 'expired', session: last.session, reason: 'expired', why } : last,
+      )
     })
   }, [onSignedOut])
 
@@ -154,6 +156,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
               api={api}
               code={code}
               reason={phase.reason}
+              why={phase.kind === 'expired' ? phase.why : undefined}
               refusal={refusal}
               officer={known?.officer.id ?? null}
               onEnter={enter}

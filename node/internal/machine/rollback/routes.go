@@ -44,9 +44,23 @@ func Routes(s *Service) []route.Route {
 	}
 }
 
-var errSessionEnded = node.Errorf(node.Unauthenticated,
-	"Dữ liệu của máy này đã được đưa về thời điểm cũ, nên mọi phiên làm việc đã kết thúc. Hãy đăng nhập lại.",
-	"this machine's data were put back to an earlier state, so all sessions have ended; sign in again")
+// sessionEnded returns the error for a session from before a rollback. The sign-in page shows what it says of the field
+// "session".
+func sessionEnded(cause Cause) error {
+	why := node.Text{
+		VI: "Dữ liệu của máy này đã được khôi phục hoặc đưa về thời điểm cũ, nên các phiên làm việc trước đó đã kết thúc.",
+		EN: "This machine's data were recovered or put back to an earlier state, so earlier sessions have ended.",
+	}
+	if cause == Copied {
+		why = node.Text{
+			VI: "Dữ liệu của máy này đã được chép hoặc chuyển chỗ, nên các phiên làm việc trước đó đã kết thúc.",
+			EN: "This machine's data were copied or moved, so earlier sessions have ended.",
+		}
+	}
+	err := node.Errorf(node.Unauthenticated, "%s Hãy đăng nhập lại.", "%s Sign in again.", why)
+	err.Fields = []node.FieldError{{Field: "session", Message: why}}
+	return err
+}
 
 // EndCredentials ends the sessions and revokes the tokens from before an open rollback, since the machine may have
 // forgotten that they were ended. The tokens of a directory that may only have been moved are refused, but kept.
@@ -56,7 +70,7 @@ func (s *Service) EndCredentials(ctx context.Context) error {
 		return nil
 	}
 	if s.endedMS != state.NoticedMS {
-		s.cfg.EndSessions(time.UnixMilli(state.NoticedMS), errSessionEnded)
+		s.cfg.EndSessions(time.UnixMilli(state.NoticedMS), sessionEnded(state.Cause))
 		s.endedMS = state.NoticedMS
 	}
 	if state.Cause == Copied {

@@ -63,6 +63,13 @@ describe('the client', () => {
     expect(onSignedOut).toHaveBeenCalledOnce()
   })
 
+  it('passes on why the node has ended a session', async () => {
+    const errors = [{ location: 'session', message: 'It was restored.' }]
+    const { api, onSignedOut } = apiOver(() => json(401, { code: 'unauthenticated', errors }))
+    await failure(api.node())
+    expect(onSignedOut).toHaveBeenCalledExactlyOnceWith('It was restored.')
+  })
+
   it('lets no late answer of an earlier session end the one that has begun since', async () => {
     let answer: (response: Response) => void = () => undefined
     const { api, requests, onSignedOut } = apiOver(() => new Promise((resolve) => (answer = resolve)))

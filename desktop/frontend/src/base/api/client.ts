@@ -68,19 +68,20 @@ type ApiOptions = {
   baseUrl?: string
   fetch?: (request: Request) => Promise<Response>
   language: () => string
-  /** Called when the node says that the session is over, before the Problem is thrown. */
-  onSignedOut: () => void
+  /** Called when the node says that the session is over, before the Problem is thrown. It may say why. */
+  onSignedOut: (why?: string) => void
 }
 
 export type Api = ReturnType<typeof createApi>
 
-async function settle<T>(call: Promise<Answer>, onSignedOut: () => void): Promise<T> {
+async function settle<T>(call: Promise<Answer>, onSignedOut: ApiOptions['onSignedOut']): Promise<T> {
   const answer = await call.catch((error: unknown) => {
     throw asProblem(error)
   })
   if (answer.response.ok) return answer.data as T
   const problem = problemFrom(answer.response.status, answer.error)
-  if (problem.code === 'unauthenticated') onSignedOut()
+  if (problem.code === 'unauthenticated')
+    onSignedOut(problem.errors.find(({ location }) => location === 'session')?.message)
   throw problem
 }
 
@@ -102,8 +103,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
   // An answer to a request of an earlier session says nothing of the one that has begun since.
   const run: Run = <T>(call: Promise<Answer>) => {
     const asked = readSession()?.secret
-    return settle<T>(call, () => {
-      if (readSession()?.secret === asked) onSignedOut()
+    return settle<T>(call, (why) => {
+      if (readSession()?.secret === asked) onSignedOut(why)
     })
   }
   // A wrong password is also a 401, but it is not the end of a session.

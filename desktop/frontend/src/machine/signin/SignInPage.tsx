@@ -24,6 +24,8 @@ type Props = {
   /** The code of the link that opened the page; used once, by itself. */
   code: string | null
   reason: 'none' | 'expired' | 'locked' | 'signedOut'
+  /** The node's reason for ending the session, if it has given one. */
+  why?: string | undefined
   /** Whose session ended; preselected. */
   officer: string | null
   /** Why the sign-in on the page before this one failed. It is shown until the next try. */
@@ -33,7 +35,7 @@ type Props = {
   children?: ReactNode
 }
 
-export function SignInPage({ api, code, reason, officer, refusal = null, onEnter, children }: Props) {
+export function SignInPage({ api, code, reason, why, officer, refusal = null, onEnter, children }: Props) {
   const { t } = useWords()
   const byCode = useMutation({
     networkMode: 'always',
@@ -48,7 +50,11 @@ export function SignInPage({ api, code, reason, officer, refusal = null, onEnter
   return (
     <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
       {whose !== undefined && whose !== '' && <p>{whose}</p>}
-      {reason === 'expired' && <Note tone="wait" title={t('signIn.expired')} alert />}
+      {reason === 'expired' && (
+        <Note tone="wait" title={t('signIn.expired')} alert>
+          {why}
+        </Note>
+      )}
       {reason === 'locked' && <Note tone="plain" title={t('signIn.locked')} />}
       {reason === 'signedOut' && <Note tone="plain" title={t('signIn.signedOut')} />}
       {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
