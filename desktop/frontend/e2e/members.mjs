@@ -78,6 +78,13 @@ async function add(name, machine) {
   return node
 }
 
+/** Recovering a member ends its sessions, and the page says so. */
+async function recover(name) {
+  withKey(...(await shown('member recover')))
+  await sees('the sign-in page says why the session has ended', 'nên các phiên làm việc trước đó đã kết thúc')
+  await open({ ...JSON.parse(vungxa('', 'signin', '--dir', at(name), '--json')), url: base })
+}
+
 try {
   await open(await found('one', 'province', 'new', '--province', '12', '--machine', 'Sở KHCN'))
   await add('two', 'Văn phòng UBND')
@@ -115,7 +122,7 @@ try {
   await sees('the first page says that the majority is lost', 'không thấy đa số máy chủ')
   await page.getByRole('link', { name: 'Xem cần làm gì' }).click()
   await sees('the steps for that', 'Chờ các máy khác')
-  withKey(...(await shown('member recover')))
+  await recover('three')
   await sees('the survivor goes on alone', 'Tỉnh có một máy chủ.', 'Tỉnh không còn gửi gì lên trung ương')
 
   await page.getByText('Nếu mọi máy chủ đã mất').click()
@@ -126,7 +133,7 @@ try {
   vungxa('', ...restore)
   await open(await run('new'))
   await sees('a restored member', 'không thấy đa số máy chủ', 'Chờ các máy khác')
-  withKey(...(await shown('member recover')))
+  await recover('new')
   await page.getByText('Tỉnh có một máy chủ.').waitFor()
   await page.getByRole('link', { name: 'Gõ mã mới' }).click()
   await sees('it is led to join the centre again', 'Tỉnh không còn gửi gì lên trung ương', 'Mã trên thư mời')
