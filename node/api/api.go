@@ -341,6 +341,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerExport()
 	s.registerDrafts()
 	s.registerMoves()
+	s.registerBatches()
 	s.registerSlips()
 	s.registerCopies()
 	s.registerReports()

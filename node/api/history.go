@@ -90,7 +90,7 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 		EffectiveMS: v.EffectiveMS, Witnessed: v.Witnessed, Suspect: v.Suspect, Tick: v.Tick.String(),
 	}
 	if step, ok := steplog.OfSave(c, v); ok {
-		out.Step = new(takenStepOf(c, step))
+		out.Step = new(s.takenStepOf(c, step))
 	}
 	for _, w := range v.Wrote {
 		if f, ok := c.Field(w.Field); ok && slices.Contains(untoldKeepers, f.KeptBy) {

@@ -21,7 +21,7 @@ const (
 
 // creates are the operations that make something new at each call, and therefore take an idempotency key.
 var creates = []string{
-	createRecord, "add-officer", "make-token", "ask-help", "reply-to-province",
+	createRecord, "add-officer", "make-token", "ask-help", "reply-to-province", "run-batch", "take-back-batch",
 	"ask-offices", "send-rule", "issue-directive", "request-report", "begin-disaster", "announce-outage",
 }
 

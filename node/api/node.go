@@ -9,6 +9,8 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/office/batch"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -302,11 +304,14 @@ type collection struct {
 	Fee     *feeFields     `json:"fee,omitempty" doc:"The fields of a record's fee."`
 	Answers *answersLayout `json:"answers,omitempty" doc:"What each procedure asks."`
 
-	Assigned string           `json:"assigned,omitempty" doc:"The field with who holds a record."`
-	Due      string           `json:"due,omitempty" doc:"The field with its deadline."`
-	FirstDue string           `json:"first_due,omitempty" doc:"The field in which the node keeps the first deadline; no form changes it."`
-	Urgent   string           `json:"urgent,omitempty" doc:"The field that marks a record as urgent."`
-	Printed  *printedRegister `json:"printed,omitempty" doc:"The register on paper."`
+	Assigned string `json:"assigned,omitempty" doc:"The field with who holds a record."`
+	Due      string `json:"due,omitempty" doc:"The field with its deadline."`
+	FirstDue string `json:"first_due,omitempty" doc:"The field in which the node keeps the first deadline; no form changes it."`
+	Urgent   string `json:"urgent,omitempty" doc:"The field that marks a record as urgent."`
+
+	Assignable bool             `json:"assignable,omitempty" doc:"A batch can assign its records."`
+	Submit     *label           `json:"submit,omitempty" doc:"The step by which a batch can submit its records."`
+	Printed    *printedRegister `json:"printed,omitempty" doc:"The register on paper."`
 
 	Consecutive string       `json:"consecutive,omitempty" doc:"The field with its consecutive number of the year."`
 	Frozen      *frozenRules `json:"frozen,omitempty" doc:"When its records can't be changed any more."`
@@ -457,6 +462,10 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults, Retired: c.Retired,
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent,
 		Printed: printedRegisterOf(c),
+	}
+	out.Assignable = registers.IsWork(c)
+	if m := batch.SubmitMove(c); m != nil {
+		out.Submit = new(labelOf(m.Label))
 	}
 	if c.KPI != nil {
 		out.Due = c.KPI.Due

@@ -222,10 +222,10 @@ func (s *server) officerOf(o officers.Officer) officeOfficer {
 	for _, here := range s.Auth.Officers() {
 		if here.ID == o.ID {
 			out.PasswordSet = here.PasswordSet
-			if here.SeenMS != 0 {
-				out.LastSeenMS = &here.SeenMS
-			}
 		}
+	}
+	if seen := s.Auth.LastSeenMS(o.ID); seen != 0 {
+		out.LastSeenMS = &seen
 	}
 	return out
 }

@@ -222,12 +222,22 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 	if t, ok := node.ParseTick(b.Tick); ok {
 		q.Tick = &t
 	}
+	for _, given := range b.IDs {
+		id, err := recordID(given)
+		if err != nil {
+			return q, err
+		}
+		q.IDs = append(q.IDs, id)
+	}
 	for i, f := range b.Filters {
 		value, err := filterValue(c, f)
 		if err != nil {
 			return q, at(fmt.Sprintf("filters[%d].", i), err)
 		}
 		asked := engine.Filter{Field: f.Field, Op: engine.Op(f.Op), Value: value}
+		if asked.Op == engine.Missing && f.Field == c.AssignedField && registers.IsWork(c) {
+			asked.Op, asked.Value = engine.Unassigned, registers.FormerOfficers(s.Pack(), c)
+		}
 		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
 	}
 	return q.WithPredecessors(s.Pack()), nil

@@ -37,6 +37,9 @@ var needs = map[string]schema.Right{
 
 	"GET /api/v0/changes": schema.Read, "GET /api/v0/office/tokens": schema.Manage, "POST /api/v0/office/tokens": schema.Manage, "DELETE /api/v0/office/tokens/{name}": schema.Manage,
 
+	"POST /api/v0/batches": schema.Write, "POST /api/v0/batches/preview": schema.Write, "POST /api/v0/batches/take-back": schema.Write,
+	"GET /api/v0/assignees": schema.Write, "GET /api/v0/assignees/{officer}/work": schema.Write,
+
 	"GET /api/v0/reminders": schema.Read, "GET /api/v0/collections/{c}/records/{id}/links": schema.Read,
 
 	"POST /api/v0/collections/{c}/search":              schema.Read,

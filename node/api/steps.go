@@ -20,6 +20,9 @@ type takenStep struct {
 	To      string `json:"to,omitempty" doc:"The name of the officer to whom it gave the record."`
 	Note    string `json:"note,omitempty" doc:"The reason or remark."`
 	Back    bool   `json:"back,omitempty" doc:"The move was taken back here."`
+
+	Handover steplog.Handover `json:"handover,omitempty" enum:"left,away" doc:"Why it took the record from its holder."`
+	From     string           `json:"from,omitempty" doc:"With handover: the name of that holder."`
 }
 
 type lastStep struct {
@@ -34,12 +37,15 @@ type pendingRequest struct {
 	Details list[label] `json:"details" doc:"What is asked for, and why."`
 }
 
-func takenStepOf(c *schema.Collection, step steplog.Step) takenStep {
+func (s *server) takenStepOf(c *schema.Collection, step steplog.Step) takenStep {
 	out := takenStep{
 		Move: step.Move, Label: label{VI: "Chuyển trạng thái", EN: "Change of status"},
 		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back,
+		Handover: step.Handover, From: s.nameIn(c, c.AssignedField, map[string]any{c.AssignedField: step.From}),
 	}
-	if m, ok := c.Move(step.Move); ok && m.Assigns {
+	if step.Handover != "" && step.Move == steplog.Assign {
+		out.Label = label{VI: "Bàn giao", EN: "Hand over"}
+	} else if m, ok := c.Move(step.Move); ok && m.Assigns || !ok && step.Move == steplog.Assign {
 		out.Label = label{VI: "Phân công", EN: "Assign"} // its own label is only the beginning of a sentence
 	} else if ok {
 		out.Label = labelOf(m.Label)
@@ -53,7 +59,7 @@ const savesSearched = 100
 // addSteps adds to a record's answer its steps, its requests, and the step that the officer may take back.
 func (s *server) addSteps(ctx context.Context, c *schema.Collection, v *engine.View, out *recordAnswer) error {
 	for _, step := range steplog.Standing(c, v) {
-		out.Steps = append(out.Steps, takenStepOf(c, step))
+		out.Steps = append(out.Steps, s.takenStepOf(c, step))
 	}
 	for _, f := range c.Pending(v.Values) {
 		request := pendingRequest{Field: f.Name, Label: labelOf(f.Label), SinceMS: *c.Moment(f.Name, v.Values)}
@@ -68,7 +74,7 @@ func (s *server) addSteps(ctx context.Context, c *schema.Collection, v *engine.V
 	// The officer may just have passed a restricted record on, and is still answered with it.
 	history, err := s.sight.Engine.History(ctx, c.ID, v.ID, "", savesSearched)
 	if last := steplog.Last(c, v, history.Saves); last != nil && s.registers(ctx).MayTakeBack(last.Step.Officer) {
-		out.TakeBack = &lastStep{last.ID, takenStepOf(c, last.Step)}
+		out.TakeBack = &lastStep{last.ID, s.takenStepOf(c, last.Step)}
 	}
 	return err
 }

@@ -51,6 +51,7 @@ type task struct {
 	Status     optional[label]        `json:"status"`
 	Missing    list[string]           `json:"missing" doc:"Papers that the citizen still has to bring."`
 	Holder     string                 `json:"holder,omitempty" doc:"The name of who holds it."`
+	HolderLeft string                 `json:"holder_left,omitempty" doc:"Instead of holder: the name of an officer who has left it open."`
 	Department string                 `json:"department,omitempty"`
 	Secret     bool                   `json:"secret,omitempty" doc:"Only a few may see it."`
 	Urgent     bool                   `json:"urgent,omitempty" doc:"An officer has marked it as urgent."`
@@ -157,6 +158,9 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 		About: beginning(s.about(v)),
 	}
 	t.Holder, t.Department, t.Secret = s.nameIn(c, c.AssignedField, v.Values), s.nameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
+	if registers.HolderLeft(s.Pack(), c, v.Values) {
+		t.Holder, t.HolderLeft = "", t.Holder
+	}
 	_, _, t.DueMS = c.Fact(v.Values)
 	t.Urgent = c.IsUrgent(v.Values)
 	if c.Person != nil {

@@ -101,6 +101,8 @@ type Auth struct {
 	endedBecause error           // see EndSessions
 	endedSince   map[string]bool // the tags of sessions that have ended for other reasons since then
 
+	former map[string]int64 // by handle: the last sign-in of an officer before she was taken off the list
+
 	pace   pacer
 	policy *Policy // nil: none is enforced
 }
@@ -120,6 +122,7 @@ type stored struct {
 	Used     []usedCode `json:"used,omitempty"`
 
 	Revisions map[string]revision `json:"revisions,omitempty"`
+	Former    map[string]int64    `json:"former_seen_ms,omitempty"`
 }
 
 // New loads the officers from storage. now should carry the monotonic clock, as time.Now does, so that delays don't
@@ -140,7 +143,7 @@ func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 			"the officers of this device can't be read (format %d): %w; restore them from a backup", s.Format, err)
 	}
 	a.accounts, a.used = s.Officers, s.Used
-	a.revisions = s.Revisions
+	a.revisions, a.former = s.Revisions, s.Former
 	return a, nil
 }
 
@@ -149,6 +152,16 @@ func (a *Auth) Officers() []Officer {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	return a.officers()
+}
+
+// LastSeenMS returns when an officer last signed in at this device, even if she has left since, or 0 if it isn't known.
+func (a *Auth) LastSeenMS(id string) int64 {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if i, ok := a.find(id); ok && a.accounts[i].SeenMS != 0 {
+		return a.accounts[i].SeenMS
+	}
+	return a.former[id]
 }
 
 // officers is Officers for a caller that holds a.mu.
@@ -239,7 +252,14 @@ func CheckOfficer(id, name string) error {
 func (a *Auth) store(next []account) error { return a.storeWith(next, a.revisionsAfter(next)) }
 
 func (a *Auth) storeWith(next []account, revisions map[string]revision) error {
-	b, err := json.Marshal(stored{Format: format, Officers: next, Used: a.used, Revisions: revisions})
+	former := map[string]int64{}
+	maps.Copy(former, a.former)
+	for _, c := range a.accounts {
+		if c.SeenMS != 0 && !slices.ContainsFunc(next, func(other account) bool { return other.ID == c.ID }) {
+			former[c.ID] = c.SeenMS
+		}
+	}
+	b, err := json.Marshal(stored{Format: format, Officers: next, Used: a.used, Revisions: revisions, Former: former})
 	if err != nil {
 		return err
 	}
@@ -247,7 +267,7 @@ func (a *Auth) storeWith(next []account, revisions map[string]revision) error {
 		return err
 	}
 	a.observeRemovals(next)
-	a.accounts, a.revisions, a.unstored = next, revisions, false
+	a.accounts, a.revisions, a.former, a.unstored = next, revisions, former, false
 	return nil
 }
 

@@ -31,6 +31,8 @@ const (
 	To      = search.To
 	Missing = search.Missing
 
+	Unassigned = search.Unassigned
+
 	HeapDue      = search.HeapDue
 	HeapWaits    = search.HeapWaits
 	HeapOfficial = search.HeapOfficial

@@ -57,7 +57,8 @@ func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, 
 		return nil, false, err
 	}
 	q, now := engine.Query{Open: true}, o.Desk.Now().UnixMilli()
-	if !everyone && !staff.leads {
+	colleagues := o.colleagues(staff)
+	if !everyone && !staff.leads && slices.ContainsFunc(colleagues, isLeader) {
 		q.Tags = staff.concerned()
 	}
 	for _, c := range o.Desk.Pack().Collections {
@@ -71,12 +72,15 @@ func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, 
 		}
 		partial = partial || len(views) < total
 		for _, v := range views {
-			found, err := terms.reminders(c, v, now)
+			found, err := terms.reminders(c, v, now, HolderLeft(o.Desk.Pack(), c, v.Values))
 			if err != nil {
 				return nil, false, err
 			}
-			if i := slices.IndexFunc(found, func(r Reminder) bool { return everyone || staff.told(c, r) }); i >= 0 {
-				all = append(all, found[i])
+			for _, r := range found {
+				if r, told := staff.deliver(c, r, colleagues); told || everyone {
+					all = append(all, r)
+					break
+				}
 			}
 		}
 	}
@@ -96,7 +100,7 @@ func (o *Office) rank(r Reminder) int {
 }
 
 // reminders returns every reason for which an open record needs attention, the gravest first.
-func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all []Reminder, err error) {
+func (t terms) reminders(c *schema.Collection, v *engine.View, now int64, holderLeft bool) (all []Reminder, err error) {
 	received, _, due := c.Fact(v.Values)
 	if c.Awaits(v.Values) {
 		return nil, nil
@@ -122,7 +126,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 	}
 	atCounter := c.Clock != nil && v.Values[c.Work.Department] == nil // a dossier needs no holder there
 	switch accept := after(*received, term.accept); {
-	case c.AssignedField != "" && v.Values[c.AssignedField] == nil && !atCounter:
+	case holderLeft, c.AssignedField != "" && v.Values[c.AssignedField] == nil && !atCounter:
 		escalate(Nobody, accept)
 	case term.accept > 0 && status == c.Starts && now > accept:
 		escalate(Unaccepted, accept)
@@ -135,6 +139,41 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 		all = append(all, Reminder{v, Undated, *received, Holder})
 	}
 	return all, err
+}
+
+func isLeader(s staff) bool { return s.leads }
+
+// colleagues returns the office as each officer who may read records sees it.
+func (o *Office) colleagues(s staff) (all []staff) {
+	pack := o.Desk.Pack()
+	for _, officer := range o.Officers {
+		if slices.Contains(pack.Rights(officer.Roles), schema.Read) {
+			s.me, s.leads = ViewerOf(officer, o.Officers), pack.Oversees(officer.Roles)
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// deliver returns a reminder with the level that it has really reached, and reports whether the officer gets it. It
+// passes over a head of department whom the office doesn't have. If it would reach nobody who may see the record, it
+// goes to the leaders, and without such a leader to everybody who sees the record.
+func (s staff) deliver(c *schema.Collection, r Reminder, colleagues []staff) (Reminder, bool) {
+	somebody := func(is func(staff) bool) bool {
+		return slices.ContainsFunc(colleagues, func(other staff) bool { return is(other) && other.me.Sees(c, r.View.Values) })
+	}
+	department := fields.Text(c.Work.Department).Get(r.View.Values)
+	hasLeader := somebody(isLeader)
+	if r.Level == Chairman && !hasLeader {
+		r.Level = Head
+	}
+	if r.Level == Head && (department == "" || !somebody(func(other staff) bool { return other.heads(department) })) {
+		r.Level = Holder
+	}
+	if told := s.told(c, r); told || somebody(func(other staff) bool { return other.told(c, r) }) {
+		return r, told
+	}
+	return r, s.leads || !hasLeader
 }
 
 // told reports whether a reminder has reached the officer. What no present officer holds is

@@ -248,6 +248,9 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	if step.To, err = o.assign(c, m, v.Values, writes); err != nil {
 		return nil, err
 	}
+	if holder := writes[c.AssignedField]; holder != nil && holder != v.Values[c.AssignedField] {
+		o.noteHandover(&step, c, v.Values, "")
+	}
 	for name, value := range writes {
 		if !reflect.DeepEqual(value, v.Values[name]) { // a repeated request is no second step
 			return writes, steplog.Append(c, v, writes, step)
@@ -273,7 +276,8 @@ func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map
 		to, _ := o.officer(name)
 		return cmp.Or(to.Name, name), nil
 	}
-	if m.Takes && c.AssignedField != "" && before[c.AssignedField] == nil && !o.Relays {
+	unassigned := before[c.AssignedField] == nil || HolderLeft(o.Desk.Pack(), c, before)
+	if m.Takes && c.AssignedField != "" && unassigned && !o.Relays {
 		writes[c.AssignedField] = o.Me.ID
 	}
 	return "", nil

@@ -20,15 +20,16 @@ type Query struct {
 	Collection string
 	Text       string // all words must match, the last as a prefix; ignores diacritics and how names are split
 	Filters    []Filter
-	Scope      crdt.Scope     // unless empty, only this commune's records
-	MoreScopes []crdt.Scope   // and those of these, which were merged into it
-	Flagged    bool           // only records that a check marks
-	Conflicted bool           // only records in which a person has to settle something
-	Tick       *node.Tick     // only records with this delivery status; Province includes higher ones
-	Open       bool           // only records received and not resolved
-	Overdue    bool           // of these, only those past their due moment
-	Tags       []schema.Tag   // unless nil, only records that have one of them
-	Viewer     *schema.Viewer // only records that this officer may see
+	IDs        []crdt.RecordID // unless empty, only these records
+	Scope      crdt.Scope      // unless empty, only this commune's records
+	MoreScopes []crdt.Scope    // and those of these, which were merged into it
+	Flagged    bool            // only records that a check marks
+	Conflicted bool            // only records in which a person has to settle something
+	Tick       *node.Tick      // only records with this delivery status; Province includes higher ones
+	Open       bool            // only records received and not resolved
+	Overdue    bool            // of these, only those past their due moment
+	Tags       []schema.Tag    // unless nil, only records that have one of them
+	Viewer     *schema.Viewer  // only records that this officer may see
 	SortField  string
 	Desc       bool
 	Cursor     string // Page.Next of the page before
@@ -45,6 +46,9 @@ const (
 	To      Op = "to"   // at or before the value
 	Missing Op = "empty"
 	AnyOf   Op = "any" // equal to one of the values, which are a []string
+
+	// Unassigned is like Missing, but also finds open records with one of the values, which are a []string.
+	Unassigned Op = "unassigned"
 )
 
 // Filter is a condition on one field. Equal, AnyOf and Missing need a field marked filter, and From and To one marked
@@ -237,10 +241,20 @@ func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err er
 		sets = append(sets, sorted(slices.Concat(written, grouped)))
 	}
 	for _, f := range s.q.Filters {
-		if f.Op != AnyOf {
+		if f.Op != AnyOf && f.Op != Unassigned {
 			continue
 		}
 		ids, err := s.anyOf(f)
+		if err == nil && f.Op == Unassigned {
+			ids, err = s.unassigned(f.Field, ids)
+		}
+		if err != nil {
+			return nil, nil, err
+		}
+		sets = append(sets, ids)
+	}
+	if len(s.q.IDs) > 0 {
+		ids, err := s.existing(s.q.IDs)
 		if err != nil {
 			return nil, nil, err
 		}
@@ -334,7 +348,7 @@ func (s *search) filter(f Filter, ranges map[*schema.Field]*band, all *[]band) e
 		*all = append(*all, s.equalRows(field, f.Value))
 	case Missing:
 		*all = append(*all, s.equalRows(field, nil))
-	case AnyOf: // its rows aren't one band, so sets reads them
+	case AnyOf, Unassigned: // its rows aren't one band, so sets reads them
 	case From:
 		r.narrow(field.SortKey(f.Value), []byte{schema.SortMissing})
 	case To:
@@ -357,6 +371,23 @@ func (s *search) anyOf(f Filter) (ids []crdt.RecordID, err error) {
 		ids = append(ids, some...)
 	}
 	return sorted(ids), nil
+}
+
+// unassigned returns the records in which a field is missing, and the open ones among held.
+func (s *search) unassigned(name string, held []crdt.RecordID) ([]crdt.RecordID, error) {
+	field, _ := s.c.Field(name) // filter has checked it
+	ids, err := s.having(s.equalRows(field, nil))
+	if err != nil || len(held) == 0 {
+		return ids, err
+	}
+	open, err := s.having(s.band(indexOpen))
+	return sorted(slices.Concat(ids, those(held, open, true))), err
+}
+
+// existing returns, sorted, those of some ids that belong to the collection's listed records.
+func (s *search) existing(ids []crdt.RecordID) ([]crdt.RecordID, error) {
+	listed, err := s.having(s.sortRows(s.by))
+	return those(sorted(slices.Clone(ids)), listed, true), err
 }
 
 func (s *search) cursor() ([]byte, error) {

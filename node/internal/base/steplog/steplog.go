@@ -24,6 +24,18 @@ import (
 // MaxNote is the greatest length of a step's note, in characters.
 const MaxNote = 500
 
+// Assign is the Move of a step that only gave the record to an officer. A register needn't have such a move.
+const Assign = "assign"
+
+// Handover is why a record was taken over from its holder.
+type Handover string
+
+// The reasons for a handover.
+const (
+	Left Handover = "left" // she no longer works at the office
+	Away Handover = "away"
+)
+
 // Step is one line of a record's steps.
 type Step struct {
 	N       int    `json:"n"` // counts from 1; two machines that are apart may give the same number
@@ -32,6 +44,9 @@ type Step struct {
 	Officer string `json:"by"`
 	To      string `json:"to,omitempty"`   // the officer to whom the step gave the record
 	Note    string `json:"note,omitempty"` // the reason or the remark
+
+	Handover Handover `json:"handover,omitempty"`
+	From     string   `json:"from,omitempty"` // with Handover: the sign-in name of the officer who held the record
 
 	Back bool `json:"back,omitempty"` // the line takes a step back
 	Of   int  `json:"of,omitempty"`   // the N of that step, or 0 if it has no line

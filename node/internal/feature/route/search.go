@@ -4,6 +4,7 @@ package route
 type SearchBody struct {
 	Text       string   `json:"text,omitempty" maxLength:"500" doc:"Words, with or without diacritics; the last as far as it goes."`
 	Filters    []Filter `json:"filters,omitempty" maxItems:"32" nullable:"false"`
+	IDs        []string `json:"ids,omitempty" maxItems:"200" nullable:"false" doc:"Only these records."`
 	Flagged    bool     `json:"flagged,omitempty"`
 	Conflicted bool     `json:"conflicted,omitempty"`
 	Tick       string   `json:"tick,omitempty" enum:"here,office,province"`

@@ -21,7 +21,9 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -77,6 +79,17 @@ func (s Saver) Move(
 		return nil, err
 	}
 	return s.complete(ctx, c, change)
+}
+
+// Assign gives a record that the officer has read to a colleague, as [registers.Office.Assign] describes.
+func (s Saver) Assign(
+	ctx context.Context, c *schema.Collection, v *engine.View, to auth.Officer, handover steplog.Handover,
+) (*engine.View, error) {
+	values, err := s.Office.Assign(v, to, handover)
+	if err != nil {
+		return nil, err
+	}
+	return s.complete(ctx, c, engine.Change{Record: &v.ID, Seen: v.Version, Values: values})
 }
 
 // complete takes the steps that forms and moves share.

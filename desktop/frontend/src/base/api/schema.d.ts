@@ -72,6 +72,106 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/assignees": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The officers who can be given work.
+         * @description Needs the right write.
+         */
+        get: operations["assignees"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/assignees/{officer}/work": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * An officer's open work in all registers, as far as the caller may see it.
+         * @description Needs the right write.
+         */
+        get: operations["open-work"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/batches": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Assign or submit several records, each by the rules of a single save.
+         * @description Needs the right write.
+         */
+        post: operations["run-batch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/batches/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * What a batch would do to each row. Nothing is saved.
+         * @description Needs the right write.
+         */
+        post: operations["preview-batch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/batches/take-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take a batch back, given the rows that it answered.
+         * @description Needs the right write.
+         */
+        post: operations["take-back-batch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/benefits": {
         parameters: {
             query?: never;
@@ -5490,6 +5590,13 @@ export interface components {
              */
             unseen_rules: number;
         };
+        Assignee: {
+            id: string;
+            name: string;
+        };
+        Assignees: {
+            officers: components["schemas"]["Assignee"][];
+        };
         BackupAge: {
             /** @description What is decided now is copied to no place for backups. */
             decisions_at_risk?: boolean;
@@ -5558,6 +5665,42 @@ export interface components {
             last: components["schemas"]["BackupNote"] | null;
             /** @description Where a backup can go: a folder on each stick that is plugged in. */
             places: components["schemas"]["StickPlace"][];
+        };
+        Batch: {
+            /** @description One for each record, in the order given. */
+            rows: components["schemas"]["BatchOutcome"][];
+        };
+        BatchOutcome: {
+            collection: string;
+            id: string;
+            /** @description Its number and what it is about; empty if the officer can't see it. */
+            name: string;
+            /** @description Why nothing was saved. */
+            refused?: components["schemas"]["Text"];
+            /** @description A record that has changed since is refused. A preview needs none. */
+            version?: string;
+        };
+        BatchRequest: {
+            /** @enum {string} */
+            action: "assign" | "submit";
+            /**
+             * @description With assign: why the holder gives way.
+             * @enum {string}
+             */
+            handover?: "left" | "away";
+            /** @description At most 200. */
+            rows: components["schemas"]["BatchRow"][];
+            /** @description With assign: the colleague's sign-in name. */
+            to?: string;
+        };
+        BatchRow: {
+            collection: string;
+            id: string;
+            /** @description A record that has changed since is refused. A preview needs none. */
+            version?: string;
+        };
+        BatchRows: {
+            rows: components["schemas"]["BatchRow"][];
         };
         BenefitDecided: {
             /** @description The id of the dossier with her request. */
@@ -5844,6 +5987,8 @@ export interface components {
             answers?: components["schemas"]["AnswersLayout"];
             /** @description What a new record's form shows first. The rest is folded. */
             asks?: string[];
+            /** @description A batch can assign its records. */
+            assignable?: boolean;
             /** @description The field with who holds a record. */
             assigned?: string;
             code: string | null;
@@ -5895,6 +6040,8 @@ export interface components {
             source: string | null;
             status: string | null;
             statuses: components["schemas"]["Statuses"] | null;
+            /** @description The step by which a batch can submit its records. */
+            submit?: components["schemas"]["Label"];
             /** @description The field that names a record. */
             title: string;
             /** @description The field that marks a record as urgent. */
@@ -10791,6 +10938,8 @@ export interface components {
             cursor?: string;
             filters?: components["schemas"]["Filter"][];
             flagged?: boolean;
+            /** @description Only these records. */
+            ids?: string[];
             /**
              * Format: int64
              * @description 50 if absent.
@@ -11493,6 +11642,13 @@ export interface components {
             at_ms: number;
             /** @description The move was taken back here. */
             back?: boolean;
+            /** @description With handover: the name of that holder. */
+            from?: string;
+            /**
+             * @description Why it took the record from its holder.
+             * @enum {string}
+             */
+            handover?: "left" | "away";
             label: components["schemas"]["Label"];
             /** @description Empty for a change of status without a move. */
             move: string;
@@ -11523,6 +11679,8 @@ export interface components {
             due_ms?: number;
             /** @description The name of who holds it. */
             holder?: string;
+            /** @description Instead of holder: the name of an officer who has left it open. */
+            holder_left?: string;
             id: string;
             /** @description Papers that the citizen still has to bring. */
             missing: string[];
@@ -12103,6 +12261,172 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    assignees: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Assignees"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "open-work": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A sign-in name. */
+                officer: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BatchRows"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "run-batch": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BatchRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-batch": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BatchRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "take-back-batch": {
+        parameters: {
+            query?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BatchRows"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Batch"];
+                };
             };
             /** @description A problem */
             default: {

@@ -1,0 +1,59 @@
+package batch
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+type batchAnswer struct {
+	Rows []BatchOutcome `json:"rows" nullable:"false" doc:"One for each record, in the order given."`
+}
+
+type batchRows struct {
+	Rows []BatchRow `json:"rows" nullable:"false"`
+}
+
+type assigneesAnswer struct {
+	Officers []Assignee `json:"officers" nullable:"false"`
+}
+
+type officerInput struct {
+	Officer string `path:"officer" maxLength:"64" doc:"A sign-in name."`
+}
+
+// Routes returns the routes of batches. runner returns the Runner of a request's officer.
+func Routes(runner func(context.Context) Runner) []route.Route {
+	type requestInput = struct{ Body BatchRequest }
+	answer := func(rows []BatchOutcome, err error) (batchAnswer, error) { return batchAnswer{rows}, err }
+	post := func(path, id, summary string) route.Operation {
+		op := route.Post(path, schema.Write, id, summary)
+		op.Slow = true // Each row is synced to the disk by itself.
+		return op
+	}
+	return []route.Route{
+		route.New(post("/batches/preview", "preview-batch", "What a batch would do to each row. Nothing is saved."),
+			func(ctx context.Context, _ route.Caller, in *requestInput) (batchAnswer, error) {
+				return answer(runner(ctx).Preview(ctx, in.Body))
+			}),
+		route.New(post("/batches", "run-batch", "Assign or submit several records, each by the rules of a single save."),
+			func(ctx context.Context, _ route.Caller, in *requestInput) (batchAnswer, error) {
+				return answer(runner(ctx).Run(ctx, in.Body))
+			}),
+		route.New(post("/batches/take-back", "take-back-batch", "Take a batch back, given the rows that it answered."),
+			func(ctx context.Context, _ route.Caller, in *struct{ Body batchRows }) (batchAnswer, error) {
+				return answer(runner(ctx).TakeBack(ctx, in.Body.Rows))
+			}),
+		route.New(route.Get("/assignees", schema.Write, "assignees", "The officers who can be given work."),
+			func(ctx context.Context, _ route.Caller, _ *struct{}) (assigneesAnswer, error) {
+				return assigneesAnswer{runner(ctx).Assignees()}, nil
+			}),
+		route.New(route.Get("/assignees/{officer}/work", schema.Write, "open-work",
+			"An officer's open work in all registers, as far as the caller may see it."),
+			func(ctx context.Context, _ route.Caller, in *officerInput) (batchRows, error) {
+				rows, err := runner(ctx).OpenWork(ctx, in.Officer)
+				return batchRows{rows}, err
+			}),
+	}
+}
