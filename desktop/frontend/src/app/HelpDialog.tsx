@@ -17,6 +17,8 @@ const keys = [
   ['Esc', 'cancel'],
   ['j  k  ↓  ↑', 'rows'],
   ['Enter', 'open'],
+  ['x  Shift+x  a', 'select'],
+  ['g', 'selected'],
   ['←  →', 'pages'],
   ['1  2  3', 'sections'],
   ['?', 'help'],

@@ -2,6 +2,7 @@
 import createClient from 'openapi-fetch'
 import { askCalls } from './asks'
 import { at, fileBody, type Answer, type Run } from './calls'
+import { batchCalls } from './batches'
 import { benefitCalls } from './benefits'
 import { centreCalls } from './centre'
 import { communeListCalls } from './communeLists'
@@ -191,6 +192,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...watchCalls(client, run),
     ...benefitCalls(client, run),
     ...handbackCalls(client, run),
+    ...batchCalls(client, run),
     ...mergerCalls(client, run),
     ...duplicateCalls(client, run),
     ...openDataCalls(client, run),

@@ -15,6 +15,7 @@ import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { communeListsEn } from './communeLists'
 import { handbackEn } from './handback'
+import { batchEn } from './batch'
 import { mergersEn } from './mergers'
 import { openDataEn, postersEn } from './opendata'
 import { rollbackEn } from './rollback'
@@ -418,6 +419,7 @@ export const en: typeof vi = {
   update: updateEn,
   editor: editorEn,
   handback: handbackEn,
+  batch: batchEn,
   mergers: mergersEn,
   ...communeListsEn,
   duplicates: duplicatesEn,
@@ -467,6 +469,8 @@ export const en: typeof vi = {
     inbox: 'go to what waits for a person',
     save: 'save',
     cancel: 'stop editing, close a box, back to the list',
+    select: 'select a row; a range; the whole page',
+    selected: 'go to the actions for the selected rows',
     rows: 'one row down, one row up in a list',
     open: 'open the row',
     pages: 'previous page, next page',

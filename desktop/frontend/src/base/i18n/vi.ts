@@ -15,6 +15,7 @@ import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { communeListsVi } from './communeLists'
 import { handbackVi } from './handback'
+import { batchVi } from './batch'
 import { mergersVi } from './mergers'
 import { openDataVi, postersVi } from './opendata'
 import { rollbackVi } from './rollback'
@@ -407,6 +408,7 @@ export const vi = {
   update: updateVi,
   editor: editorVi,
   handback: handbackVi,
+  batch: batchVi,
   mergers: mergersVi,
   ...communeListsVi,
   duplicates: duplicatesVi,
@@ -456,6 +458,8 @@ export const vi = {
     inbox: 'tới việc cần xem',
     save: 'lưu',
     cancel: 'hủy, đóng hộp thoại, về danh sách',
+    select: 'chọn dòng; chọn cả khoảng; chọn cả trang',
+    selected: 'tới các việc làm được với dòng đã chọn',
     rows: 'xuống, lên một dòng trong danh sách',
     open: 'mở dòng đang chọn',
     pages: 'trang trước, trang sau',

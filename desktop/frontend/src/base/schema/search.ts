@@ -33,6 +33,10 @@ export type ListState = {
   sort: FieldSort | null
   /** Cursors of the pages after the first that were opened; the last is the one shown. */
   cursors: string[]
+  /** The rows that are ticked, on any page. */
+  selected: string[]
+  /** Narrows the list to these rows, to print or export a selection. */
+  only?: string[]
   /** How the question was understood that set these conditions, until one is changed. */
   understood?: Label | undefined
 }
@@ -50,6 +54,7 @@ export function firstState(): ListState {
     deleted: false,
     sort: null,
     cursors: [],
+    selected: [],
   }
 }
 
@@ -75,7 +80,7 @@ export function countFilters(state: ListState): number {
 }
 
 export function isNarrowed(state: ListState): boolean {
-  return state.text !== '' || state.commune !== null || countFilters(state) > 0
+  return state.only !== undefined || state.text !== '' || state.commune !== null || countFilters(state) > 0
 }
 
 /** The fields whose conditions narrow the list: not those where what is typed is no day. */
@@ -101,6 +106,7 @@ export function toSearch(collection: Collection, state: ListState): Search {
     limit: pageSize,
     ...(state.text.trim() === '' ? {} : { text: state.text.trim() }),
     ...(filters.length === 0 ? {} : { filters }),
+    ...(state.only === undefined ? {} : { ids: state.only }),
     ...(due === undefined ? {} : { open: true }),
     ...(whose === null ? {} : { whose }),
     ...(state.commune === null ? {} : { commune: state.commune }),

@@ -67,7 +67,7 @@ export function Table<Row>(props: Props<Row>) {
 
   const sorted = onSort === undefined ? sortRows(rows, columns, ownSort) : rows
   const shown = columns.filter(({ only }) => only !== 'export')
-  const primary = shown.find((column) => column.primary === true) ?? shown[0]
+  const primary = shown.find((column) => column.primary === true) ?? shown.find(({ kind }) => kind !== 'select')
   const exportable = props.exportable === true && rows.length > 0
   const data = Object.fromEntries(Object.entries(props).filter(([name]) => name.startsWith('data-')))
   const onKeyDown = (event: KeyboardEvent) => {
@@ -115,7 +115,7 @@ function Head<Row>({ columns, sort, onSort }: HeadProps<Row>) {
   return (
     <thead>
       <tr>
-        {columns.map(({ id, header, kind, sortable, width, only }) => {
+        {columns.map(({ id, header, heading, kind, sortable, width, only }) => {
           const desc = sort?.column === id ? sort.desc : undefined
           const direction = desc === undefined ? undefined : desc ? 'descending' : 'ascending'
           return (
@@ -129,7 +129,7 @@ function Head<Row>({ columns, sort, onSort }: HeadProps<Row>) {
             >
               {sortable === undefined ? (
                 <span className={kind === 'actions' ? 'visually-hidden' : undefined}>
-                  {header === '' && kind === 'actions' ? t('table.actions') : header}
+                  {header === '' && kind === 'actions' ? t('table.actions') : (heading ?? header)}
                 </span>
               ) : (
                 <button

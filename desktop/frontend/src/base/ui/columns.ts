@@ -9,6 +9,8 @@ export type Column<Row> = {
   id: string
   /** Shown above the column, and before the value on a card. A column of actions keeps it for screen readers. */
   header: string
+  /** A control that stands above the column instead of `header`. */
+  heading?: ReactNode
   /** The plain value. It is sorted by and exported, and shown unless there is a `cell`. */
   value?: (row: Row) => CellValue
   cell?: (row: Row, index: number) => ReactNode
@@ -16,9 +18,9 @@ export type Column<Row> = {
   detail?: (row: Row) => ReactNode
   /**
    * A `number` is aligned to the right. A `moment` has Unix milliseconds as its value. A `badge` is a short state that
-   * stands in a card's corner. `actions` are the row's buttons, which aren't printed.
+   * stands in a card's corner. `actions` are the row's buttons and `select` is its checkbox, which aren't printed.
    */
-  kind?: 'number' | 'moment' | 'badge' | 'actions'
+  kind?: 'number' | 'moment' | 'badge' | 'actions' | 'select'
   /** The column that names the row and holds its link. By default it is the first one. */
   primary?: boolean
   /** Lets the heading sort the rows, and gives the direction of the first click. */

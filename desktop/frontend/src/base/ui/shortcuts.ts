@@ -40,7 +40,7 @@ export function isEscapeTaken(): boolean {
 }
 
 function isTyping(target: EventTarget | null): boolean {
-  if (!(target instanceof HTMLElement)) return false
+  if (!(target instanceof HTMLElement) || 'select' in target.dataset) return false // a row's checkbox takes no text
   return target.isContentEditable || ['INPUT', 'TEXTAREA', 'SELECT'].includes(target.tagName)
 }
 

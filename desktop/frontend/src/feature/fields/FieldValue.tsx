@@ -49,6 +49,10 @@ function isOfficialCode(value: Value | undefined): value is string {
   return typeof value === 'string' && /\d{3}/.test(value)
 }
 
+function hasLeft(list: CodeList | null, value: Value | undefined): boolean {
+  return list?.records === 'officers' && list.items.some(({ code, ended }) => code === value && ended === true)
+}
+
 type Props = { schema: Schema; field: Field; value: Value | undefined }
 
 export function FieldValue({ schema, field, value }: Props) {
@@ -62,6 +66,7 @@ export function FieldValue({ schema, field, value }: Props) {
         listOf(schema, field)?.records === undefined &&
         isOfficialCode(value) &&
         text !== value && <span className={css.code}>{value}</span>}
+      {hasLeft(listOf(schema, field), value) && ` (${t('batch.hasLeft')})`}
       {isTemporary(field, value) && <TemporaryMark />}
     </>
   )

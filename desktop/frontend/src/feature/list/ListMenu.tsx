@@ -17,10 +17,12 @@ import { usePrintRegister } from './Register'
 export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {
   const { t, label, language } = useWords()
   const api = useApi()
-  const mayImport = !useReadOnly(collection) && collection.single !== true && collection.retired !== true
-  const { print, printing } = usePrintRegister({ schema, collection }, state)
+  const ofSelection = state.only && t('batch.onlySelected', { n: state.only.length })
+  const mayImport =
+    !useReadOnly(collection) && ofSelection === undefined && collection.single !== true && collection.retired !== true
+  const { print, printing } = usePrintRegister({ schema, collection }, state, ofSelection)
   const byHamlet = useListSheets({ schema, collection }, state)
-  const book = receives(collection) ? collection.printed?.title : undefined
+  const book = receives(collection) && ofSelection === undefined ? collection.printed?.title : undefined
   const [choosingPeriod, setChoosingPeriod] = useState(false)
   const offersWord = !useWithheld(null, 'export') && hasWordFiles(collection)
   const [makingWord, setMakingWord] = useState(false)
@@ -53,7 +55,7 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
       <ExportMenu
         title={label(collection.label)}
         offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
-        scope={isNarrowed(state) ? t('sheets.onlyFound') : ofTab}
+        scope={ofSelection ?? (isNarrowed(state) ? t('sheets.onlyFound') : ofTab)}
         onPrint={print}
       >
         {byHamlet.items && (

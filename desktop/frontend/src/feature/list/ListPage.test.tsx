@@ -36,7 +36,7 @@ describe('a list', () => {
     await draw(page, { api: fakeApi(searching()) })
     expect(await screen.findByText('Sao Mai')).toBeDefined()
     const heads = screen.getAllByRole('columnheader').map((head) => head.textContent)
-    expect(heads).toEqual(['Ten (vi)', 'NgayDen (vi)', 'TinhTrang (vi)', 'So (vi)'])
+    expect(heads).toEqual(['', 'Ten (vi)', 'NgayDen (vi)', 'TinhTrang (vi)', 'So (vi)'])
     expect(screen.getByText('Đã đến')).toBeDefined()
     expect(screen.queryByText(/TẠM/)).toBeNull()
     expect(screen.getByText('1–1 trên 2.013')).toBeDefined()

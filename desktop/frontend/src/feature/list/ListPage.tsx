@@ -30,11 +30,13 @@ import { useListMemory, useListState } from './memory'
 import { Pager } from './Pager'
 import { RecordTable } from './RecordTable'
 import { Register } from './Register'
+import { SelectionBar } from '../batch/SelectionBar'
 
 export function ListPage({ schema, collection }: CollectionProps) {
   const { t, label } = useWords()
   const pack = { schema, collection }
-  const { state, set, reset } = useListState(collection)
+  const { state, set, select, reset } = useListState(collection)
+  const { selected } = state
   const search: Search = {
     ...toSearch(collection, state),
     ...(linksTo(schema, collection.id).length > 0 ? { progress: true } : {}),
@@ -77,6 +79,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
         {...shared}
         records={inWorkOrder(page.items)}
         sort={search.sort ?? collection.sort}
+        selection={{ selected, select }}
         onSort={(sort) => set({ sort })}
         empty={<Nothing collection={collection} state={state} set={set} hasAny={(counts.all ?? 0) > 0} />}
       />
@@ -91,7 +94,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       actions={
         <>
           <DirectionSwitch {...pack} />
-          {state.deleted ? <ExportDeleted {...pack} /> : <ListMenu {...pack} state={state} />}
+          {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
           {mayCreate && (
             <Button onClick={create} aria-keyshortcuts="n">
               {t('list.new')}
@@ -109,6 +112,9 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
       <div ref={rows} className={css.rows} data-total={query.data?.total}>
         <Loaded<Found | DeletedPage> query={query}>{draw}</Loaded>
+        <SelectionBar {...{ collection, selected, select, search }} total={found.data?.total ?? 0}>
+          <ListMenu {...pack} state={{ ...firstState(), tab: 'all', sort: search.sort ?? null, only: selected }} />
+        </SelectionBar>
       </div>
       {query.data !== undefined && !isNarrowed(state) && <Defaults {...pack} hasOwn={query.data.total > 0} />}
     </Page>

@@ -19,9 +19,12 @@ import { Table, type Column } from '../../base/ui/Table'
 import { useUndelivered } from '../../base/ui/Tick'
 import { dotted } from '../../base/format/text'
 import css from './list.module.css'
+import { useSelection, type Selection } from './useSelection'
+import { holderText } from '../record/holder'
 
 type Props = CollectionProps & {
   records: Rec[]
+  selection: Selection
   sort: FieldSort
   onSort: (sort: FieldSort) => void
   onOpen: (id: string) => void
@@ -29,9 +32,9 @@ type Props = CollectionProps & {
   footer: ReactNode
 }
 
-export function RecordTable({ schema, collection, records, sort, onSort, onOpen, empty, footer }: Props) {
+export function RecordTable({ schema, collection, records, selection, sort, onSort, onOpen, empty, footer }: Props) {
   const { label } = useWords()
-  const columns = useColumns({ schema, collection }, records)
+  const columns = [useSelection(records, selection), ...useColumns({ schema, collection }, records)]
   return (
     <Table
       label={label(collection.label)}
@@ -40,7 +43,10 @@ export function RecordTable({ schema, collection, records, sort, onSort, onOpen,
       rowKey={({ id }) => id}
       href={({ id }) => paths.record(collection.id, id)}
       onOpen={({ id }) => onOpen(id)}
-      rowProps={(record) => ({ tone: isUrgent(record) ? 'urgent' : undefined })}
+      rowProps={(record) => ({
+        tone: isUrgent(record) ? 'urgent' : undefined,
+        'data-selected': selection.selected.includes(record.id),
+      })}
       sort={{ column: sort.field, desc: sort.desc }}
       onSort={({ column, desc }) => onSort({ field: column, desc })}
       empty={empty}
@@ -179,6 +185,13 @@ function Handling({ record: { task }, needsHolder }: { record: Rec; needsHolder:
   const { t, label } = useWords()
   if (task === undefined) return null
   const status = task.status && label(task.status)
+  if (task.holder_left !== undefined)
+    return (
+      <>
+        <span className={css.amiss}>{holderText(task, t)}</span>
+        <small>{status}</small>
+      </>
+    )
   const holder = task.holder ?? task.department
   if (holder === undefined && (!needsHolder || task.due?.done === true)) return status
   return (

@@ -3,10 +3,14 @@
 import { createContext, useCallback, useContext, useMemo, useRef, useState, type ReactNode } from 'react'
 import type { Collection, Whose } from '../../base/api/types'
 import { firstState, type ListState } from '../../base/schema/search'
+import type { BatchResult } from '../batch/useBatch'
 
 type Memory = {
   lists: Record<string, ListState>
   remember: (collection: string, state: ListState) => void
+  /** Each list's last batch, which can still be taken back after a look at a record. */
+  results: Record<string, BatchResult | null>
+  keepResult: (collection: string, result: BatchResult | null) => void
   /** Whose work the first page shows. */
   whose: Whose | null
   setWhose: (whose: Whose | null) => void
@@ -22,11 +26,16 @@ const MemoryContext = createContext<Memory | null>(null)
 
 export function ListMemory({ children }: { children: ReactNode }) {
   const [lists, setLists] = useState<Record<string, ListState>>({})
+  const [results, setResults] = useState<Memory['results']>({})
   const [whose, setWhose] = useState<Whose | null>(null)
   const [byRisk, setByRisk] = useState(false)
   const opened = useRef<string | null>(null)
   const remember = useCallback(
     (collection: string, state: ListState) => setLists((last) => ({ ...last, [collection]: state })),
+    [],
+  )
+  const keepResult = useCallback(
+    (collection: string, result: BatchResult | null) => setResults((last) => ({ ...last, [collection]: result })),
     [],
   )
   const markOpened = useCallback((id: string) => {
@@ -38,8 +47,8 @@ export function ListMemory({ children }: { children: ReactNode }) {
     return id
   }, [])
   const memory = useMemo(
-    () => ({ lists, remember, whose, setWhose, byRisk, setByRisk, markOpened, takeOpened }),
-    [lists, remember, whose, byRisk, markOpened, takeOpened],
+    () => ({ lists, remember, results, keepResult, whose, setWhose, byRisk, setByRisk, markOpened, takeOpened }),
+    [lists, remember, results, keepResult, whose, byRisk, markOpened, takeOpened],
   )
   return <MemoryContext value={memory}>{children}</MemoryContext>
 }
@@ -50,7 +59,10 @@ export function useListMemory(): Memory {
   return memory
 }
 
-/** The list's state, and a setter; any change but of the page goes back to the first page. */
+/**
+ * The list's state, and a setter. Any change but of the page goes back to the first page, and other conditions clear
+ * the selection, so that no batch acts on rows that the list no longer shows.
+ */
 export function useListState(collection: Collection) {
   const { lists, remember } = useListMemory()
   const state = lists[collection.id] ?? firstState()
@@ -58,12 +70,14 @@ export function useListState(collection: Collection) {
     remember(collection.id, {
       ...state,
       cursors: [],
+      selected: 'cursors' in change || 'sort' in change ? state.selected : [],
       understood: 'cursors' in change ? state.understood : undefined,
       ...change,
     })
   return {
     state,
     set,
+    select: (selected: string[]) => remember(collection.id, { ...state, selected }),
     reset: () => remember(collection.id, { ...firstState(), sort: state.sort, view: state.view }),
   }
 }

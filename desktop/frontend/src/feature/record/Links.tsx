@@ -12,6 +12,7 @@ import css from './links.module.css'
 import { OfferToClose } from './OfferToClose'
 import page from './record.module.css'
 import { dotted } from '../../base/format/text'
+import { holderText } from './holder'
 
 export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {
   const { t, label } = useWords()
@@ -83,7 +84,7 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
     <li>
       <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
       <Link to={paths.record(record.collection, record.id)}>{record.about}</Link>
-      {status !== null && <small>{dotted(record.holder ?? record.department, label(status))}</small>}
+      {status !== null && <small>{dotted(holderText(record, t) ?? record.department, label(status))}</small>}
       {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
       {progress === undefined && targets.length > 0 ? (
         <Chip tone="wait">{t('links.unassigned')}</Chip>

@@ -34,8 +34,9 @@ export function fieldText(
 
 /** A step in one sentence, with whom it gave the record to and why it was taken, or taken back. */
 export function stepSentence(step: TakenStep, t: Translate, language: Language): string {
-  const { label, to, note, back } = step
-  const taken = to === undefined ? pick(label, language) : t('dossier.givenTo', { to })
+  const { label, to, note, back, handover, from } = step
+  const given = handover === undefined ? t('dossier.givenTo', { to }) : t(`batch.step.${handover}`, { to, from })
+  const taken = to === undefined ? pick(label, language) : given
   const what = back === true ? takeBackTitle(step, t, language) : taken
   return note === undefined ? what : `${what}: ${note}`
 }

@@ -19,8 +19,9 @@ import { withheldAtFirst } from './rights'
 import { CodeForm } from './CodeForm'
 import { SlipsNote } from './Slips'
 import { StaffList } from './StaffList'
+import { Handover, useMayHandOver } from '../../feature/batch/Handover'
 
-type Open = { what: 'form' | 'leave' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
+type Open = { what: 'form' | 'leave' | 'work' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
 
 export function OfficersPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
@@ -59,7 +60,18 @@ export function OfficersPage({ schema }: { schema: Schema }) {
             onAdded={(officer, code) => setOpen({ what: 'code', officer, code })}
           />
         )}
-        {open?.what === 'leave' && open.officer !== null && <Leave officer={open.officer} onDone={close} />}
+        {open?.what === 'leave' && open.officer !== null && (
+          <Leave schema={schema} officer={open.officer} onDone={close} />
+        )}
+        {open?.what === 'work' && open.officer !== null && (
+          <Handover
+            schema={schema}
+            officer={open.officer.id}
+            why={open.officer.left === null ? 'away' : 'left'}
+            standIn={open.officer.stand_in}
+            onClose={close}
+          />
+        )}
         {open?.what === 'code' && open.officer !== null && (
           <CodeForm officer={open.officer} first={open.code} onDone={close} />
         )}
@@ -71,7 +83,10 @@ export function OfficersPage({ schema }: { schema: Schema }) {
 function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): string {
   if (officer === null) return t('officers.add')
   if (what === 'code') return t('officers.codeFor', { name: officer.name })
-  return what === 'leave' ? t('officers.leave') : t('officers.change', { name: officer.name })
+  if (what === 'work') return t('batch.handOverOf', { name: officer.name })
+  return what === 'leave'
+    ? t(officer.left === null ? 'officers.leave' : 'officers.back')
+    : t('officers.change', { name: officer.name })
 }
 
 type OfficersProps = {
@@ -83,6 +98,7 @@ type OfficersProps = {
 
 function Officers({ schema, officers, error, open }: OfficersProps) {
   const { t, label } = useWords()
+  const mayHandOver = useMayHandOver()
   const roles = (officer: OfficeOfficer) =>
     schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
   const columns: Column<OfficeOfficer>[] = [
@@ -94,7 +110,13 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
     },
     { id: 'post', header: t('officers.post'), value: ({ post }) => post },
     { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
-    { id: 'seen', header: t('officers.seen'), kind: 'moment', value: (one) => one.last_seen_ms ?? t('officers.never') },
+    {
+      id: 'seen',
+      header: t('officers.seen'),
+      kind: 'moment',
+      // Older programs forgot the last sign-in of an officer who left, so of her "never" may be untrue.
+      value: (one) => one.last_seen_ms ?? (one.left === null ? t('officers.never') : null),
+    },
     {
       id: 'actions',
       header: '',
@@ -113,6 +135,11 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
           >
             {t('record.edit')}
           </Button>
+          {mayHandOver && (
+            <Button variant="default" onClick={() => open({ what: 'work', officer })}>
+              {t('batch.handOver')}
+            </Button>
+          )}
           <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
             {t(officer.left === null ? 'officers.leave' : 'officers.back')}
           </Button>
@@ -132,7 +159,7 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
   )
 }
 
-function useSaveOfficer(onDone: () => void) {
+function useSaveOfficer(onDone?: () => void) {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()
@@ -142,7 +169,7 @@ function useSaveOfficer(onDone: () => void) {
     onSuccess: () => {
       void client.invalidateQueries({ queryKey: ['office'] })
       notice(t('officers.saved'))
-      onDone()
+      onDone?.()
     },
   })
 }
@@ -225,20 +252,20 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   )
 }
 
-function Leave({ officer, onDone }: { officer: OfficeOfficer; onDone: () => void }) {
+/** She is disabled before her work is handed over, so that none is moved if the office can't do without her. */
+function Leave({ schema, officer, onDone }: { schema: Schema; officer: OfficeOfficer; onDone: () => void }) {
   const { t } = useWords()
   const now = useNode().data?.now_ms
-  const save = useSaveOfficer(onDone)
+  const change = useSaveOfficer()
   const { id, name, roles, fields, stand_in } = officer
   const left = officer.left === null && now !== undefined ? { left: officeDay(now) } : {}
+  const save = (onSuccess: () => void) => change.mutate({ id, name, roles, fields, stand_in, ...left }, { onSuccess })
+  if (officer.left !== null)
+    return <Form onSubmit={() => save(onDone)} mutation={change} submitLabel={t('officers.back')} onCancel={onDone} />
+  const first = { label: t('officers.leave'), save, isPending: change.isPending, error: change.error }
   return (
-    <Form
-      onSubmit={() => save.mutate({ id, name, roles, fields, stand_in, ...left })}
-      mutation={save}
-      submitLabel={t(officer.left === null ? 'officers.leave' : 'officers.back')}
-      onCancel={onDone}
-    >
-      {officer.left === null && <p>{t('officers.leaving', { name })}</p>}
-    </Form>
+    <Handover schema={schema} officer={id} why="left" standIn={stand_in} first={first} onClose={onDone}>
+      <p>{t('officers.leaving', { name })}</p>
+    </Handover>
   )
 }

@@ -10,6 +10,7 @@ import { useWords } from '../../base/i18n'
 import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
 import { Chip } from '../../base/ui/Chip'
 import css from './kpi.module.css'
+import { holderText } from '../../feature/record/holder'
 
 export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
   const schema = useSchema().data
@@ -34,7 +35,7 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
   const { task } = row
   const { take, asking } = useTakeStep({ schema, collection, record: task, task })
   const day = row.date_ms === null ? '' : showDate(officeDay(row.date_ms))
-  const holder = task.holder ?? (task.due?.done === false ? t('figures.nobody') : '')
+  const holder = holderText(task, t) ?? (task.due?.done === false ? t('figures.nobody') : '')
   return (
     <li data-task={task.id} data-secret={task.secret}>
       {task.due !== null && (

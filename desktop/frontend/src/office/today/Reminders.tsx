@@ -14,6 +14,8 @@ import { Card, Page } from '../../base/ui/Page'
 import { OnPaper, Sheet } from '../../base/ui/Paper'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import css from './today.module.css'
+import { holderText } from '../../feature/record/holder'
+import { AwayButton } from '../../feature/batch/Handover'
 
 const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon', 'undated'] as const
 
@@ -77,6 +79,7 @@ export function RemindersPage({ schema }: { schema: Schema }) {
         words={(all) => t(all ? 'whose.all' : 'remind.me')}
         choose={setEveryone}
       />
+      <AwayButton schema={schema} />
       {data !== undefined && <ExportTasks title={t('remind.title')} read={() => listed(data)} />}
       <Button onClick={() => window.print()} disabled={data === undefined}>
         {t('remind.print')}
@@ -129,7 +132,7 @@ function MorningSheet({
           <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, record.about)}</Link>
         )}
       </td>
-      <td>{dotted(record.holder, record.department)}</td>
+      <td>{dotted(holderText(record, t), record.department)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>

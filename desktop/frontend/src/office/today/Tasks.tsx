@@ -15,6 +15,7 @@ import { Card } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import css from './today.module.css'
 import { dotted } from '../../base/format/text'
+import { holderText } from '../../feature/record/holder'
 
 type Row = { task: Task; collection: Collection }
 
@@ -139,7 +140,7 @@ function About({ task, register, delay }: { task: Task; register: string | undef
       : [status && label(status)]
   const details = [
     ...state,
-    task.holder ?? task.department,
+    holderText(task, t) ?? task.department,
     submission?.reason,
     ...(submission?.lacks ?? []).map(label),
   ]
