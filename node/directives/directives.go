@@ -184,7 +184,10 @@ func (b *Book) Get(ctx context.Context, id string) (Directive, error) {
 	all, err := b.all()
 	for _, d := range all {
 		if slices.ContainsFunc(d.Copies, func(c Copy) bool { return c.Record == id }) {
-			err := cmp.Or(b.follow(ctx, d, all), b.addUnconfirmed(d))
+			if err := b.follow(ctx, d, all); err != nil {
+				return *d, err
+			}
+			err := cmp.Or(b.addLines(ctx, d), b.addUnconfirmed(d))
 			return *d, err
 		}
 	}

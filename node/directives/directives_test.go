@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"strings"
 	"testing"
 	"time"
 
@@ -77,6 +78,18 @@ func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
 	got := fmt.Sprint(*e.Baseline, *e.Directed.After.Value, e.Others.Units, *e.Others.Before.Value, *e.Others.After.Value)
 	if want := "25 100 1 50 75"; got != want {
 		t.Errorf("got %s, want %s", got, want)
+	}
+	// The line rises from the value before the directive to the value after it.
+	var line []string
+	for _, point := range e.Line.Points {
+		if point.Value != nil {
+			line = append(line, fmt.Sprint(point.Day, " ", *point.Value))
+		}
+	}
+	got = strings.Join(line, ", ")
+	want := "2026-10-26 25, 2026-11-02 25, 2026-11-09 25, 2026-11-16 62.5, 2026-11-23 100, 2026-11-30 100"
+	if got != want {
+		t.Errorf("the line is %s, want %s", got, want)
 	}
 	testkit.Check(t, book.Share(t.Context(), d))
 }

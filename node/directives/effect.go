@@ -31,6 +31,7 @@ type Effect struct {
 	Target   float64        `json:"target"`
 	Directed Comparison     `json:"directed"`
 	Others   *Comparison    `json:"others,omitempty" doc:"The units that had no directive on this figure. Absent: there are none, or they aren't known here."`
+	Line     *Line          `json:"line,omitempty" doc:"Absent in a list of directives."`
 }
 
 // Comparison is a figure's value before and after a directive, for a group of units such as hamlets or communes.

@@ -85,7 +85,7 @@ export const total = async ({ page }) => Number(await page.locator('main [data-t
 export async function figure(office, set, id) {
   const { page } = office
   if (!page.url().endsWith('/kpi')) await toSection(office, 'Tổng quan')
-  const text = await page.locator(`[data-figure="${set}.${id}"] [data-value]`).first().innerText()
+  const text = await page.locator(`[data-figure="${set}.${id}"] [data-value]`).first().textContent()
   const digits = text.replace(/[^\d]/g, '')
   return digits === '' ? null : Number(digits)
 }

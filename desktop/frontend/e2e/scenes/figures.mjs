@@ -102,6 +102,7 @@ export const scenes = [
       await as.toSection(chairman, 'Tổng quan')
       await press(page, 'Kỳ trước')
       await picture(page, 'overview')
+      await page.getByRole('button', { name: /^Xem chi tiết/ }).click()
       await page.locator('[data-figure="dossiers.on_time"] a').click()
       await press(page, 'Loại việc')
       await page.locator('[data-key="2.000815"] button').click()
@@ -112,6 +113,7 @@ export const scenes = [
         await issue(page, 'Trả bản sao chứng thực trong ngày'),
         /Ở nơi nhận chỉ đạo.*Ở nơi không có chỉ đạo.*không chứng minh/,
       )
+      await page.getByRole('img', { name: /^Ban hành/ }).locator('canvas').waitFor()
       await picture(page, 'directive')
     },
   ],

@@ -20,6 +20,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
+import { EffectLine } from './EffectLine'
 import { verdict } from './verdict'
 
 type Props = { directive: Directive }
@@ -141,6 +142,7 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   })
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
+      <EffectLine effect={effect} issued={directive.issued} />
       <Table plain label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
       <p className={css.prose} data-verdict>
         {verdict(directive, effect, words)}

@@ -20,9 +20,16 @@ export function Graph({ card, periods, large = false }: { card: Card; periods: P
     showPeriod(period).includes('–') ? showDate(period.from) : showPeriod(period),
   )
   return (
-    <span className={css.graph} data-large={large || undefined} role="img" aria-label={told} title={told}>
+    <Drawn description={told} values={values} target={card.target} {...(large && { axes: { labels, locale: language } })} />
+  )
+}
+
+/** A line with its description for those who can't see it. It is large if it has axes. */
+export function Drawn({ description, ...line }: Line & { description: string }) {
+  return (
+    <span className={css.graph} data-large={line.axes && true} role="img" aria-label={description} title={description}>
       <Suspense>
-        <Plot values={values} target={card.target} {...(large ? { axes: { labels, locale: language } } : {})} />
+        <Plot {...line} />
       </Suspense>
     </span>
   )

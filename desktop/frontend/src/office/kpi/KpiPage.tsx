@@ -7,6 +7,7 @@ import { Unserved } from '../../people/households/Unserved'
 import { useWords } from '../../base/i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
+import { Folded } from './Folded'
 import css from './kpi.module.css'
 import { Overdue } from './MorningPage'
 import { PeriodPicker } from './PeriodPicker'
@@ -52,6 +53,15 @@ export function KpiPage() {
         ))}
     </div>
   )
+  const groups = data && (
+          <div className={css.columns}>
+            {data.groups.map((group) => (
+              <Panel key={group.label.en} title={label(group.label)}>
+                <CardTable title={label(group.label)} cards={group.cards} periods={data.periods} question={question} />
+              </Panel>
+            ))}
+          </div>
+  )
   return (
     <Sheet
       title={`${t(ranks ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
@@ -74,14 +84,8 @@ export function KpiPage() {
           <CommunesBehind register={registerOfFigure(data.cards[0]?.id)} commune={question.commune} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
-          <div className={css.columns}>
-            {data.groups.map((group) => (
-              <Panel key={group.label.en} title={label(group.label)}>
-                <CardTable title={label(group.label)} cards={group.cards} periods={data.periods} question={question} />
-              </Panel>
-            ))}
-          </div>
           {may('read') && !atCentre && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
+          {set === 'operations' ? <Folded count={data.groups.flatMap(({ cards }) => cards).length}>{groups}</Folded> : groups}
         </>
       )}
       {data && (ranking || set === 'operations') && <Unserved commune={question.commune} />}

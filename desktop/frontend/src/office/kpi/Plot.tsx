@@ -5,7 +5,15 @@ import UPlot from 'uplot'
 import 'uplot/dist/uPlot.min.css'
 import css from './kpi.module.css'
 
-export type Line = { values: (number | null)[]; target: number | null; axes?: { labels: string[]; locale: string } }
+type Mark = { at: number; label: string }
+
+export type Line = {
+  values: (number | null)[]
+  target: number | null
+  axes?: { labels: string[]; locale: string }
+  /** A vertical line. `at` counts in points from the first, and may lie between two. */
+  mark?: Mark
+}
 
 // A canvas keeps its colours in print, so these stand out from both white and dark grounds.
 const ink = '#3f7fbd'
@@ -14,8 +22,23 @@ const grey = '#76838f'
 /** What the vertical axis and the padding take of a large graph's width. */
 const marginsPx = 86
 
+/** The label stands above the graph, on the side of the mark that has more room. */
+function drawMark(plot: UPlot, { at, label }: Mark) {
+  const { ctx, bbox } = plot
+  const x = plot.valToPos(at, 'x', true)
+  const labelLeft = x > bbox.left + bbox.width / 2
+  ctx.save()
+  ctx.fillStyle = grey
+  ctx.fillRect(x, 0, 2 * UPlot.pxRatio, bbox.top + bbox.height)
+  ctx.font = `${12 * UPlot.pxRatio}px "Be Vietnam Pro"`
+  ctx.textAlign = labelLeft ? 'right' : 'left'
+  ctx.textBaseline = 'top'
+  ctx.fillText(label, x + (labelLeft ? -6 : 8) * UPlot.pxRatio, 2 * UPlot.pxRatio)
+  ctx.restore()
+}
+
 /** The figure is a solid line with points and its target a dashed one, so colour tells nothing. */
-function draw(into: HTMLElement, width: number, height: number, { values, target, axes }: Line) {
+function draw(into: HTMLElement, width: number, height: number, { values, target, axes, mark }: Line) {
   const axis = {
     show: axes !== undefined,
     stroke: grey,
@@ -32,7 +55,8 @@ function draw(into: HTMLElement, width: number, height: number, { values, target
   const options: UPlot.Options = {
     width,
     height,
-    padding: axes ? [10, 36, 0, 0] : [5, 5, 5, 5],
+    padding: axes ? [mark ? 24 : 10, 36, 0, 0] : [5, 5, 5, 5],
+    hooks: { drawAxes: mark ? [(plot) => drawMark(plot, mark)] : [] },
     legend: { show: false },
     cursor: { show: false },
     scales: { x: { time: false } },
