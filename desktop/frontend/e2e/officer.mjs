@@ -236,7 +236,11 @@ export async function readSlip({ page }, html) {
 export async function takeStep({ page }, step, said = {}) {
   const button = page.locator(`[data-move="${step}"]`)
   await button.or(page.locator('[data-more-steps]')).first().waitFor()
-  if ((await button.count()) === 0) await page.locator('[data-more-steps]').click()
+  if ((await button.count()) === 0) {
+    await page.locator('[data-more-steps]').click()
+    await page.getByRole('menu').waitFor()
+  }
+  if ((await button.count()) === 0) await page.locator('[data-rare-steps]').click()
   await button.click()
   const dialog = page.locator(`form[data-step="${step}"]`)
   if (Object.keys(said).length > 0) await dialog.waitFor()

@@ -113,7 +113,10 @@ export const scenes = [
         await issue(page, 'Trả bản sao chứng thực trong ngày'),
         /Ở nơi nhận chỉ đạo.*Ở nơi không có chỉ đạo.*không chứng minh/,
       )
-      await page.getByRole('img', { name: /^Ban hành/ }).locator('canvas').waitFor()
+      await page
+        .getByRole('img', { name: /^Ban hành/ })
+        .locator('canvas')
+        .waitFor()
       await picture(page, 'directive')
     },
   ],

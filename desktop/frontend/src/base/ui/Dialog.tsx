@@ -17,7 +17,7 @@ function OpenDialog({ children, ...props }: Omit<ModalProps, 'opened'>) {
   useReturnFocus()
   return (
     <Modal opened returnFocus={false} closeButtonProps={{ 'aria-label': t('app.close') }} {...props} {...locked}>
-      <div className={css.stack}>{children}</div>
+      <div className={`${css.stack} ${css.dialog}`}>{children}</div>
     </Modal>
   )
 }

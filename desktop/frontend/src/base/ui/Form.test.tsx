@@ -36,6 +36,29 @@ describe('a form', () => {
     await waitFor(() => expect(send).toHaveBeenCalledTimes(2))
   })
 
+  it('scrolls to the reason of a refusal, each time', async () => {
+    const scroll = vi.spyOn(Element.prototype, 'scrollIntoView')
+    await draw(<Saving send={() => Promise.reject(new Problem('invalid', 422, 'Tên này đã có.'))} />)
+    for (const _ of [1, 2]) {
+      scroll.mockClear()
+      await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+      await waitFor(() => expect((scroll.mock.contexts.at(-1) as Element).textContent).toContain('Tên này đã có.'))
+    }
+  })
+
+  it('scrolls to the first wrong field, but not before a try', async () => {
+    const scroll = vi.spyOn(Element.prototype, 'scrollIntoView')
+    await draw(
+      <Form onSubmit={vi.fn()}>
+        {field}
+        <input aria-label="Ngày" aria-invalid />
+      </Form>,
+    )
+    expect(scroll).not.toHaveBeenCalled()
+    await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+    expect(scroll.mock.contexts).toEqual([screen.getByLabelText('Ngày')])
+  })
+
   it('is sent by Ctrl+Enter alone when it is long', async () => {
     const onSubmit = vi.fn()
     await draw(

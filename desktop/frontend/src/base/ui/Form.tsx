@@ -1,6 +1,14 @@
 // The one form of the page: its fields, what the node refused, and its buttons.
 import { Button, type ButtonProps } from '@mantine/core'
-import { useRef, type ComponentProps, type KeyboardEvent, type ReactNode, type SyntheticEvent } from 'react'
+import { useMergedRef } from '@mantine/hooks'
+import {
+  useRef,
+  type AriaAttributes,
+  type ComponentProps,
+  type KeyboardEvent,
+  type ReactNode,
+  type SyntheticEvent,
+} from 'react'
 import { useLeaveGuard } from './router'
 import { useWords } from '../i18n'
 import { Dialog, type DialogProps } from './Dialog'
@@ -8,6 +16,7 @@ import css from './form.module.css'
 import { LeaveDialog } from './LeaveDialog'
 import { ProblemNote } from './ProblemNote'
 import type { DataAttributes } from './Table'
+import { useRefusalInView } from './useRefusalInView'
 
 type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   /** Checks the fields and sends them. It isn't called while the form is busy or disabled. */
@@ -22,7 +31,7 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   submitLabel?: ReactNode
   /** Replaces the label while the form is busy. */
   busyLabel?: string
-  submitProps?: ButtonProps & DataAttributes
+  submitProps?: ButtonProps & DataAttributes & AriaAttributes
   disabled?: boolean
   /** Adds the button "Hủy". */
   onCancel?: (() => void) | undefined
@@ -31,7 +40,7 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   actions?: ReactNode
   /** While true, leaving the page asks first. */
   dirty?: boolean
-  /** False for a long form, which Enter in a field must not send half filled. Ctrl+Enter always sends. */
+  /** False for a long form: only Ctrl+Enter sends it from a field, and its buttons stay in sight. */
   enterSubmits?: boolean
   /** Puts the fields and the buttons on one line. */
   inline?: boolean
@@ -55,18 +64,23 @@ export function Form({
   inline = false,
   className = '',
   children,
+  ref,
   ...form
 }: Props) {
   const { t } = useWords()
   const guard = useLeaveGuard(dirty)
   const lastFocused = useRef<HTMLElement>(null)
   const justSent = useRef(false)
+  const element = useRef<HTMLFormElement>(null)
+  const refused = error !== null && error !== undefined
+  const tried = useRefusalInView(element, busy, refused)
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     event.stopPropagation() // React would hand it on to a form that has opened this one's dialog
     if (busy || disabled || justSent.current) return
     justSent.current = true
     setTimeout(() => (justSent.current = false)) // `busy` follows only with the next drawing
+    tried()
     onSubmit()
   }
   const onKeyDown = (event: KeyboardEvent<HTMLFormElement>) => {
@@ -81,6 +95,7 @@ export function Form({
       <form
         noValidate
         {...form}
+        ref={useMergedRef(element, ref)}
         className={`${inline ? css.inline : css.stack} ${className}`}
         aria-busy={busy}
         onSubmit={submit}
@@ -91,13 +106,13 @@ export function Form({
         }}
       >
         {children}
-        {error !== null && error !== undefined && (
-          <div className={css.problem}>
+        {refused && (
+          <div className={css.problem} data-refusal>
             <ProblemNote error={error} title={errorTitle ?? t(saves ? 'problem.notSaved' : 'problem.title')} />
           </div>
         )}
         {submitLabel !== null && (
-          <div className={css.buttons} data-form-buttons>
+          <div className={css.buttons} data-form-buttons data-long={!enterSubmits || undefined}>
             {/* While busy it isn't disabled, because a disabled button loses the focus. */}
             <Button
               type="submit"

@@ -73,7 +73,9 @@ export const paths = {
   receiveFor: (collection: string, from: string, id: string) =>
     `${paths.new(collection)}?${new URLSearchParams({ of: `${from}/${id}` }).toString()}`,
   record: (collection: string, id: string) => `/c/${encodeURIComponent(collection)}/r/${encodeURIComponent(id)}`,
-  edit: (collection: string, id: string) => `${paths.record(collection, id)}/edit`,
+  /** With a field, the form opens at that field. */
+  edit: (collection: string, id: string, field?: string) =>
+    `${paths.record(collection, id)}/edit${field === undefined ? '' : `?field=${encodeURIComponent(field)}`}`,
 }
 
 /** A form with unsaved typing: where it is, and how it asks. `ask` calls `leave` if the person agrees. */

@@ -19,7 +19,7 @@ export function FormErrors({ collection, form }: { collection: Collection; form:
   const names = Object.keys(form.errors)
   if (names.length === 0 && form.problem === null) return null
   return (
-    <div ref={ref} tabIndex={-1} className={css.errors}>
+    <div ref={ref} tabIndex={-1} className={css.errors} data-faults>
       {form.problem === null ? (
         <Note tone="bad" title={t('form.checkFields')} alert>
           <FieldLinks collection={collection} errors={form.errors} />

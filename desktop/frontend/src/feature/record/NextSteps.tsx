@@ -1,4 +1,4 @@
-// The steps that a record can take as it stands, each a button. A step asks for what it needs, and no more.
+// The steps that a record can take as it stands. A step asks for what it needs, and no more.
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type ComponentProps, type MouseEvent } from 'react'
@@ -17,6 +17,7 @@ import { fields as known, receives } from '../../office/reception/state'
 import { completeDraft, typeIn, type Draft } from '../../base/schema/draft'
 import { findField, fromTyped, isTemporary, listOf, toTyped } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
@@ -28,26 +29,34 @@ import { dotted } from '../../base/format/text'
 type Stepping = Pick<Rec, 'collection' | 'id' | 'version'>
 type Props = { schema: Schema; collection: Collection; record: Stepping }
 
+/** With Word, editing, deleting and taking back, a record offers at most six actions before its menu. */
+const mostSteps = 2
+
 export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
   const { t, label } = useWords()
   const { take, asking } = useTakeStep({ ...pack, record })
   const moves = (record.moves ?? []) as Move[]
+  const nextFirst = [...moves.filter(({ next }) => next === true), ...moves.filter(({ next }) => next !== true)]
+  const more = nextFirst.slice(mostSteps)
   return (
     <div className={css.moves} role="group" aria-label={t('status.to')}>
       {moves.length === 0 && <p className={css.small}>{t('status.none')}</p>}
-      {moves.map((move) => (
-        <Button
-          key={move.id}
-          variant={move.next === true ? 'filled' : 'default'}
-          size="compact-sm"
-          fullWidth
-          justify="flex-start"
-          onClick={singleClick(() => take(move))}
-          data-move={move.id}
-        >
-          {label(move.label)}
-        </Button>
-      ))}
+      {moves
+        .filter((move) => !more.includes(move))
+        .map((move) => (
+          <Button
+            key={move.id}
+            variant={move.next === true ? 'filled' : 'default'}
+            size="compact-sm"
+            fullWidth
+            justify="flex-start"
+            onClick={singleClick(() => take(move))}
+            data-move={move.id}
+          >
+            {label(move.label)}
+          </Button>
+        ))}
+      <MoreMenu actions={more.map((move) => ({ label: label(move.label), run: () => take(move), move: move.id }))} />
       {asking}
     </div>
   )

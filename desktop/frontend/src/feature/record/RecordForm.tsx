@@ -5,12 +5,14 @@ import { petitions, SortingSuggestion } from '../../office/ai/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../../base/api/types'
 import { isEscapeTaken } from '../../base/ui/shortcuts'
 import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
+import { inputId } from '../fields/FieldInput'
 import { FormField } from './FormField'
 import { useWords } from '../../base/i18n'
 import { SharedNumber } from '../../people/households/SharedNumber'
 import { questionsOf } from '../../office/reception/answers'
 import { AnswerFields } from '../../office/reception/AnswerFields'
 import { fields, receives } from '../../office/reception/state'
+import { openDraft } from '../../base/schema/draft'
 import { findField, layout, splitLines } from '../../base/schema/fields'
 import { whenUncovered } from '../../base/ui/focus'
 import { Form } from '../../base/ui/Form'
@@ -18,6 +20,7 @@ import { Icon } from '../../base/ui/icons'
 import { Note } from '../../base/ui/Note'
 import { FormErrors } from './FormErrors'
 import { MissingPapers } from './MissingPapers'
+import { firstToEdit, FoldedPart, mostUnfolded } from './Parts'
 import { ProcedureInput } from './ProcedureInput'
 import css from './record.module.css'
 import { SimilarNote } from './SimilarNote'
@@ -47,7 +50,6 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
   return (
     <Form
       ref={ref}
-      className={css.form}
       onSubmit={form.submit}
       onCancel={onCancel}
       busy={form.saving}
@@ -90,16 +92,18 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
   )
 }
 
-/** The first input that waits for a person takes the focus, so that typing can start at once. */
+/** The field that the address names takes the focus, or else the first that waits for a person. */
 function useFocusOnOpen() {
   const ref = useRef<HTMLFormElement>(null)
   useEffect(
     () =>
-      whenUncovered(() =>
-        ref.current
-          ?.querySelector<HTMLElement>('input:not([type=hidden], [data-generated], [name^=paper]), textarea')
-          ?.focus({ preventScroll: true }),
-      ),
+      whenUncovered(() => {
+        const named = document.getElementById(inputId(new URLSearchParams(location.search).get('field') ?? ''))
+        const waiting =
+          ':is(input, textarea):not([type=hidden], [data-generated], [name^=paper], details:not([open]) *)'
+        if (named === null) ref.current?.querySelector<HTMLElement>(waiting)?.focus({ preventScroll: true })
+        else named.focus()
+      }),
     [],
   )
   return ref
@@ -138,6 +142,8 @@ export function RecordFields({ filled, ...props }: FieldsProps & { filled: strin
   const draw = (parts: Layout) => parts.map((part, i) => <Section key={i} {...props} section={part} />)
   if (record !== null || collection.asks === undefined) {
     const all = sections(() => true)
+    if (record !== null && all.length > 1 && all.flatMap((part) => part.fields).length > mostUnfolded)
+      return <FoldedParts {...props} parts={all} />
     // The heading of an only section would repeat the page's title.
     return draw(all.length === 1 ? all.map((part) => ({ ...part, label: null })) : all)
   }
@@ -164,6 +170,29 @@ export function RecordFields({ filled, ...props }: FieldsProps & { filled: strin
 }
 
 type Layout = ReturnType<typeof layout>
+
+function FoldedParts({ parts, ...props }: FieldsProps & { parts: Layout }) {
+  const { t, label } = useWords()
+  const { collection, record, form } = props
+  const stored = openDraft(collection, record)
+  const first = firstToEdit(
+    collection,
+    parts.flatMap((part) => part.fields),
+  )
+  const needed = ({ name }: Field) => name in form.errors || form.typed(name) !== (stored[name] ?? '')
+  // Answers have no place in the layout: they are typed where the dossier's statements stand.
+  const answered = collection.fields.some((field) => field.answer === true && needed(field))
+  return parts.map((part, i) => (
+    <FoldedPart
+      key={i}
+      title={part.label === null ? t('record.moreFields') : label(part.label)}
+      first={part.fields.some(({ name }) => name === first)}
+      needed={part.fields.some((field) => needed(field) || (answered && field.name === fields.said))}
+    >
+      <Section {...props} section={{ ...part, label: null }} />
+    </FoldedPart>
+  ))
+}
 
 function Section({ schema, collection, record, form, section }: FieldsProps & { section: Layout[number] }) {
   const { label } = useWords()

@@ -16,7 +16,7 @@ export function EffectLine({ effect, issued }: { effect: Effect; issued: string 
   const points = effect.line?.points ?? []
   if (points.every(({ value }) => value === null)) return null
   const days = points.map(({ day }) => day)
-  const label = t('directives.issuedOn', { day: showDate(issued) })
+  const label = t('directives.lineMark', { day: showDate(issued) })
   const values = points.map(
     ({ day, value }) => `${showDate(day)}: ${value === null ? '–' : number(value, effect.figure.unit)}`,
   )

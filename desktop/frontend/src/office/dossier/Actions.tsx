@@ -11,9 +11,13 @@ import { singleClick } from '../../feature/record/NextSteps'
 import { receipt, usePrintSlip } from '../../feature/record/SlipsCard'
 import { useTakeBack } from '../../feature/record/TakeBack'
 import { Icon } from '../../base/ui/icons'
+import { MoreMenu } from '../../base/ui/MoreMenu'
 import { useRecordWord } from '../word/WordDialog'
 import { ControlSlip } from './ControlSlip'
 import { awaitsPapers, isUnsigned, movesOf, type DossierProps } from './dossier'
+
+/** The steps that few dossiers take. They stand last in the menu. */
+const rareMoves = ['assign-by-field', 'extend', 'request-extension', 'refuse', 'withdraw', 'stop']
 
 const down = <Icon name="down" size={12} />
 
@@ -25,29 +29,19 @@ export function Actions({ record, take }: { record: Rec; take: (move: Move) => v
   useShortcuts({ e: edit })
   const next = movesOf(record).find((move) => move.next === true)
   const others = movesOf(record).filter((move) => move !== next)
+  const step = (move: Move) => ({ label: label(move.label), run: () => take(move), move: move.id })
+  const more = [
+    ...(takeBack.title === null ? [] : [{ label: takeBack.title, run: takeBack.ask }]),
+    ...others.filter(({ id }) => !rareMoves.includes(id)).map(step),
+    ...others.filter(({ id }) => rareMoves.includes(id)).map(step),
+    ...(deletion.allowed ? [{ label: t('deleted.delete'), run: deletion.ask }] : []),
+  ]
   return (
     <>
       <Button variant="default" onClick={edit} aria-keyshortcuts="e">
         {t('record.edit')}
       </Button>
-      <Menu position="bottom-end">
-        <Menu.Target>
-          <Button variant="default" rightSection={down} data-more-steps>
-            {t('dossier.more')}
-          </Button>
-        </Menu.Target>
-        <Menu.Dropdown>
-          {others.map((move) => (
-            <Menu.Item key={move.id} data-move={move.id} onClick={() => take(move)}>
-              {label(move.label)}
-            </Menu.Item>
-          ))}
-          {others.length > 0 && <Menu.Divider />}
-          {takeBack.title !== null && <Menu.Item onClick={takeBack.ask}>{takeBack.title}</Menu.Item>}
-          <Menu.Item onClick={edit}>{t('dossier.changeProcedure')}</Menu.Item>
-          {deletion.allowed && <Menu.Item onClick={deletion.ask}>{t('deleted.delete')}</Menu.Item>}
-        </Menu.Dropdown>
-      </Menu>
+      <MoreMenu actions={more} />
       {next !== undefined && (
         <Button data-move={next.id} onClick={singleClick(() => take(next))}>
           {label(next.label)}

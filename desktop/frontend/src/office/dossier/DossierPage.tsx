@@ -74,7 +74,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
           <AddedFields {...dossier} readOnly={readOnly} />
           <ReceivedCard record={record} />
           <FilesPanel record={record} readOnly={readOnly} />
-          <Details {...dossier} />
+          <Details {...dossier} readOnly={readOnly} />
           <Links {...dossier} />
           <HistoryPanel {...dossier} />
           <ReadersPanel collection={collection} record={record} />
@@ -150,7 +150,7 @@ function AddedFields({ schema, collection, record, readOnly }: DossierProps & { 
   return (
     <Card
       title={label(section.label)}
-      aside={!readOnly && <Link to={paths.edit(collection.id, record.id)}>{t('record.edit')}</Link>}
+      aside={!readOnly && <Link to={paths.edit(collection.id, record.id, shown[0]?.name)}>{t('record.edit')}</Link>}
     >
       <dl className={css.facts}>
         {shown.map((field) => (
@@ -175,7 +175,7 @@ const ofCitizen = [
 const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
 
 /** The citizen and the few facts that an officer looks for. The others are folded, unless they are amiss. */
-function Details({ schema, collection, record }: DossierProps) {
+function Details({ schema, collection, record, readOnly }: DossierProps & { readOnly: boolean }) {
   const { t } = useWords()
   const [whole, setWhole] = useState(false)
   // Warnings about answers stand beside the answers.
@@ -208,7 +208,14 @@ function Details({ schema, collection, record }: DossierProps) {
       >
         {facts(citizen)}
       </Card>
-      <Card title={t('dossier.details')}>
+      <Card
+        title={t('dossier.details')}
+        aside={
+          !readOnly && (
+            <Link to={paths.edit(collection.id, record.id, fields.code)}>{t('dossier.changeProcedure')}</Link>
+          )
+        }
+      >
         {facts(dossier)}
         {folded.length > 0 && (
           <button type="button" className={shared.empty} onClick={() => setWhole(true)}>

@@ -20,7 +20,12 @@ export function Graph({ card, periods, large = false }: { card: Card; periods: P
     showPeriod(period).includes('–') ? showDate(period.from) : showPeriod(period),
   )
   return (
-    <Drawn description={told} values={values} target={card.target} {...(large && { axes: { labels, locale: language } })} />
+    <Drawn
+      description={told}
+      values={values}
+      target={card.target}
+      {...(large && { axes: { labels, locale: language } })}
+    />
   )
 }
 

@@ -54,13 +54,13 @@ export function KpiPage() {
     </div>
   )
   const groups = data && (
-          <div className={css.columns}>
-            {data.groups.map((group) => (
-              <Panel key={group.label.en} title={label(group.label)}>
-                <CardTable title={label(group.label)} cards={group.cards} periods={data.periods} question={question} />
-              </Panel>
-            ))}
-          </div>
+    <div className={css.columns}>
+      {data.groups.map((group) => (
+        <Panel key={group.label.en} title={label(group.label)}>
+          <CardTable title={label(group.label)} cards={group.cards} periods={data.periods} question={question} />
+        </Panel>
+      ))}
+    </div>
   )
   return (
     <Sheet
@@ -85,7 +85,11 @@ export function KpiPage() {
           <Tiles cards={data.cards} periods={data.periods} question={question} />
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
           {may('read') && !atCentre && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
-          {set === 'operations' ? <Folded count={data.groups.flatMap(({ cards }) => cards).length}>{groups}</Folded> : groups}
+          {set === 'operations' ? (
+            <Folded count={data.groups.flatMap(({ cards }) => cards).length}>{groups}</Folded>
+          ) : (
+            groups
+          )}
         </>
       )}
       {data && (ranking || set === 'operations') && <Unserved commune={question.commune} />}

@@ -214,99 +214,101 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
           waive={() => set({ waived: true })}
         />
       )}
-      <Form ref={form} className={css.columns} onSubmit={() => submit(true)} enterSubmits={false} submitLabel={null}>
-        <div className={css.column}>
-          <PaperReader
-            wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
-            has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
-            onAccept={fromPaper}
-          />
-          <ProcedureFinder
-            label={t('reception.what')}
-            text={draft.asked}
-            onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
-            onPick={({ code, name }) => {
-              set({ ...chosen, asked: name, code, what: name })
-              toPerson()
-            }}
-            error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
-            autoFocus
-          />
-          <PersonCard
-            person={draft.person}
-            set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
-            hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
-            wrong={lacking && draft.person.name.trim() === ''}
-          />
-          <SharedNumber name={draft.person.name} number={draft.person.number} />
-          <Similar collection={collection} draft={draft} />
-          {questions.length > 0 && (
-            <AsksCard
-              questions={questions}
-              said={said}
-              set={(field, typed) => set({ said: { ...draft.said, [field]: typed } })}
-              known={knownIn(collection, draft, now ?? 0)}
-              open={unanswered(questions, said).flatMap(({ field }) =>
-                doubts.open.filter((name) => name === field.name),
-              )}
-              warnings={preview?.warnings ?? []}
-              roles={roles}
-              role={roleOf(roles, draft.role, draft.person, now ?? 0)}
-              setRole={(role) => set({ role })}
-              print={doubts.print}
-              goOn={() => submit(doubts.print)}
+      <Form
+        ref={form}
+        onSubmit={() => submit(true)}
+        enterSubmits={false}
+        submitLabel={
+          saving.isPending ? t('record.saving') : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')
+        }
+        submitProps={{ size: 'sm', 'aria-keyshortcuts': 'Control+Enter' }}
+        actions={
+          <>
+            {/* The second half of a double click must not answer the warning that the first half raised. */}
+            <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
+              {t('reception.saveOnly')}
+            </Button>
+            <DoubtsHint doubts={doubts} />
+          </>
+        }
+      >
+        <div className={css.columns}>
+          <div className={css.column}>
+            <PaperReader
+              wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
+              has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
+              onAccept={fromPaper}
             />
-          )}
-        </div>
-        <div className={css.column}>
-          {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
-          {draft.what !== '' && (
-            <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
-          )}
-          {draft.what !== '' && collection.fee !== undefined && (
-            <FeeCard
-              collection={collection}
-              draft={draft.fee}
-              set={(fee) => set({ fee })}
-              preview={preview}
-              loading={feeLoading}
-              rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
+            <ProcedureFinder
+              label={t('reception.what')}
+              text={draft.asked}
+              onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
+              onPick={({ code, name }) => {
+                set({ ...chosen, asked: name, code, what: name })
+                toPerson()
+              }}
+              error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
+              autoFocus
             />
-          )}
-          <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
-            {findField(collection, declinedField) !== undefined && (
-              <Checkbox
-                label={t('hamlets.notices.declined')}
-                checked={draft.declined}
-                onChange={() => set({ declined: !draft.declined })}
+            <PersonCard
+              person={draft.person}
+              set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
+              hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
+              wrong={lacking && draft.person.name.trim() === ''}
+            />
+            <SharedNumber name={draft.person.name} number={draft.person.number} />
+            <Similar collection={collection} draft={draft} />
+            {questions.length > 0 && (
+              <AsksCard
+                questions={questions}
+                said={said}
+                set={(field, typed) => set({ said: { ...draft.said, [field]: typed } })}
+                known={knownIn(collection, draft, now ?? 0)}
+                open={unanswered(questions, said).flatMap(({ field }) =>
+                  doubts.open.filter((name) => name === field.name),
+                )}
+                warnings={preview?.warnings ?? []}
+                roles={roles}
+                role={roleOf(roles, draft.role, draft.person, now ?? 0)}
+                setRole={(role) => set({ role })}
+                print={doubts.print}
+                goOn={() => submit(doubts.print)}
               />
             )}
-            <DoubtsHint doubts={doubts} />
-            <div className={css.buttons}>
-              {/* The second half of a double click must not answer the warning that the first half raised. */}
-              <Button
-                type="submit"
-                size="sm"
-                aria-keyshortcuts="Control+Enter"
-                onClick={(event) => event.detail > 1 && event.preventDefault()}
+          </div>
+          <div className={css.column}>
+            {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
+            {draft.what !== '' && (
+              <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
+            )}
+            {draft.what !== '' && collection.fee !== undefined && (
+              <FeeCard
+                collection={collection}
+                draft={draft.fee}
+                set={(fee) => set({ fee })}
+                preview={preview}
+                loading={feeLoading}
+                rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
+              />
+            )}
+            <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
+              {findField(collection, declinedField) !== undefined && (
+                <Checkbox
+                  label={t('hamlets.notices.declined')}
+                  checked={draft.declined}
+                  onChange={() => set({ declined: !draft.declined })}
+                />
+              )}
+              <button
+                type="button"
+                className={css.again}
+                onClick={() => openWhole(toValues(collection, { ...draft, waived: true }, procedure, due, now ?? 0))}
               >
-                {saving.isPending
-                  ? t('record.saving')
-                  : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')}
-              </Button>
-              <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
-                {t('reception.saveOnly')}
-              </Button>
-            </div>
-            <button
-              type="button"
-              className={css.again}
-              onClick={() => openWhole(toValues(collection, { ...draft, waived: true }, procedure, due, now ?? 0))}
-            >
-              {t('reception.whole')}
-            </button>
-          </Card>
-        </div>
+                {t('reception.whole')}
+              </button>
+            </Card>
+          </div>
+        </div>{' '}
       </Form>
     </Page>
   )

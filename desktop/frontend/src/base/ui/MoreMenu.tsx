@@ -1,0 +1,49 @@
+// The menu of a record's further actions. It shows the usual ones, and the rare ones on request.
+import { Button, Menu } from '@mantine/core'
+import { useState } from 'react'
+import { useWords } from '../i18n'
+import { Icon } from './icons'
+
+export type Action = { label: string; run: () => void; move?: string }
+
+/** How many entries the menu shows at first, with the one that opens the rest. */
+const mostAtFirst = 6
+
+export function MoreMenu({ actions }: { actions: Action[] }) {
+  const { t } = useWords()
+  const [whole, setWhole] = useState(false)
+  if (actions.length === 0) return null
+  const folds = actions.length > mostAtFirst
+  const usual = folds ? actions.slice(0, mostAtFirst - 1) : actions
+  const rare = actions.slice(usual.length)
+  const item = ({ label, run, move }: Action) => (
+    <Menu.Item key={label} data-move={move} onClick={run}>
+      {label}
+    </Menu.Item>
+  )
+  return (
+    <Menu position="bottom-end" onClose={() => setWhole(false)}>
+      <Menu.Target>
+        <Button variant="default" rightSection={<Icon name="down" size={12} />} data-more-steps>
+          {t('dossier.more')}
+        </Button>
+      </Menu.Target>
+      <Menu.Dropdown>
+        {usual.map(item)}
+        {folds && (
+          <Menu.Item
+            closeMenuOnClick={false}
+            aria-expanded={whole}
+            data-rare-steps
+            c="var(--ink-soft)"
+            rightSection={<Icon name={whole ? 'up' : 'down'} size={12} />}
+            onClick={() => setWhole(!whole)}
+          >
+            {t('dossier.rare', { n: rare.length })}
+          </Menu.Item>
+        )}
+        {whole && rare.map(item)}
+      </Menu.Dropdown>
+    </Menu>
+  )
+}
