@@ -6475,10 +6475,25 @@ export interface components {
             baseline: number | null;
             directed: components["schemas"]["DirectivesComparison"];
             figure: components["schemas"]["OverviewAbout"];
+            /** @description Absent in a list of directives. */
+            line?: components["schemas"]["DirectivesLine"];
             /** @description The units that had no directive on this figure. Absent: there are none, or they aren't known here. */
             others?: components["schemas"]["DirectivesComparison"];
             /** Format: double */
             target: number;
+        };
+        DirectivesLine: {
+            /** @description Oldest first, and a whole number of weeks apart. */
+            points: components["schemas"]["DirectivesPoint"][];
+        };
+        DirectivesPoint: {
+            /** @description The last of the 28 days. */
+            day: string;
+            /**
+             * Format: double
+             * @description null unless it is known.
+             */
+            value: number | null;
         };
         DirectivesPreview: {
             baselines: components["schemas"]["OverviewAmount"][];
