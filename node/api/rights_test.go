@@ -28,6 +28,7 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/setup/join": openDoor, "POST /api/v0/setup/join": openDoor, "PUT /api/v0/setup/join/words": openDoor,
 	"GET /api/v0/setup/sticks": openDoor, "POST /api/v0/setup/join/stick": openDoor,
 	"GET /api/v0/setup/provinces": openDoor, "POST /api/v0/setup/province": openDoor,
+	"POST /api/v0/setup/safe-document": openDoor, "POST /api/v0/setup/join/code": openDoor,
 
 	"GET /api/v0/session": anyone, "DELETE /api/v0/session": anyone, "PUT /api/v0/session/password": anyone,
 	"POST /api/v0/session/activity": anyone, "POST /api/v0/session/second-factor": anyone,

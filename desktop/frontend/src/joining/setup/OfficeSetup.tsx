@@ -29,10 +29,12 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const [name, setName] = useDraft('name')
   const [password, setPassword] = useDraft('password')
   const [again, setAgain] = useDraft('again')
+  const [step] = useDraft('step')
   const places = useQuery({
     queryKey: ['setup-backup-places'],
     queryFn: () => api.backupPlaces(secret),
     refetchInterval: plugMs,
+    enabled: step === '', // the place is chosen by then, and a founded office no longer answers this
   }).data?.map(({ path }) => path)
   const [backups, setBackups] = useDraft('backups', places?.[0])
   const [tried, setTried] = useState(false)
