@@ -197,7 +197,16 @@ func (b *Book) set(r Ref, value any) {
 	}
 }
 
+// hasStyles reports whether styles can be added. A workbook that a script wrote may have none, and stays plain.
+func (b *Book) hasStyles() bool {
+	styles := b.file().Styles
+	return styles != nil && styles.Fonts != nil && styles.CellXfs != nil
+}
+
 func (b *Book) restyle(r Ref, change func(*excelize.Style)) {
+	if !b.hasStyles() {
+		return
+	}
 	sheet, cell := b.place(r)
 	id, err := b.file().GetCellStyle(sheet, cell)
 	b.try(err)

@@ -269,9 +269,13 @@ func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
 	for i := range rows {
 		b.try(b.file().SetSheetRow(name, address(i+1, 1), &rows[i]))
 	}
-	heading, err := b.file().NewStyle(&excelize.Style{Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Horizontal: "center"}})
-	b.try(err)
-	b.try(b.file().SetCellStyle(name, "A1", address(2, last), heading))
+	if b.hasStyles() {
+		heading, err := b.file().NewStyle(&excelize.Style{
+			Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Horizontal: "center"},
+		})
+		b.try(err)
+		b.try(b.file().SetCellStyle(name, "A1", address(2, last), heading))
+	}
 	b.try(b.file().SetColWidth(name, "A", columnName(last), 18))
 	b.try(b.file().SetColWidth(name, "B", "B", 70))
 	b.try(b.file().SetPanes(name, &excelize.Panes{Freeze: true, XSplit: 2, YSplit: 2, TopLeftCell: "C3", ActivePane: "bottomRight"}))
