@@ -378,7 +378,7 @@ const story = [
       )
       await laptop.page
         .locator('main section[data-tick="office"]')
-        .getByText('Hộp của cơ quan đã ký biên nhận. Tỉnh chưa ký.')
+        .getByText('Máy chính của cơ quan đã nhận. Tỉnh chưa xác nhận.')
         .waitFor()
       await as.until(
         'unsent on the laptop',

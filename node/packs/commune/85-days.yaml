@@ -1,6 +1,7 @@
 # The national calendar: days off, and days worked in exchange for one. What an office
-# adds for itself are records of the collection office_days. A source that is a news
-# article is a secondary one; "?" marks days that follow from the law by counting.
+# adds for itself are records of the collection office_days. The page shows a source, so it
+# names only the official text. "S" marks a text that is known from the press, such as Công văn 12729 (24h.com.vn,
+# 26/12/2025) and NQ 28/2026 (cafef, 13/01/2026). "?" marks days that follow from the law by counting.
 #
 # For other years, days off are proposed from the holidays. The law gives Tết five days and the
 # National Day two, and the government chooses them each year. The choices here give the days
@@ -36,8 +37,8 @@ days:
   - {day: "2025-09-01", label: {vi: "Quốc khánh (ngày liền kề)", en: "National Day"}, source: "Thông báo 6150/TB-BLĐTBXH", confidence: "V"}
   - {day: "2025-09-02", label: {vi: "Quốc khánh", en: "National Day"}, source: "Bộ luật Lao động, điều 112(1)đ", confidence: "V"}
   - {day: "2026-01-01", label: {vi: "Tết Dương lịch", en: "New Year's Day"}, source: "Bộ luật Lao động, điều 112(1)a", confidence: "V"}
-  - {day: "2026-01-02", label: {vi: "Hoán đổi (làm bù 10/01)", en: "Day off in exchange"}, source: "24h.com.vn 26/12/2025; CV 12729/VPCP-KGVX", confidence: "S"}
-  - {day: "2026-01-10", work: true, label: {vi: "Làm bù (thay 02/01)", en: "Worked in exchange"}, source: "24h.com.vn 26/12/2025; CV 12729/VPCP-KGVX", confidence: "S"}
+  - {day: "2026-01-02", label: {vi: "Hoán đổi (làm bù 10/01)", en: "Day off in exchange"}, source: "Công văn 12729/VPCP-KGVX", confidence: "S"}
+  - {day: "2026-01-10", work: true, label: {vi: "Làm bù (thay 02/01)", en: "Worked in exchange"}, source: "Công văn 12729/VPCP-KGVX", confidence: "S"}
   - {day: "2026-02-16", label: {vi: "Tết Âm lịch", en: "Lunar New Year"}, source: "Thông báo 9441/TB-BNV", confidence: "S"}
   - {day: "2026-02-17", label: {vi: "Tết Âm lịch (mồng 1)", en: "Lunar New Year"}, source: "Thông báo 9441/TB-BNV", confidence: "S"}
   - {day: "2026-02-18", label: {vi: "Tết Âm lịch", en: "Lunar New Year"}, source: "Thông báo 9441/TB-BNV", confidence: "S"}
@@ -50,7 +51,7 @@ days:
   - {day: "2026-08-31", label: {vi: "Hoán đổi (làm bù 22/8)", en: "Day off in exchange"}, source: "Thông báo 9441/TB-BNV", confidence: "S"}
   - {day: "2026-09-01", label: {vi: "Quốc khánh (ngày liền kề)", en: "National Day"}, source: "Thông báo 9441/TB-BNV", confidence: "S"}
   - {day: "2026-09-02", label: {vi: "Quốc khánh", en: "National Day"}, source: "Bộ luật Lao động, điều 112(1)đ", confidence: "V"}
-  - {day: "2026-11-24", label: {vi: "Ngày Văn hóa Việt Nam (không nghỉ bù)", en: "Vietnamese Culture Day"}, source: "NQ 28/2026/QH16, điều 2, từ 01/7/2026; cafef 13/01/2026", confidence: "S"}
+  - {day: "2026-11-24", label: {vi: "Ngày Văn hóa Việt Nam (không nghỉ bù)", en: "Vietnamese Culture Day"}, source: "NQ 28/2026/QH16, điều 2, từ 01/7/2026", confidence: "S"}
   - {day: "2027-01-01", label: {vi: "Tết Dương lịch", en: "New Year's Day"}, source: "Bộ luật Lao động, điều 112(1)a", confidence: "V"}
   - {day: "2027-02-04", label: {vi: "Tết Âm lịch (28 tháng Chạp)", en: "Lunar New Year"}, source: "Thông báo 11483/TB-BNV 09/10/2026", confidence: "S"}
   - {day: "2027-02-05", label: {vi: "Tết Âm lịch (29 tháng Chạp)", en: "Lunar New Year"}, source: "Thông báo 11483/TB-BNV 09/10/2026", confidence: "S"}

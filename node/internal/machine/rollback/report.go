@@ -38,7 +38,7 @@ func (s *Service) Report(ctx context.Context) (r RollbackReport, err error) {
 			"The backup's place has given back all decisions up to %s.", moment(journal.ThroughMS)))
 	}
 	r.CameBack = append(r.CameBack, node.Textf("Các máy khác đã trả lại %d lần lưu của khoảng thời gian đó.",
-		"Saves from that time that other machines have given back: %d.", state.CameBack))
+		"Other machines have given back %d of the saves from that time.", state.CameBack))
 	heard, complete, err := s.heardSince()
 	if err != nil {
 		return r, err

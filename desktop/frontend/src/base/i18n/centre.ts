@@ -98,7 +98,7 @@ const raisedVi = {
   tick: {
     province: 'trung ương đã nhận',
     covered: 'ở trung ương',
-    provinceHint: 'Trung ương đã ký biên nhận.',
+    provinceHint: 'Trung ương đã nhận và lưu.',
     coveredHint: 'Trung ương đã chốt dữ liệu này.',
   },
   figures: {
@@ -144,8 +144,8 @@ const raisedEn: typeof raisedVi = {
   tick: {
     province: 'received by the centre',
     covered: 'at the centre',
-    provinceHint: 'The centre has signed a receipt.',
-    coveredHint: 'Covered by a checkpoint of the centre.',
+    provinceHint: 'The centre has received and saved it.',
+    coveredHint: 'The centre has confirmed it.',
   },
   figures: {
     communes: 'Provinces side by side',

@@ -9,14 +9,14 @@ export const signInVi = {
     submit: 'Đăng nhập',
     working: 'Đang đăng nhập…',
     withCode: 'Đang đăng nhập bằng mã…',
-    codeFailed: 'Mã không đúng hoặc đã hết hạn. Hãy xin mã mới (vungxa signin) hoặc đăng nhập bằng mật khẩu.',
+    codeFailed: 'Mã không đúng hoặc đã hết hạn. Hãy xin người quản trị mã mới hoặc đăng nhập bằng mật khẩu.',
     failed: 'Chưa đăng nhập được',
     expired:
       'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục; những gì đang nhập dở vẫn còn nếu cùng một cán bộ đăng nhập lại.',
     noOfficers: 'Máy này chưa có cán bộ nào. Hãy mở đường dẫn đăng nhập mà chương trình hiện khi khởi động.',
     hint: 'Chưa có hoặc quên mật khẩu? Hãy hỏi người quản trị. Mã trên phiếu thì gõ vào ô Mật khẩu; mã đăng nhập thì gõ vào ô dưới đây.',
     hintKeep:
-      'Quên mật khẩu? Xin người quản trị mã hoặc đường dẫn đăng nhập (vungxa signin) rồi dán vào ô dưới đây. Đừng mở đường dẫn trong thẻ này, kẻo mất nội dung đang nhập dở.',
+      'Quên mật khẩu? Xin người quản trị mã hoặc đường dẫn đăng nhập rồi dán vào ô dưới đây. Đừng mở đường dẫn trong thẻ này, kẻo mất nội dung đang nhập dở.',
     codeLabel: 'Mã hoặc đường dẫn đăng nhập',
     useCode: 'Dùng mã',
     isSlip: 'Đây là mã trên phiếu đăng nhập. Hãy gõ họ tên ở trên, và gõ mã này vào ô Mật khẩu.',
@@ -138,14 +138,14 @@ export const signInEn: typeof signInVi = {
     submit: 'Sign in',
     working: 'Signing in…',
     withCode: 'Using the one-time code…',
-    codeFailed: 'The one-time code can’t be used. Get a new one (vungxa signin) or sign in with a password.',
+    codeFailed: 'The one-time code can’t be used. Ask an administrator for a new one, or sign in with a password.',
     failed: 'Not signed in',
     expired:
       'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
     noOfficers: 'No officer is known on this device. Open it with the one-time link that the program prints.',
     hint: 'No password, or forgotten? Ask an administrator. Type a slip’s code as the password, and a sign-in code below.',
     hintKeep:
-      'Password forgotten? Ask an administrator for a code, or get a one-time link (vungxa signin), and paste it below; opening it in this tab would lose what you were entering.',
+      'Password forgotten? Ask an administrator for a code or a link, and paste it below; opening it in this tab would lose what you were entering.',
     codeLabel: 'Sign-in code or link',
     useCode: 'Use code',
     isSlip: 'This is the code of a sign-in slip. Type your name above, and this code as the password.',
