@@ -33,12 +33,12 @@ func TestUnfinishedForms(t *testing.T) {
 		t.Errorf("another officer sees %v", got)
 	}
 	b.ask("PUT", "/api/v0/drafts/new", map[string]any{"form": map[string]any{"ChuHoSo": strings.Repeat("x", maxDraft)}}).is(413).problem(node.TooLarge)
-	for i := range 20 {
+	for i := range 50 {
 		o.pass(time.Minute)
 		keep(fmt.Sprint(i), "x")
 	}
 	if oldest, next := typed(b, "new"), typed(b, "0"); oldest != nil || next != "x" {
-		t.Errorf("of 21 forms the oldest is %v and the next %v", oldest, next)
+		t.Errorf("of 51 forms the oldest is %v and the next %v", oldest, next)
 	}
 	b.ask("DELETE", "/api/v0/drafts/0", nil).is(204)
 	if got := typed(b, "0"); got != nil {

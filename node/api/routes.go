@@ -3,6 +3,7 @@ package api
 import (
 	"cmp"
 	"context"
+	"crypto/ecdh"
 	"slices"
 	"strings"
 
@@ -60,6 +61,7 @@ func (s *server) caller(session *auth.Session) route.Caller {
 	return route.Caller{
 		Officer: session.Officer, Records: s.sight, Query: s.listQuery,
 		Confirm: func(ctx context.Context, password string) error { return s.Auth.Confirm(ctx, session, password) },
+		Keys:    func() []*ecdh.PrivateKey { return s.Auth.PersonalKeys(session) },
 		Need:    func(ctx context.Context, right schema.Right) error { return need(ctx, right, nil) },
 	}
 }

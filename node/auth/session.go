@@ -1,6 +1,7 @@
 package auth
 
 import (
+	"crypto/ecdh"
 	"crypto/sha256"
 	"crypto/subtle"
 	"encoding/base64"
@@ -41,6 +42,8 @@ type Session struct {
 	used           time.Time // guarded by Auth.mu
 	byCode         bool      // a password may be set without the old one; guarded by Auth.mu
 	done           chan struct{}
+
+	personalKeys []*ecdh.PrivateKey // guarded by Auth.mu
 
 	// These matter only under a policy, and are guarded by Auth.mu.
 	weakPassword bool   // she signed in with a common password, and may replace it without typing it again

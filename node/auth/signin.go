@@ -169,6 +169,9 @@ func (a *Auth) SignInByPassword(ctx context.Context, source, officer, password s
 	if s == nil && err == nil {
 		return nil, Proof{}, a.wrongPassword()
 	}
+	if s != nil {
+		a.addPersonalKey(ctx, s, password)
+	}
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.pace.undo(marks...); s != nil {
@@ -239,6 +242,14 @@ func (a *Auth) verify(ctx context.Context, hash, password string) (bool, error) 
 // SetPassword sets the password of the session's officer. If she has one, current must match it, unless she has just
 // signed in with a code. Her other sessions and unused codes end.
 func (a *Auth) SetPassword(ctx context.Context, s *Session, password, current string) error {
+	err := a.setPassword(ctx, s, password, current)
+	if err == nil {
+		a.addPersonalKey(ctx, s, password)
+	}
+	return err
+}
+
+func (a *Auth) setPassword(ctx context.Context, s *Session, password, current string) error {
 	password, err := checkPassword(password)
 	if err != nil {
 		return err

@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
+	"github.com/vungxa/vungxa/node/internal/office/drafts"
 	"github.com/vungxa/vungxa/node/internal/office/errands"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
@@ -79,6 +80,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.remotePagePart(),
 		d.revokedPart(),
 		d.vault.Part(),
+		(&drafts.Service{Engine: d.engine, Pack: d.Pack, Encrypts: d.vault.Active}).Part(),
 		d.registerLoaderPart(),
 		d.loopStatusPart(),
 		d.connectionLogPart(),
@@ -199,6 +201,7 @@ func describedRoutes() []route.Route {
 		review.Routes(nil),
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
+		drafts.Routes(nil),
 		errands.Routes(nil),
 		numbering.Routes(nil),
 		proposal.Routes(proposal.Config{}),

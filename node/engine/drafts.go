@@ -2,7 +2,9 @@ package engine
 
 import (
 	"cmp"
+	"crypto/ecdh"
 	"encoding/binary"
+	"errors"
 	"strings"
 	"time"
 
@@ -15,7 +17,7 @@ const (
 	localDraft   = "draft"    // officer/key -> the form
 	localDraftAt = "draft-at" // officer/key -> when it was kept, in milliseconds
 
-	draftsEach = 20                  // limit per officer; the oldest is removed
+	draftsEach = 50                  // limit per officer; the oldest is removed
 	draftsLast = 30 * 24 * time.Hour // an abandoned draft expires, because it holds personal data
 )
 
@@ -34,6 +36,53 @@ func (e *Engine) Draft(officer, key string) (form []byte, atMS int64, err error)
 		return err
 	})
 	return form, atMS, err
+}
+
+// StoredDraft is one of an officer's drafts.
+type StoredDraft struct {
+	Key  string
+	Form []byte // nil if it is private, and none of the keys opens it
+	AtMS int64
+}
+
+// Drafts returns an officer's drafts that haven't expired, the newest first. The keys open her private ones, which are
+// encrypted to the first key from then on.
+func (e *Engine) Drafts(officer string, keys []*ecdh.PrivateKey) (drafts []StoredDraft, err error) {
+	var stored []StoredDraft
+	oldest := e.nowMS() - draftsLast.Milliseconds()
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(localDraftAt, func(name string, at []byte) error {
+			key, own := strings.CutPrefix(name, draftName(officer, ""))
+			if !own || len(at) != 8 || int64(binary.BigEndian.Uint64(at)) < oldest {
+				return nil
+			}
+			form, err := tx.Local(localDraft, name)
+			stored = append(stored, StoredDraft{key, form, int64(binary.BigEndian.Uint64(at))})
+			return err
+		})
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range stored {
+		form, exists, err := e.openDraft(draftName(officer, d.Key), d.Form, keys)
+		if err != nil {
+			return nil, err
+		}
+		if exists {
+			drafts = append(drafts, StoredDraft{d.Key, form, d.AtMS})
+		}
+	}
+	order.Sort(drafts, func(a, b StoredDraft) int { return cmp.Compare(b.AtMS, a.AtMS) })
+	return drafts, nil
+}
+
+// replaceDraft changes a draft's bytes and leaves its age. Nil removes the draft.
+func replaceDraft(tx *store.Tx, name string, stored []byte) error {
+	if stored == nil {
+		return errors.Join(tx.DeleteLocal(localDraftAt, name), tx.DeleteLocal(localDraft, name))
+	}
+	return tx.PutLocal(localDraft, name, stored)
 }
 
 // PutDraft durably stores an officer's unsaved form under a key, replacing any earlier one. A nil form deletes the
@@ -81,11 +130,7 @@ func forgetDrafts(tx *store.Tx, officer, written string, now int64) error {
 		}
 	}
 	for _, name := range gone {
-		for _, kind := range []string{localDraftAt, localDraft} {
-			if err == nil {
-				err = tx.DeleteLocal(kind, name)
-			}
-		}
+		err = errors.Join(err, replaceDraft(tx, name, nil))
 	}
 	return err
 }

@@ -156,7 +156,7 @@ func (e *Engine) eraseAside() error {
 // dropDrafts removes the unsaved forms of a rule's record. A permanent rule also removes those about its person.
 func (e *Engine) dropDrafts(rule erasure.Rule) error {
 	marks := draftMarks{{rule.Record.String()}}
-	var gone []string
+	var gone, private []string
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
 		if rule.MissesIn(tx) {
 			return nil
@@ -167,18 +167,28 @@ func (e *Engine) dropDrafts(rule erasure.Rule) error {
 			marks = append(marks, marksOfPerson(c, held.Values)...)
 		}
 		return tx.Locals(localDraft, func(name string, form []byte) error {
-			if marks.match(name + " " + string(form)) {
+			switch _, encrypted := asPrivateDraft(form); {
+			case marks.match(name), !encrypted && marks.match(name+" "+string(form)):
 				gone = append(gone, name)
+			case encrypted && len(marks) > 1:
+				private = append(private, name)
 			}
 			return nil
 		})
 	})
-	if err != nil && node.CodeOf(err) != node.Damaged || len(gone) == 0 {
+	if err != nil && node.CodeOf(err) != node.Damaged || len(gone)+len(private) == 0 {
 		return unlessDamaged(err)
 	}
 	return e.cfg.Store.Update(func(tx *store.Tx) (err error) {
 		for _, name := range gone {
-			err = errors.Join(err, tx.DeleteLocal(localDraftAt, name), tx.DeleteLocal(localDraft, name))
+			err = errors.Join(err, replaceDraft(tx, name, nil))
+		}
+		for _, name := range private {
+			stored, readErr := tx.Local(localDraft, name)
+			if p, ok := asPrivateDraft(stored); ok {
+				err = errors.Join(err, replaceDraft(tx, name, p.withErasure(marks)))
+			}
+			err = errors.Join(err, readErr)
 		}
 		return err
 	})

@@ -8,6 +8,7 @@ package route
 
 import (
 	"context"
+	"crypto/ecdh"
 	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -27,6 +28,8 @@ type Caller struct {
 	Confirm func(ctx context.Context, password string) error
 	// Need refuses her if an administrator has withheld one of the separate rights from her.
 	Need func(context.Context, schema.Right) error
+	// Keys returns the keys that only her password gives. See [auth.Auth.PersonalKeys].
+	Keys func() []*ecdh.PrivateKey
 	// Query checks a list's filters, and returns its query for Records.Search.
 	Query func(ctx context.Context, collection string, search SearchBody) (engine.Query, error)
 }

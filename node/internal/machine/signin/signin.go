@@ -118,7 +118,7 @@ func (s *Service) open() (err error) {
 	if s.Auth, err = auth.New(stored, s.cfg.Now, s.cfg.Rand); err != nil {
 		return err
 	}
-	s.Auth.Neighbours = s.Pairs
+	s.Auth.Neighbours, s.Auth.KeySalt = s.Pairs, s.cfg.Self.Claims.Device.String()
 	if s.cfg.Previous != nil {
 		s.Auth.Succeed(s.cfg.Previous)
 	}

@@ -3,7 +3,9 @@ package erasures_test
 import (
 	"bytes"
 	"context"
+	"crypto/ecdh"
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -281,4 +283,27 @@ func TestAnOrderRemovesTheDraftsOfItsRecordAndItsPerson(t *testing.T) {
 		check(t, err)
 		equal(t, "the draft "+key+" stays", form != nil, key == "other")
 	}
+}
+
+func TestAnOrderRemovesPrivateDraftsBeforeAnybodyReadsThem(t *testing.T) {
+	o := newOffice(t)
+	o.box.Edit("petitions", o.petition, map[string]any{"SoDienThoai": "0912345678"})
+	key := testkit.Must(ecdh.X25519().NewPrivateKey([]byte("thirty-two bytes for a test key.")))
+	drafts := map[string]string{"petitions." + o.petition.String(): "{}", "new": "0912 345 678", "other": "0987654321"}
+	for name, form := range drafts {
+		check(t, o.box.PutPrivateDraft("lan", name, []byte(form), key.PublicKey()))
+	}
+	o.order("")
+	equal(t, "drafts left without her key", len(testkit.Must(o.box.Drafts("lan", nil))), 2)
+	stored, _, err := o.box.Draft("lan", "other")
+	check(t, err)
+	equal(t, "the erased number is readable", strings.Contains(string(stored), "0912345678"), false)
+
+	left := testkit.Must(o.box.Drafts("lan", []*ecdh.PrivateKey{key}))
+	equal(t, "drafts that she gets", len(left), 1)
+	equal(t, "her draft", string(left[0].Form), "0987654321")
+	equal(t, "drafts left in the store", len(testkit.Must(o.box.Drafts("lan", nil))), 1)
+	settled, _, err := o.box.Draft("lan", "other")
+	check(t, err)
+	equal(t, "the erasure's marks have gone", len(settled) < len(stored), true)
 }

@@ -1252,6 +1252,24 @@ export interface paths {
         patch: operations["step-directive"];
         trace?: never;
     };
+    "/api/v0/drafts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The officer's unsaved forms on this machine. */
+        get: operations["drafts"];
+        put?: never;
+        /** Keep an unsaved form for the officer, on this machine alone: up to 40, of 64 KB each, for 30 days. */
+        post: operations["keep-form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/drafts/{key}": {
         parameters: {
             query?: never;
@@ -1261,7 +1279,7 @@ export interface paths {
         };
         /** What the officer has typed into a form and hasn't saved yet. */
         get: operations["draft"];
-        /** Keep what the officer has typed, on this machine alone: it is there after a crash, and when they sign in again. The newest 20 are kept, for 30 days. */
+        /** Keep what the officer has typed, on this machine alone: it is there after a crash, and when they sign in again. The newest 50 are kept, for 30 days. */
         put: operations["keep-draft"];
         post?: never;
         /** Forget it: the form is saved, or given up. */
@@ -6549,6 +6567,34 @@ export interface components {
                 [key: string]: unknown;
             } | null;
         };
+        DraftRequest: {
+            /** @description The page on which the form is. */
+            address: string;
+            /** @description As the page wants it back. */
+            form: {
+                [key: string]: unknown;
+            };
+            /** @description The page's own name of one open form. */
+            key: string;
+            /** @description It opens only when the officer chooses it. */
+            parked?: boolean;
+            /** @description The collection that the form writes to. */
+            register?: string;
+            /** @description The draft that this one continues. It goes if unchanged. */
+            replaces?: components["schemas"]["DraftRevision"];
+            /**
+             * Format: int64
+             * @description Grows with each change. An older one is ignored.
+             */
+            revision: number;
+            /** @description How a list names the draft. */
+            title: string;
+        };
+        DraftRevision: {
+            key: string;
+            /** Format: int64 */
+            revision: number;
+        };
         Due: {
             /**
              * Format: int64
@@ -7597,6 +7643,34 @@ export interface components {
             form: {
                 [key: string]: unknown;
             };
+        };
+        KeptDraft: {
+            /** @description The page on which the form is. */
+            address: string;
+            /**
+             * Format: int64
+             * @description When it was kept.
+             */
+            at_ms: number;
+            /** @description As the page wants it back. */
+            form: {
+                [key: string]: unknown;
+            };
+            key: string;
+            /** @description It is encrypted to a password that wasn't typed in this session. */
+            locked?: boolean;
+            /** @description It opens only when the officer chooses it. */
+            parked?: boolean;
+            /**
+             * Format: int64
+             * @description Grows with each change. An older one is ignored.
+             */
+            revision: number;
+            /** @description How a list names the draft. */
+            title: string;
+        };
+        KeptDrafts: {
+            drafts: components["schemas"]["KeptDraft"][];
         };
         KeyHolder: {
             id: string;
@@ -14449,6 +14523,66 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["DirectivesDirective"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    drafts: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KeptDrafts"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "keep-form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DraftRequest"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
