@@ -273,13 +273,13 @@ const story = [
   ],
 
   [
-    'a typed form asks before it is left, and keeps what was typed',
+    'a typed form asks before it is cancelled, and keeps what was typed',
     async ({ laptop }) => {
       const { page } = laptop
       await page.locator('main h1').focus()
       await page.keyboard.press('e')
       await as.input(laptop, 'Địa chỉ').fill('Bản Phố 2')
-      await page.getByRole('navigation', { name: 'Các mục' }).getByRole('link', { name: 'Sổ khác' }).click()
+      await page.keyboard.press('Escape')
       await page.getByRole('dialog', { name: 'Bỏ những gì vừa nhập?' }).waitFor()
       await page.keyboard.press('Enter')
       await page.getByRole('dialog').waitFor({ state: 'detached' })

@@ -28,7 +28,8 @@ export const scenes = [
       await enter()
       await page.getByText(/đã vào sổ với số đến \d+/).waitFor()
       await accessible(page, 'a repeated document')
-      page.once('dialog', (leaving) => leaving.accept())
+      await page.getByRole('button', { name: 'Hủy' }).click()
+      await page.getByRole('button', { name: 'Bỏ thay đổi' }).click()
       await page.goto(entry)
 
       await page.getByRole('button', { name: 'Soạn văn bản trả lời' }).click()

@@ -69,7 +69,8 @@ export const scenes = [
         () => page.locator('#field-BoPhan').inputValue(),
         (value) => value === 'Phòng Kinh tế',
       )
-      page.once('dialog', (leaving) => leaving.accept())
+      await page.getByRole('button', { name: 'Hủy' }).click()
+      await page.getByRole('button', { name: 'Bỏ thay đổi' }).click()
       await page.goto(`${box.base}/c/dossiers/new`)
       await page.locator('input[name="paper-file"]').setInputFiles(photo)
       await page

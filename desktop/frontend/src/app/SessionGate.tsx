@@ -12,6 +12,7 @@ import {
   type StoredSession,
 } from '../base/api/session'
 import type { SignedIn } from '../base/api/types'
+import { sendUnsentTyping } from '../base/drafts/leaving'
 import { LockGate } from '../machine/protection/LockGate'
 import { SetupPage } from '../joining/setup/SetupPage'
 import { PasswordDialog } from '../machine/signin/PasswordDialog'
@@ -19,7 +20,7 @@ import { SignInPage, type Entry } from '../machine/signin/SignInPage'
 import { Steps } from '../machine/signin/Steps'
 import { LockedContext } from '../base/ui/locked'
 import { useIdle } from './idle'
-import { navigate, paths } from '../base/ui/router'
+import { askBeforeLeaving, navigate, paths } from '../base/ui/router'
 import { SessionProvider } from '../base/ui/session'
 
 export type Phase =
@@ -91,11 +92,16 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }, [locked])
 
   // The pages go at once, whatever the node says; one that can't be told lets the session run out.
-  const end = useCallback(() => void api.signOut().catch(() => undefined), [api])
+  const end = useCallback(() => {
+    sendUnsentTyping()
+    api.signOut().catch(() => undefined)
+  }, [api])
   const signOut = useCallback(() => {
-    end()
-    client.clear()
-    setPhase({ kind: 'out', reason: 'signedOut' })
+    askBeforeLeaving(() => {
+      end()
+      client.clear()
+      setPhase({ kind: 'out', reason: 'signedOut' })
+    })
   }, [end, client])
   const lock = useCallback(() => {
     end()
@@ -104,6 +110,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   useIdle(api, phase.kind === 'in' && phase.session.passwordSet, lock)
 
   const passwordWasSet = () => {
+    api.drafts().catch(() => undefined) // Reading them encrypts her private drafts to the new password.
     setAsking(false)
     setPhase((last) => {
       if (last.kind !== 'in') return last

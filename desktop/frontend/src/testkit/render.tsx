@@ -296,6 +296,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     due: vi.fn(refuse),
     people: vi.fn(() => Promise.resolve([])),
     draft: vi.fn(() => Promise.resolve(null)),
+    drafts: vi.fn(() => Promise.resolve([])),
+    keepForm: vi.fn(() => Promise.resolve(undefined)),
     keepDraft: vi.fn(() => Promise.resolve(undefined)),
     dropDraft: vi.fn(() => Promise.resolve(undefined)),
     attachFile: vi.fn(refuse),

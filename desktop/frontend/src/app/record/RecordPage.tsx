@@ -1,6 +1,7 @@
 // One record: seen, edited, moved on, settled. Also the page of a new one.
 import { Button } from '@mantine/core'
-import { useState, type ReactNode } from 'react'
+import { useEffect, useState, type ReactNode } from 'react'
+import { useSearch } from 'wouter/use-browser-location'
 import { asProblem } from '../../base/api/problem'
 import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../../base/api/queries'
 import type { Collection, CollectionProps, Rec, Values } from '../../base/api/types'
@@ -54,9 +55,17 @@ export function NewPage({ schema, collection }: CollectionProps) {
   }
   const [whole, setWhole] = useState<Values | null>(null)
   const holding = useWhatHolds(collection)
-  if (prefill === null && whole === null && receives(collection))
+  // These registers have a page of their own, so the address says when a reload or a draft needs the whole form.
+  const hasOwnPage = receives(collection) || collection.id === outgoing
+  const begun = prefill !== null || whole !== null
+  const asksForWhole = new URLSearchParams(useSearch()).has('whole')
+  useEffect(() => {
+    if (begun && hasOwnPage) navigate(`${paths.new(collection.id)}?whole`, { replace: true })
+  }, [begun, hasOwnPage, collection.id])
+  if (!begun && !asksForWhole && receives(collection))
     return <ReceptionPage collection={collection} openWhole={setWhole} />
-  if (prefill === null && collection.id === outgoing) return <NewDocumentPage schema={schema} collection={collection} />
+  if (!begun && !asksForWhole && collection.id === outgoing)
+    return <NewDocumentPage schema={schema} collection={collection} />
   if (holding === null) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
@@ -66,6 +75,7 @@ export function NewPage({ schema, collection }: CollectionProps) {
         collection={collection}
         record={null}
         initial={prefill?.values ?? whole ?? holding}
+        begun={begun}
         onSaved={onSaved}
         onCancel={() => navigate(paths.list(collection.id))}
       />
@@ -181,7 +191,7 @@ function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec)
           {t('inbox.resending')}
         </Note>
       )}
-      <RecordForm {...props} initial={prefill?.values} again={prefill?.again} />
+      <RecordForm {...props} initial={prefill?.values} again={prefill?.again} begun={prefill !== null} />
     </>
   )
 }

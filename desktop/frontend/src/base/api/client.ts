@@ -6,6 +6,7 @@ import { batchCalls } from './batches'
 import { benefitCalls } from './benefits'
 import { centreCalls } from './centre'
 import { communeListCalls } from './communeLists'
+import { draftCalls } from './drafts'
 import { duplicateCalls } from './duplicates'
 import { editorCalls } from './editor'
 import { figureCalls } from './figures'
@@ -88,9 +89,6 @@ async function settle<T>(call: Promise<Answer>, onSignedOut: ApiOptions['onSigne
 
 /** A question that was asked anew, or whose page is gone, is not waited for. */
 const until = (signal: AbortSignal | undefined) => (signal === undefined ? {} : { signal })
-
-/** Browsers finish a request after the window has closed only if its body is small: 64 KiB for all of them. */
-const canOutlivePage = (body: object) => JSON.stringify(body).length < 8_000
 
 export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, onSignedOut }: ApiOptions) {
   const send = (request: Request, secret?: string) => {
@@ -305,18 +303,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     due: (body: { procedure: string; received_ms: number; term?: number }) => run(client.POST('/api/v0/due', { body })),
     people: (q: string, signal?: AbortSignal) =>
       run(client.POST('/api/v0/people/search', { body: { q }, ...until(signal) })),
-    /** What this officer has typed into a form and not saved. */
-    draft: async (key: string) =>
-      (await run<{ form: object | null }>(client.GET('/api/v0/drafts/{key}', at({ key })))).form,
-    keepDraft: (key: string, form: object) =>
-      run(
-        client.PUT('/api/v0/drafts/{key}', {
-          ...at({ key }),
-          body: { form: form as Record<string, never> },
-          keepalive: canOutlivePage(form),
-        }),
-      ),
-    dropDraft: (key: string) => run(client.DELETE('/api/v0/drafts/{key}', { ...at({ key }), keepalive: true })),
+    ...draftCalls(client, run),
     attachFile: (c: string, id: string, file: File) =>
       run<Rec>(
         client.POST('/api/v0/collections/{c}/records/{id}/files', {

@@ -1,5 +1,6 @@
 // Calls for the reports that a province asks for and its offices fill in.
 import { at, type Http, type Run, type Schemas } from './calls'
+import { canOutlivePage } from './drafts'
 import { keyed } from './idempotency'
 
 export type Report = Schemas['Report']
@@ -27,7 +28,8 @@ export const reportCalls = (client: Http, run: Run) => ({
     run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),
   reportRows: (id: string, cell: string, from: number) =>
     run(client.GET('/api/v0/reports/{id}/rows', { params: { path: { id }, query: { cell, from } } })),
-  fillReport: (id: string, body: ReportChange) => run(client.PATCH('/api/v0/reports/{id}', { ...at({ id }), body })),
+  fillReport: (id: string, body: ReportChange) =>
+    run(client.PATCH('/api/v0/reports/{id}', { ...at({ id }), body, keepalive: canOutlivePage(body) })),
   sendReport: (id: string, version: string, final: boolean) =>
     run(client.POST('/api/v0/reports/{id}/send', { ...at({ id }), body: { version, final } })),
   remindReport: (id: string) => run(client.POST('/api/v0/reports/{id}/remind', at({ id }))),

@@ -16,6 +16,7 @@ import { editorEn } from './editor'
 import { communeListsEn } from './communeLists'
 import { handbackEn } from './handback'
 import { batchEn } from './batch'
+import { draftsEn } from './drafts'
 import { mergersEn } from './mergers'
 import { openDataEn, postersEn } from './opendata'
 import { rollbackEn } from './rollback'
@@ -420,6 +421,7 @@ export const en: typeof vi = {
   editor: editorEn,
   handback: handbackEn,
   batch: batchEn,
+  drafts: draftsEn,
   mergers: mergersEn,
   ...communeListsEn,
   duplicates: duplicatesEn,

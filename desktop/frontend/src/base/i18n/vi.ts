@@ -16,6 +16,7 @@ import { editorVi } from './editor'
 import { communeListsVi } from './communeLists'
 import { handbackVi } from './handback'
 import { batchVi } from './batch'
+import { draftsVi } from './drafts'
 import { mergersVi } from './mergers'
 import { openDataVi, postersVi } from './opendata'
 import { rollbackVi } from './rollback'
@@ -409,6 +410,7 @@ export const vi = {
   editor: editorVi,
   handback: handbackVi,
   batch: batchVi,
+  drafts: draftsVi,
   mergers: mergersVi,
   ...communeListsVi,
   duplicates: duplicatesVi,

@@ -3,7 +3,7 @@ import type { Collection, Rec, Schema, Values } from '../api/types'
 import { completeDate, hourIn } from '../format/time'
 import { dateKind, findField, fromTyped, listOf, toTyped, type Complaint } from './fields'
 
-/** Field name to typed text. Lives in memory only: a draft is never put into browser storage. */
+/** Field name to typed text. It is never put into browser storage. */
 export type Draft = Record<string, string>
 
 type DraftReading = { values: Values; complaints: Record<string, Complaint> }

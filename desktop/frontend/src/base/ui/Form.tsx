@@ -9,6 +9,9 @@ import {
   type ReactNode,
   type SyntheticEvent,
 } from 'react'
+import { flushSync } from 'react-dom'
+import { DraftNote } from '../drafts/DraftNote'
+import { isAtRisk, type FormDraft } from '../drafts/useKeptDraft'
 import { useLeaveGuard } from './router'
 import { useWords } from '../i18n'
 import { Dialog, type DialogProps } from './Dialog'
@@ -38,7 +41,11 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   cancelLabel?: string
   /** Further buttons, or a remark, after the form's own. */
   actions?: ReactNode
-  /** While true, leaving the page asks first. */
+  /** From `useKeptDraft`. The form says when it continues a draft, and "Hủy" discards it. Closing a dialog keeps it. */
+  draft?: FormDraft
+  /** For a long form: "Hủy" asks before it discards the draft. */
+  confirmCancel?: boolean
+  /** For typing that no draft keeps. While true, leaving the page asks first. */
   dirty?: boolean
   /** False for a long form: only Ctrl+Enter sends it from a field, and its buttons stay in sight. */
   enterSubmits?: boolean
@@ -59,6 +66,8 @@ export function Form({
   onCancel,
   cancelLabel,
   actions,
+  draft,
+  confirmCancel = false,
   dirty = false,
   enterSubmits = true,
   inline = false,
@@ -68,7 +77,12 @@ export function Form({
   ...form
 }: Props) {
   const { t } = useWords()
-  const guard = useLeaveGuard(dirty)
+  const guard = useLeaveGuard(dirty || isAtRisk(draft))
+  const discard = () => {
+    flushSync(() => draft?.discard()) // so that the guard has let go before the page is left
+    onCancel?.()
+  }
+  const cancel = () => (confirmCancel && draft?.changed === true ? guard.ask(discard) : discard())
   const lastFocused = useRef<HTMLElement>(null)
   const justSent = useRef(false)
   const element = useRef<HTMLFormElement>(null)
@@ -105,6 +119,7 @@ export function Form({
           form.onFocus?.(event)
         }}
       >
+        {draft !== undefined && <DraftNote draft={draft} />}
         {children}
         {refused && (
           <div className={css.problem} data-refusal>
@@ -124,7 +139,7 @@ export function Form({
               {busy ? (busyLabel ?? submitLabel ?? t('record.saving')) : (submitLabel ?? t('form.save'))}
             </Button>
             {onCancel !== undefined && (
-              <Button variant="default" size={submitProps?.size ?? 'xs'} onClick={onCancel}>
+              <Button variant="default" size={submitProps?.size ?? 'xs'} data-cancel onClick={cancel}>
                 {cancelLabel ?? t('form.cancel')}
               </Button>
             )}

@@ -92,6 +92,13 @@ export function navigate(to: string, { replace = false, unguarded = false } = {}
   else guard.ask(() => go(to, { replace }))
 }
 
+/** Calls `leave` at once, or after asking if a form would lose its typing. */
+export function askBeforeLeaving(leave: () => void): void {
+  const guard = [...guards].at(-1)
+  if (guard === undefined) leave()
+  else guard.ask(leave)
+}
+
 // The browser has already gone back when it tells us. This listener is older than the router's, so it can restore the
 // address before any page has changed.
 window.addEventListener('popstate', () => {
@@ -105,9 +112,10 @@ window.addEventListener('popstate', () => {
 /** While `dirty`, leaving by link, back button or closing asks first. */
 export function useLeaveGuard(dirty: boolean) {
   const [pending, setPending] = useState<(() => void) | null>(null)
+  const ask = useCallback((leave: () => void) => setPending(() => leave), [])
   useEffect(() => {
     if (!dirty) return
-    const guard: Guard = { address: location.pathname + location.search, ask: (leave) => setPending(() => leave) }
+    const guard: Guard = { address: location.pathname + location.search, ask }
     const warn = (event: BeforeUnloadEvent) => event.preventDefault()
     guards.add(guard)
     window.addEventListener('beforeunload', warn)
@@ -115,13 +123,13 @@ export function useLeaveGuard(dirty: boolean) {
       guards.delete(guard)
       window.removeEventListener('beforeunload', warn)
     }
-  }, [dirty])
+  }, [dirty, ask])
   const stay = useCallback(() => setPending(null), [])
   const leave = useCallback(() => {
     setPending(null)
     pending?.()
   }, [pending])
-  return { asking: pending !== null, stay, leave }
+  return { asking: pending !== null, ask, stay, leave }
 }
 
 type LinkProps = Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'> & { to: string }

@@ -4,6 +4,7 @@ import { useRef, useState } from 'react'
 import { newKey } from '../../base/api/idempotency'
 import { useApi, useNode, useRights, useSchema, useWrite } from '../../base/api/queries'
 import type { Right, Values } from '../../base/api/types'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { splitLines } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
@@ -94,7 +95,8 @@ export function FillDialog({ list, close }: { list: FillableList; close: () => v
   const { t } = useWords()
   const api = useApi()
   const { collection, values, proposed }: Filling = fillings[list]
-  const [typed, setTyped] = useState(proposed.join('\n'))
+  const title = t(`firstSteps.${list}.add`)
+  const [typed, setTyped, draft] = useKeptText({ name: `fill.${list}`, title }, proposed.join('\n'))
   const [wrong, setWrong] = useState<string | null>(null)
   const keys = useRef(new Map<string, string>()) // so that a second try saves no name again
   const save = useWrite(
@@ -109,7 +111,12 @@ export function FillDialog({ list, close }: { list: FillableList; close: () => v
         there.add(comparable(name))
       }
     },
-    { onSuccess: close },
+    {
+      onSuccess: () => {
+        draft.saved()
+        close()
+      },
+    },
   )
   const submit = () => {
     const names = splitLines(typed.replaceAll('\t', ' '))
@@ -119,7 +126,7 @@ export function FillDialog({ list, close }: { list: FillableList; close: () => v
     else save.mutate(names)
   }
   return (
-    <FormDialog title={t(`firstSteps.${list}.add`)} onClose={close} onSubmit={submit} mutation={save}>
+    <FormDialog title={title} draft={draft} onClose={close} onSubmit={submit} mutation={save}>
       <Textarea
         label={t('firstSteps.names')}
         description={t(proposed.length > 0 ? 'firstSteps.proposed' : 'firstSteps.paste')}

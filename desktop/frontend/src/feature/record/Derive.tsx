@@ -6,6 +6,7 @@ import { useSendOnce } from '../../base/api/idempotency'
 import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useLinks, useReadOnly } from '../../base/api/queries'
 import type { Schema, Values } from '../../base/api/types'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { FieldInput } from '../fields/FieldInput'
@@ -34,8 +35,6 @@ export function DeriveButton(props: Props) {
   const { t, label } = useWords()
   const { collection, name, link } = props.target
   const [opened, setOpened] = useState(false)
-  // Kept here, so that closing the form loses no typing.
-  const [typed, setTyped] = useState<Draft>({})
   const links = useLinks(link.to, props.origin, opened)
   const group = links.data?.groups.find((known) => known.collection === collection.id && known.field === name)
   const close = () => setOpened(false)
@@ -71,8 +70,6 @@ export function DeriveButton(props: Props) {
           <DeriveForm
             {...props}
             proposed={{ ...typeIn(collection, group.proposed as Values), ...lines }}
-            typed={typed}
-            setTyped={setTyped}
             close={close}
           />
         )}
@@ -81,17 +78,9 @@ export function DeriveButton(props: Props) {
   )
 }
 
-type FormProps = Props & { proposed: Draft; typed: Draft; setTyped: (typed: Draft) => void; close: () => void }
+type FormProps = Props & { proposed: Draft; close: () => void }
 
-function DeriveForm({
-  schema,
-  target: { collection, name, link },
-  origin,
-  proposed,
-  typed,
-  setTyped,
-  close,
-}: FormProps) {
+function DeriveForm({ schema, target: { collection, name, link }, origin, proposed, close }: FormProps) {
   const { t, label } = useWords()
   const api = useApi()
   const once = useSendOnce()
@@ -99,6 +88,14 @@ function DeriveForm({
   const notice = useNotice()
   const now = useNow()
   const [wrong, setWrong] = useState<Record<string, string>>({})
+  const [typed, setTyped, kept] = useKeptDraft<Draft>(
+    {},
+    {
+      name: `derive.${collection.id}.${name}.${origin}`,
+      register: collection.id,
+      title: label(link.label),
+    },
+  )
   const draft = { ...proposed, ...typed }
   const fields = link.asks.flatMap((asked) => findField(collection, asked) ?? [])
   const create = async (values: Values, key: string) =>
@@ -115,7 +112,7 @@ function DeriveForm({
   const save = useMutation({
     mutationFn: (values: Values) => once(values, (key) => createAll(values, key)),
     onSuccess: () => {
-      setTyped({})
+      kept.saved()
       close()
       notice(`${label(link.label)}.`, t('record.saved'))
     },
@@ -133,6 +130,7 @@ function DeriveForm({
       onSubmit={submit}
       onCancel={close}
       mutation={save}
+      draft={kept}
       errorTitle={t('problem.notSaved')}
       submitLabel={label(link.label)}
       busyLabel={t('record.saving')}

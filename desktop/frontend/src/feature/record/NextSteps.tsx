@@ -5,6 +5,8 @@ import { useState, type ComponentProps, type MouseEvent } from 'react'
 import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useRecord } from '../../base/api/queries'
 import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../../base/api/types'
+import { paths } from '../../base/ui/router'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
 import { FieldInput } from '../fields/FieldInput'
@@ -113,7 +115,7 @@ export function useTakeStep({
           task={task}
           error={step.error}
           saving={step.isPending}
-          go={(values) => step.mutate({ move: chosen, values })}
+          go={(values, onSaved) => step.mutate({ move: chosen, values, onSaved })}
           close={() => setChosen(null)}
         />
       )}
@@ -128,7 +130,7 @@ function useStep(record: Stepping, done: () => void) {
   const accept = useAcceptRecord()
   const notice = useNotice()
   return useMutation({
-    mutationFn: async ({ move, values }: { move: Move; values: Values }) => {
+    mutationFn: async ({ move, values }: { move: Move; values: Values; onSaved?: () => void }) => {
       const said = { version: record.version, values }
       const saved = await (move.id === ''
         ? api.change(record.collection, record.id, said)
@@ -138,7 +140,8 @@ function useStep(record: Stepping, done: () => void) {
         move.slip === '' ? null : await api.printSlip(record.collection, record.id, move.slip).catch(() => null)
       return { saved, move, slip }
     },
-    onSuccess: ({ saved, move, slip }) => {
+    onSuccess: ({ saved, move, slip }, { onSaved }) => {
+      onSaved?.()
       accept(saved)
       done()
       // The number comes later, from the machine that holds the series.
@@ -155,7 +158,7 @@ type DialogProps = Props & {
   task: Subject | undefined
   error: unknown
   saving: boolean
-  go: (values: Values) => void
+  go: (values: Values, onSaved: () => void) => void
   close: () => void
 }
 
@@ -168,17 +171,26 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     // An officer is chosen from the list, because a mistyped name would give the work to nobody.
     .map((field): Field => (field.name === collection.assigned && field.list ? { ...field, type: 'code' } : field))
   const [proposed] = useState<Draft>(() => typeIn(collection, move.values))
-  const [entered, setDraft] = useState(proposed)
+  const [edits, setEdits, kept] = useKeptDraft<Draft>(
+    {},
+    {
+      name: `step.${record.id}.${move.id}`,
+      register: collection.id,
+      title: dotted(label(move.label), task?.who || label(collection.label)),
+      address: paths.record(collection.id, record.id),
+    },
+  )
+  const entered = { ...proposed, ...edits }
   const written = useWrittenAnswer(schema, record, move.asks.includes(answerField))
   const draft = written === '' ? entered : { [answerField]: written, ...entered }
   const caution = useCaution(collection, record, move)
   const [wrong, setWrong] = useState<Record<string, string>>({})
-  const type = (name: string, text: string) => setDraft((last) => ({ ...last, [name]: text }))
+  const type = (name: string, text: string) => setEdits((last) => ({ ...last, [name]: text }))
   const problem = error === null ? null : asProblem(error)
   const said = problem === null ? { fields: {}, others: [] } : placeErrors(collection, problem)
   const submit = () => {
     const typed = now === null ? draft : completeDraft(collection, draft, now)
-    setDraft(typed)
+    setEdits(Object.fromEntries(Object.keys(edits).map((name) => [name, typed[name] ?? ''])))
     // What stands there as proposed isn't said: the node knows the time by then, and dates follow from what is said.
     const answered = fields.filter(
       ({ name }) => move.asks.includes(name) || (typed[name] ?? '') !== (proposed[name] ?? ''),
@@ -189,7 +201,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     )
     setWrong(complaintTexts(complaints, t))
     if (Object.keys(complaints).length === 0 && !saving)
-      go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])))
+      go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])), kept.saved)
   }
   const errors: Record<string, string> = { ...said.fields, ...wrong }
   const codeField = findField(collection, collection.code ?? '')
@@ -198,6 +210,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     <FormDialog
       title={dotted(label(move.label), task?.who || code)}
       onClose={close}
+      draft={kept}
       data-step={move.id}
       onSubmit={submit}
       busy={saving || caution.loading}

@@ -36,24 +36,30 @@ type Props = {
   initial?: Values | undefined
   /** Fields that are saved again even as they are: what was saved of them wasn't taken. */
   again?: string[] | undefined
+  /** `initial` is unsaved typing from elsewhere, which no earlier draft replaces. */
+  begun?: boolean
   onSaved: (record: Rec) => void
   onCancel: () => void
 }
 
-export function RecordForm({ schema, collection, record, initial, again, onSaved, onCancel }: Props) {
+export function RecordForm({ schema, collection, record, initial, again, begun, onSaved, onCancel }: Props) {
   const { t } = useWords()
   const [openedOn] = useState(record)
-  const form = useRecordForm(schema, collection, openedOn, onSaved, initial, again)
+  const form = useRecordForm(schema, collection, openedOn, onSaved, { initial, again, begun })
   useSaveKeys(form.submit)
-  useKey((event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(), onCancel)
   const ref = useFocusOnOpen()
+  useKey(
+    (event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(),
+    () => ref.current?.querySelector<HTMLElement>('[data-cancel]')?.click(),
+  )
   return (
     <Form
       ref={ref}
       onSubmit={form.submit}
       onCancel={onCancel}
       busy={form.saving}
-      dirty={form.dirty}
+      draft={form.draft}
+      confirmCancel
       enterSubmits={false}
       submitProps={{ size: 'sm' }}
       actions={
@@ -62,7 +68,7 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         </span>
       }
     >
-      {openedOn !== null && record !== null && record.version !== openedOn.version && (
+      {record !== null && record.version !== form.version && (
         <Note tone="wait" title={t('record.changedElsewhere')}>
           {t('record.changedElsewhereHint')}
         </Note>

@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec } from '../../base/api/types'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -44,11 +45,17 @@ function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; la
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()
-  const [reason, setReason] = useState('')
+  const title = takeBackTitle(step, t, language)
+  const [reason, setReason, draft] = useKeptText({
+    name: `take-back.${record.id}.${id}`,
+    register: record.collection,
+    title,
+  })
   const [tried, setTried] = useState(false)
   const takeBack = useMutation({
     mutationFn: () => api.takeBack(record.collection, record.id, { step: id, reason }),
     onSuccess: (saved) => {
+      draft.saved()
       accept(saved)
       notice(t('takeBack.done'), t('record.saved'))
       close()
@@ -57,7 +64,8 @@ function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; la
   const given = reason.trim() !== ''
   return (
     <FormDialog
-      title={takeBackTitle(step, t, language)}
+      title={title}
+      draft={draft}
       onClose={close}
       onSubmit={() => (given ? takeBack.mutate() : setTried(true))}
       mutation={takeBack}

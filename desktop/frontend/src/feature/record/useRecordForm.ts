@@ -1,10 +1,12 @@
 // The life of one form: opened on a version, typed into, read, sent, and kept as typed when that fails.
 import { useMutation } from '@tanstack/react-query'
-import { useCallback, useMemo, useState } from 'react'
-import { useSendOnce } from '../../base/api/idempotency'
+import { useState } from 'react'
+import { isKeyUsed, newKey } from '../../base/api/idempotency'
 import { asProblem, type Problem } from '../../base/api/problem'
 import { useAcceptRecord, useApi, useChange } from '../../base/api/queries'
 import type { Collection, Rec, Schema, Values } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
+import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { doubtsAboutDocument, incoming } from '../../office/numbering/doubts'
@@ -16,6 +18,7 @@ import {
   readNew,
   typeField,
   typeIn,
+  type Draft,
 } from '../../base/schema/draft'
 import { complaintTexts, placeErrors } from './complaints'
 import { useSecondLook, type Doubt } from './useSecondLook'
@@ -29,12 +32,28 @@ export type FormState = {
   others: string[]
   /** Counts failed tries, so that the page can move the focus to what is wrong each time. */
   failures: number
-  dirty: boolean
   saving: boolean
   nothingChanged: boolean
   /** What the last try has pointed out instead of saving. */
   doubts: Doubt[]
   submit: () => void
+}
+
+type Typing = {
+  /** Only the fields that differ from the record, so that a colleague's change of another field stays. */
+  edits: Draft
+  /** The version that the first edit was made on. The node keeps both values of a field that has changed since. */
+  version: Rec['version'] | null
+  /** A new record's idempotency key, so that a draft which comes back after its save makes no second record. */
+  key: string
+}
+
+type Beginning = {
+  initial?: Values | undefined
+  /** Fields that are saved again even as they are. */
+  again?: string[] | undefined
+  /** `initial` is the officer's own unsaved typing, so it is a draft from the start. */
+  begun?: boolean | undefined
 }
 
 /** `record` is what the form was opened on (null for a new one); later versions don't touch it. */
@@ -43,18 +62,33 @@ export function useRecordForm(
   collection: Collection,
   record: Rec | null,
   onSaved: (record: Rec) => void,
-  initial: Values = {},
-  again: string[] = [],
-): FormState {
-  const { t } = useWords()
+  { initial = {}, again = [], begun = false }: Beginning = {},
+): FormState & { draft: FormDraft; version: Rec['version'] | null } {
+  const { t, label } = useWords()
   const api = useApi()
   const change = useChange()
-  const once = useSendOnce()
   const accept = useAcceptRecord()
   const now = useNow()
   const look = useSecondLook()
   const [opened] = useState(() => ({ record, draft: openDraft(collection, record) }))
-  const [draft, setDraft] = useState(() => ({ ...opened.draft, ...typeIn(collection, initial) }))
+  const editsIn = (typed: Draft): Draft =>
+    Object.fromEntries(changedFields(opened.draft, typed).map((name) => [name, typed[name] ?? '']))
+  const [first] = useState<Typing>(() => ({
+    edits: editsIn(typeIn(collection, initial)),
+    version: record?.version ?? null,
+    key: newKey(),
+  }))
+  const [typing, setTyping, kept] = useKeptDraft(first, {
+    name: `record.${collection.id}.${record?.id ?? 'new'}`,
+    register: collection.id,
+    title: ({ edits }) => dotted(label(collection.label), record?.title ?? edits[collection.title]),
+    worthKeeping: ({ edits }) =>
+      begun || changedFields(first.edits, edits).length + changedFields(edits, first.edits).length > 0,
+    begun,
+  })
+  const draft = { ...opened.draft, ...typing.edits }
+  const setDraft = (next: (last: Draft) => Draft) =>
+    setTyping((last) => ({ ...last, edits: editsIn(next({ ...opened.draft, ...last.edits })) }))
   const [errors, setErrors] = useState<Record<string, string>>({})
   const [others, setOthers] = useState<string[]>([])
   const [failures, setFailures] = useState(0)
@@ -63,17 +97,20 @@ export function useRecordForm(
   const save = useMutation({
     mutationFn: (values: Values) =>
       opened.record === null
-        ? once(values, (key) => api.create(collection.id, values, key))
+        ? api.create(collection.id, values, typing.key)
         : change(collection.id, opened.record.id, {
-            version: opened.record.version,
+            version: typing.version ?? opened.record.version,
             values,
             ...(again.length > 0 ? { again: true } : {}),
           }),
     onSuccess: (saved) => {
+      kept.saved()
       accept(saved)
       onSaved(saved)
     },
     onError: (error) => {
+      // She is told that an earlier attempt was saved, and may save this as another record.
+      if (opened.record === null && isKeyUsed(error)) setTyping((last) => ({ ...last, key: newKey() }))
       const placed = placeErrors(collection, asProblem(error))
       setErrors(placed.fields)
       setOthers(placed.others)
@@ -81,24 +118,21 @@ export function useRecordForm(
     },
   })
 
-  const type = useCallback(
-    (name: string, text: string) => {
-      setDraft((last) => typeField(schema, collection, last, name, text))
-      setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
-      setNothingChanged(false)
-    },
-    [schema, collection],
-  )
+  const type = (name: string, text: string) => {
+    setDraft((last) => typeField(schema, collection, last, name, text))
+    setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
+    setNothingChanged(false)
+  }
 
-  const dirty = useMemo(() => changedFields(opened.draft, draft).length > 0, [opened, draft])
+  const dirty = changedFields(opened.draft, draft).length > 0
 
   const submit = () => {
-    if (save.isPending) return
+    if (save.isPending || save.isSuccess) return
     save.reset()
     setOthers([])
     if (opened.record !== null && !dirty && again.length === 0) return setNothingChanged(true)
     const typed = now === null ? draft : completeDraft(collection, draft, now)
-    setDraft(typed)
+    setDraft(() => typed)
     const reading =
       opened.record === null
         ? readNew(schema, collection, typed)
@@ -118,7 +152,8 @@ export function useRecordForm(
     problem: save.error === null ? null : asProblem(save.error),
     others,
     failures,
-    dirty: dirty && !save.isSuccess,
+    draft: kept,
+    version: typing.version,
     saving: save.isPending,
     nothingChanged,
     doubts: look.doubts,

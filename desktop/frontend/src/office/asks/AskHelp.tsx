@@ -3,6 +3,7 @@ import { useHotkeys } from '@mantine/hooks'
 import { useState } from 'react'
 import type { HelpRequest } from '../../base/api/asks'
 import { useApi, useNode } from '../../base/api/queries'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { isQuiet } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
 import { Chip } from '../../base/ui/Chip'
@@ -20,11 +21,9 @@ const whereabouts = () => location.pathname.replace(/[^/]{20,}/g, '…').slice(0
 
 export function AskHelp() {
   const { t } = useWords()
-  const api = useApi()
   const alone = useNode().data?.province === ''
   const helps = useOfficeAsks().data?.helps ?? []
   const [opened, setOpened] = useState(false)
-  const [text, setText] = useState('')
   useHotkeys([['F1', () => setOpened(opened || !isQuiet())]], [])
   return (
     <>
@@ -33,14 +32,7 @@ export function AskHelp() {
       </button>
       <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.help.title')}>
         {alone && <Note tone="wait">{t('asks.help.alone')}</Note>}
-        <Write
-          label={t('asks.help.what')}
-          hint={t('asks.help.hint')}
-          button={t('asks.help.send')}
-          text={text}
-          onText={setText}
-          send={(key) => api.askHelp(text, whereabouts(), key)}
-        />
+        <Question />
         <div aria-live="polite">
           {helps.map((help) => (
             <OwnHelp key={help.id} help={help} />
@@ -48,6 +40,23 @@ export function AskHelp() {
         </div>
       </Dialog>
     </>
+  )
+}
+
+function Question() {
+  const { t } = useWords()
+  const api = useApi()
+  const [text, setText, draft] = useKeptText({ name: 'help', title: t('asks.help.title') })
+  return (
+    <Write
+      label={t('asks.help.what')}
+      hint={t('asks.help.hint')}
+      button={t('asks.help.send')}
+      text={text}
+      onText={setText}
+      draft={draft}
+      send={(key) => api.askHelp(text, whereabouts(), key)}
+    />
   )
 }
 

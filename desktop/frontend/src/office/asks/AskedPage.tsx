@@ -2,6 +2,7 @@
 import { useState } from 'react'
 import type { Ask } from '../../base/api/asks'
 import { useApi, useRights } from '../../base/api/queries'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { Link, paths } from '../../base/ui/router'
 import noteCss from '../../base/ui/note.module.css'
@@ -57,7 +58,7 @@ function Reply({ ask }: { ask: Ask }) {
   const { t } = useWords()
   const api = useApi()
   const notice = useNotice()
-  const [text, setText] = useState('')
+  const [text, setText, draft] = useKeptText({ name: `reply.${ask.id}`, title: t('asks.reply') })
   const [adding, setAdding] = useState(false)
   // What is being typed stays when a colleague replies first.
   if (!ask.open && !adding && text === '')
@@ -82,6 +83,7 @@ function Reply({ ask }: { ask: Ask }) {
       ready={typed || onlyRead}
       text={text}
       onText={setText}
+      draft={draft}
       send={send}
     />
   )

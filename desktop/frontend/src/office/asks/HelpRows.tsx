@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { HelpRequest } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
@@ -57,29 +58,40 @@ export function HelpRows({ helps }: { helps: HelpRequest[] }) {
 
 function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
   const { t } = useWords()
-  const api = useApi()
-  const notice = useNotice()
   const [opened, setOpened] = useState(false)
-  const [text, setText] = useState('')
-  const open = () => {
-    if (text === '') setText(help.answer)
-    setOpened(true)
-  }
-  const send = async () => {
-    await api.answerHelp(help.id, text)
-    setOpened(false)
-    notice(t('asks.queued'))
-  }
   return (
     <>
-      <Button variant="default" onClick={open}>
+      <Button variant="default" onClick={() => setOpened(true)}>
         {t(help.answer === '' ? 'asks.reply' : 'asks.help.correct')}
       </Button>
       <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={`${t('asks.help.title')}: ${commune}`}>
         <Said text={help.text} by={t('asks.help.onPage', { by: help.by, page: help.page })} at={help.at_ms} />
         {help.machine !== undefined && <MachineFacts machine={help.machine} open />}
-        <Write label={t('asks.reply')} button={t('asks.sendReply')} text={text} onText={setText} send={send} />
+        <Reply help={help} close={() => setOpened(false)} />
       </Dialog>
     </>
+  )
+}
+
+function Reply({ help, close }: { help: HelpRequest; close: () => void }) {
+  const { t } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  const [text, setText, draft] = useKeptText({ name: `help.${help.id}`, title: t('asks.reply') }, help.answer)
+  const send = async () => {
+    await api.answerHelp(help.id, text)
+    draft.saved()
+    close()
+    notice(t('asks.queued'))
+  }
+  return (
+    <Write
+      label={t('asks.reply')}
+      button={t('asks.sendReply')}
+      text={text}
+      onText={setText}
+      draft={draft}
+      send={send}
+    />
   )
 }

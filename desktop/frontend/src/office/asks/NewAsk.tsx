@@ -3,6 +3,7 @@ import { Button, Group, Radio } from '@mantine/core'
 import { useState } from 'react'
 import type { Ask } from '../../base/api/asks'
 import { useApi } from '../../base/api/queries'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { dayMs, officeDay, readDay, showDate } from '../../base/format/time'
@@ -27,7 +28,7 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
   const joined = useJoined().data?.length ?? 0
   const [opened, setOpened] = useState(first !== undefined)
   const [kind, setKind] = useState(first ?? 'question')
-  const [text, setText] = useState('')
+  const [text, setText, draft] = useKeptText({ name: 'ask', title: t('asks.new') })
   const [to, setTo] = useState(communes)
   const [typedDue, setDue] = useState<string | null>(null)
   useShortcuts({ n: () => setOpened(true) })
@@ -63,6 +64,7 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
           ready={due !== null && (byMachine || text.trim() !== '')}
           text={text}
           onText={setText}
+          draft={draft}
           send={send}
         >
           <CommunePicker value={to} onChange={setTo} />

@@ -2,6 +2,7 @@
 import { Textarea } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
+import type { FormDraft } from '../../base/drafts/useKeptDraft'
 import { Form } from '../../base/ui/Form'
 import css from './asks.module.css'
 import { useSend } from './queries'
@@ -12,18 +13,16 @@ type Props = {
   button: string
   text: string
   onText: (text: string) => void
+  draft: FormDraft
   /** Whether it can be sent; by default, once something is typed. */
   ready?: boolean
   send: (idempotencyKey: string) => Promise<unknown>
   children?: ReactNode
 }
 
-export function Write({ label, hint, button, text, onText, ready = text.trim() !== '', send, children }: Props) {
+export function Write({ label, hint, button, text, onText, draft, ready = text.trim() !== '', send, children }: Props) {
   const once = useSendOnce()
-  const sending = useSend(
-    () => once(text, send),
-    () => onText(''),
-  )
+  const sending = useSend(() => once(text, (key) => send(key).then(draft.discard)))
   const keys = (
     <span className={css.keys}>
       <kbd>Ctrl</kbd>+<kbd>Enter</kbd>
@@ -32,6 +31,7 @@ export function Write({ label, hint, button, text, onText, ready = text.trim() !
   return (
     <Form
       mutation={sending}
+      draft={draft}
       disabled={!ready}
       enterSubmits={false}
       submitLabel={button}

@@ -48,9 +48,11 @@ function Entry({ schema, collection, fields, fees, onSaved }: Props & { fees: Va
   const { officer } = useSession().session
   const usual = books[collection.id]?.setting ?? ''
   const form = useRecordForm(schema, collection, null, onSaved, {
-    [fields.officer]: officer.name,
-    [fields.fee]: fees[usual] ?? null,
-    ...(findField(collection, kindField) === undefined ? {} : { [kindField]: usual }),
+    initial: {
+      [fields.officer]: officer.name,
+      [fields.fee]: fees[usual] ?? null,
+      ...(findField(collection, kindField) === undefined ? {} : { [kindField]: usual }),
+    },
   })
   const type = (name: string, typed: string) => {
     form.type(name, typed)
@@ -59,7 +61,7 @@ function Entry({ schema, collection, fields, fees, onSaved }: Props & { fees: Va
   const names = collection.asks ?? [fields.name, fields.paper, fields.fee]
   return (
     <Card>
-      <Form onSubmit={form.submit} busy={form.saving} dirty={form.dirty && form.typed(fields.name) !== ''}>
+      <Form onSubmit={form.submit} busy={form.saving} draft={form.draft}>
         <FormErrors collection={collection} form={form} />
         <div className={css.entry}>
           {names

@@ -5,6 +5,8 @@ import { useRef, useState, type KeyboardEvent } from 'react'
 import { newKey } from '../../base/api/idempotency'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { CollectionProps, NextCopy, Rec, Values } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useSession } from '../../base/ui/session'
 import { useWords } from '../../base/i18n'
 import { findField, listOf } from '../../base/schema/fields'
@@ -17,9 +19,10 @@ import { useMoney } from './money'
 
 const order = ['name', 'paper', 'pages', 'copies'] as const
 type Part = (typeof order)[number]
-type Draft = Record<Part, string>
+/** `key` is the row's idempotency key. `previous` is the name that the last row left behind, which nobody typed. */
+type Draft = Record<Part | 'key' | 'previous', string>
 
-const empty: Draft = { name: '', paper: '', pages: '1', copies: '1' }
+const empty: Draft = { name: '', paper: '', pages: '1', copies: '1', key: '', previous: '' }
 
 type Props = CollectionProps & {
   fields: CopiesFields
@@ -30,11 +33,15 @@ type Props = CollectionProps & {
 }
 
 export function NewCopy({ schema, collection, fields, next, rows, last, onSaved }: Props) {
-  const { t, language } = useWords()
+  const { t, label, language } = useWords()
   const { money } = useMoney()
   const { officer } = useSession().session
-  const [draft, setDraft] = useState(empty)
-  const [rowKey, setRowKey] = useState(newKey)
+  const [draft, setDraft, kept] = useKeptDraft(empty, {
+    name: `copy.${collection.id}`,
+    register: collection.id,
+    title: ({ name }) => dotted(label(collection.label), name),
+    worthKeeping: ({ name, paper, previous }) => paper !== '' || (name !== '' && name !== previous),
+  })
   const [marked, setMarked] = useState(0)
   const [lacks, setLacks] = useState<Part | null>(null)
   const form = useRef<HTMLFormElement>(null)
@@ -52,7 +59,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
   const fee = feeOf(next.fee, Number(draft.pages), Number(draft.copies))
   const type = (change: Partial<Draft>) => {
     setLacks(null)
-    setDraft((now) => ({ ...now, ...change }))
+    setDraft((now) => ({ ...now, ...change, key: now.key || newKey() }))
   }
   const goTo = (part: Part) => {
     const input = form.current?.querySelector<HTMLInputElement>(`[name="${part}"]`)
@@ -81,10 +88,9 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
         [fields.fee]: fee,
         [fields.officer]: officer.name,
       },
-      rowKey,
+      draft.key,
     )
-    setRowKey(newKey())
-    setDraft({ ...empty, name: draft.name })
+    setDraft({ ...empty, name: draft.name, previous: draft.name })
     goTo('name')
   }
   const onKey = (event: KeyboardEvent) => {
@@ -132,13 +138,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
         </ProblemNote>
       ))}
       <Card flush>
-        <Form
-          ref={form}
-          onSubmit={submit}
-          onKeyDown={onKey}
-          dirty={draft.paper !== '' || failed.length > 0}
-          submitLabel={null}
-        >
+        <Form ref={form} onSubmit={submit} onKeyDown={onKey} draft={kept} dirty={failed.length > 0} submitLabel={null}>
           <div className={css.row}>
             <TextInput {...field('name')} autoFocus onChange={(event) => type({ name: event.currentTarget.value })} />
             <TextInput

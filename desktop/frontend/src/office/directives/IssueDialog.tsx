@@ -5,6 +5,8 @@ import { useState } from 'react'
 import { dimensions, type Card, type DirectiveDraft, type Question } from '../../base/api/figures'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useRights, useSchema } from '../../base/api/queries'
+import { dotted } from '../../base/format/text'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { navigate, paths } from '../../base/ui/router'
 import { officeDay, plusDays, readDay, showDate } from '../../base/format/time'
 import { showPeriod } from '../kpi/periods'
@@ -41,7 +43,6 @@ export function IssueButton({
   const province = useAtProvince()
   const may = useDirectives(0, useRights().may('write')).data?.may_issue === true
   const [open, setOpen] = useState(false)
-  const [changed, setChanged] = useState<Partial<Typed>>({}) // outlives the dialog: Escape loses nothing
   if (!may || now === null) return null
   const unit = province ? question.commune : question.key === '-' ? undefined : question.key
   const proposed: Typed = {
@@ -59,14 +60,7 @@ export function IssueButton({
       <Button onClick={() => setOpen(true)}>
         {communes ? t('directives.issueTo', { n: communes.length }) : t('directives.issue')}
       </Button>
-      {open && (
-        <IssueDialog
-          now={now}
-          typed={{ ...proposed, ...changed }}
-          type={(change) => setChanged((last) => ({ ...last, ...change }))}
-          close={() => setOpen(false)}
-        />
-      )}
+      {open && <IssueDialog now={now} proposed={proposed} close={() => setOpen(false)} />}
     </>
   )
 }
@@ -87,17 +81,7 @@ function draftOf(typed: Typed, now: number): DirectiveDraft {
   }
 }
 
-function IssueDialog({
-  now,
-  typed,
-  type,
-  close,
-}: {
-  now: number
-  typed: Typed
-  type: (change: Partial<Typed>) => void
-  close: () => void
-}) {
+function IssueDialog({ now, proposed, close }: { now: number; proposed: Typed; close: () => void }) {
   const { t, label, amount } = useFigureWords()
   const api = useApi()
   const once = useSendOnce()
@@ -105,6 +89,17 @@ function IssueDialog({
   const province = useAtProvince()
   const lists = useSchema().data?.code_lists
   const [tried, setTried] = useState(false)
+  const [changed, setChanged, kept] = useKeptDraft<Partial<Typed>>(
+    {},
+    {
+      name: ['directive', ...proposed.figures].join('.'),
+      title: ({ text }) => dotted(t('directives.issue'), text),
+    },
+  )
+  const typed = { ...proposed, ...changed }
+  // A draft keeps the units that it was worded for, even if the page shows others when it is opened again.
+  const type = (change: Partial<Typed>) =>
+    setChanged((last) => ({ by: typed.by, units: typed.units, ...last, ...change }))
   const draft = draftOf(typed, now)
   const asked = {
     ...draft,
@@ -117,6 +112,7 @@ function IssueDialog({
   const issue = useMutation({
     mutationFn: () => once(draft, (key) => api.issueDirective(draft, key)),
     onSuccess: ({ collection, id }) => {
+      kept.saved()
       void client.invalidateQueries({ queryKey: ['kpis'] })
       navigate(paths.record(collection, id))
     },
@@ -147,6 +143,7 @@ function IssueDialog({
       title={t('directives.issue')}
       onClose={close}
       mutation={issue}
+      draft={kept}
       submitLabel={t('directives.send')}
       onSubmit={submit}
     >

@@ -8,7 +8,8 @@ import { useApi } from '../../base/api/queries'
 import { navigate, paths } from '../../base/ui/router'
 import { definitionsKey, useDefinitions } from '../definitions/queries'
 import { useWords } from '../../base/i18n'
-import { useKeptDraft } from '../reception/useKeptDraft'
+import { DraftNote } from '../../base/drafts/DraftNote'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { Form, FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded, Page } from '../../base/ui/Page'
@@ -54,14 +55,19 @@ export function EditorPage({ id }: { id?: string }) {
 }
 
 function Session({ catalog, start, draftKey }: { catalog: Catalog; start: Work; draftKey: string }) {
-  const { draft: work, set, kept } = useKeptDraft(draftKey, start, isUnsaved)
+  const [work, setWork, draft] = useKeptDraft(start, {
+    name: draftKey,
+    title: ({ definition }) => definition?.label ?? '',
+    worthKeeping: isUnsaved,
+  })
+  const set = (change: Partial<Work>) => setWork((last) => ({ ...last, ...change }))
   const file = useFile((definition, revision) => {
     // A list replaces the fields of this register, but a YAML file with an id is that register.
-    const own = definition.id === '' ? { definition: { ...definition, id: work?.definition?.id ?? '' } } : undefined
+    const own = definition.id === '' ? { definition: { ...definition, id: work.definition?.id ?? '' } } : undefined
     set({ ...(own ?? { definition, revision: revision ?? '' }), unsaved: true })
   })
-  const detail = useDetail(catalog, work?.definition?.id).data ?? null
-  if (work === null) return <Reading />
+  const detail = useDetail(catalog, work.definition?.id).data ?? null
+  if (!draft.ready) return <Reading />
   const { definition } = work
   // The fields of a register that was sent, or of a built-in one, can't be replaced by a list's.
   const takesFile = (detail?.version ?? 0) === 0 && !catalog.built_in.some(({ id }) => id === definition?.id)
@@ -73,12 +79,14 @@ function Session({ catalog, start, draftKey }: { catalog: Catalog; start: Work; 
   }
   return (
     <div className={css.dropArea} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <DraftNote draft={draft} />
       {definition === null ? (
         <Start file={file} begin={(named) => set({ definition: named, unsaved: true })} />
       ) : (
         <Editor
           key={file.dropped?.read}
-          {...{ catalog, detail, start, work, definition, set, kept, file, takesFile }}
+          {...{ catalog, detail, start, work, definition, set, file, takesFile }}
+          kept={draft.kept}
         />
       )}
     </div>

@@ -77,7 +77,6 @@ function PreviewForm({ schema: own, checked, sources }: Props) {
     problem: null,
     others: [],
     failures: 0,
-    dirty: false,
     saving: false,
     nothingChanged: false,
     doubts: [],

@@ -42,11 +42,11 @@ it('removes a field with the counts that depend on it, and keeps one that was on
 })
 
 it('shows a refusal at its field, and keeps nothing of the dropped rows', async () => {
-  const keepDraft = vi.fn<Api['keepDraft']>(() => Promise.resolve(undefined))
+  const keepForm = vi.fn<Api['keepForm']>(() => Promise.resolve(undefined))
   const sources = [{ field: 1, sample: 'Giàng A Thử' }]
   const problems = [{ field: 2, message: { vi: 'Đã có ô này.', en: 'It exists.' } }]
   const api = fakeApi({
-    keepDraft,
+    keepForm,
     definitions: () => Promise.resolve({ registers: [], built_in: [], waves: false }),
     proposeDefinition: () =>
       Promise.resolve({ definition: houses, sources, rows: 1, skipped: 0, dropped: [], sheet: '', sheets: [] }),
@@ -59,7 +59,9 @@ it('shows a refusal at its field, and keeps nothing of the dropped rows', async 
   await within(container.querySelector('[data-field="2"]') as HTMLElement).findByText('Đã có ô này.')
   expect(screen.getByRole('button', { name: 'Gửi cả tỉnh' })).toHaveProperty('disabled', true)
   unmount()
-  await waitFor(() => expect(keepDraft.mock.lastCall?.[1]).toEqual({ definition: houses, revision: '', unsaved: true }))
+  await waitFor(() =>
+    expect(keepForm.mock.lastCall?.[0].form).toEqual({ definition: houses, revision: '', unsaved: true }),
+  )
 })
 
 it('asks before it sends to the first communes, since that is for good', async () => {

@@ -4,6 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { MergerDraft, MergerPreview, Mergers } from '../../base/api/mergers'
 import { useApi } from '../../base/api/queries'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { folded } from '../../base/format/fold'
 import { readDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -20,10 +21,17 @@ type Typed = { into: string | null; merged: string[]; name: string; from: string
 export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () => void }) {
   const { t, label } = useWords()
   const api = useApi()
-  const [typed, setTyped] = useState<Typed>({ into: null, merged: [], name: '', from: '', basis: '' })
+  const [typed, setTyped, kept] = useKeptDraft<Typed>(
+    { into: null, merged: [], name: '', from: '', basis: '' },
+    { name: 'merger', title: t('mergers.add') },
+  )
   const [tried, setTried] = useState(false)
   const preview = useMutation({ mutationFn: (draft: MergerDraft) => api.previewMerger(draft) })
-  const add = useDecide(api.addMerger, onClose)
+  const finish = () => {
+    kept.saved()
+    onClose()
+  }
+  const add = useDecide(api.addMerger, finish)
   const from = readDay(typed.from, useNow() ?? 0)
   const check = () => {
     setTried(true)
@@ -37,7 +45,7 @@ export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () 
           key="preview"
           mutation={add}
           onSubmit={() => add.mutate(preview.variables)}
-          onCancel={onClose}
+          onCancel={finish}
           actions={
             // The focus comes here, so that a second Enter doesn't save what hasn't been read.
             <Button variant="default" autoFocus onClick={preview.reset}>
@@ -50,7 +58,14 @@ export function NewMerger({ mergers, onClose }: { mergers: Mergers; onClose: () 
           <p>{t(`mergers.${mergers.kind}.effect`)}</p>
         </Form>
       ) : (
-        <Form key="fields" mutation={preview} onSubmit={check} submitLabel={t('mergers.preview')} onCancel={onClose}>
+        <Form
+          key="fields"
+          draft={kept}
+          mutation={preview}
+          onSubmit={check}
+          submitLabel={t('mergers.preview')}
+          onCancel={onClose}
+        >
           <Fields mergers={mergers} typed={typed} set={setTyped} tried={tried} hasDay={from !== null} />
         </Form>
       )}

@@ -1,7 +1,7 @@
 // The drafting form beside its live preview. Each button saves what is typed before it does its own work.
-import { Button, Group } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type ReactNode } from 'react'
+import type { ReactNode } from 'react'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Rec, Values } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
@@ -10,13 +10,12 @@ import { useWords } from '../../base/i18n'
 import { singleClick } from '../../feature/record/NextSteps'
 import { SecondLook, useSecondLook } from '../../feature/record/useSecondLook'
 import { Form } from '../../base/ui/Form'
-import { Note } from '../../base/ui/Note'
 import { Reading } from '../../base/ui/Reading'
 import { DraftFields } from './DraftFields'
 import { Beside, useOpenInWord } from './Beside'
 import { lacksText } from './proposals'
 import { Stages } from './Stages'
-import { useDraft, type DraftSource, type DraftState } from './useDraft'
+import { useDraft, type DraftSource } from './useDraft'
 
 type Props = DraftSource & { office: Values | undefined; above?: ReactNode; below?: ReactNode }
 
@@ -61,17 +60,16 @@ export function DraftForm({ above, below, ...props }: Props) {
       {text}
     </Button>
   )
-  if (!form.ready) return <Reading />
+  if (!form.kept.ready) return <Reading />
   return (
     <Beside record={record} values={form.values}>
       {above}
-      <Resumed form={form} />
       <Form
         onSubmit={() => act.mutate('stay')}
         busy={act.isPending}
         error={act.error ?? form.saving.error}
         errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
-        dirty={form.dirty && !form.kept}
+        draft={form.kept}
         enterSubmits={false}
         submitLabel={null}
       >
@@ -86,24 +84,5 @@ export function DraftForm({ above, below, ...props }: Props) {
       </Form>
       {below}
     </Beside>
-  )
-}
-
-/** Says that the form has opened with typing from an earlier visit, until that is saved or discarded. */
-function Resumed({ form }: { form: DraftState }) {
-  const { t } = useWords()
-  const [resumed, setResumed] = useState(form.dirty)
-  if (resumed && !form.dirty) setResumed(false)
-  return (
-    resumed && (
-      <Note tone="plain">
-        <Group gap="xs">
-          {t('outgoing.resumed')}
-          <Button variant="default" size="compact-sm" onClick={form.discard}>
-            {t('outgoing.discard')}
-          </Button>
-        </Group>
-      </Note>
-    )
   )
 }

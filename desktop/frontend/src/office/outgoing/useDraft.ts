@@ -7,10 +7,11 @@ import { asProblem } from '../../base/api/problem'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { CollectionProps, Rec, Values } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { useKeptDraft } from '../reception/useKeptDraft'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { dotted } from '../../base/format/text'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
 import { changedFields, openDraft, readChanges, typeIn, type Draft } from '../../base/schema/draft'
-import { findField, textIn, toTyped } from '../../base/schema/fields'
+import { textIn } from '../../base/schema/fields'
 import { needsSignsFor, originIn, signsFor, symbolFor } from './proposals'
 
 export type DraftSource = CollectionProps & {
@@ -24,23 +25,22 @@ type Typing = {
   edits: Draft
   /** The version that the first edit was made on, so that what arrives meanwhile isn't overwritten unseen. */
   version: Rec['version'] | null
-  restricted: boolean
 }
 
-const untouched: Typing = { edits: {}, version: null, restricted: false }
-
-/** The node's drafts aren't encrypted like a restricted record, so that stays in memory. */
-const worthKeeping = ({ edits, restricted }: Typing) => !restricted && Object.keys(edits).length > 0
+const untouched: Typing = { edits: {}, version: null }
 
 export function useDraft({ schema, collection, record, initial = {}, recent }: DraftSource) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const api = useApi()
   const once = useSendOnce()
   const accept = useAcceptRecord()
   // An erasure finds the drafts of a record by its id in their key.
   const names = record === null ? ['new', originIn(collection, initial)?.id, textIn(initial, 'Loai')] : [record.id]
-  const typing = useKeptDraft([collection.id, ...names].join('.'), untouched, worthKeeping)
-  const { edits, version } = typing.draft ?? untouched
+  const [{ edits, version }, setTyping, kept] = useKeptDraft(untouched, {
+    name: [collection.id, ...names].join('.'),
+    register: collection.id,
+    title: (typing) => dotted(label(collection.label), typing.edits.TrichYeu ?? record?.title),
+  })
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const opened = { ...openDraft(collection, record), ...typeIn(collection, initial) }
   const draft = { ...opened, ...edits }
@@ -53,13 +53,7 @@ export function useDraft({ schema, collection, record, initial = {}, recent }: D
     if (follows) next.KyHieu = symbol({ ...draft, ...changes })
     if ('QuyenHan' in changes && !('ThayCho' in changes) && ['', signsFor(draft)].includes(draft.ThayCho ?? ''))
       next.ThayCho = signsFor({ ...draft, ...next })
-    const flag = findField(collection, 'HanChe')
-    const flagged = flag !== undefined && { ...draft, ...next }.HanChe === toTyped(flag, true)
-    typing.set({
-      edits: next,
-      version: version ?? record?.version ?? null,
-      restricted: flagged || record?.secret === true,
-    })
+    setTyping({ edits: next, version: version ?? record?.version ?? null })
     setWrong({})
   }
   // A new document names even what the officer has emptied, or the node would fill it from the origin again.
@@ -73,8 +67,8 @@ export function useDraft({ schema, collection, record, initial = {}, recent }: D
     },
     onSuccess: (saved) => {
       accept(saved)
-      if (record === null) typing.drop() // its own page takes over
-      else typing.set(untouched)
+      if (record === null) kept.saved() // its own page takes over
+      else kept.discard()
     },
   })
   /** Resolves to the saved record, or to null if the form now says what is wrong. */
@@ -87,13 +81,10 @@ export function useDraft({ schema, collection, record, initial = {}, recent }: D
   }
   const refused = saving.error === null ? {} : placeErrors(collection, asProblem(saving.error)).fields
   return {
-    ready: typing.draft !== null,
     draft,
     values,
     dirty,
-    /** Whether the typing would be there again if the page were left now. */
-    kept: typing.draft !== null && worthKeeping(typing.draft),
-    discard: () => typing.set(untouched),
+    kept,
     type,
     save,
     saving,

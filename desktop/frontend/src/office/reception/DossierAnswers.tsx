@@ -3,6 +3,8 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useSaveValues, useSchema } from '../../base/api/queries'
 import type { Collection, Rec } from '../../base/api/types'
+import { dotted } from '../../base/format/text'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { isDropped } from '../dossier/dossier'
 import { codeText } from '../../feature/fields/FieldValue'
@@ -95,32 +97,45 @@ function AnswersDialog({ collection, record: current, close }: Omit<Props, 'read
   const notice = useNotice()
   const now = useNow() ?? 0
   const [record] = useState(current)
-  const [typed, setTyped] = useState<Said>({})
+  const [{ typed, version }, setTyping, draft] = useKeptDraft<{ typed: Said; version: Rec['version'] }>(
+    { typed: {}, version: record.version },
+    {
+      name: `answers.${record.id}`,
+      register: collection.id,
+      title: dotted(t('answers.title'), record.title),
+    },
+  )
   const questions = questionsIn(collection, record.values)
   const stored = Object.fromEntries(questions.map(({ field }) => [field.name, typedAnswer(field, record.values)]))
   const changed = questions.filter(({ field }) => field.name in typed && typed[field.name] !== stored[field.name])
   const values = answerValues(changed, typed, now)
   const preview = usePreview(collection.id, { ...record.values, ...values })
   const unread = unreadLines(collection, record.values)
-  const save = useSaveValues(record, () => {
+  const save = useSaveValues({ ...record, version }, () => {
+    draft.saved()
     notice(t('record.saved'))
     close()
   })
+  const submit = () => {
+    if (changed.length > 0) return save.mutate(values)
+    draft.saved()
+    close()
+  }
   return (
     <FormDialog
       title={t('answers.title')}
       size="lg"
       onClose={close}
       mutation={save}
-      dirty={changed.length > 0 && !save.isSuccess}
+      draft={draft}
       disabled={unreadable(changed, typed, now).length > 0}
-      onSubmit={() => (changed.length === 0 ? close() : save.mutate(values))}
+      onSubmit={submit}
     >
       <p className={css.small}>{t('answers.noneHint')}</p>
       <AnswerInputs
         questions={questions}
         said={{ ...stored, ...typed }}
-        set={(field, text) => setTyped((last) => ({ ...last, [field]: text }))}
+        set={(field, text) => setTyping((last) => ({ ...last, typed: { ...last.typed, [field]: text } }))}
         warnings={preview?.warnings ?? []}
       />
       {unread.length > 0 && <AsWritten lines={unread} />}

@@ -2,12 +2,16 @@
 // office knows stands there already; Ctrl+Enter saves it and prints the slip.
 import { Button, Checkbox } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useCallback, useEffect, useRef, useState } from 'react'
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
+import { useSearch } from 'wouter/use-browser-location'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { isKeyUsed, newKey } from '../../base/api/idempotency'
 import { useApi, useNode } from '../../base/api/queries'
 import type { Collection, DueAnswer, Values } from '../../base/api/types'
-import { Link, paths } from '../../base/ui/router'
+import { dotted } from '../../base/format/text'
+import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
+import { useNotice } from '../../base/ui/notices'
+import { Link, navigate, paths } from '../../base/ui/router'
 import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
 import { showMoment } from '../../base/format/time'
 import { asApplicant } from '../../people/households/residents'
@@ -48,7 +52,6 @@ import {
   withRequiredPapers,
   type Draft,
 } from './state'
-import { useKeptDraft } from './useKeptDraft'
 import { usePreviewState } from './usePreview'
 import { askOf, useSaveReception } from './useSaveReception'
 
@@ -58,49 +61,40 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
   const { t } = useWords()
   // A reception that begins from the search has its procedure, and one from a person's page has that person. Each has
   // its own draft, so that one citizen's data never gets into another's form.
-  const [asked] = useState(() => {
-    const search = new URLSearchParams(location.search)
-    return { procedure: search.get('procedure') ?? '', of: search.get('of') ?? '' }
-  })
-  const kept = useKeptDraft<Draft>(
-    ['reception', collection.id, asked.procedure, asked.of.replace('/', '.')].filter((part) => part !== '').join('.'),
-    emptyDraft,
-    isTyped,
-  )
+  const search = new URLSearchParams(useSearch())
+  const asked = { procedure: search.get('procedure') ?? '', of: search.get('of') ?? '' }
+  const name = ['reception', collection.id, asked.procedure, asked.of].filter((part) => part !== '').join('.')
   const title = t('reception.title')
-  if (kept.draft === null)
+  const [draft, setDraft, kept] = useKeptDraft(emptyDraft, {
+    name,
+    register: collection.id,
+    title: ({ person, what }) => dotted(person.name.trim() || title, what),
+    worthKeeping: isTyped,
+  })
+  const set = useCallback((change: Partial<Draft>) => setDraft((last) => ({ ...last, ...change })), [setDraft])
+  if (!kept.ready)
     return (
       <Page title={title}>
         <Reading />
       </Page>
     )
-  return (
-    <Reception
-      collection={collection}
-      draft={kept.draft}
-      set={kept.set}
-      kept={kept.kept}
-      drop={kept.drop}
-      openWhole={openWhole}
-      begunWith={asked}
-    />
-  )
+  return <Reception key={name} {...{ collection, draft, set, kept, openWhole }} begunWith={asked} />
 }
 
 type Props = PageProps & {
   begunWith: { procedure: string; of: string }
   draft: Draft
   set: (change: Partial<Draft>) => void
-  kept: boolean
-  drop: () => void
+  kept: FormDraft
 }
 
-function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWhole }: Props) {
+function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }: Props) {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()
-  const [firstKey] = useState(newKey)
-  const key = draft.key || firstKey
+  const notice = useNotice()
+  // An emptied form has no key, so each citizen's reception gets its own.
+  const key = useMemo(() => draft.key || newKey(), [draft.key])
   const set = useCallback((change: Partial<Draft>) => keep({ key, sentMs: null, ...change }), [keep, key])
   const now = useNow()
   const procedure = useQuery({
@@ -110,7 +104,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
     staleTime: Infinity,
   }).data
   const { data: due, isLoading: dueLoading } = useDue(draft, now)
-  const saving = useSaveReception(collection, drop)
+  const saving = useSaveReception(collection, kept.saved)
   const form = useRef<HTMLFormElement>(null)
   const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
   const questions = questionsOf(collection, draft.code)
@@ -178,21 +172,37 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   }
   useAskedFor(begunWith.procedure, draft, set, toPerson)
   useAskedBy(begunWith.of, draft, set)
-  const startOver = () => {
-    set({ ...emptyDraft, key: newKey() })
+  const beginAgain = () => {
     setDoubts({ ...noDoubts, print: true })
+    setLacking(false)
+    saving.reset()
     toStart()
+  }
+  const startOver = () => {
+    kept.discard()
+    beginAgain()
+  }
+  const park = async () => {
+    if (busy.current || !(await kept.park())) return
+    notice(t('drafts.parked'), t('drafts.parkedHint'))
+    navigate(paths.new(collection.id), { replace: true })
+    beginAgain()
   }
   // Somebody else was picked, scanned or cleared, rather than one field typed in.
   const isOther = ({ name, number, address }: Draft['person']) =>
     address !== draft.person.address && (name !== draft.person.name || number !== draft.person.number)
   const remarks = (
     <p className={css.kept}>
-      {kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
+      {kept.kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
       {isTyped(draft) && (
-        <button type="button" className={css.why} onClick={startOver}>
-          {t('reception.clear')}
-        </button>
+        <>
+          <button type="button" className={css.why} onClick={startOver}>
+            {t('reception.clear')}
+          </button>{' '}
+          <Button variant="default" ml="xs" onClick={({ detail }) => detail < 2 && void park()}>
+            {t('drafts.park')}
+          </Button>
+        </>
       )}
     </p>
   )
@@ -216,6 +226,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
       )}
       <Form
         ref={form}
+        draft={kept}
         onSubmit={() => submit(true)}
         enterSubmits={false}
         submitLabel={
@@ -302,7 +313,10 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
               <button
                 type="button"
                 className={css.again}
-                onClick={() => openWhole(toValues(collection, { ...draft, waived: true }, procedure, due, now ?? 0))}
+                onClick={() => {
+                  kept.saved() // The whole form keeps it from here on.
+                  openWhole(toValues(collection, { ...draft, waived: true }, procedure, due, now ?? 0))
+                }}
               >
                 {t('reception.whole')}
               </button>
@@ -332,9 +346,9 @@ function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: (
   useEffect(() => {
     if (found === undefined || begun.current) return
     begun.current = true
-    if (draft.code !== found.code) set({ ...chosen, asked: found.name, code: found.code, what: found.name })
+    if (draft.what === '') set({ ...chosen, asked: found.name, code: found.code, what: found.name })
     toPerson()
-  }, [found, draft.code, set, toPerson])
+  }, [found, draft.what, set, toPerson])
 }
 
 /** Fills in whom a record is about, unless somebody is written there. */

@@ -7,6 +7,7 @@ import type { Collection, Procedure, Values } from '../../base/api/types'
 import { entriesOf, nextOf, readLine } from '../portal/entry'
 import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
 import { drawPictures } from '../../testkit/pictures'
+import { fakeDrafts, keptDraft } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { openAnswers, unreadLines } from './answers'
 import { roleOf, rolesOf } from './applicant'
@@ -57,7 +58,7 @@ const saveKeys = '{Control>}{Enter}{/Control}'
 async function receive(draft: Partial<Draft>, more: Partial<Api> = {}) {
   const kept = { ...emptyDraft, code: '1.1', what: 'Khai sinh', person: mother, said: { SinhNgay: '20/11' }, ...draft }
   const api = fakeApi({
-    draft: () => Promise.resolve(kept),
+    ...fakeDrafts(keptDraft('reception.dossiers', kept)).calls,
     procedure: () => Promise.resolve(birth as unknown as Procedure),
     due: () => Promise.resolve({ due_ms: null, provisional: false, steps: [], term: null, values: {} }),
     create: vi.fn((_: string, values: Values) => Promise.resolve(boat(values))),
@@ -158,11 +159,11 @@ it('puts the cursor in the amount when the fee is opened', async () => {
 })
 
 it('keeps the last keys when the window closes', async () => {
-  const keepDraft = vi.fn<Api['keepDraft']>(() => new Promise(() => undefined))
-  await receive({}, { keepDraft })
+  const keepForm = vi.fn<Api['keepForm']>(() => new Promise(() => undefined))
+  await receive({}, { keepForm })
   await userEvent.type(screen.getByLabelText('Địa chỉ'), 'Nà')
   window.dispatchEvent(new Event('pagehide'))
-  expect(keepDraft.mock.lastCall?.[1]).toMatchObject({ person: { address: 'Nà' } })
+  expect(keepForm.mock.lastCall?.[0].form).toMatchObject({ person: { address: 'Nà' } })
 })
 
 it('copies no choice and no fee of 0 to the portal', () => {

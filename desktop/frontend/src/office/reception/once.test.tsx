@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { Collection, Person, Preview, Values } from '../../base/api/types'
 import { boat, boats, field } from '../../testkit/pack'
+import { fakeDrafts, keptDraft } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { ReceptionPage } from './ReceptionPage'
 import { emptyDraft, fields } from './state'
@@ -17,12 +18,14 @@ const dossiers: Collection = {
 const person = { name: 'Vàng Thị Mai', number: '004196000123', phone: '', address: '', born: '' }
 const kept = { ...emptyDraft, asked: 'việc riêng', what: 'việc riêng', person, key: 'kept' }
 
+const continuing = (form: object) => fakeDrafts(keptDraft('reception.dossiers', form)).calls
+
 async function open(failures: Problem[] = [], people: Person[] = []) {
   const create = vi.fn((_: string, values: Values, _key: string) => {
     const failure = failures.shift()
     return failure === undefined ? Promise.resolve(boat(values)) : Promise.reject(failure)
   })
-  const api = fakeApi({ create, draft: () => Promise.resolve(kept), people: () => Promise.resolve(people) })
+  const api = fakeApi({ create, ...continuing(kept), people: () => Promise.resolve(people) })
   await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
   return { create, save: await screen.findByRole('button', { name: 'Chỉ lưu' }) }
 }
@@ -61,7 +64,7 @@ it('stops once for a number that is recorded under another name', async () => {
 it("doesn't call a fee unknown before the node has answered", async () => {
   let answer: (preview: Preview) => void = () => undefined
   const answered = new Promise<Preview>((resolve) => (answer = resolve))
-  const api = fakeApi({ draft: () => Promise.resolve({ ...kept, code: '1.001193' }), preview: () => answered })
+  const api = fakeApi({ ...continuing({ ...kept, code: '1.001193' }), preview: () => answered })
   const collection = { ...dossiers, fee: { amount: 'Phi', exemption: 'Mien' } } as Collection
   await draw(<ReceptionPage collection={collection} openWhole={() => undefined} />, { api })
   await screen.findByText('Phí, lệ phí')

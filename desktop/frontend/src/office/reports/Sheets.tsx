@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
 import type { ReportBlock, ReportCell } from '../../base/api/reports'
+import { beforeLeaving } from '../../base/drafts/leaving'
 import { useWords } from '../../base/i18n'
 import css from './reports.module.css'
 
@@ -107,6 +108,11 @@ function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell:
   const { label } = useWords()
   const [typed, setTyped] = useState<string | null>(null)
   const { input, ref } = cell
+  // The report keeps a cell when the focus leaves it, which a reload or a lock doesn't wait for.
+  useEffect(() => {
+    if (typed === null) return
+    return beforeLeaving(() => void onType?.({ [ref]: typed }).catch(shownAbove))
+  }, [typed, ref, onType])
   if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : cell.text}</span>
   if (input === undefined || onType === undefined) {
     const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined

@@ -3,6 +3,8 @@ import { Button, Select } from '@mantine/core'
 import { useState } from 'react'
 import type { RuleTrial } from '../../base/api/asks'
 import type { Field } from '../../base/api/types'
+import { DraftNote } from '../../base/drafts/DraftNote'
+import { isAtRisk } from '../../base/drafts/useKeptDraft'
 import { useLeaveGuard } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import css from '../asks/asks.module.css'
@@ -30,9 +32,12 @@ export function RuleForm(props: RuleFormProps) {
   const communes = (useJoined().data ?? []).filter(
     ({ code }) => form.communes.length === 0 || form.communes.includes(code),
   )
-  const guard = useLeaveGuard(form.dirty)
-  const [closing, setClosing] = useState(false)
-  const cancel = () => (form.dirty ? setClosing(true) : close())
+  const guard = useLeaveGuard(isAtRisk(form.kept))
+  const discard = () => {
+    form.kept.discard()
+    close()
+  }
+  const cancel = () => (form.kept.changed ? guard.ask(discard) : close())
   useSaveKeys(form.submit)
   useShortcuts({ Escape: cancel })
   const input = (field: Field) => (
@@ -56,6 +61,7 @@ export function RuleForm(props: RuleFormProps) {
     <Page title={title} width="full">
       <div className={css.halves}>
         <Card>
+          <DraftNote draft={form.kept} />
           {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
           {kind.id === 'own_procedures' && old === null && (
             <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
@@ -115,10 +121,7 @@ export function RuleForm(props: RuleFormProps) {
           </div>
         </Card>
       </div>
-      <LeaveDialog
-        guard={closing ? { asking: true, stay: () => setClosing(false), leave: close } : guard}
-        onStay={() => document.getElementById(inputId('basis'))?.focus()}
-      />
+      <LeaveDialog guard={guard} onStay={() => document.getElementById(inputId('basis'))?.focus()} />
     </Page>
   )
 }

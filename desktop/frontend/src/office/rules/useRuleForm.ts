@@ -6,12 +6,13 @@ import { useSendOnce } from '../../base/api/idempotency'
 import { asProblem } from '../../base/api/problem'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Field, Schema, Values } from '../../base/api/types'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { useSend } from '../asks/queries'
 import { officeDay } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { complaintTexts, placeErrors } from '../../feature/record/complaints'
-import { changedFields, completeDraft, openDraft, readNew, typeIn } from '../../base/schema/draft'
+import { completeDraft, openDraft, readNew, typeIn } from '../../base/schema/draft'
 import { standing } from './describe'
 
 export type RuleFormProps = {
@@ -71,9 +72,13 @@ export function useRuleForm(props: RuleFormProps) {
   const fields = fieldsOf(props, t)
   const collection = { ...props.collection, fields: [...fields.rule, ...fields.example] }
   const [opened] = useState(() => ({ ...openDraft(collection, null), ...typeIn(collection, firstValues(props)) }))
-  const [draft, setDraft] = useState(opened)
-  const [communes, setCommunes] = useState(
-    old === null || old.everyone ? [] : [...old.applied, ...old.arrived, ...old.queued],
+  const firstCommunes = old === null || old.everyone ? [] : [...old.applied, ...old.arrived, ...old.queued]
+  const [{ draft, communes }, setTyped, kept] = useKeptDraft(
+    { draft: opened, communes: firstCommunes },
+    {
+      name: `rule.${kind.id}.${old?.id ?? 'new'}`,
+      title: t(old === null ? 'rules.new' : 'rules.edit'),
+    },
   )
   const [where, setWhere] = useState({ commune: '', procedure: '' })
   const [errors, setErrors] = useState<Record<string, string>>({})
@@ -104,6 +109,7 @@ export function useRuleForm(props: RuleFormProps) {
   const send = useSend(
     async (sent: RuleDraft) => ({ ...sent, ...(await once(sent, (key) => api.sendRule(sent, key))) }),
     ({ waves }) => {
+      kept.saved()
       notice(t(waves === true ? 'roadmap.ruleSent' : 'asks.queued'))
       close()
     },
@@ -121,23 +127,22 @@ export function useRuleForm(props: RuleFormProps) {
   }
   const inWaves = () => send.mutate({ ...rule, waves: true })
   const type = (name: string, text: string) => {
-    setDraft((last) => {
+    setTyped(({ draft: last, ...rest }) => {
       // A slip begins as the one that ships, unless somebody has worked on its text.
       const begins = name === 'Phieu' && ['', ...Object.values(slips)].includes(last['NoiDung'] ?? '')
-      return { ...last, [name]: text, ...(begins ? { NoiDung: slips[text] ?? '' } : {}) }
+      return { ...rest, draft: { ...last, [name]: text, ...(begins ? { NoiDung: slips[text] ?? '' } : {}) } }
     })
     setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
   }
-  const dirty = changedFields(opened, draft).length > 0
   return {
     fields,
     replaces,
     draft,
     type,
     errors,
-    dirty,
+    kept,
     communes,
-    setCommunes,
+    setCommunes: (chosen: string[]) => setTyped((last) => ({ ...last, communes: chosen })),
     where,
     setWhere,
     tried,

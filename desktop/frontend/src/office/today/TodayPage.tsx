@@ -24,6 +24,7 @@ import { FirstSteps } from './FirstSteps'
 import { ProvinceRegisters } from './ProvinceRegisters'
 import { ReminderLine } from './Reminders'
 import { Tasks } from './Tasks'
+import { Unfinished } from './Unfinished'
 import css from './today.module.css'
 
 /** How many rows are read at first, and at each “show more”. */
@@ -103,6 +104,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
         {({ heaps, tasks, total }) => (
           <>
             <Heaps heaps={heaps} shown={heap} />
+            {heap === null && <Unfinished />}
             {heap === null && <ReminderLine />}
             {heap === null && <WaitingDocuments schema={schema} />}
             {heap === null && <FirstSteps schema={schema} />}

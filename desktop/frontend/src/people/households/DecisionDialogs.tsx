@@ -2,6 +2,8 @@
 import { NativeSelect, Radio, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import type { Finding } from '../../base/api/benefits'
+import { dotted } from '../../base/format/text'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { showMonth } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
@@ -25,21 +27,26 @@ export function About({ finding }: { finding: Finding }) {
 export function ReasonDialog({ finding, onClose }: Props) {
   const { t } = useWords()
   const decide = useDecide()
-  const [action, setAction] = useState<'declined' | 'ineligible'>('declined')
-  const [reason, setReason] = useState('')
   const isPension = finding.kind === 'due'
+  const title = t(isPension ? 'benefits.none' : 'benefits.keep')
+  const [{ action, reason }, setTyped, draft] = useKeptDraft<{ action: 'declined' | 'ineligible'; reason: string }>(
+    { action: 'declined', reason: '' },
+    {
+      name: ['benefit', finding.kind, finding.resident, finding.payment].join('.'),
+      title: dotted(title, finding.name),
+    },
+  )
+  const onSuccess = () => {
+    draft.saved()
+    onClose()
+  }
   const save = () =>
     decide.mutate(
       isPension ? { finding, pension: { action, reason } } : { finding, payment: { action: 'keep', reason } },
-      { onSuccess: onClose },
+      { onSuccess },
     )
   return (
-    <FormDialog
-      title={t(isPension ? 'benefits.none' : 'benefits.keep')}
-      onClose={onClose}
-      mutation={decide}
-      onSubmit={save}
-    >
+    <FormDialog title={title} draft={draft} onClose={onClose} mutation={decide} onSubmit={save}>
       <About finding={finding} />
       {isPension && (
         <div className={css.column} role="radiogroup" aria-label={t('benefits.none')}>
@@ -50,7 +57,7 @@ export function ReasonDialog({ finding, onClose }: Props) {
               label={t(`benefits.${one}`)}
               description={t(`benefits.${one}Hint`)}
               checked={action === one}
-              onChange={() => setAction(one)}
+              onChange={() => setTyped({ action: one, reason })}
             />
           ))}
         </div>
@@ -61,7 +68,7 @@ export function ReasonDialog({ finding, onClose }: Props) {
         label={t('benefits.reason')}
         maxLength={300}
         value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
+        onChange={(event) => setTyped({ action, reason: event.currentTarget.value })}
       />
     </FormDialog>
   )

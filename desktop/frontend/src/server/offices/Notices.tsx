@@ -5,6 +5,7 @@ import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
 import type { Office, ProvinceOffices } from '../../base/api/types'
 import type { Notice } from '../../base/api/watch'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { readMoment, showMoment, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { DateField } from '../../base/ui/DateField'
@@ -23,14 +24,9 @@ type Draft = Omit<Notice, 'from_ms' | 'until_ms'> & { from: string; until: strin
 export function Notices({ province }: { province: ProvinceOffices }) {
   const { t } = useWords()
   const { notices, offices, now_ms: now } = province
-  const [draft, setDraft] = useState<Draft | null>(null)
-  const [opened, setOpened] = useState(false)
-  // What was typed before Esc comes back.
-  const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) => {
-    if (draft === null || draft.id !== rest.id)
-      setDraft({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
-    setOpened(true)
-  }
+  const [opened, setOpened] = useState<Draft | null>(null)
+  const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) =>
+    setOpened({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
   const shown = notices.filter(
     ({ id, until_ms: until }) =>
       until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id),
@@ -65,29 +61,35 @@ export function Notices({ province }: { province: ProvinceOffices }) {
         ))}
         {shown.length === 0 && <li className={css.soft}>{t('watch.noNotices')}</li>}
       </ul>
-      {opened && draft !== null && (
-        <NoticeForm draft={draft} setDraft={setDraft} offices={offices} now={now} close={() => setOpened(false)} />
-      )}
+      {opened !== null && <NoticeForm first={opened} offices={offices} now={now} close={() => setOpened(null)} />}
     </Card>
   )
 }
 
 type FormProps = {
-  draft: Draft
-  setDraft: (draft: Draft | null) => void
+  first: Draft
   offices: Office[]
   now: number
   close: () => void
 }
 
-function NoticeForm({ draft, setDraft, offices, now, close }: FormProps) {
+function NoticeForm({ first, offices, now, close }: FormProps) {
   const { t } = useWords()
   const api = useApi()
   const once = useSendOnce()
   const [tried, setTried] = useState(false)
   const save = useChange((body: Notice) => once(body, (key) => api.announce(body, key)))
   const withdraw = useChange(api.withdrawNotice)
-  const done = { onSuccess: () => setDraft(null) }
+  const [draft, setDraft, kept] = useKeptDraft(first, {
+    name: `notice.${first.id ?? 'new'}`,
+    title: t('watch.announce'),
+  })
+  const done = {
+    onSuccess: () => {
+      kept.saved()
+      close()
+    },
+  }
   const set = (part: Partial<Draft>) => setDraft({ ...draft, ...part })
   const { from, until, ...rest } = draft
   const msOf = (typed: string, kind: 'moment' | 'deadline') => Date.parse(readMoment(typed, kind, now) ?? '')
@@ -125,6 +127,7 @@ function NoticeForm({ draft, setDraft, offices, now, close }: FormProps) {
     <FormDialog
       title={t('watch.notices')}
       onClose={close}
+      draft={kept}
       busy={save.isPending}
       error={save.error ?? withdraw.error}
       actions={remove}

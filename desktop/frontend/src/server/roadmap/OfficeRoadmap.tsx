@@ -1,8 +1,8 @@
 // An office's own place on the roadmap, and its word on what has come in a wave.
 import { TextInput } from '@mantine/core'
-import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { OfficeNews } from '../../base/api/roadmap'
+import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { Link } from '../../base/ui/router'
 import { useOfficeAsks, useSend } from '../../office/asks/queries'
 import { showDate } from '../../base/format/time'
@@ -77,16 +77,14 @@ export function OfficeRoadmap({ later }: { later: { to: string; label: string }[
 function News({ news }: { news: OfficeNews }) {
   const { t } = useWords()
   const api = useApi()
-  const [text, setText] = useState('')
-  const tell = useSend(
-    (words: string) => api.tellTrouble(news.id, words),
-    () => setText(''),
-  )
+  const [text, setText, draft] = useKeptText({ name: `trouble.${news.id}`, title: t('roadmap.tell') })
+  const tell = useSend((words: string) => api.tellTrouble(news.id, words), draft.discard)
   const told = news.trouble !== ''
   return (
     <Form
       inline
       mutation={tell}
+      draft={draft}
       disabled={!told && text.trim() === ''}
       submitLabel={t(told ? 'roadmap.fine' : 'roadmap.tell')}
       submitProps={{ variant: 'default' }}

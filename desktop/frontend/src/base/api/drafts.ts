@@ -1,0 +1,42 @@
+// What an officer has typed into forms and not saved. The node keeps it for her alone.
+import { at, type Http, type Run, type Schemas } from './calls'
+
+export type KeptDraft = Schemas['KeptDraft']
+export type DraftRequest = Omit<Schemas['DraftRequest'], 'form'> & { form: object }
+
+/** Browsers finish a request after the window has closed only if its body is small: 64 KiB for all of them. */
+export const canOutlivePage = (body: object) => new TextEncoder().encode(JSON.stringify(body)).length < 30_000
+
+export function draftCalls(client: Http, run: Run) {
+  const writes = new Set<Promise<unknown>>()
+  const written = <T>(call: Promise<T>) => {
+    const forget = () => writes.delete(call)
+    writes.add(call)
+    call.then(forget, forget)
+    return call
+  }
+  const drop = (key: string) => run(client.DELETE('/api/v0/drafts/{key}', { ...at({ key }), keepalive: true }))
+  return {
+    /** The newest first. It waits for this window's writes, so a form that was just left is among them. */
+    drafts: async () => {
+      await Promise.allSettled(writes)
+      return (await run(client.GET('/api/v0/drafts'))).drafts
+    },
+    keepForm: (draft: DraftRequest) =>
+      written(
+        run(
+          client.POST('/api/v0/drafts', { body: draft as Schemas['DraftRequest'], keepalive: canOutlivePage(draft) }),
+        ),
+      ),
+    /** It is repeated after the writes that are under way, since one of them might arrive later. */
+    dropDraft: (key: string) => {
+      const again = writes.size > 0 && Promise.allSettled(writes).then(() => drop(key))
+      return written(Promise.all([drop(key), again]).then(() => undefined))
+    },
+    /** A note under a key of the caller's own, such as an unfinished import's choices. */
+    draft: async (key: string) =>
+      (await run<{ form: object | null }>(client.GET('/api/v0/drafts/{key}', at({ key })))).form,
+    keepDraft: (key: string, form: object) =>
+      run(client.PUT('/api/v0/drafts/{key}', { ...at({ key }), body: { form: form as Record<string, never> } })),
+  }
+}

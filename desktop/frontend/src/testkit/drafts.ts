@@ -1,0 +1,29 @@
+// The node's drafts of one officer, in memory.
+import type { Api } from '../base/api/client'
+import type { KeptDraft } from '../base/api/drafts'
+
+export function keptDraft(key: string, form: object, more: Partial<KeptDraft> = {}): KeptDraft {
+  return { key, form: form as KeptDraft['form'], revision: 1, title: key, address: '/', at_ms: 0, ...more }
+}
+
+/** Returns the calls for `fakeApi`, and `kept`, which holds the drafts with the newest first. */
+export function fakeDrafts(...kept: KeptDraft[]) {
+  const remove = (matches: (draft: KeptDraft) => boolean) => {
+    const at = kept.findIndex(matches)
+    if (at >= 0) kept.splice(at, 1)
+  }
+  const calls: Pick<Api, 'drafts' | 'keepForm' | 'dropDraft'> = {
+    drafts: () => Promise.resolve([...kept]),
+    keepForm: ({ key, form, replaces, ...rest }) => {
+      remove((draft) => draft.key === key)
+      remove((draft) => draft.key === replaces?.key && draft.revision === replaces.revision)
+      kept.unshift(keptDraft(key, form, rest))
+      return Promise.resolve(undefined)
+    },
+    dropDraft: (key) => {
+      remove((draft) => draft.key === key)
+      return Promise.resolve(undefined)
+    },
+  }
+  return { kept, calls }
+}
