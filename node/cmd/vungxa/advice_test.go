@@ -85,7 +85,7 @@ func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
 	to, key, dir := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "key"), p.dir+" 2"
 	p.output(backupCmd{Dir: p.dir, To: to, NewRecovery: key}.Run(t.Context(), p.console))
 	said := p.output(restoreCmd{From: to, Identity: key, Dir: dir}.Run(t.Context(), p.console))
-	if !strings.Contains(said, "Revocations since the backup come back") || strings.Contains(said, "ask the province") ||
+	if !strings.Contains(said, "Its first page says what has come back") || strings.Contains(said, "ask the province") ||
 		strings.Count(said, "--dir "+osfile.Quote(dir)) != 2 {
 		t.Errorf("restore said:\n%s", said)
 	}
