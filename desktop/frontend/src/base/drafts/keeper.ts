@@ -93,7 +93,8 @@ export class Keeper<T extends object | string> {
     if (found === undefined || this.revision > 0 || !this.isOpen) return this.update({ ready: true })
     this.continued = { key: found.key, revision: found.revision }
     this.claims.push(claimDraft(found.key))
-    const typed = (typeof this.first === 'string' ? found.form.text : { ...(this.first as object), ...found.form }) as T
+    const first: object | string = this.first
+    const typed = (typeof first === 'string' ? found.form.text : { ...first, ...found.form }) as T
     this.update({ typed, ready: true, changed: true, kept: true, restoredMs: found.at_ms })
   }
 
