@@ -28,7 +28,7 @@ export const scenes = [
       await enter()
       await page.getByText(/đã vào sổ với số đến \d+/).waitFor()
       await accessible(page, 'a repeated document')
-      await page.getByRole('button', { name: 'Hủy' }).click()
+      await page.getByRole('button', { name: 'Hủy', exact: true }).click()
       await page.getByRole('button', { name: 'Bỏ thay đổi' }).click()
       await page.goto(entry)
 
