@@ -12,7 +12,7 @@ export function fakeDrafts(...kept: KeptDraft[]) {
     const at = kept.findIndex(matches)
     if (at >= 0) kept.splice(at, 1)
   }
-  const calls: Pick<Api, 'drafts' | 'keepForm' | 'dropDraft'> = {
+  const calls: Pick<Api, 'drafts' | 'keepForm' | 'dropForm'> = {
     drafts: () => Promise.resolve([...kept]),
     keepForm: ({ key, form, replaces, ...rest }) => {
       remove((draft) => draft.key === key)
@@ -20,8 +20,8 @@ export function fakeDrafts(...kept: KeptDraft[]) {
       kept.unshift(keptDraft(key, form, rest))
       return Promise.resolve(undefined)
     },
-    dropDraft: (key) => {
-      remove((draft) => draft.key === key)
+    dropForm: ({ key, revision }) => {
+      remove((draft) => draft.key === key && draft.revision <= revision)
       return Promise.resolve(undefined)
     },
   }

@@ -298,6 +298,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     draft: vi.fn(() => Promise.resolve(null)),
     drafts: vi.fn(() => Promise.resolve([])),
     keepForm: vi.fn(() => Promise.resolve(undefined)),
+    dropForm: vi.fn(() => Promise.resolve(undefined)),
     keepDraft: vi.fn(() => Promise.resolve(undefined)),
     dropDraft: vi.fn(() => Promise.resolve(undefined)),
     attachFile: vi.fn(refuse),

@@ -30,6 +30,8 @@ const (
 	maxBytes = 64 << 10
 	// maxDrafts is below the number at which the engine would remove an officer's oldest draft without telling her.
 	maxDrafts = 40
+	// maxDropped is how many removals are remembered. The requests that they overtake arrive within seconds.
+	maxDropped = 256
 )
 
 var (
@@ -49,7 +51,14 @@ type Service struct {
 	// Encrypts reports whether the office encrypts its restricted records.
 	Encrypts func() bool
 
-	mu sync.Mutex // makes a page that was just reloaded wait for what it sent last
+	mu      sync.Mutex // guards dropped, and makes a page that was just reloaded wait for what it sent last
+	dropped []removal  // the oldest first
+}
+
+// removal keeps a late request from bringing back the draft of a form that was saved.
+type removal struct {
+	officer string
+	DraftRevision
 }
 
 // DraftContent is what the page keeps of one form.
@@ -101,7 +110,12 @@ func Routes(s *Service) []route.Route {
 	list := route.Get("/drafts", route.Anyone, "drafts", "The officer's unsaved forms on this machine.")
 	keep := route.Post("/drafts", route.Anyone, "keep-form",
 		"Keep an unsaved form for the officer, on this machine alone: up to 40, of 64 KB each, for 30 days.")
+	drop := route.Post("/drafts/drop", route.Anyone, "drop-form",
+		"Forget a form that was saved or given up, unless another window has changed it since that revision.")
 	return []route.Route{
+		route.Raw(drop, func(_ context.Context, caller route.Caller, in *struct{ Body DraftRevision }) (*struct{}, error) {
+			return nil, s.Drop(caller.Officer.ID, caller.Keys(), in.Body)
+		}),
 		route.New(list, func(_ context.Context, caller route.Caller, _ *struct{}) (KeptDrafts, error) {
 			drafts, err := s.List(caller.Officer.ID, caller.Keys())
 			return KeptDrafts{drafts}, err
@@ -156,9 +170,10 @@ func (s *Service) Keep(officer string, keys []*ecdh.PrivateKey, r DraftRequest) 
 	isReplaced := func(d KeptDraft) bool {
 		return r.Replaces != nil && *r.Replaces == DraftRevision{d.Key, d.Revision} && !d.Locked && !isOwn(d)
 	}
+	isDropped := func(d removal) bool { return d.officer == officer && d.Key == r.Key && d.Revision >= r.Revision }
 	own, replaces := slices.IndexFunc(drafts, isOwn), slices.ContainsFunc(drafts, isReplaced)
 	switch {
-	case own >= 0 && drafts[own].Revision > r.Revision:
+	case own >= 0 && drafts[own].Revision > r.Revision, slices.ContainsFunc(s.dropped, isDropped):
 		return nil // A later request has overtaken this one.
 	case own < 0 && !replaces && len(drafts) >= maxDrafts:
 		return errTooMany
@@ -167,6 +182,19 @@ func (s *Service) Keep(officer string, keys []*ecdh.PrivateKey, r DraftRequest) 
 		return err
 	}
 	return s.Engine.PutDraft(officer, r.Replaces.Key, nil)
+}
+
+// Drop removes a draft, unless it has a later revision by now.
+func (s *Service) Drop(officer string, keys []*ecdh.PrivateKey, r DraftRevision) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	drafts, err := s.list(officer, keys)
+	isLater := func(d KeptDraft) bool { return d.Key == r.Key && d.Revision > r.Revision }
+	if err != nil || slices.ContainsFunc(drafts, isLater) {
+		return err
+	}
+	s.dropped = append(s.dropped[max(0, len(s.dropped)-maxDropped+1):], removal{officer, r})
+	return s.Engine.PutDraft(officer, r.Key, nil)
 }
 
 func (s *Service) put(officer string, keys []*ecdh.PrivateKey, r DraftRequest) error {

@@ -96,6 +96,25 @@ func TestAContinuedDraftGoesUnlessAnotherWindowHasChangedIt(t *testing.T) {
 	equal(t, "the drafts", o.texts(), "another window, one window")
 }
 
+func TestALateRequestDoesNotBringBackADroppedDraft(t *testing.T) {
+	o := newOffice(t)
+	check(t, o.keep(typed("a", 1, "begun")))
+	check(t, o.Drop("lan", nil, DraftRevision{"a", 2}))
+	check(t, o.keep(typed("a", 2, "late")))
+	equal(t, "the drafts", o.texts(), "")
+}
+
+func TestDroppingSparesWhatAnotherWindowTypes(t *testing.T) {
+	o := newOffice(t)
+	check(t, o.keep(typed("a", 2, "before")))
+	check(t, o.Drop("lan", nil, DraftRevision{"a", 1}))
+	check(t, o.Drop("hung", nil, DraftRevision{"a", 9}))
+	equal(t, "the drafts", o.texts(), "before")
+	check(t, o.Drop("lan", nil, DraftRevision{"a", 2}))
+	check(t, o.keep(typed("a", 3, "afterwards")))
+	equal(t, "the drafts", o.texts(), "afterwards")
+}
+
 func TestLimitsRefuseAndLoseNothing(t *testing.T) {
 	o := newOffice(t)
 	check(t, o.keep(typed("0", 1, "short")))

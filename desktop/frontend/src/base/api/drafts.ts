@@ -15,7 +15,6 @@ export function draftCalls(client: Http, run: Run) {
     call.then(forget, forget)
     return call
   }
-  const drop = (key: string) => run(client.DELETE('/api/v0/drafts/{key}', { ...at({ key }), keepalive: true }))
   return {
     /** The newest first. It waits for this window's writes, so a form that was just left is among them. */
     drafts: async () => {
@@ -28,14 +27,12 @@ export function draftCalls(client: Http, run: Run) {
           client.POST('/api/v0/drafts', { body: draft as Schemas['DraftRequest'], keepalive: canOutlivePage(draft) }),
         ),
       ),
-    /** It is repeated after the writes that are under way, since one of them might arrive later. */
-    dropDraft: (key: string) => {
-      const again = writes.size > 0 && Promise.allSettled(writes).then(() => drop(key))
-      return written(Promise.all([drop(key), again]).then(() => undefined))
-    },
+    dropForm: ({ key, revision }: Schemas['DraftRevision']) =>
+      written(run(client.POST('/api/v0/drafts/drop', { body: { key, revision }, keepalive: true }))),
     /** A note under a key of the caller's own, such as an unfinished import's choices. */
     draft: async (key: string) =>
       (await run<{ form: object | null }>(client.GET('/api/v0/drafts/{key}', at({ key })))).form,
+    dropDraft: (key: string) => run(client.DELETE('/api/v0/drafts/{key}', { ...at({ key }), keepalive: true })),
     keepDraft: (key: string, form: object) =>
       run(client.PUT('/api/v0/drafts/{key}', { ...at({ key }), body: { form: form as Record<string, never> } })),
   }

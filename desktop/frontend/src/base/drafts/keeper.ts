@@ -182,8 +182,9 @@ export class Keeper<T extends object | string> {
   }
 
   private drop(typed: T): void {
-    for (const key of [this.key, this.continued?.key].filter((one) => one !== undefined)) {
-      this.api.dropDraft(key).catch(() => undefined) // It stays listed on the first page, where she can discard it.
+    const own = this.key === undefined ? undefined : { key: this.key, revision: this.revision }
+    for (const draft of [own, this.continued].filter((one) => one !== undefined)) {
+      this.api.dropForm(draft).catch(() => undefined) // It stays listed on the first page, where she can discard it.
     }
     this.forget(typed)
   }

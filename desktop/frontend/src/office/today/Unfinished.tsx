@@ -21,7 +21,7 @@ export function Unfinished() {
   const [all, setAll] = useState(false)
   const [discarding, setDiscarding] = useState<KeptDraft | null>(null)
   const kept = useQuery({ queryKey: draftsKey, queryFn: api.drafts, staleTime: 0, gcTime: 0 }).data ?? []
-  const discard = useWrite(draftsKey, api.dropDraft, { onSuccess: () => setDiscarding(null) })
+  const discard = useWrite(draftsKey, api.dropForm, { onSuccess: () => setDiscarding(null) })
   // An import's choices and an earlier release's drafts have no address. Their own pages still open them.
   const drafts = kept
     .filter(({ address, locked }) => address !== '' || locked === true)
@@ -61,7 +61,7 @@ export function Unfinished() {
           onClose={() => setDiscarding(null)}
           mutation={discard}
           submitLabel={t('drafts.discard')}
-          onSubmit={() => discard.mutate(discarding.key)}
+          onSubmit={() => discard.mutate(discarding)}
         >
           <p>{t('drafts.discardQuestion')}</p>
         </FormDialog>
