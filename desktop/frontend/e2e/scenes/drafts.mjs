@@ -83,7 +83,7 @@ export const scenes = [
       await says(text, 'Cầu treo bản Lĩnh đứt dây')
       await accessible(page, 'a restored draft')
       await text.press('Control+Enter')
-      await page.locator('main dl').first().waitFor()
+      await page.getByText('Đã lưu trên máy này.').waitFor()
       if ((await toToday(desk)).length > 0) throw new Error('a saved form has left its draft')
       await page.context().close()
     },
