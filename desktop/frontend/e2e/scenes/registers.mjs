@@ -47,7 +47,14 @@ async function save(title) {
 }
 
 async function step(name, values = {}, within = undefined) {
-  await press(name, within)
+  const button = (within ?? page.locator('main')).getByRole('button', { name, exact: true })
+  const more = page.locator('[data-more-steps]')
+  await (within === undefined ? button.or(more).first() : button).waitFor()
+  if ((await button.count()) > 0) await button.click()
+  else {
+    await more.click()
+    await page.getByRole('menuitem', { name, exact: true }).click()
+  }
   await type(values)
   await press(name, page.getByRole('dialog'))
   await page.getByRole('dialog').waitFor({ state: 'hidden' })
