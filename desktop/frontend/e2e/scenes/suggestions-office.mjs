@@ -69,7 +69,7 @@ export const scenes = [
         () => page.locator('#field-BoPhan').inputValue(),
         (value) => value === 'Phòng Kinh tế',
       )
-      await page.getByRole('button', { name: 'Hủy' }).click()
+      await page.getByRole('button', { name: 'Hủy', exact: true }).click()
       await page.getByRole('button', { name: 'Bỏ thay đổi' }).click()
       await page.goto(`${box.base}/c/dossiers/new`)
       await page.locator('input[name="paper-file"]').setInputFiles(photo)
