@@ -82,7 +82,7 @@ it('marks a temporary code, says what is missing, and puts flags beside their fi
 
 it.each([
   ['here', ['xong', 'chưa', 'chưa'], 'Chưa máy nào khác xác nhận đã nhận'],
-  ['office', ['xong', 'xong', 'chưa'], 'Tỉnh chưa ký'],
+  ['office', ['xong', 'xong', 'chưa'], 'Tỉnh chưa xác nhận'],
   ['province', ['xong', 'xong', 'xong'], 'Tỉnh đã nhận và lưu'],
 ] as const)('tells in words where a record at "%s" has got to', async (tick, states, sentence) => {
   await draw(view(boat({}, { tick })))
