@@ -6,10 +6,10 @@ const button = ({ page }, name) => page.getByRole('button', { name, exact: true 
 const shows = ({ page }, cell, text) => page.locator(`[data-cell="${cell}"]`).getByText(text, { exact: true }).waitFor()
 
 async function open({ page }, title) {
-  await page
-    .getByRole('navigation', { name: 'Các mục' })
-    .getByRole('link', { name: /^Báo cáo/ })
-    .click()
+  // The entry's name ends with a count while a report is due. Not every role has it in the menu.
+  const entry = page.getByRole('navigation', { name: 'Các mục' }).getByRole('link', { name: /^Báo cáo/ })
+  if ((await entry.count()) > 0) await entry.click()
+  else await as.toSection({ page }, 'Báo cáo')
   if (title) await page.locator('main').getByRole('link', { name: title }).first().click({ timeout: 120_000 })
 }
 
