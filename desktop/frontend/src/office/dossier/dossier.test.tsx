@@ -223,5 +223,7 @@ it('shows a field that the province has added while it is empty, with a way to f
   await draw(<DossierPage schema={schema} collection={extended} record={record} readOnly={false} />, { api })
   const card = within(screen.getByText('Diện ưu tiên').closest('section') as HTMLElement)
   expect(card.getByRole('heading').textContent).toBe('Tỉnh yêu cầu thêm')
-  expect(card.getByRole('link', { name: 'Sửa' }).getAttribute('href')).toBe(paths.edit(extended.id, record.id))
+  expect(card.getByRole('link', { name: 'Sửa' }).getAttribute('href')).toBe(
+    paths.edit(extended.id, record.id, 'tinh_dien'),
+  )
 })
