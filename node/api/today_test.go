@@ -60,6 +60,30 @@ func TestToday(t *testing.T) {
 	}
 }
 
+func TestFindNarrowsRecordsByAYearAndPeopleByTheirBirth(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	for _, year := range []string{"2024", "2025"} {
+		b.saved("dossiers", map[string]any{
+			"MaTTHC": "1.000894", "TenTTHC": "Đăng ký kết hôn", "ChuHoSo": "Vàng Mí Sính", "NgaySinh": "1994-05-06",
+			"MaDoiTuong": "002094000123", "NgayTiepNhan": year + "-03-03T02:00:00Z",
+		})
+	}
+	for words, want := range map[string]string{
+		"ket hon":           "procedures 1, records 2",
+		"ket hon 2025":      "records 1, procedures 1",
+		"ket hon 2019":      "procedures 1",
+		"vang mi sinh 1994": "people 1",
+	} {
+		var got []string
+		for _, g := range items(b.ask("GET", "/api/v0/find?limit=1&q="+url.QueryEscape(words), nil).is(200), "groups") {
+			got = append(got, fmt.Sprint(g["kind"], " ", g["total"]))
+		}
+		if s := strings.Join(got, ", "); s != want {
+			t.Errorf("%q finds %q; want %q", words, s, want)
+		}
+	}
+}
+
 // One question finds people, records and procedures, and a person's page has all of theirs.
 func TestFind(t *testing.T) {
 	o := newOffice(t)

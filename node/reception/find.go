@@ -27,7 +27,8 @@ type FoundRecords struct {
 // keystroke, and another word narrows down a common name.
 const looked = 40
 
-// Find searches for words, the last as a prefix, and returns up to limit results of each kind.
+// Find searches for words, the last as a prefix, and returns up to limit results of each kind. A year among them
+// is the year of birth for people, and for records the year of their date, as in their lists.
 func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error) {
 	var out Found
 	text := cmp.Or(withoutYears(words), words)
@@ -43,9 +44,14 @@ func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error)
 		if err != nil {
 			return out, err
 		}
+		all = append(all, page.Items...)
+		if text != words {
+			if page, err = d.Engine.Search(ctx, engine.Query{Collection: c.ID, Text: words, Limit: looked}); err != nil {
+				return out, err
+			}
+		}
 		if page.Total > 0 {
 			out.Records = append(out.Records, FoundRecords{c, page.Items[:min(limit, len(page.Items))], page.Total})
-			all = append(all, page.Items...)
 		}
 	}
 	people := crowd{words: words}
@@ -55,7 +61,7 @@ func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error)
 		return out, err
 	}
 	out.People = people.first(limit)
-	out.Procedures, err = d.Procedures(words, limit)
+	out.Procedures, err = d.Procedures(text, limit)
 	if len(out.Records) > 0 {
 		out.Procedures = slices.DeleteFunc(out.Procedures, func(a Asked) bool { return a.Guess != nil && a.Guess.Score < minBesideRecords })
 	}

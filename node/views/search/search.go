@@ -15,7 +15,8 @@ import (
 // MaxPage is the most records that one page holds.
 const MaxPage = 200
 
-// Query is a search for a page of a collection's records. A record must meet all of its conditions.
+// Query is a search for a page of a collection's records. A record must meet all of its conditions. A year that stands
+// by itself in Text also matches the records of that year, in a collection that is ordered by a date.
 type Query struct {
 	Collection string
 	Text       string // all words must match, the last as a prefix; ignores diacritics and how names are split
@@ -128,7 +129,8 @@ type search struct {
 	made  *parts // what the index is made of; nil: there is none yet
 	done  uint64 // records of the index that is being built
 
-	anySpelling []crdt.RecordID // unless nil, the records that have the text; it replaces the packed words' bands
+	inYear      [][]crdt.RecordID // for a text with a year, one set of the records that it finds; it replaces the text
+	anySpelling []crdt.RecordID   // unless nil, the records that have the text; it replaces the packed words' bands
 }
 
 // search starts a search in the current generation of the index.
@@ -164,10 +166,11 @@ func (s *search) current(prefix []byte) error {
 
 // page returns the record ids on the query's page, and sets found's total count and next cursor.
 func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
-	if s.q.Text != "" && s.has(s.band(indexToken)) {
-		if s.anySpelling, err = s.respelled(); err != nil {
-			return nil, err
-		}
+	if err := s.readYear(); err != nil {
+		return nil, err
+	}
+	if err := s.readSpellings(); err != nil {
+		return nil, err
 	}
 	within, bands, err := s.bands()
 	if err != nil {
@@ -226,6 +229,7 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 // sets evaluates the query's conditions that aren't a single index range. A match must be in each of sets, and not in
 // without.
 func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
+	sets = slices.Clone(s.inYear)
 	if s.anySpelling != nil {
 		sets = append(sets, s.anySpelling)
 	}

@@ -14,6 +14,14 @@ import (
 // The index has no rows for that. The search tries the words that the typed letters could be, which for an ordinary
 // text takes a few lookups that find nothing.
 
+// readSpellings sets anySpelling.
+func (s *search) readSpellings() (err error) {
+	if s.q.Text != "" && s.has(s.band(indexToken)) {
+		s.anySpelling, err = s.respelled()
+	}
+	return err
+}
+
 // respelled returns the records that have the text's packed words in any spelling. It returns nil if the typed
 // spelling finds them all.
 func (s *search) respelled() ([]crdt.RecordID, error) {
