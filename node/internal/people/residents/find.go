@@ -21,6 +21,7 @@ type ResidentCard struct {
 	Born     string `json:"born" doc:"As 1952-01-09, or the year alone; empty if it isn't known."`
 	Number   string `json:"number"`
 	Phone    string `json:"phone"`
+	Sex      string `json:"sex,omitempty" doc:"A code of the list GioiTinh."`
 	Relation string `json:"relation" doc:"To the head of her household."`
 	Status   string `json:"status" enum:"present,left,died,unlisted"`
 	Since    string `json:"since" doc:"The day of that status; may be empty."`
@@ -28,6 +29,8 @@ type ResidentCard struct {
 	Head    string `json:"head" doc:"The name of her household's head."`
 	Hamlet  string `json:"hamlet" doc:"Its name today."`
 	Address string `json:"address" doc:"Within the hamlet."`
+
+	Ethnicity string `json:"ethnicity,omitempty" doc:"A code. Only in a household that was asked for with it."`
 }
 
 // FoundResidents answers a search.
@@ -134,7 +137,7 @@ func (r reader) cards(people []households.Resident) ([]ResidentCard, error) {
 func (r reader) card(p households.Resident, home households.Household) ResidentCard {
 	return ResidentCard{
 		ID: p.ID.String(), Name: p.Name, Born: string(p.Born), Number: p.Number, Phone: p.Phone, Relation: p.Relation,
-		Status: string(p.Status), Since: p.Since,
+		Sex: p.Sex, Status: string(p.Status), Since: p.Since,
 		Head: home.Head, Hamlet: r.hamletName(cmp.Or(p.Hamlet, home.Hamlet)), Address: home.Address,
 	}
 }

@@ -33,10 +33,9 @@ type HouseholdReview struct {
 	Replaced bool   `json:"replaced" doc:"Another result was recorded for that year afterwards."`
 }
 
-// Household returns a household, or that of the person whom a record is about. number is her identity number, for a
-// record that lacks it.
+// Household returns a household, or that of the person whom a record is about.
 func (s *Service) Household(
-	ctx context.Context, records route.Records, collection, id, number string,
+	ctx context.Context, records route.Records, collection, id string, asked HouseholdSearch,
 ) (HouseholdView, error) {
 	view := HouseholdView{Members: []ResidentCard{}, Reviews: []HouseholdReview{}}
 	r, err := s.reader(ctx, records)
@@ -49,7 +48,7 @@ func (s *Service) Household(
 	}
 	home, person := record.ID, households.Resident{}
 	if collection != households.Households {
-		if person, err = r.residentOf(record, number); err != nil {
+		if person, err = r.residentOf(record, asked.Number); err != nil {
 			return view, err
 		}
 		home = person.Household
@@ -65,7 +64,7 @@ func (s *Service) Household(
 	}
 	view.ID, view.Head, view.Hamlet = home.String(), household.Head, r.hamletName(household.Hamlet)
 	view.HamletCode = household.Hamlet
-	if view.Members, err = r.members(household); err != nil {
+	if view.Members, err = r.members(household, asked.WithEthnicity); err != nil {
 		return view, err
 	}
 	view.Reviews, err = r.reviews(home)
@@ -106,12 +105,16 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 	return holders[0], err
 }
 
-func (r reader) members(home households.Household) ([]ResidentCard, error) {
+func (r reader) members(home households.Household, withEthnicity bool) ([]ResidentCard, error) {
 	found, err := r.where(households.Residents, households.FieldHousehold, home.ID)
 	cards := []ResidentCard{}
 	for _, v := range found {
 		if p := households.ResidentOf(v.ID, v.Values); p.Name != "" && r.merges.Whereabouts(p.ID) == p.ID {
-			cards = append(cards, r.card(p, home))
+			card := r.card(p, home)
+			if withEthnicity {
+				card.Ethnicity = p.Ethnicity
+			}
+			cards = append(cards, card)
 		}
 	}
 	rank := func(member ResidentCard) int {

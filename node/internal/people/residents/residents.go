@@ -95,9 +95,11 @@ type ResidentSearch struct {
 	WithDead bool   `json:"with_dead,omitempty" doc:"Also those who have died."`
 }
 
-// HouseholdSearch adds what a person's other records know.
+// HouseholdSearch adds what a person's other records know, and says what is wanted of the members.
 type HouseholdSearch struct {
 	Number string `json:"number,omitempty" maxLength:"64" doc:"Her identity number, if the record itself lacks it."`
+
+	WithEthnicity bool `json:"with_ethnicity,omitempty" doc:"Also the members' ethnicity, for a form that asks for it."`
 }
 
 // LifeEventDecision decides on a proposal.
@@ -144,7 +146,7 @@ func Routes(s *Service) []route.Route {
 		route.New(reading(http.MethodPost, "/collections/{c}/records/{id}/household", "household",
 			"A household, or that of the person whom a record is about."),
 			func(ctx context.Context, caller route.Caller, in *householdInput) (HouseholdView, error) {
-				return s.Household(ctx, caller.Records, in.C, in.ID, in.Body.Number)
+				return s.Household(ctx, caller.Records, in.C, in.ID, in.Body)
 			}),
 		route.New(reading(http.MethodGet, "/residents/events", "life-events",
 			"The births and deaths that finished dossiers propose, and the latest decisions on them."),

@@ -131,7 +131,8 @@ func TestFindOffersTheLivingByNameYearOrNumber(t *testing.T) {
 func TestADossierLeadsToAHouseholdOnlyByNumberAndNameOrByAMerge(t *testing.T) {
 	o := newOffice(t)
 	householdOf := func(applicant values, number string) HouseholdView {
-		return testkit.Must(o.Household(t.Context(), o.Node, dossiers, o.finished("2.000815", applicant), number))
+		dossier := o.finished("2.000815", applicant)
+		return testkit.Must(o.Household(t.Context(), o.Node, dossiers, dossier, HouseholdSearch{Number: number}))
 	}
 	equal(t, "by a name", householdOf(values{"ChuHoSo": my}, "").ID, "")
 	equal(t, "by another person's number", householdOf(values{"ChuHoSo": my, "MaDoiTuong": paosNumber}, "").ID, "")
@@ -143,8 +144,22 @@ func TestADossierLeadsToAHouseholdOnlyByNumberAndNameOrByAMerge(t *testing.T) {
 	dossier := o.Create(dossiers, values{"ChuHoSo": "Nông Văn Pao", "MaTTHC": "2.000815"})
 	applicant := duplicates.Ref{Collection: dossiers, ID: dossier}
 	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.namesake), applicant))
-	view = testkit.Must(o.Household(t.Context(), o.Node, dossiers, dossier.String(), ""))
+	view = testkit.Must(o.Household(t.Context(), o.Node, dossiers, dossier.String(), HouseholdSearch{}))
 	equal(t, "by a merge", view.ID, o.otherHome)
+}
+
+func TestEthnicityIsGivenOnlyToWhoeverAsksForIt(t *testing.T) {
+	o := newOffice(t)
+	son := o.add(households.Resident{
+		Name: "Nông Văn Sín", Born: "1999", Sex: households.Male, Ethnicity: "07", Phone: "0900000001", Household: o.home,
+	})
+	member := func(asked HouseholdSearch) ResidentCard {
+		return testkit.Must(o.Household(t.Context(), o.Node, households.Residents, son.String(), asked)).Members[2]
+	}
+	found := testkit.Must(o.Find(t.Context(), o.Node, "sin", false)).Residents[0]
+	equal(t, "in a search", []string{found.Sex, found.Phone, found.Ethnicity}, []string{households.Male, "0900000001", ""})
+	equal(t, "in the household", member(HouseholdSearch{}).Ethnicity, "")
+	equal(t, "when asked for", member(HouseholdSearch{WithEthnicity: true}).Ethnicity, "07")
 }
 
 func TestAHouseholdShowsEachYearsClassAndWhichResultWasReplaced(t *testing.T) {
@@ -157,7 +172,7 @@ func TestAHouseholdShowsEachYearsClassAndWhichResultWasReplaced(t *testing.T) {
 		o.world.Advance(time.Minute)
 	}
 	var got []string
-	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), ""))
+	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), HouseholdSearch{}))
 	for _, r := range view.Reviews {
 		got = append(got, fmt.Sprintln(r.Year, r.Class, r.Replaced))
 	}
@@ -240,7 +255,7 @@ func TestTwoMachinesThatAcceptOneBirthAddOneChild(t *testing.T) {
 	check(t, laptop.decide(dossier, Accepted, o.my))
 	o.world.Sync(o.Node, laptop.Node)
 	members := func() []ResidentCard {
-		return testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), "")).Members
+		return testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.home.String(), HouseholdSearch{})).Members
 	}
 	equal(t, "the members", born(members()), []string{"1952", "1998-03-02", "2026-11-10"})
 	equal(t, "the child", []string{members()[2].Relation, members()[2].ID}, []string{"Cháu", o.events()[0].Resident})
@@ -300,7 +315,7 @@ func TestAMergedResidentLivesWhereHerPresentRecordSays(t *testing.T) {
 	found := testkit.Must(o.Find(t.Context(), o.Node, my, false)).Residents
 	equal(t, "at reception", []any{len(found), found[0].Number, found[0].Status, found[0].Hamlet},
 		[]any{1, mysNumber, "present", "Nà Ca"})
-	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), ""))
+	view := testkit.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), HouseholdSearch{}))
 	equal(t, "her new household", born(view.Members), []string{"1960", "1998"})
 	check(t, o.Count(t.Context()))
 	equal(t, "its hamlet's people", testkit.Must(o.Get(t.Context(), hamlets, hamlet)).Values[fieldPeople], 2)

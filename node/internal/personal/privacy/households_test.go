@@ -60,6 +60,19 @@ func TestAResidentsFileAndErasureCoverHerAndNobodyElse(t *testing.T) {
 	equal(t, "her son", o.record(son).text("HoTen"), "Lò Văn Con")
 }
 
+func TestAResidentsFileAndErasureCoverHerTelephoneAndEthnicity(t *testing.T) {
+	o := newOffice(t)
+	her, _ := o.copied(households.Residents, households.Resident{
+		Name: name, Number: number, Phone: "0900000001", Ethnicity: "07",
+	})
+	file := asJSON(testkit.Must(o.Extract(her, []string{her}, seesAll)))
+	equal(t, "her file has both", strings.Contains(file, "0900000001") && strings.Contains(file, "Nùng"), true)
+	sure, _, err := o.findAll([]string{number})
+	check(t, err)
+	check(t, o.erase("theo đơn", sure...))
+	equal(t, "what is left", o.record(her).text("SoDienThoai")+o.record(her).text("DanToc"), "")
+}
+
 func TestAResidentWithoutANumberIsSureOfHerOwnHousehold(t *testing.T) {
 	o := newOffice(t)
 	household, resident, _, _ := o.head("")

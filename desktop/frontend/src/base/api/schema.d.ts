@@ -7362,6 +7362,8 @@ export interface components {
         HouseholdSearch: {
             /** @description Her identity number, if the record itself lacks it. */
             number?: string;
+            /** @description Also the members' ethnicity, for a form that asks for it. */
+            with_ethnicity?: boolean;
         };
         HouseholdView: {
             /** @description Its name today. */
@@ -7903,6 +7905,8 @@ export interface components {
             date?: string;
             /** @enum {string} */
             dates?: "dmy" | "mdy";
+            /** @description Store the residents' ethnicity. */
+            ethnicity?: boolean;
             /** @enum {string} */
             kind?: "residents" | "poverty" | "payments";
             skip_sheets?: string[] | null;
@@ -10681,6 +10685,8 @@ export interface components {
             address: string;
             /** @description As 1952-01-09, or the year alone; empty if it isn't known. */
             born: string;
+            /** @description A code. Only in a household that was asked for with it. */
+            ethnicity?: string;
             /** @description Its name today. */
             hamlet: string;
             /** @description The name of her household's head. */
@@ -10691,6 +10697,8 @@ export interface components {
             phone: string;
             /** @description To the head of her household. */
             relation: string;
+            /** @description A code of the list GioiTinh. */
+            sex?: string;
             /** @description The day of that status; may be empty. */
             since: string;
             /** @enum {string} */

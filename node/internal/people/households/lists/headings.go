@@ -27,6 +27,8 @@ const (
 	roleFemale          Role = "female"
 	roleSex             Role = "sex"
 	roleNumber          Role = "number"
+	rolePhone           Role = "phone"
+	roleEthnicity       Role = "ethnicity" // is stored only if the officer chooses that
 	roleHamlet          Role = "hamlet"
 	roleClass           Role = "class"
 	rolePoor            Role = "poor" // a tick
@@ -44,6 +46,7 @@ const (
 	roleHeadNumber Role = "head_number"
 	roleHeadBorn   Role = "head_born"
 	roleHeadSex    Role = "head_sex"
+	roleHeadPhone  Role = "head_phone"
 	roleHeadStatus Role = "head_status"
 )
 
@@ -91,6 +94,8 @@ var headingRules = []headingRule{
 	rule(roleHouseholdCode, `^ma (so |dinh danh )?ho\b|\b(so ho khau|shk|hshk)\b`, "so ma ngheo can"),
 	rule(roleNumber, `\b(cccd|cmnd|cmtnd|cmt|can cuoc|dinh danh|s?ddcn|chung minh)\b`,
 		"so ma the thu giay cc moi cu gan chip chieu"),
+	rule(rolePhone, `\b(dien thoai|sdt|so dt|dtdd|so di dong)\b`, "so lien he lac di dong"),
+	rule(roleEthnicity, `^(thanh phan |ten )?dan toc\b`, ""),
 	rule(roleMonth, `^thang( sinh)?$`, ""),
 	rule(roleBorn, `\b(ngay|nam) sinh\b|^sinh (ngay|nam)\b|^(ns|ntns)\b`, "ngay thang nam tuoi dd mm yyyy duong lich"),
 	rule(roleDied, `\b(`+deathWords+`)\b|^(da|ngay|nam|thang|(ngay )?thang nam|thoi (gian|diem)) mat\b`,
@@ -177,8 +182,8 @@ func roleOfHeadings(path []string) Role {
 // columns that are listed here have no use then.
 var headRoles = map[Role]Role{
 	roleNumber: roleHeadNumber, roleBorn: roleHeadBorn, roleMale: roleHeadBorn, roleFemale: roleHeadBorn,
-	roleSex: roleHeadSex, roleNote: roleHeadStatus, roleStatus: roleHeadStatus,
-	roleDay: "", roleMonth: "", roleDied: "", roleGivenName: "",
+	roleSex: roleHeadSex, roleNote: roleHeadStatus, roleStatus: roleHeadStatus, rolePhone: roleHeadPhone,
+	roleDay: "", roleMonth: "", roleDied: "", roleGivenName: "", roleEthnicity: "",
 }
 
 // repeatable are the roles that several columns may have.

@@ -25,7 +25,10 @@ func TestHeadingsAreRecognisedByAllTheirWords(t *testing.T) {
 		roleFrom:          "Hưởng từ tháng|Thời gian bắt đầu hưởng",
 		roleDied:          "Ngày chết|Ngày, tháng, năm mất|Đã chết|Năm mất|Ngày tử vong",
 		roleStatus:        "Trạng thái|Tình trạng cư trú|Lý do giảm|Còn sống/đã chết",
-		"": "Điện thoại|Diện tích|Loại đất|Loại nhà ở|Nhóm máu|Giới thiệu|TT hôn nhân|Tình trạng hôn nhân|" +
+		rolePhone:         "Điện thoại|Số điện thoại liên hệ|SĐT|Số ĐT|Điện thoại di động",
+		roleEthnicity:     "Dân tộc|Thành phần dân tộc",
+		"": "Dân tộc thiểu số|Điện thoại thông minh|SĐT trưởng thôn|Điện thoại người thân|DT|" +
+			"Diện tích|Loại đất|Loại nhà ở|Nhóm máu|Giới thiệu|TT hôn nhân|Tình trạng hôn nhân|" +
 			"Tình trạng nhà ở|Địa chỉ email|Địa chỉ nơi làm việc|Họ và tên cán bộ điều tra|Họ tên người khai thay|" +
 			"Họ tên vợ|Năm sinh của con|Ngày hết hạn CCCD|Số tiền vay|Kết quả học tập|Mất sức|Ngày mất của chồng|" +
 			"Tạm trú từ ngày|Số sổ đỏ|Học sinh năm học 2026|Số thành viên",

@@ -11,14 +11,14 @@ import (
 
 // headCells are what a row says of its household's head. Many lists repeat that in every member's row.
 type headCells struct {
-	born                sheet.Cell
-	number, sex, status string
+	born                       sheet.Cell
+	number, sex, status, phone string
 }
 
 func headCellsOf(t *table, raw rawRow) headCells {
 	return headCells{
 		born: t.cell(raw, roleHeadBorn), number: t.text(raw, roleHeadNumber), sex: t.text(raw, roleHeadSex),
-		status: t.text(raw, roleHeadStatus),
+		status: t.text(raw, roleHeadStatus), phone: t.text(raw, roleHeadPhone),
 	}
 }
 
@@ -52,6 +52,10 @@ func (rd *reader) completeHead(f *family) {
 	}
 	if r.number == "" {
 		r.number, fault = readNumber(cells.number, r.born)
+		r.remark(fault)
+	}
+	if r.phone == "" && rd.kind == households.ResidentList {
+		r.phone, fault = readPhone(cells.phone)
 		r.remark(fault)
 	}
 	r.sex = cmp.Or(r.sex, readSex(cells.sex, true))

@@ -94,6 +94,7 @@ func (p *planner) newResident(r *row, home households.ID) households.Resident {
 	return households.Resident{
 		Name: r.name, Born: r.born, Sex: r.sex, Number: r.number, Household: home, Relation: r.relation,
 		Hamlet: r.hamlet, Status: households.Present, Note: r.note, Copy: p.copyID(),
+		Phone: r.phone, Ethnicity: r.ethnicity,
 	}
 }
 
@@ -109,6 +110,10 @@ func (p *planner) planResident(r *row, home households.ID) {
 	if now.number != schema.Number(after.Number) {
 		after.Number = now.number
 	}
+	if r.phone != "" && r.phone != schema.Number(after.Phone) {
+		after.Phone = r.phone
+	}
+	after.Ethnicity = cmp.Or(r.ethnicity, after.Ethnicity)
 	after.Note = p.noteAfter(s, after.Note, r.note)
 	if r.relation != "" || s.isHead || after.Household != home {
 		after.Relation = r.relation

@@ -19,6 +19,7 @@ type row struct {
 	sheet            string
 	line, position   int
 	relation         string
+	phone, ethnicity string
 	group            string // a poverty class or a kind of payment
 	amount           int64
 	from, until      string
@@ -55,6 +56,8 @@ type reader struct {
 	*vocabulary
 	kind  households.CopyKind
 	today time.Time
+
+	ethnicities map[string]string // codes by the letters of their names; nil unless the officer keeps ethnicity
 }
 
 // topic is what the groups of the list are, or "" for a list of residents.
@@ -154,8 +157,11 @@ func (rd *reader) readRows(t *table) (rows []*row) {
 		r.sex = readSex(t.text(raw, roleSex), sexHasZero)
 		rd.readPerson(t, raw, r)
 		r.groupWord = cmp.Or(rd.groupWord(t, raw), current.group)
-		if rd.kind == households.PaymentList {
+		switch rd.kind {
+		case households.PaymentList:
 			rd.readPayment(t, raw, r)
+		case households.ResidentList:
+			rd.readDetails(t, raw, r)
 		}
 		rows = append(rows, r)
 	}

@@ -146,6 +146,9 @@ func (s *Service) plan(ctx context.Context, upload ListUpload) (*planner, error)
 		reader: &reader{file: f, vocabulary: newVocabulary(pack, choices.Words), today: today},
 		engine: s.Engine, scope: s.Scope, choices: choices, taken: map[string]bool{}, date: date.Format(time.DateOnly),
 	}
+	if choices.Ethnicity {
+		p.ethnicities = ethnicityCodes(pack)
+	}
 	for _, id := range choices.Take {
 		p.taken[id] = true
 	}

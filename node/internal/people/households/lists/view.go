@@ -24,6 +24,7 @@ type ListChoices struct {
 	Columns    map[string]Role              `json:"columns,omitempty" doc:"Roles by heading."`
 	Words      map[string]map[string]string `json:"words,omitempty" doc:"Answers by topic and word."`
 	Take       []string                     `json:"take,omitempty" doc:"The lines for which the list counts."`
+	Ethnicity  bool                         `json:"ethnicity,omitempty" doc:"Store the residents' ethnicity."`
 	// Absent decides about those whom the list lacks. Without it they are gone, except where it lacks most of a hamlet.
 	Absent string `json:"absent,omitempty" enum:"gone,stay" doc:"What becomes of those whom the list lacks."`
 }

@@ -1,5 +1,5 @@
 // A list on its way into the households' registers: drop it, name it, see what it would change, import.
-import { Button, NativeSelect, TextInput } from '@mantine/core'
+import { Button, Checkbox, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import type { ListPreview } from '../../../base/api/householdLists'
 import { useRights } from '../../../base/api/queries'
@@ -188,6 +188,15 @@ function AboutList({ preview, steps }: { preview: ListPreview; steps: ListImport
             error={(tried || /\d{4}$/.test(typed)) && date === null && t('lists.noDate')}
           />
         </fieldset>
+        {preview.kind === 'residents' && preview.columns.some(({ role }) => role === 'ethnicity') && (
+          <Checkbox
+            label={t('lists.ethnicity')}
+            description={t('lists.ethnicityHint')}
+            disabled={work.isPending}
+            checked={choices.ethnicity === true}
+            onChange={(event) => choose({ ethnicity: event.currentTarget.checked })}
+          />
+        )}
         {work.data === null && (
           <Note tone="wait" title={t('sheets.stopped')} alert>
             {t('lists.stoppedHint')}
