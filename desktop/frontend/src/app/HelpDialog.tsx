@@ -13,6 +13,7 @@ const keys = [
   ['i', 'inbox'],
   ['Ctrl+Enter', 'save'],
   ['F2', 'accents'],
+  ['Shift+F3', 'capitals'],
   ['F4', 'papers'],
   ['Esc', 'cancel'],
   ['j  k  ↓  ↑', 'rows'],

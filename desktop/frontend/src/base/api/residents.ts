@@ -12,9 +12,12 @@ export const residentCalls = (client: Http, run: Run) => ({
   residentSources: (hamlet: string) => run(client.GET('/api/v0/residents/sources', { params: { query: { hamlet } } })),
   findResidents: (text: string, signal: AbortSignal, withDead = false) =>
     run(client.POST('/api/v0/residents/search', { body: { text, with_dead: withDead }, signal })),
-  household: (c: string, id: string, number = '') =>
+  household: (c: string, id: string, number = '', withEthnicity = false) =>
     run(
-      client.POST('/api/v0/collections/{c}/records/{id}/household', { params: { path: { c, id } }, body: { number } }),
+      client.POST('/api/v0/collections/{c}/records/{id}/household', {
+        params: { path: { c, id } },
+        body: { number, with_ethnicity: withEthnicity },
+      }),
     ),
   lifeEvents: (dossier: string) => run(client.GET('/api/v0/residents/events', { params: { query: { dossier } } })),
   decideLifeEvent: (dossier: string, body: LifeEventDecision) =>

@@ -339,6 +339,7 @@ export const en: typeof vi = {
     printedAt: 'Printed at {{at}}',
   },
   form: {
+    capitals: 'With capitals: {{name}}',
     save: 'Save',
     cancel: 'Cancel',
     checkFields: 'Not saved. These fields need another look:',
@@ -478,6 +479,7 @@ export const en: typeof vi = {
     pages: 'previous page, next page',
     sections: 'go to the first, second… section',
     papers: 'tick all required papers at reception',
+    capitals: 'give capitals to the name in a field',
     accents: 'add accents to the text in a field',
     help: 'open this table',
     ticks: 'Delivery statuses',

@@ -7,6 +7,11 @@ export const residentsVi = {
   },
   askFirst: 'Hãy hỏi lại năm sinh và thôn trước khi chọn.',
   listed: 'trong danh sách hộ',
+  offer: {
+    listed: 'Theo danh sách hộ: {{value}}',
+    member: 'Cùng hộ: {{name}} ({{facts}})',
+    like: '{{value}}, như {{name}}',
+  },
   dates: '{{from}} đến {{to}} (nhiều danh sách)',
   ofHead: 'hộ {{head}}',
   members: 'Nhân khẩu',
@@ -64,6 +69,11 @@ export const residentsEn: typeof residentsVi = {
   },
   askFirst: 'Ask for the year of birth and the hamlet before you choose.',
   listed: 'in the list of households',
+  offer: {
+    listed: 'From the list of households: {{value}}',
+    member: 'Same household: {{name}} ({{facts}})',
+    like: '{{value}}, like {{name}}',
+  },
   dates: '{{from}} to {{to}} (several lists)',
   ofHead: 'household of {{head}}',
   members: 'Members',

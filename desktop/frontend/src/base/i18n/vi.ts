@@ -330,6 +330,7 @@ export const vi = {
     printedAt: 'In lúc {{at}}',
   },
   form: {
+    capitals: 'Viết hoa: {{name}}',
     save: 'Lưu',
     cancel: 'Hủy',
     checkFields: 'Chưa lưu được. Hãy xem lại các ô sau:',
@@ -467,6 +468,7 @@ export const vi = {
     pages: 'trang trước, trang sau',
     sections: 'tới mục thứ nhất, thứ hai…',
     papers: 'đánh dấu đủ giấy tờ bắt buộc khi tiếp nhận',
+    capitals: 'viết hoa họ tên trong ô đang gõ',
     accents: 'thêm dấu cho chữ trong ô đang gõ',
     help: 'mở bảng này',
     ticks: 'Các tình trạng gửi',

@@ -3,7 +3,7 @@
 import { Combobox, InputBase, useCombobox } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useRef, type FocusEventHandler, type KeyboardEvent, type ReactNode } from 'react'
+import { useRef, type FocusEventHandler, type KeyboardEvent, type KeyboardEventHandler, type ReactNode } from 'react'
 import css from './finder.module.css'
 
 const pauseMs = 120
@@ -31,6 +31,9 @@ type Props<T> = {
   nothing?: string
   autoFocus?: boolean
   onFocus?: FocusEventHandler<HTMLInputElement>
+  onKeyDown?: KeyboardEventHandler<HTMLInputElement>
+  /** Draws something below the input. */
+  inputContainer?: (input: ReactNode) => ReactNode
   /** Asks at each key, without waiting for a pause. */
   eager?: boolean
 }

@@ -9,6 +9,7 @@ import { dateKind, isDayKind, splitLines } from '../../base/schema/fields'
 import { isNumber, unitOf } from '../../base/schema/numbers'
 import { DateField } from '../../base/ui/DateField'
 import { ManyChoices } from '../../base/ui/ManyChoices'
+import { nameInput } from '../../base/ui/offers'
 import css from './fields.module.css'
 import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
@@ -104,6 +105,7 @@ function PlainInput(props: InputProps) {
   return (
     <TextInput
       {...common}
+      {...(field.person === true && nameInput(typed, onType))}
       inputMode={field.type === 'decimal' ? 'decimal' : isNumber(field) ? 'numeric' : 'text'}
       rightSection={unit === '' ? undefined : <span className={css.unit}>{unit}</span>}
       rightSectionWidth={unit === '' ? undefined : `${unit.length + 3}ch`}

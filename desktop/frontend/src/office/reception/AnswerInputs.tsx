@@ -7,6 +7,7 @@ import { folded } from '../../base/format/fold'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
+import { nameInput, offering, type Offer } from '../../base/ui/offers'
 import { readAnswer, type Question, type Said } from './answers'
 import css from './reception.module.css'
 
@@ -27,9 +28,11 @@ type Props = {
   /** The fields to mark as not asked yet. */
   open?: string[]
   warnings: Preview['warnings']
+  /** Answers that can be taken instead of typed, by field. */
+  offers?: Record<string, Offer[]>
 }
 
-export function AnswerInputs({ questions, said, set, known = {}, open = [], warnings }: Props) {
+export function AnswerInputs({ questions, said, set, known = {}, open = [], warnings, offers = {} }: Props) {
   const { t, label } = useWords()
   const labelOf = useQuestionLabel()
   const now = useNow()
@@ -74,6 +77,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], warn
             <Choice
               key={name}
               {...common}
+              {...offering(offers[name])}
               id={common.name}
               items={(lists?.[list]?.items ?? []).map((item) => ({ value: item.code, label: label(item.label) }))}
               code={typed}
@@ -84,7 +88,7 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], warn
           <TextInput
             key={name}
             {...common}
-            data-person={person === true || undefined}
+            {...(person === true && nameInput(typed, (text) => set(name, text), offers[name]))}
             inputMode={type === 'integer' ? 'numeric' : 'text'}
             value={typed}
             onChange={(event) => set(name, event.currentTarget.value)}

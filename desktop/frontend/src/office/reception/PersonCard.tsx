@@ -5,9 +5,11 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
 import { Finder } from '../../base/ui/Finder'
+import { nameInput, offering } from '../../base/ui/offers'
 import { Card } from '../../base/ui/Page'
 import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './person'
 import css from './reception.module.css'
+import { useListed } from './useListed'
 import { usePeopleFinder, type Found } from './usePeopleFinder'
 
 type Props = {
@@ -23,6 +25,9 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
   const now = useNow()
   const change = (part: Partial<PersonDraft>) => set({ ...person, ...part })
   const common = { ...usePeopleFinder(), onPick: (found: Found) => set(knownPerson(found)) }
+  const phone = useListed(person, person.phone === '')?.phone ?? ''
+  const phones =
+    phone === '' ? [] : [{ label: t('residents.offer.listed', { value: phone }), take: () => change({ phone }) }]
   return (
     <Card
       title={t('reception.person')}
@@ -42,7 +47,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
             {...common}
             label={t('reception.name')}
             name="person-name"
-            data-person
+            {...nameInput(person.name, (name) => change({ name }))}
             text={person.name}
             onText={(name) => set(readCard(name) ?? { ...person, name })}
             error={wrong ? t('form.required') : undefined}
@@ -60,8 +65,9 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
           {...common}
           label={t('reception.phone')}
           name="person-phone"
+          {...offering(phones)}
           text={person.phone}
-          onText={(phone) => change({ phone })}
+          onText={(typed) => change({ phone: typed })}
         />
         <DateField
           label={t('reception.born')}

@@ -25,7 +25,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { questionInput } from './AnswerInputs'
-import { questionsOf, unanswered } from './answers'
+import { questionsOf, unanswered, type Said } from './answers'
 import { roleOf, rolesOf } from './applicant'
 import { AsksCard } from './AsksCard'
 import { bringIntoView, doubtsAbout, DoubtsHint, DoubtsNote, hasNew, MissingNote, noDoubts } from './Doubts'
@@ -52,6 +52,7 @@ import {
   withRequiredPapers,
   type Draft,
 } from './state'
+import { useHouseholdOffers } from './useHouseholdOffers'
 import { usePreviewState } from './usePreview'
 import { askOf, useSaveReception } from './useSaveReception'
 
@@ -110,6 +111,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
   const questions = questionsOf(collection, draft.code)
   const roles = rolesOf(collection, draft.code)
   const said = saidIn(collection, draft, now ?? 0)
+  const role = roleOf(roles, draft.role, draft.person, now ?? 0)
+  const answer = (answers: Said) => set({ said: { ...draft.said, ...answers } })
+  const offers = useHouseholdOffers({ person: draft.person, roles, role, said, answer })
   const missing = missingPapers(procedure, draft)
   const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
   const minute = Math.floor((now ?? 0) / 60_000) * 60_000
@@ -273,15 +277,16 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
               <AsksCard
                 questions={questions}
                 said={said}
-                set={(field, typed) => set({ said: { ...draft.said, [field]: typed } })}
+                set={(field, typed) => answer({ [field]: typed })}
+                offers={offers}
                 known={knownIn(collection, draft, now ?? 0)}
                 open={unanswered(questions, said).flatMap(({ field }) =>
                   doubts.open.filter((name) => name === field.name),
                 )}
                 warnings={preview?.warnings ?? []}
                 roles={roles}
-                role={roleOf(roles, draft.role, draft.person, now ?? 0)}
-                setRole={(role) => set({ role })}
+                role={role}
+                setRole={(name) => set({ role: name })}
                 print={doubts.print}
                 goOn={() => submit(doubts.print)}
               />

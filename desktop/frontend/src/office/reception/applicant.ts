@@ -12,7 +12,7 @@ export const rolesOf = (collection: Collection, code: string) => questionnaireOf
 const oldestParent = 45
 
 /** The fourth digit of an identity number gives the century and the sex, and the next two give the year. */
-function readNumber(number: string) {
+export function readNumber(number: string) {
   const [, code, year] = /^\d{3}(\d)(\d{2})\d{6}$/.exec(number.replace(/[\s.]/g, '')) ?? []
   if (code === undefined) return undefined
   return { sex: Number(code) % 2 === 1 ? 'female' : 'male', year: 1900 + 100 * (Number(code) >> 1) + Number(year) }
