@@ -46,7 +46,8 @@ async function renameAfterSigning({ box, laptop }) {
   // The laptop corrects the address before it hears of the second signature.
   const onLaptop = `${laptop.base}/c/dossiers/r/${id}`
   await laptop.page.goto(`${laptop.base}/c/dossiers`)
-  await laptop.page.getByText('Lò Thị Sửa Tên').first().waitFor()
+  await as.search(laptop, 'Lò Thị Sửa Tên')
+  await laptop.page.locator('tbody').getByText('Lò Thị Sửa Tên').first().waitFor()
   await as.setLines(laptop, 'cut')
   await page.locator('[data-move="sign"]').click()
   await laptop.page.goto(`${onLaptop}/edit`)
