@@ -15,7 +15,7 @@ STT hộ;Họ và tên;Năm sinh;;Quan hệ với chủ hộ;Số định danh;D
 `
 
 async function picture(page, name) {
-  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`), fullPage: true })
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}.png`) })
 }
 
 async function receiveBirth({ page, base }) {
@@ -25,13 +25,17 @@ async function receiveBirth({ page, base }) {
   await page.keyboard.type('ha thi nghiem')
   await page.getByRole('option', { name: /Hà Thị Nghiệm.*hộ Hà Văn Thử/ }).click()
   assert.equal(await input('person-phone').inputValue(), '0900000072')
-  await input('said-TenTre').fill("h'bia niê")
+  await input('said-TenTre').pressSequentially("h'bia niê")
   await page.getByRole('button', { name: 'Cùng hộ: Hà Văn Thử' }).waitFor()
   assert.equal(await input('said-TenCha').inputValue(), '')
+  const capitals = await page.getByRole('button', { name: "Viết hoa: H'Bia Niê" }).boundingBox()
+  const buttons = await page.locator('[data-form-buttons]').boundingBox()
+  assert.ok(capitals.y + capitals.height <= buttons.y, 'the buttons cover the offer')
   await accessible(page, 'offers at reception')
   await picture(page, 'offers')
   await page.keyboard.press('Shift+F3')
   await input('said-TenCha').press('Tab')
+  await picture(page, 'other-parent')
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Nùng, như Hà Văn Thử' }).click()
   const answers = ['TenTre', 'DanTocTre', 'TenCha', 'SoDinhDanhCha'].map((name) => input(`said-${name}`).inputValue())

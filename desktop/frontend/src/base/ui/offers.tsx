@@ -10,7 +10,7 @@ export type Offer = { label: string; take: () => void }
 export function offering(offers: Offer[] = [], more?: ReactNode) {
   return {
     inputContainer: (input: ReactNode) => (
-      <div data-offering>
+      <div data-offering onKeyUp={showOffers}>
         {input}
         {more}
         {offers.map(({ label, take }) => (
@@ -35,6 +35,11 @@ export function nameInput(typed: string, onType: (name: string) => void, offers:
       onType(name)
     },
   }
+}
+
+/** The browser keeps only the input in sight, so its offers could lie behind a form's buttons. */
+function showOffers({ currentTarget }: KeyboardEvent) {
+  currentTarget.querySelector(':scope > button:last-child')?.scrollIntoView({ block: 'nearest' })
 }
 
 /** Tab passes it, so that it is in nobody's way to the next field. */
