@@ -1,4 +1,6 @@
 // The node's drafts of one officer, in memory.
+import { cleanup, screen, waitFor } from '@testing-library/react'
+import { expect } from 'vitest'
 import type { Api } from '../base/api/client'
 import type { KeptDraft } from '../base/api/drafts'
 
@@ -26,4 +28,12 @@ export function fakeDrafts(...kept: KeptDraft[]) {
     },
   }
   return { kept, calls }
+}
+
+/** Closes the page, waits for its one draft, and opens the form again until it continues that draft. */
+export async function reopen(kept: KeptDraft[], open: () => Promise<unknown>) {
+  cleanup()
+  await waitFor(() => expect(kept).toHaveLength(1))
+  await open()
+  await screen.findByRole('button', { name: 'Bỏ bản nháp' })
 }

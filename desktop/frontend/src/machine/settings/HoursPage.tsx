@@ -7,6 +7,7 @@ import { useApi, useSearchPage, useWrite } from '../../base/api/queries'
 import type { OfficeWeek, Values } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { readDay, showDate } from '../../base/format/time'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
@@ -88,7 +89,7 @@ function ComingWeek({ week }: { week: OfficeWeek }) {
 }
 
 /** Saves the records of one week in turn. A retry after a failure saves them all again, and the latest count. */
-function useSaveWeek() {
+function useSaveWeek(onSaved: () => void) {
   const { t } = useWords()
   const api = useApi()
   const once = useSendOnce()
@@ -99,6 +100,7 @@ function useSaveWeek() {
       for (const values of records) await once(values, (key) => api.create(collection, values, key))
     },
     onSuccess: () => {
+      onSaved()
       notice(t('officers.saved'))
       return client.invalidateQueries({ queryKey: ['records'] })
     },
@@ -110,10 +112,14 @@ function HoursForm({ current }: { current: OfficeWeek }) {
   const now = useNow()
   const today = useOfficeDay()
   const first = current.hours.length === 0 ? [emptySchedule] : current.hours.map(toSchedule)
-  const [schedules, setSchedules] = useState(first)
-  const [typedDay, setTypedDay] = useState(showDate(today))
+  const [typing, setTyping, draft] = useKeptDraft<{ schedules?: Schedule[]; day?: string }>(
+    {},
+    { name: 'office-hours', title: t('settings.hours') },
+  )
+  const { schedules = first, day: typedDay = showDate(today) } = typing
+  const setSchedules = (changed: Schedule[]) => setTyping({ ...typing, schedules: changed })
   const [tried, setTried] = useState(false)
-  const save = useSaveWeek()
+  const save = useSaveWeek(draft.saved)
   const since = now === null ? null : readDay(typedDay, now)
   const closed = schedules.every((schedule) => schedule.weekdays.length === 0)
   // A weekday belongs to one schedule, so choosing it here takes it from the others.
@@ -131,11 +137,7 @@ function HoursForm({ current }: { current: OfficeWeek }) {
     return tried && fault !== null ? t(`hours.${fault}`) : undefined
   }
   return (
-    <Form
-      onSubmit={submit}
-      mutation={save}
-      dirty={!save.isSuccess && JSON.stringify(schedules) !== JSON.stringify(first)}
-    >
+    <Form onSubmit={submit} mutation={save} draft={draft}>
       {schedules.map((schedule, at) => (
         <ScheduleFields key={at} schedule={schedule} error={faultText(schedule)} onChange={(to) => change(at, to)} />
       ))}
@@ -151,7 +153,7 @@ function HoursForm({ current }: { current: OfficeWeek }) {
         label={t('hours.since')}
         description={t('hours.sinceHint')}
         typed={typedDay}
-        onType={setTypedDay}
+        onType={(day) => setTyping({ ...typing, day })}
         error={tried && since === null && t('form.badDate')}
       />
     </Form>

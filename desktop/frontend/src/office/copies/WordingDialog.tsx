@@ -4,10 +4,12 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { CollectionProps, Rec } from '../../base/api/types'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { OnPaper } from '../../base/ui/Paper'
+import { paths } from '../../base/ui/router'
 import { shortNumber } from './count'
 import { useDated } from './dated'
 import css from './register.module.css'
@@ -35,16 +37,24 @@ export function WordingDialog({ schema, collection, record, close }: Props & { c
   const api = useApi()
   const wordings = useDated(schema, 'attestation_wordings', dayOf(collection, record))
   const office = useQuery({ queryKey: ['records', collection.id, 'next'], queryFn: () => api.nextCopy(collection.id) })
-  const [typed, setTyped] = useState<string | null>(null)
+  const title = t('copies.wording.title', { number: shortNumber(record.values[collection.code ?? ''], language) })
+  const [{ typed }, setTyping, draft] = useKeptDraft<{ typed: string | null }>(
+    { typed: null },
+    { name: `wording.${record.id}`, register: collection.id, title, address: paths.record(collection.id, record.id) },
+  )
   const wording = wordings.data?.[books[collection.id]?.setting ?? '']
   const filled = typeof wording === 'string' && office.data ? fillWording(wording, collection, record, office.data) : ''
   const text = typed ?? filled
   return (
     <FormDialog
-      title={t('copies.wording.title', { number: shortNumber(record.values[collection.code ?? ''], language) })}
+      title={title}
       size="xl"
       onClose={close}
-      onSubmit={() => window.print()}
+      onSubmit={() => {
+        window.print()
+        draft.saved()
+      }}
+      draft={draft}
       error={wordings.error ?? office.error}
       submitLabel={t('copies.wording.submit')}
       submitProps={{ 'data-autofocus': true }}
@@ -57,7 +67,7 @@ export function WordingDialog({ schema, collection, record, close }: Props & { c
         maxRows={16}
         lang="vi"
         value={text}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        onChange={(event) => setTyping({ typed: event.currentTarget.value })}
       />
       {wordings.data !== undefined && (
         <Note tone="plain" title={t('copies.wording.basis')}>

@@ -5,8 +5,10 @@ import type { Api } from '../../base/api/client'
 import type { Collection, Values } from '../../base/api/types'
 import { SessionProvider } from '../../base/ui/session'
 import { boat, field, nodeState, schema as boats } from '../../testkit/pack'
+import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { CopiesPage } from './CopiesPage'
+import { WordingDialog } from './WordingDialog'
 import { fillWording, inWords } from './wording'
 
 const both = (vi: string) => ({ vi, en: vi })
@@ -113,4 +115,18 @@ it('charges a transaction by its kind, and then offers the wording that applied 
   expect(search.mock.calls.find(([collection]) => collection === 'attestation_wordings')?.[1].filters).toEqual([
     { field: 'TuNgay', op: 'to', value: '2026-04-21' },
   ])
+})
+
+it('keeps an adjusted wording until it is printed', async () => {
+  const { kept, calls } = fakeDrafts()
+  const print = vi.spyOn(window, 'print').mockImplementation(() => undefined)
+  const dialog = <WordingDialog schema={schema} collection={transactions} record={entry({})} close={vi.fn()} />
+  const open = () => draw(dialog, { api: fakeApi(calls) })
+  await open()
+  await userEvent.type(screen.getByRole('textbox'), 'Có người làm chứng')
+  await reopen(kept, open)
+  await userEvent.click(screen.getByRole('button', { name: 'In' }))
+  expect(print).toHaveBeenCalledOnce()
+  expect(screen.getByRole<HTMLTextAreaElement>('textbox').value).toContain('Có người làm chứng')
+  await waitFor(() => expect(kept).toEqual([]))
 })

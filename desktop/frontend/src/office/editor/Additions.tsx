@@ -3,9 +3,10 @@ import { useState } from 'react'
 import type { BuiltInRegister, Definition } from '../../base/api/editor'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
-import { ChoicesInput, useChoices } from './ChoicesInput'
+import { ChoicesInput, editedChoices, type ChoiceEdits } from './ChoicesInput'
 import css from './editor.module.css'
 import { Problems } from './Problems'
+import { useDialogDraft } from './useDialogDraft'
 import type { Editing } from './useEditor'
 
 type List = BuiltInRegister['lists'][number]
@@ -42,14 +43,23 @@ export function Additions({ lists, ...editing }: Editing & { lists: List[] }) {
 
 function AdditionDialog({ definition, sent, change, list, close }: Editing & { list: List; close: () => void }) {
   const { t, label } = useWords()
-  const choices = useChoices(addedTo(definition, list), addedTo(sent, list))
+  const [edits, edit, draft] = useDialogDraft<ChoiceEdits>(definition, `list.${list.id}`, label(list.label))
+  const choices = editedChoices(addedTo(definition, list), addedTo(sent, list), edits, edit)
   const finish = () => {
     const others = (definition.additions ?? []).filter((addition) => addition.list !== list.id)
     change({ ...definition, additions: [...others, { list: list.id, choices: choices.all }] })
+    draft.saved()
     close()
   }
   return (
-    <FormDialog size="lg" title={label(list.label)} onClose={close} onSubmit={finish} submitLabel={t('editor.done')}>
+    <FormDialog
+      size="lg"
+      title={label(list.label)}
+      onClose={close}
+      onSubmit={finish}
+      draft={draft}
+      submitLabel={t('editor.done')}
+    >
       {list.choices.length > 0 && (
         <p className={css.remark}>{t('editor.builtInChoices', { labels: list.choices.join(', ') })}</p>
       )}

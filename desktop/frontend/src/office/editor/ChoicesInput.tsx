@@ -1,6 +1,5 @@
 // A field's choices: their names and order, and the spellings in the dropped list that each stands for.
 import { ActionIcon, Button, Checkbox, NativeSelect, Textarea, TextInput } from '@mantine/core'
-import { useState } from 'react'
 import type { Choice } from '../../base/api/editor'
 import { useWords } from '../../base/i18n'
 import { splitLines } from '../../base/schema/fields'
@@ -8,14 +7,23 @@ import { Icon } from '../../base/ui/icons'
 import css from './editor.module.css'
 import { addChoices, byId, mergeChoice, moveTo, put, splitChoice, without } from './edits'
 
+/** What was done to some choices in an open dialog. */
+export type ChoiceEdits = { listed?: Choice[]; lines?: string }
+
 /** `all` includes the lines that were typed for new choices. `sent` are the choices that communes have already. */
-export function useChoices(initial: Choice[], sent: Choice[]) {
-  const [listed, setListed] = useState(initial)
-  const [lines, setLines] = useState('')
+export function editedChoices(
+  initial: Choice[],
+  sent: Choice[],
+  edits: ChoiceEdits,
+  edit: (more: ChoiceEdits) => void,
+) {
+  const { listed = initial, lines = '' } = edits
+  const setListed = (changed: Choice[]) => edit({ listed: changed })
+  const setLines = (typed: string) => edit({ lines: typed })
   return { listed, setListed, lines, setLines, sent, all: addChoices(listed, splitLines(lines), initial) }
 }
 
-type Props = { choices: ReturnType<typeof useChoices>; isStatus?: boolean }
+type Props = { choices: ReturnType<typeof editedChoices>; isStatus?: boolean }
 
 export function ChoicesInput({ choices, isStatus = false }: Props) {
   const { t } = useWords()

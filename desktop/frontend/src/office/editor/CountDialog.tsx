@@ -7,6 +7,7 @@ import { readNumber } from '../../base/schema/numbers'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
 import css from './editor.module.css'
 import { byId } from './edits'
+import { useDialogDraft } from './useDialogDraft'
 
 const kinds = ['count', 'sum', 'share'] as const
 const maxConditions = 5
@@ -41,10 +42,14 @@ type Props = { definition: Definition; count: Count; keep: (count: Count) => voi
 export function CountDialog({ definition, count: opened, keep, close }: Props) {
   const { t } = useWords()
   const { target: firstTarget, ...first } = opened
-  const [count, setCount] = useState<Count>(first)
-  const [target, setTarget] = useState(String(firstTarget ?? ''))
+  const [edits, set, draft] = useDialogDraft<Count & { typedTarget: string }>(
+    definition,
+    `count.${opened.id}`,
+    opened.label || t('editor.count'),
+  )
+  const { typedTarget: target = String(firstTarget ?? ''), ...changes } = edits
+  const count: Count = { ...first, ...changes }
   const [tried, setTried] = useState(false)
-  const set = (change: Partial<Count>) => setCount({ ...count, ...change })
   const countable = definition.fields.filter(({ personal, retired }) => personal !== true && retired !== true)
   const ofTypes = (...types: FieldType[]) => countable.filter(({ type }) => types.includes(type))
   const options = (fields: DefinedField[]) => fields.map(({ id, label }) => ({ value: String(id), label }))
@@ -67,10 +72,18 @@ export function CountDialog({ definition, count: opened, keep, close }: Props) {
     if (typeof read === 'string') return
     const label = count.label.trim() || describe(count, definition.fields)
     keep({ ...count, label, ...(read !== undefined && { target: read, better: count.better ?? 'high' }) })
+    draft.saved()
     close()
   }
   return (
-    <FormDialog size="lg" title={t('editor.count')} onClose={close} onSubmit={finish} submitLabel={t('editor.done')}>
+    <FormDialog
+      size="lg"
+      title={t('editor.count')}
+      onClose={close}
+      onSubmit={finish}
+      draft={draft}
+      submitLabel={t('editor.done')}
+    >
       <FieldGrid>
         <NativeSelect
           label={t('editor.countKind')}
@@ -118,7 +131,7 @@ export function CountDialog({ definition, count: opened, keep, close }: Props) {
           inputMode="numeric"
           value={target}
           error={tried && typeof read === 'string' ? t('form.badInteger') : undefined}
-          onChange={(event) => setTarget(event.currentTarget.value)}
+          onChange={(event) => set({ typedTarget: event.currentTarget.value })}
         />
         {read !== undefined && (
           <NativeSelect

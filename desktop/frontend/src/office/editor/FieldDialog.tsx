@@ -1,28 +1,37 @@
 // The rest of a field: its hint, unit, choices and place, and removing or retiring it.
 import { Button, NativeSelect, TextInput } from '@mantine/core'
-import { useState } from 'react'
 import type { DefinedField } from '../../base/api/editor'
 import { useWords } from '../../base/i18n'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
-import { ChoicesInput, useChoices } from './ChoicesInput'
+import { ChoicesInput, editedChoices, type ChoiceEdits } from './ChoicesInput'
 import { byId, hasChoices, hasUnit, moveTo, put, removeField, without } from './edits'
+import { useDialogDraft } from './useDialogDraft'
 import type { Editing } from './useEditor'
 
 type Props = Editing & { field: DefinedField; close: () => void }
 
+type Edits = ChoiceEdits & Pick<DefinedField, 'label' | 'hint' | 'unit'> & { place: number }
+
 export function FieldDialog({ definition, sent, change, field: opened, close }: Props) {
   const { t } = useWords()
-  const [field, setField] = useState(opened)
-  const [place, setPlace] = useState(definition.fields.indexOf(opened))
+  const name = opened.label || t('editor.newField')
+  const [edits, edit, draft] = useDialogDraft<Edits>(definition, `field.${opened.id}.${opened.type}`, name)
+  const {
+    place = definition.fields.findIndex(({ id }) => id === opened.id),
+    listed: _listed,
+    lines: _lines,
+    ...texts
+  } = edits
+  const field = { ...opened, ...texts }
   const before = byId(sent?.fields, field.id)
-  const choices = useChoices(opened.choices ?? [], before?.choices ?? [])
+  const choices = editedChoices(opened.choices ?? [], before?.choices ?? [], edits, edit)
   const text = (key: 'label' | 'hint' | 'unit') => ({
     value: field[key] ?? '',
-    onChange: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) =>
-      setField({ ...field, [key]: value }),
+    onChange: ({ currentTarget: { value } }: { currentTarget: HTMLInputElement }) => edit({ [key]: value }),
   })
   const finish = (changed: typeof definition) => {
     change(changed)
+    draft.saved()
     close()
   }
   const retire = () => {
@@ -38,8 +47,9 @@ export function FieldDialog({ definition, sent, change, field: opened, close }: 
   return (
     <FormDialog
       size="lg"
-      title={`${opened.label || t('editor.newField')} · ${t(`editor.type.${field.type}`)}`}
+      title={`${name} · ${t(`editor.type.${field.type}`)}`}
       onClose={close}
+      draft={draft}
       submitLabel={t('editor.done')}
       onSubmit={() =>
         finish({ ...definition, fields: moveTo(definition.fields, { ...field, choices: choices.all }, place) })
@@ -62,7 +72,7 @@ export function FieldDialog({ definition, sent, change, field: opened, close }: 
           label={t('editor.place')}
           data={places.map((label, i) => ({ value: String(i), label }))}
           value={String(place)}
-          onChange={(event) => setPlace(Number(event.currentTarget.value))}
+          onChange={(event) => edit({ place: Number(event.currentTarget.value) })}
         />
       </FieldGrid>
       <TextInput label={t('editor.hint')} {...text('hint')} />

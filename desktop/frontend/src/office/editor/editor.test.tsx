@@ -1,12 +1,17 @@
-import { screen, waitFor, within } from '@testing-library/react'
+import { cleanup, screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
-import type { Choice, Definition } from '../../base/api/editor'
+import type { BuiltInRegister, Choice, DefinedField, Definition } from '../../base/api/editor'
+import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
+import { Additions } from './Additions'
+import { CountDialog } from './CountDialog'
 import { EditorPage } from './EditorPage'
 import { mergeChoice, removeField, retype, splitChoice } from './edits'
+import { FieldDialog } from './FieldDialog'
 import { SendCard } from './SendCard'
+import type { Editing } from './useEditor'
 
 const high: Choice = { id: 1, label: 'Cao', also: ['Cao', 'C'] }
 const low: Choice = { id: 2, label: 'Thấp', also: ['Thấp'] }
@@ -73,4 +78,62 @@ it('asks before it sends to the first communes, since that is for good', async (
   expect(send).not.toHaveBeenCalled()
   await userEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Gửi' }))
   expect(send.mock.calls).toEqual([[{ communes: ['00721'] }]])
+})
+
+function editing() {
+  const { kept, calls } = fakeDrafts()
+  const change = vi.fn<Editing['change']>()
+  const verdict = { problems: [] } as unknown as Editing['verdict']
+  const finish = async () => {
+    await userEvent.click(screen.getByRole('button', { name: 'Xong' }))
+    await waitFor(() => expect(kept).toEqual([]))
+    return change.mock.lastCall?.[0]
+  }
+  return {
+    kept,
+    api: fakeApi(calls),
+    finish,
+    props: { definition: houses, sent: null, dropped: null, change, verdict },
+  }
+}
+
+it('keeps what is typed for a field until the dialog is finished, and for no other new register', async () => {
+  const { kept, api, finish, props } = editing()
+  const field = houses.fields[1] as DefinedField
+  const open = (definition = houses) =>
+    draw(<FieldDialog {...props} definition={definition} field={field} close={vi.fn()} />, { api })
+  await open()
+  await userEvent.type(screen.getByLabelText('Lời gợi ý cho cán bộ'), 'Theo biên bản')
+  await userEvent.type(screen.getByLabelText('Thêm lựa chọn'), 'Vừa')
+  await reopen(kept, open)
+  cleanup()
+  await open({ ...houses, label: 'Giếng nước' })
+  await userEvent.tab()
+  expect(screen.getByLabelText<HTMLInputElement>('Lời gợi ý cho cán bộ').value).toBe('')
+  await reopen(kept, open)
+  expect((await finish())?.fields[1]).toMatchObject({ hint: 'Theo biên bản', choices: [high, low, { label: 'Vừa' }] })
+})
+
+it('keeps the choices that are added to a built-in list', async () => {
+  const { kept, api, finish, props } = editing()
+  const list = { id: 'LinhVuc', label: { vi: 'Lĩnh vực', en: 'Area' }, choices: [] }
+  const open = async () => {
+    await draw(<Additions {...props} lists={[list] as BuiltInRegister['lists']} />, { api })
+    await userEvent.click(screen.getByRole('button', { name: 'Thêm lựa chọn' }))
+  }
+  await open()
+  await userEvent.type(screen.getByLabelText('Thêm lựa chọn'), 'Sạt lở')
+  await reopen(kept, open)
+  expect((await finish())?.additions).toMatchObject([{ list: 'LinhVuc', choices: [{ label: 'Sạt lở' }] }])
+})
+
+it('keeps a count’s name', async () => {
+  const { kept, api, finish } = editing()
+  const [keep, count] = [vi.fn(), { id: 3, label: '', kind: 'count', target: 5 } as const]
+  const open = () => draw(<CountDialog definition={houses} count={count} keep={keep} close={vi.fn()} />, { api })
+  await open()
+  await userEvent.type(screen.getByLabelText('Tên trong Tổng quan'), 'Số hộ phải dời')
+  await reopen(kept, open)
+  await finish()
+  expect(keep).toHaveBeenCalledWith({ ...count, label: 'Số hộ phải dời', better: 'high' })
 })

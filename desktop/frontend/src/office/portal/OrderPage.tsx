@@ -1,12 +1,12 @@
 // In the settings: the order and the names of the portal's fields, and what its statuses mean here.
 import { ActionIcon, Button, Select, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useAcceptRecord, useApi } from '../../base/api/queries'
 import type { Collection, Schema } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { byFolded } from '../../base/format/fold'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
 import { findField } from '../../base/schema/fields'
 import { Part } from '../../base/ui/Part'
@@ -43,12 +43,13 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
   const once = useSendOnce()
   const accept = useAcceptRecord()
   const notice = useNotice()
-  const [{ system, lines }, set] = useState(order)
+  const [{ system, lines }, set, draft] = useKeptDraft(order, { name: 'portal-order', title: t('settings.portal') })
   const dirty = JSON.stringify({ system, lines }) !== JSON.stringify(order)
   const save = useMutation({
     mutationFn: () =>
       once([system, lines], (key) => api.create(orderRegister, { HeThong: system, ThuTu: lines.map(writeLine) }, key)),
     onSuccess: (record) => {
+      draft.saved()
       accept(record)
       notice(t('officers.saved'))
     },
@@ -68,7 +69,7 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
       className={css.order}
       onSubmit={() => save.mutate()}
       mutation={save}
-      dirty={dirty}
+      draft={draft}
       disabled={!dirty || system.trim() === ''}
       actions={
         <Button variant="default" onClick={() => set(proposed)}>

@@ -8,6 +8,8 @@ import type { Collection, Preview, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useMoney } from '../copies/money'
 import { showDateTime } from '../../base/format/time'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
@@ -84,13 +86,28 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
   const officer = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.officer.name
   const [record] = useState(current)
   const text = (name: string) => String(record.values[name] ?? '')
-  const [draft, setDraft] = useState<FeeDraft>({
+  const stored: FeeDraft = {
     amount: text(fields.exemption) === '' ? text(fields.amount) : '',
     exemption: text(fields.exemption),
     paid: paying || text(fields.paid) !== '',
     receipt: text(fields.receipt),
-  })
-  const save = useSaveValues(record, () => {
+  }
+  const [{ edits, version }, setTyping, kept] = useKeptDraft<{ edits: Partial<FeeDraft>; version: Rec['version'] }>(
+    { edits: {}, version: record.version },
+    {
+      name: `fee.${record.id}`,
+      register: collection.id,
+      title: dotted(t('fee.title'), record.title),
+      worthKeeping: (typing) => Object.keys(typing.edits).length > 0,
+    },
+  )
+  const draft = { ...stored, ...edits }
+  const setDraft = (typed: FeeDraft) => {
+    const changes = Object.entries(typed).filter(([part, value]) => value !== stored[part as keyof FeeDraft])
+    setTyping({ edits: Object.fromEntries(changes), version })
+  }
+  const save = useSaveValues({ ...record, version }, () => {
+    kept.saved()
     notice(t('record.saved'))
     close()
   })
@@ -107,14 +124,16 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
     const changed = Object.entries(values).filter(
       ([name, value]) => value !== (record.values[name] ?? null) || (pays && name === fields.amount),
     )
-    if (changed.length === 0) close()
-    else save.mutate(Object.fromEntries(changed))
+    if (changed.length > 0) return save.mutate(Object.fromEntries(changed))
+    kept.saved()
+    close()
   }
   return (
     <FormDialog
       title={t('fee.title')}
       onClose={close}
       mutation={save}
+      draft={kept}
       disabled={now === null || officer === undefined || lacksAmount(draft, quoted)}
       onSubmit={submit}
     >

@@ -1,4 +1,4 @@
-import { screen, within } from '@testing-library/react'
+import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { PaperReader } from '../ai/PaperReader'
@@ -7,7 +7,7 @@ import type { Collection, Procedure, Values } from '../../base/api/types'
 import { entriesOf, nextOf, readLine } from '../portal/entry'
 import { boat, boats, field, nodeState, schema } from '../../testkit/pack'
 import { drawPictures } from '../../testkit/pictures'
-import { fakeDrafts, keptDraft } from '../../testkit/drafts'
+import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { openAnswers, unreadLines } from './answers'
 import { roleOf, rolesOf } from './applicant'
@@ -193,6 +193,25 @@ it('records a payment with the amount that was paid', async () => {
     Thu: 'Lò Thị Hòa',
     BienLai: '0042',
   })
+})
+
+it('keeps the reason for an exemption as a draft, and saves it on the version that was seen', async () => {
+  const { kept, calls } = fakeDrafts()
+  const change = vi.fn<Api['change']>(() => Promise.resolve(stored))
+  const open = async (version: string) => {
+    const record = boat({ Phi: 8000 }, { version })
+    await draw(<DossierFee collection={dossiers} record={record} readOnly={false} />, {
+      api: fakeApi({ ...calls, change }),
+    })
+    await userEvent.click(screen.getByRole('button', { name: 'Thu phí' }))
+  }
+  await open('first')
+  await userEvent.type(screen.getByLabelText('Lý do miễn phí', { selector: 'input' }), 'Nhà bị lũ cuốn')
+  await reopen(kept, () => open('later'))
+  expect(kept[0]?.form.edits).toEqual({ exemption: 'Nhà bị lũ cuốn' })
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(change.mock.calls[0]?.[2]).toMatchObject({ version: 'first', values: { Phi: 0, Mien: 'Nhà bị lũ cuốn' } })
 })
 
 it('takes a payment back when the citizen turns out to be exempt', async () => {

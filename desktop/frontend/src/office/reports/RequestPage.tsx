@@ -1,12 +1,14 @@
 // The province's clerk drops a template, ties its rows and columns to what is counted, and sends it.
 import { Button, Checkbox, FileButton, NativeSelect, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useRef, useState, type DragEvent } from 'react'
+import { useMemo, useRef, useState, type DragEvent } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi } from '../../base/api/queries'
 import type { Report, ReportCell, ReportLine, ReportOrder, Tie } from '../../base/api/reports'
 import { navigate, paths } from '../../base/ui/router'
 import { dayMs, readDay, readMoment, showDate, showDay, showMoment } from '../../base/format/time'
+import { useKeptDraft, type FormDraft } from '../../base/drafts/useKeptDraft'
+import { fingerprint } from '../../base/format/fingerprint'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { CommunePicker } from '../../feature/network/CommunePicker'
@@ -68,18 +70,34 @@ export function RequestPage() {
 /** What the picker shows: a line that was asked for, the next one that waits after some line, or nothing. */
 type Focus = { line: string; cell?: ReportCell } | { after: string | null } | null
 
-type Period = { from?: string; to?: string }
+/** What the clerk has changed. `period` is the last one that could be read from `days`. */
+type Typing = {
+  ties?: Tie[]
+  title?: string
+  days?: { from: string; to: string; due: string }
+  period?: { from: string; to: string }
+  disaster?: boolean
+  communes?: string[]
+}
 
 function Tying({ template, now }: { template: Template; now: number }) {
   const { t } = useWords()
   const joined = useJoined().data ?? []
   const [picked, setPicked] = useState<string>()
-  const [period, setPeriod] = useState<Period>({})
+  // No draft keeps a file, so this one is continued when the same file is chosen again.
+  const contents = useMemo(() => fingerprint(template.workbook), [template])
+  const [typing, setTyping, draft] = useKeptDraft<Typing>(
+    {},
+    { name: `report-request.${contents}`, title: t('reports.requestDraft', { file: template.name }) },
+  )
+  const set = (change: Typing) => setTyping((last) => ({ ...last, ...change }))
   const [focus, setFocus] = useState<Focus>({ after: null })
   const commune = picked ?? joined[0]?.code
   const { page, ties, lines, error, counting, choose } = useTying(
     template,
-    commune === undefined ? undefined : { commune, ...period },
+    commune === undefined ? undefined : { commune, ...typing.period },
+    typing.ties,
+    (changed) => set({ ties: changed }),
   )
   if (page?.tying === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
   const cells = cellsOf(page)
@@ -171,7 +189,7 @@ function Tying({ template, now }: { template: Template; now: number }) {
             ties={ties}
             waiting={waiting}
             now={now}
-            onPeriod={setPeriod}
+            {...{ typing, set, draft }}
           />
         </aside>
       </div>
@@ -232,26 +250,34 @@ type OrderProps = {
   /** How many lines aren't confirmed. */
   waiting: number
   now: number
-  onPeriod: (period: Period) => void
+  typing: Typing
+  set: (change: Typing) => void
+  draft: FormDraft
 }
 
-function Order({ template: { name: file, workbook }, report, ties, waiting, now, onPeriod }: OrderProps) {
+function Order({ template: { name: file, workbook }, report, ties, waiting, now, typing, set, draft }: OrderProps) {
   const { t } = useWords()
   const api = useApi()
   const once = useSendOnce()
   const named = (day: string) => (day !== '' ? showDate(day) : report.disaster ? showDay(now) : '')
-  const [title, setTitle] = useState((report.title || file.replace(/\.\w+$/, '')).slice(0, 300))
-  const [typed, setTyped] = useState({
+  const [firstDays] = useState({
     from: named(report.from),
     to: named(report.to),
     due: report.disaster ? showMoment(now + dayMs) : '',
   })
-  const [disaster, setDisaster] = useState(report.disaster)
-  const [communes, setCommunes] = useState<string[]>([])
+  const {
+    title = (report.title || file.replace(/\.\w+$/, '')).slice(0, 300),
+    days: typed = firstDays,
+    disaster = report.disaster,
+    communes = [],
+  } = typing
   const [tried, setTried] = useState(false)
   const send = useMutation({
     mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
-    onSuccess: ({ id }) => navigate(paths.report(id)),
+    onSuccess: ({ id }) => {
+      draft.saved()
+      navigate(paths.report(id))
+    },
   })
   const from = readDay(typed.from, now)
   const to = readDay(typed.to, now)
@@ -262,9 +288,9 @@ function Order({ template: { name: file, workbook }, report, ties, waiting, now,
       send.mutate({ workbook, ties, title, from, to, due, disaster, communes })
   }
   const type = (texts: typeof typed) => {
-    setTyped(texts)
     const [first, last] = [readDay(texts.from, now), readDay(texts.to, now)]
-    if (first !== null && last !== null && first <= last) onPeriod({ from: first, to: last })
+    const isPeriod = first !== null && last !== null && first <= last
+    set({ days: texts, ...(isPeriod && { period: { from: first, to: last } }) })
   }
   const date = (name: keyof typeof typed, value: string | null) => ({
     kind: name === 'due' ? ('deadline' as const) : ('day' as const),
@@ -273,27 +299,21 @@ function Order({ template: { name: file, workbook }, report, ties, waiting, now,
     error: tried && value === null && t(name === 'due' ? 'reports.needMoment' : 'reports.needDay'),
   })
   return (
-    <Form
-      className={css.form}
-      mutation={send}
-      dirty={ties.some(({ edited }) => edited) && send.isIdle}
-      submitLabel={t('reports.requestDo')}
-      onSubmit={submit}
-    >
+    <Form className={css.form} mutation={send} draft={draft} submitLabel={t('reports.requestDo')} onSubmit={submit}>
       <TextInput
         label={t('reports.name')}
         maxLength={300}
         value={title}
-        onChange={(event) => setTitle(event.currentTarget.value)}
+        onChange={(event) => set({ title: event.currentTarget.value })}
       />
       <DateField label={t('reports.from')} {...date('from', from)} />
       <DateField label={t('reports.to')} {...date('to', to)} />
       <DateField label={t('reports.deadline')} {...date('due', due)} />
-      <CommunePicker value={communes} onChange={setCommunes} />
+      <CommunePicker value={communes} onChange={(chosen) => set({ communes: chosen })} />
       <Checkbox
         label={t('reports.daily')}
         checked={disaster}
-        onChange={(event) => setDisaster(event.currentTarget.checked)}
+        onChange={(event) => set({ disaster: event.currentTarget.checked })}
       />
       {waiting > 0 && <Note tone="wait">{t('reports.tie.unconfirmed', { n: waiting })}</Note>}
       <small>{t('reports.tie.older')}</small>

@@ -7,9 +7,14 @@ import type { ReportLine, ReportTrial, Tie } from '../../base/api/reports'
 /** `id` tells one chosen file from the next without comparing their contents. */
 export type Template = { id: number; name: string; workbook: string }
 
-export function useTying({ id, workbook }: Template, trial: ReportTrial | undefined) {
+/** `changed` are all ties once the clerk has changed one. */
+export function useTying(
+  { id, workbook }: Template,
+  trial: ReportTrial | undefined,
+  changed: Tie[] | undefined,
+  setChanged: (ties: Tie[]) => void,
+) {
   const api = useApi()
-  const [changed, setChanged] = useState<Tie[]>()
   const preview = useQuery({
     queryKey: ['template', id, changed, trial],
     queryFn: () => api.previewReport({ workbook, ...(changed && { ties: changed }), ...(trial && { trial }) }),

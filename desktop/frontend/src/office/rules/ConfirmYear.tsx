@@ -6,6 +6,8 @@ import type { Calendar } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useSend } from '../asks/queries'
 import { readDay, showDate } from '../../base/format/time'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { useCalendar, useOfficeDay, useThisYear } from '../../base/api/settings'
 import { DateField } from '../../base/ui/DateField'
@@ -72,11 +74,14 @@ function YearForm({ calendar, close }: { calendar: Calendar; close: () => void }
   const { t } = useWords()
   const api = useApi()
   const notice = useNotice()
-  const [opened] = useState<Row[]>(() =>
-    calendar.days.map(({ day, name, work }, key) => ({ key, typed: showDate(day), name: name.vi, work })),
+  const [{ rows, basis }, setTyping, draft] = useKeptDraft<{ rows: Row[]; basis: string }>(
+    {
+      rows: calendar.days.map(({ day, name, work }, key) => ({ key, typed: showDate(day), name: name.vi, work })),
+      basis: calendar.known ? (calendar.days[0]?.basis ?? '') : '',
+    },
+    { name: `year.${calendar.year}`, title: dotted(t('rules.year.title'), String(calendar.year)) },
   )
-  const [rows, setRows] = useState(opened)
-  const [basis, setBasis] = useState(calendar.known ? (calendar.days[0]?.basis ?? '') : '')
+  const setRows = (changed: Row[]) => setTyping({ rows: changed, basis })
   const [checked, setChecked] = useState(false)
   // A day that is typed without its year belongs to the calendar's.
   const midyear = (Date.UTC(calendar.year, 0, 1) + Date.UTC(calendar.year, 11, 31)) / 2
@@ -89,6 +94,7 @@ function YearForm({ calendar, close }: { calendar: Calendar; close: () => void }
         days: rows.map((row) => ({ day: dayOf(row), name: row.name, work: row.work })),
       }),
     () => {
+      draft.saved()
       notice(t('asks.queued'))
       close()
     },
@@ -105,7 +111,8 @@ function YearForm({ calendar, close }: { calendar: Calendar; close: () => void }
       onSubmit={submit}
       onCancel={close}
       submitLabel={t('rules.year.confirm', { year: calendar.year })}
-      dirty={rows !== opened && !confirm.isSuccess}
+      draft={draft}
+      confirmCancel
       enterSubmits={false}
     >
       {rows.map((row) => (
@@ -153,7 +160,7 @@ function YearForm({ calendar, close }: { calendar: Calendar; close: () => void }
         withAsterisk
         maxLength={300}
         value={basis}
-        onChange={(event) => setBasis(event.currentTarget.value)}
+        onChange={(event) => setTyping({ rows, basis: event.currentTarget.value })}
         error={checked && basis.trim() === '' && t('rules.year.needed')}
       />
     </Form>

@@ -1,8 +1,9 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
 import type { Calendar } from '../../base/api/types'
+import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { draw, fakeApi } from '../../testkit/render'
 import { ConfirmYear, YearReminder } from './ConfirmYear'
 
@@ -45,6 +46,23 @@ it('confirms the first open year with the corrected days, once each is in that y
       { day: '2028-01-25', name: 'Tết', work: false },
       { day: '2028-02-05', name: 'Làm bù', work: true },
     ],
+  })
+})
+
+it('keeps the corrected days and their basis until the year is confirmed', async () => {
+  const { kept, calls } = fakeDrafts()
+  const confirmYear = vi.fn<Api['confirmYear']>()
+  const api = fakeApi({ ...calls, calendar: calendars(2027), confirmYear })
+  const open = () => draw(<ConfirmYear year={null} close={vi.fn()} />, { api })
+  await open()
+  await userEvent.click(await screen.findByRole('button', { name: 'Bỏ ngày 24/01/2028' }))
+  await userEvent.type(screen.getByLabelText(/^Căn cứ/), 'TB 1')
+  await reopen(kept, open)
+  await userEvent.click(screen.getByRole('button', { name: /^Xác nhận lịch năm 2028/ }))
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(confirmYear).toHaveBeenCalledWith(2028, {
+    basis: 'TB 1',
+    days: [{ day: '2028-01-25', name: 'Tết', work: false }],
   })
 })
 

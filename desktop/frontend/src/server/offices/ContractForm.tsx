@@ -1,8 +1,9 @@
 // When an office is expected, how long it may be silent, and whom to call.
 import { Button, Checkbox, NumberInput, TextInput } from '@mantine/core'
-import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Expected, Office } from '../../base/api/types'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
@@ -13,20 +14,24 @@ import { expectedText, weekdays } from './words'
 export function ContractForm({ office, proposed }: { office: Office; proposed: Expected | null }) {
   const { t } = useWords()
   const api = useApi()
-  const [form, setForm] = useState(office.expected)
+  const [edits, setEdits, draft] = useKeptDraft<Partial<Expected>>(
+    {},
+    { name: `contract.${office.code}`, title: dotted(t('offices.contract'), office.name) },
+  )
+  const form = { ...office.expected, ...edits }
   const save = useChange((body: Expected) => api.expectOffice(office.code, body))
-  const set = (part: Partial<Expected>) => setForm((before) => ({ ...before, ...part }))
+  const set = (part: Partial<Expected>) => setEdits((before) => ({ ...before, ...part }))
   const number = (value: string | number, otherwise: number) => (typeof value === 'number' ? value : otherwise)
   const submit = () => {
     // Entering only a telephone number must not stop the learning of habits.
     const same = (['days', 'from', 'to', 'silent_hours'] as const).every((key) => form[key] === office.expected[key])
     const noted = form.phone !== office.expected.phone || form.note !== office.expected.note
-    save.mutate(same && noted && !office.set ? { ...form, usual: true } : form)
+    save.mutate(same && noted && !office.set ? { ...form, usual: true } : form, { onSuccess: draft.saved })
   }
   const followHabit = () => {
     const body = { ...form, ...proposed, phone: form.phone, note: form.note, usual: true }
-    save.mutate(body)
-    setForm({ ...body, usual: false })
+    save.mutate(body, { onSuccess: draft.saved })
+    setEdits({ ...body, usual: false })
   }
   const actions = (
     <>
@@ -44,7 +49,7 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
   )
   return (
     <Card title={t('offices.contract')}>
-      <Form mutation={save} actions={actions} onSubmit={submit}>
+      <Form mutation={save} draft={draft} actions={actions} onSubmit={submit}>
         <p className={css.soft}>
           {t(`offices.contractHow.${office.set ? 'set' : proposed === null ? 'usual' : 'habit'}`)}
         </p>

@@ -1,0 +1,39 @@
+import { cleanup, screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type { ReportPage } from '../../base/api/reports'
+import { fakeDrafts, reopen } from '../../testkit/drafts'
+import { draw, fakeApi } from '../../testkit/render'
+import { RequestPage } from './RequestPage'
+
+const days = { from: '2026-11-01', to: '2026-11-30' }
+const page = {
+  blocks: [],
+  computable: true,
+  report: { title: 'Báo cáo', disaster: false, ...days },
+  tying: { lines: [], figures: [], registers: [], ...days },
+} as unknown as ReportPage
+
+it('continues a request when the same workbook is chosen again, and not with another', async () => {
+  const { kept, calls } = fakeDrafts()
+  const requestReport = vi.fn<Api['requestReport']>(() => Promise.resolve({ ...page.report, id: 'r1' }))
+  const api = fakeApi({ ...calls, previewReport: () => Promise.resolve(page), requestReport })
+  const open = async (contents = 'this workbook') => {
+    const { container } = await draw(<RequestPage />, { api })
+    await userEvent.upload(container.querySelector('input[type=file]') as HTMLElement, new File([contents], 'mẫu.xlsx'))
+    return screen.findByLabelText<HTMLInputElement>('Tên báo cáo')
+  }
+  await userEvent.type(await open(), ' tháng 11')
+  await userEvent.type(screen.getByLabelText('Hạn gửi'), '05/12/2026')
+  cleanup()
+  const other = await open('that workbook')
+  await userEvent.tab()
+  expect(other.value).toBe('Báo cáo')
+
+  await reopen(kept, open)
+  expect(kept[0]?.title).toContain('mẫu.xlsx')
+  await userEvent.click(screen.getByRole('button', { name: 'Giao cho các xã' }))
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(requestReport.mock.calls[0]?.[0]).toMatchObject({ title: 'Báo cáo tháng 11', ...days })
+})
