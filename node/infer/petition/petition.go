@@ -11,13 +11,13 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"strings"
 	"sync"
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/models"
+	"github.com/vungxa/vungxa/node/internal/base/quote"
 )
 
 // Sections of the model file.
@@ -115,6 +115,7 @@ type term struct {
 
 // reading holds a text's features and its probabilities for each class.
 type reading struct {
+	text    string
 	terms   []term // in the order of their keys
 	chances [len(Classes)][]float64
 }
@@ -124,6 +125,7 @@ type reading struct {
 const MinLength = 90
 
 func (m *Model) read(text string) (r reading) {
+	r.text = text
 	votes, squares := make([]float64, len(m.head.Bias)), 0.0
 	for _, f := range m.head.Lexicon.Features(text) {
 		t := term{Feature: f, value: m.head.Unseen}
@@ -199,22 +201,20 @@ func (b ballot) suggest(answer string) infer.Suggestion[string] {
 	return infer.Suggestion[string]{Value: answer, Score: infer.Round(b.votes[answer] / b.total()), Why: b.why(answer)}
 }
 
-// why quotes the two expressions that spoke most for an answer.
+// why quotes the two phrases of the lexicon that spoke most for an answer, or says nothing if none did. Other features
+// aren't quoted, because a syllable or a pair of them is often a piece of a longer word.
 func (r reading) why(question int, answer string) node.Text {
 	class := len(slices.Concat(Classes[:question]...)) + slices.Index(Classes[question], answer)
 	weight := func(t term) float64 { return t.value * float64(int8(t.weights[class])) }
-	terms := slices.DeleteFunc(slices.Clone(r.terms), func(t term) bool { return t.weights == "" || weight(t) <= 0 || t.Key[:1] == KindWord })
+	terms := slices.DeleteFunc(slices.Clone(r.terms), func(t term) bool {
+		return t.weights == "" || weight(t) <= 0 || t.Key[:1] == KindWord || t.Key[:1] == KindPair
+	})
 	order.Stable(terms, func(a, b term) int { return cmp.Compare(weight(b), weight(a)) })
-	var quoted []string
+	var phrases []string
 	for _, t := range terms {
-		overlaps := func(word string) bool { return strings.Contains(strings.Join(quoted, " "), word) }
-		if len(quoted) < 2 && weight(t) > weight(terms[0])/4 && !slices.ContainsFunc(strings.Fields(t.Typed), overlaps) {
-			quoted = append(quoted, "“"+t.Typed+"”")
+		if weight(t) > weight(terms[0])/4 {
+			phrases = append(phrases, t.Typed)
 		}
 	}
-	if len(quoted) == 0 {
-		return node.Text{VI: "vì thường là như vậy", EN: "because that is the usual case"}
-	}
-	quote := strings.Join(quoted, ", ")
-	return node.Text{VI: "vì có " + quote, EN: "because of " + quote}
+	return quote.Because(r.text, phrases)
 }

@@ -65,3 +65,14 @@ func TestTheSameMatterIsFound(t *testing.T) {
 		t.Errorf("got %v", same)
 	}
 }
+
+func TestASuggestionQuotesNoPiecesOfWords(t *testing.T) {
+	s := shipped(t).Suggest("Đường vào bản nhiều ổ gà, đề nghị xã cho sửa.")
+	if got, want := s.Topic.Why.VI, "vì có “ổ gà”"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	s = shipped(t).Suggest("Giếng làng khô. Lần đầu tiên trong đời tôi thấy đáy giếng.")
+	if got := s.Topic.Why.VI + s.Unit.Why.VI; got != "" {
+		t.Errorf("got %q, want no reason", got)
+	}
+}

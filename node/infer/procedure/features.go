@@ -64,7 +64,22 @@ func (n Notions) Features(words []Word) []Feature {
 }
 
 // In returns the notions that a text mentions.
-func (n Notions) In(words []Word) (found []Feature) {
+func (n Notions) In(words []Word) []Feature { return distinct(n.mentions(words)) }
+
+// phrases returns the stretches of a text that mention notions, in order. Those that overlap are joined.
+func (n Notions) phrases(words []Word) (joined []Feature) {
+	for _, f := range n.mentions(words) {
+		if last := len(joined) - 1; last >= 0 && f.From < joined[last].To {
+			joined[last].To = max(joined[last].To, f.To)
+		} else {
+			joined = append(joined, f)
+		}
+	}
+	return joined
+}
+
+// mentions returns every mention of a notion, in the order of the text.
+func (n Notions) mentions(words []Word) (found []Feature) {
 	for from, w := range words {
 		for to := min(from+maxPhrase, len(words)); to > from; to-- {
 			phrase := w.Typed
@@ -76,7 +91,7 @@ func (n Notions) In(words []Word) (found []Feature) {
 			}
 		}
 	}
-	return distinct(found)
+	return found
 }
 
 func distinct(all []Feature) []Feature {

@@ -17,9 +17,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/models"
+	"github.com/vungxa/vungxa/node/infer/words"
+	"github.com/vungxa/vungxa/node/internal/base/quote"
 )
 
 // Sections of the model file.
@@ -88,7 +89,7 @@ func (m *Model) Suggest(text string, limit int) []infer.Suggestion[string] {
 	var best []infer.Suggestion[string]
 	for _, i := range r.order[:min(limit, len(r.order))] {
 		best = append(best, infer.Suggestion[string]{
-			Value: m.head.Codes[i], Score: infer.Round(scale * r.chances[i]), Why: m.why(i, r.words, r.features),
+			Value: m.head.Codes[i], Score: infer.Round(scale * r.chances[i]), Why: quote.Because(text, m.reasons(i, r)),
 		})
 	}
 	return best
@@ -172,31 +173,23 @@ func (h *Head) Chances(votes []float64) []float64 {
 	return chances
 }
 
-// why quotes the words that spoke most for a procedure.
-func (m *Model) why(procedure int, words []Word, features []Feature) node.Text {
-	weights := make([]float64, len(words)) // of each word together with the next
-	m.vote(features, func(f Feature, unit int, weight float64) {
-		if slices.Contains(m.head.Units[procedure], unit) {
-			for i := max(f.To-2, 0); i <= f.From; i++ {
-				weights[i] += weight
-			}
+// reasons returns the known phrases that spoke for a procedure, the strongest first. Other pairs of syllables are left
+// out, because they are often pieces of two words.
+func (m *Model) reasons(procedure int, r ranking) (typed []string) {
+	phrases := m.head.Notions.phrases(r.words)
+	weights := make([]float64, len(phrases))
+	m.vote(r.features, func(f Feature, unit int, weight float64) {
+		within := slices.IndexFunc(phrases, func(p Feature) bool { return p.From <= f.From && f.To <= p.To })
+		if within >= 0 && slices.Contains(m.head.Units[procedure], unit) {
+			weights[within] += weight
 		}
 	})
-	order := largest(weights, len(weights))
-	strongest := []int{order[0]}
-	if i := slices.IndexFunc(order, func(at int) bool { return at < order[0]-1 || at > order[0]+1 }); i > 0 && weights[order[i]] > 0 {
-		strongest = append(strongest, order[i])
-	}
-	var quoted []string
-	for i, w := range words {
-		if slices.Contains(strongest, i) || slices.Contains(strongest, i-1) {
-			quoted = append(quoted, w.Typed)
-		} else {
-			quoted = append(quoted, "…")
+	for _, i := range largest(weights, len(weights)) {
+		if weights[i] > max(slices.Max(weights)/4, 0) {
+			typed = append(typed, words.Typed(r.words[phrases[i].From:phrases[i].To]))
 		}
 	}
-	quote := strings.Trim(strings.Join(slices.Compact(quoted), " "), "… ")
-	return node.Text{VI: "vì có “" + quote + "”", EN: "because of “" + quote + "”"}
+	return typed
 }
 
 // largest returns the indexes of the n largest values, in descending order.

@@ -12,10 +12,10 @@ func TestSuggest(t *testing.T) {
 	}
 	for _, c := range []struct{ words, code, why string }{
 		{"con tôi mới sinh", "1.001193", "mới sinh"},
-		{"MAT CAN CUOC", "1.014064", "can"},
-		{"toi muon tach kha", "1.010038", "tach"},
-		{"em gái tôi sắp cưới một anh người Nhật", "2.000806", "nhật"},
-		{strings.Repeat("mất cccd ", 10000), "1.014064", "cccd"},
+		{"MAT CAN CUOC", "1.014064", "can cuoc”"},
+		{"toi muon tach kha", "1.010038", ""},
+		{"em gái tôi sắp cưới một anh người Nhật", "2.000806", ""},
+		{strings.Repeat("mất cccd ", 10000), "1.014064", ""},
 	} {
 		got := m.Suggest(c.words, 3)
 		if len(got) != 3 || got[0].Value != c.code || got[0].Score <= got[1].Score || !strings.Contains(got[0].Why.VI, c.why) {
@@ -31,6 +31,22 @@ func TestSuggest(t *testing.T) {
 	for _, words := range []string{"", " ?", "qwxz zzxw"} {
 		if got := m.Suggest(words, 3); got != nil {
 			t.Errorf("%q: got %+v", words, got)
+		}
+	}
+}
+
+func TestASuggestionQuotesWholeWordsOrNothing(t *testing.T) {
+	m, err := Shipped()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for text, want := range map[string]string{
+		"Căn cước của tôi gãy đôi, máy không đọc được chip nữa.":        "vì có “căn cước”",
+		"năm nay con tôi không có tên trong danh sách bán trú, xin xét": "vì có “bán trú”",
+		"hồ sơ của tôi xong chưa":                                       "",
+	} {
+		if got := m.Suggest(text, 1)[0].Why.VI; got != want {
+			t.Errorf("%s: got %q, want %q", text, got, want)
 		}
 	}
 }
