@@ -314,6 +314,7 @@ type collection struct {
 	Printed    *printedRegister `json:"printed,omitempty" doc:"The register on paper."`
 
 	Consecutive string       `json:"consecutive,omitempty" doc:"The field with its consecutive number of the year."`
+	Official    string       `json:"official,omitempty" doc:"The field with its code in the national system."`
 	Frozen      *frozenRules `json:"frozen,omitempty" doc:"When its records can't be changed any more."`
 
 	Place    string               `json:"place,omitempty" enum:"settings" doc:"settings: it is found there and not in the menu, and needs the right manage to write. Absent: in the menu."`
@@ -463,6 +464,7 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent,
 		Printed: printedRegisterOf(c),
 	}
+	out.Official = c.OfficialField
 	out.Assignable = registers.IsWork(c)
 	if m := batch.SubmitMove(c); m != nil {
 		out.Submit = new(labelOf(m.Label))

@@ -5468,6 +5468,10 @@ export interface components {
             /** @description A name, or the user at the console; empty: the program noticed it. */
             by: string;
             kind: components["schemas"]["Label"];
+            /** @description Why, in words; empty if no reason was given. */
+            reason: components["schemas"]["Label"];
+            /** @description Who did what, in words. */
+            sentence: components["schemas"]["Label"];
             /** @description The machine at which it was done, and its office. */
             where: string;
             why: string;
@@ -6057,6 +6061,8 @@ export interface components {
             label: components["schemas"]["Label"];
             /** @description Steps that an officer is offered. Which are possible now, a record says. */
             moves: components["schemas"]["Move"][];
+            /** @description The field with its code in the national system. */
+            official?: string;
             /** @description Fields that say whom a record is about; null: nobody. */
             person: components["schemas"]["PersonFields"] | null;
             /**

@@ -20,6 +20,7 @@ export const dossierVi = {
     done: 'Đã thu hồi.',
   },
   dossier: {
+    temporaryCode: 'chưa có số, đang dùng mã {{code}}',
     noOfficialCode: 'chưa có mã trên Cổng',
     officialCode: 'mã trên Cổng {{code}}',
     received: 'nhận {{at}}',
@@ -149,6 +150,7 @@ export const dossierEn: typeof dossierVi = {
     done: 'Taken back.',
   },
   dossier: {
+    temporaryCode: 'no number yet, known as {{code}}',
     noOfficialCode: 'no official code yet',
     officialCode: 'official code {{code}}',
     received: 'received {{at}}',

@@ -219,6 +219,7 @@ export const en: typeof vi = {
     dayKind: { label: 'Kind of day', off: 'Day off', worked: 'Make-up working day' },
     yes: 'yes',
     no: 'no',
+    noNumber: 'no number yet',
     temporary: 'temporary',
     temporaryHint: 'Given by this device for the time being. The official number comes later.',
     temporaryNew: 'Leave empty to have one assigned',

@@ -216,6 +216,7 @@ export const vi = {
     dayKind: { label: 'Loại ngày', off: 'Ngày nghỉ', worked: 'Ngày làm bù' },
     yes: 'có',
     no: 'không',
+    noNumber: 'chưa có số',
     temporary: 'mã tạm',
     temporaryHint: 'Mã do máy này đặt tạm. Số chính thức được cấp sau.',
     temporaryNew: 'Để trống để cấp tự động',

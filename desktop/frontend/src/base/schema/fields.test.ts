@@ -1,6 +1,16 @@
 import { describe, expect, it } from 'vitest'
 import { boat, boats, field, schema } from '../../testkit/pack'
-import { findField, fromTyped, isConflicted, isTemporary, layout, listOf, nextStatuses, toTyped } from './fields'
+import {
+  findField,
+  fromTyped,
+  isConflicted,
+  isTemporary,
+  layout,
+  listOf,
+  nextStatuses,
+  shownCode,
+  toTyped,
+} from './fields'
 
 function of(name: string) {
   const found = findField(boats, name)
@@ -89,4 +99,11 @@ it('sees a conflict named by the record or by its cell', () => {
   expect(isConflicted(boat({}, { conflicts: ['Ten'] }), 'Ten')).toBe(true)
   expect(isConflicted(boat({}, { cells: { Ten: { conflict: true, siblings: [] } } }), 'Ten')).toBe(true)
   expect(isConflicted(boat(), 'Ten')).toBe(false)
+})
+
+it('shows the code that an import brought in place of a temporary one', () => {
+  const register = { ...boats, official: 'MaCong' }
+  expect(shownCode(register, boat({ So: 'TẠM-AAAA', MaCong: 'G09.20-1' }))).toBe('G09.20-1')
+  expect(shownCode(register, boat({ So: '261123-1001', MaCong: 'G09.20-1' }))).toBe('261123-1001')
+  expect(shownCode(register, boat({ So: 'TẠM-AAAA' }))).toBeNull()
 })

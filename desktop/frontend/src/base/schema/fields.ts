@@ -124,14 +124,17 @@ const yearlyNumber = /^[1-9]\d*-\d\/\d{4}$/
 
 /**
  * A record's number as lists and titles show it: its consecutive number if it has one, or else its own with the
- * register's prefix. A temporary one isn't shown.
+ * register's prefix. In place of a temporary one, it is the national system's code that an import brought, if any.
  */
 export function shownCode(collection: Collection, record: Rec): string | null {
   const field = findField(collection, collection.code ?? '')
   const code = field && record.values[field.name]
   const number = record.values[collection.consecutive ?? '']
   if (typeof number === 'string' && number !== code) return `Số ${number}`
-  if (field === undefined || typeof code !== 'string' || isTemporary(field, code)) return null
+  if (field === undefined || typeof code !== 'string' || isTemporary(field, code)) {
+    const official = record.values[collection.official ?? '']
+    return typeof official === 'string' ? official : null
+  }
   return collection.code_prefix !== undefined && yearlyNumber.test(code) ? `${collection.code_prefix} ${code}` : code
 }
 

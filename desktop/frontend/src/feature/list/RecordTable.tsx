@@ -70,7 +70,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
   const merged = useMergedRecords(collection.id)
   const text = (record: Rec, field: Field) =>
     field.name === collection.code
-      ? shownCode(collection, record)
+      ? (shownCode(collection, record) ?? (collection.official === undefined ? null : t('record.noNumber')))
       : valueText(schema, field, valueOrYear(record, field), language, t)
   const brief = (record: Rec, field: Field) => {
     const value = record.values[field.name]

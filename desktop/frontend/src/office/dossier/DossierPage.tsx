@@ -1,7 +1,7 @@
 // One dossier: who asks for what, how far it has got, what is missing, what to do next, and what has happened.
 import { useState, type ReactNode } from 'react'
 import { ReadersPanel } from '../../machine/access/ReadersPanel'
-import type { Field, Move, Rec } from '../../base/api/types'
+import type { Collection, Field, Move, Rec } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { valueText } from '../../feature/fields/FieldValue'
@@ -20,7 +20,7 @@ import { useTakeStep } from '../../feature/record/NextSteps'
 import shared from '../../feature/record/record.module.css'
 import { SignatureNote } from '../../feature/record/SignatureNote'
 import { Fact, Ticks } from '../../feature/record/Facts'
-import { findField, isConflicted, isEmpty, layout } from '../../base/schema/fields'
+import { findField, isTemporary, isConflicted, isEmpty, layout } from '../../base/schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
@@ -50,7 +50,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
       title={record.title}
       subtitle={procedure ?? ''}
       tabTitle={back.label}
-      lead={<Lead record={record} />}
+      lead={<Lead collection={collection} record={record} />}
       back={back}
       actions={
         <>
@@ -99,15 +99,18 @@ function prepared(move: Move, record: Rec): Move {
   return { ...move, values: { ...move.values, [fields.missing]: missing } }
 }
 
-function Lead({ record }: { record: Rec }) {
+function Lead({ collection, record }: { collection: Collection; record: Rec }) {
   const { t } = useWords()
   const when = useWhen()
   const deadline = useDeadline()
   const official = textOf(record, fields.official)
+  const number = textOf(record, fields.number)
+  const numberField = findField(collection, fields.number)
+  const temporary = numberField !== undefined && isTemporary(numberField, number)
   const [received, due] = [momentOf(record, fields.received), momentOf(record, fields.due)]
   return dotted(
     record.commune,
-    textOf(record, fields.number),
+    temporary ? official === '' && t('dossier.temporaryCode', { code: number }) : number,
     official === '' ? t('dossier.noOfficialCode') : t('dossier.officialCode', { code: official }),
     received !== null && t('dossier.received', { at: when(received) }),
     due !== null && t('dossier.promised', { by: deadline(due) }),

@@ -227,3 +227,14 @@ it('shows a field that the province has added while it is empty, with a way to f
     paths.edit(extended.id, record.id, 'tinh_dien'),
   )
 })
+
+it.each([
+  [{ [fields.official]: 'G09.20-261123-0001' }, /^mã trên Cổng G09.20-261123-0001$/],
+  [{}, /^chưa có số, đang dùng mã TẠM-AAAA/],
+])('names an imported dossier by the code that it came with, or says that it has no number', async (values, lead) => {
+  const numbered = collection.fields.map((one) => (one.name === fields.number ? { ...one, generated: 'number' } : one))
+  const record = dossier({ [fields.number]: 'TẠM-AAAA', ...values })
+  const props = { schema, collection: { ...collection, fields: numbered as Field[] }, record, readOnly: false }
+  await draw(<DossierPage {...props} />, { api: fakeApi({ record: () => Promise.resolve(record) }) })
+  expect(screen.getByText(lead)).toBeDefined()
+})
