@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/machine/audittext"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -26,6 +27,9 @@ type act struct {
 	About string `json:"about"`
 	Why   string `json:"why"`
 	Where string `json:"where" doc:"The machine at which it was done, and its office."`
+
+	Sentence label `json:"sentence" doc:"Who did what, in words."`
+	Reason   label `json:"reason" doc:"Why, in words; empty if no reason was given."`
 }
 
 func (s *server) registerActs() {
@@ -39,6 +43,7 @@ func (s *server) acts(context.Context, route.Caller, *struct{}) (actsAnswer, err
 	kinds := s.Pack().CodeLists[acts.Kinds]
 	for _, a := range all[:min(len(all), maxActs)] {
 		shown := act{AtMS: a.AtMS, By: a.By, Kind: label{VI: a.Kind, EN: a.Kind}, About: a.About, Why: a.Why, Where: a.Where}
+		shown.Sentence, shown.Reason = labelOf(audittext.Sentence(s.Pack(), a)), labelOf(audittext.Reason(a))
 		if item, known := kinds.Item(a.Kind); known {
 			shown.Kind = labelOf(item.Label)
 		}

@@ -64,7 +64,7 @@ async function outAndIn({ box: { page, base } }) {
   await press(page, 'Nhập thử')
   await page.getByText('2 đã có, không đổi').waitFor()
   await page.goto(`${base}/settings/acts`)
-  await page.getByText('Hồ sơ: 2 dòng, xlsx').waitFor()
+  await page.getByText('đã xuất 2 dòng của “Hồ sơ” ra tệp').waitFor()
 }
 
 export const scenes = [

@@ -1,4 +1,4 @@
-// What is said about machines that were lost, and in the log of administration, in both languages.
+// What is said about machines that were lost, and in the audit log, in both languages.
 
 export const cuttingVi = {
   lost: {
@@ -45,11 +45,11 @@ export const cuttingVi = {
     nothing: 'Không có việc nào như vậy.',
     at: 'Lúc',
     act: 'Việc',
-    about: 'Nội dung',
+    about: 'Chi tiết đã ghi',
     by: 'Người thực hiện',
     program: 'chương trình tự ghi',
-    more: 'Trang này có {{n}} việc mới nhất trong số {{total}}. Lệnh vungxa audit liệt kê tất cả.',
-    verify: 'Có thể dùng lệnh vungxa audit để kiểm tra nhật ký không bị sửa.',
+    more: 'Trang này có {{n}} việc mới nhất trong số {{total}}. Người phụ trách máy xem được tất cả bằng lệnh vungxa audit.',
+    verify: 'Người phụ trách máy có thể kiểm tra nhật ký còn nguyên vẹn bằng lệnh vungxa audit.',
     console: 'dòng lệnh ({{user}})',
   },
 }
@@ -69,7 +69,7 @@ export const cuttingEn: typeof cuttingVi = {
       'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
     forGood: 'This can’t be undone. If it is found, rescue its unsent work, remove its data, and add it as a new one.',
     reason: 'Reason',
-    reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the log of administration.',
+    reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the audit log.',
     password: 'Your password',
     submit: 'Revoke this machine',
     done: '{{machine}}, {{office}}, is revoked.',
@@ -96,14 +96,14 @@ export const cuttingEn: typeof cuttingVi = {
   acts: {
     find: 'Find in the log',
     none: 'Nothing yet.',
-    nothing: 'There is no such act.',
-    at: 'At',
-    act: 'Act',
-    about: 'About',
+    nothing: 'Nothing in the log matches.',
+    at: 'When',
+    act: 'What was done',
+    about: 'Recorded detail',
     by: 'By',
     program: 'noted by the program',
-    more: 'These are the newest {{n}} of {{total}}. The command vungxa audit lists them all.',
-    verify: 'The command vungxa audit checks that the log has not been altered.',
+    more: 'These are the newest {{n}} of {{total}}. Whoever looks after the machine can list them all with vungxa audit.',
+    verify: 'Whoever looks after the machine can check with vungxa audit that the log is unaltered.',
     console: 'command line ({{user}})',
   },
 }

@@ -57,6 +57,8 @@ it('finds an act of the log without accents', async () => {
     by: 'Lò Thị Mẫu',
     kind: { vi, en: vi },
     about,
+    sentence: { vi: `Lò Thị Mẫu đã làm việc với ${about}.`, en: '' },
+    reason: { vi: 'Mất ở bến xe', en: '' },
     why: '',
     where: 'Máy chính',
   })
@@ -66,6 +68,6 @@ it('finds an act of the log without accents', async () => {
     }),
   })
   await userEvent.type(await screen.findByLabelText('Tìm trong nhật ký'), 'cat may')
-  expect(screen.getByRole('row', { name: /Máy hai/ })).toBeDefined()
-  expect(screen.queryByText('USB')).toBeNull()
+  expect(screen.getByRole('row', { name: /Lò Thị Mẫu đã làm việc với Máy hai\..*Mất ở bến xe/ })).toBeDefined()
+  expect(screen.queryByText(/USB/)).toBeNull()
 })

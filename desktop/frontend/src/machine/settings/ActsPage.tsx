@@ -15,15 +15,23 @@ export function ActsPage() {
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
   const found = acts.filter((act) =>
-    folded([label(act.kind), act.about, act.by, act.why, act.where].join(' ')).includes(folded(typed.trim())),
+    folded([label(act.sentence), label(act.reason), label(act.kind), act.about, act.where].join(' ')).includes(
+      folded(typed.trim()),
+    ),
   )
   const columns: Column<Acts['acts'][number]>[] = [
     { id: 'at', header: t('acts.at'), kind: 'moment', value: (act) => act.at_ms, sortable: 'desc' },
-    { id: 'act', header: t('acts.act'), primary: true, value: (act) => label(act.kind), sortable: 'asc' },
-    { id: 'about', header: t('acts.about'), value: (act) => act.about, detail: (act) => act.why },
-    { id: 'why', header: t('sheets.why'), only: 'export', value: (act) => act.why },
-    { id: 'by', header: t('acts.by'), value: (act) => byWhom(act.by, t), detail: (act) => act.where },
-    { id: 'where', header: t('sheets.where'), only: 'export', value: (act) => act.where },
+    {
+      id: 'act',
+      header: t('acts.act'),
+      primary: true,
+      value: (act) => label(act.sentence),
+      detail: (act) => label(act.reason),
+    },
+    { id: 'why', header: t('sheets.why'), only: 'export', value: (act) => label(act.reason) },
+    { id: 'by', header: t('acts.by'), only: 'export', value: (act) => byWhom(act.by, t) },
+    { id: 'about', header: t('acts.about'), only: 'export', value: (act) => act.about },
+    { id: 'where', header: t('sheets.where'), value: (act) => act.where },
   ]
   const search = acts.length > 0 && (
     <TextInput

@@ -1,0 +1,75 @@
+// Package audittext turns an audit event into a sentence in both languages.
+//
+// An event stores its subject as one short text, such as "vungxa backup" or "Hồ sơ: 2 dòng, xlsx". Stored events never
+// change, so the sentence is chosen by the event's kind and by the form of that text. A subject of an unknown form is
+// quoted as it is.
+package audittext
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Sentence says who did what.
+func Sentence(pack *schema.Pack, event acts.Act) node.Text {
+	return node.Textf("%s %s.", "%s %s.", actor(event.By), predicate(pack, event))
+}
+
+// Reason returns why it was done. A reason that a person typed stays in her words.
+func Reason(event acts.Act) node.Text {
+	if strings.HasPrefix(event.Why, "vungxa run: off") {
+		return node.Text{
+			VI: "Làm khi chương trình đang tắt, nên được ghi vào lần mở sau",
+			EN: "Done while the program was stopped, and recorded at its next start",
+		}
+	}
+	if known, ok := reasons[event.Why]; ok {
+		return known
+	}
+	return verbatim(event.Why)
+}
+
+func verbatim(text string) node.Text { return node.Text{VI: text, EN: text} }
+
+func actor(by string) node.Text {
+	if account, ok := strings.CutPrefix(by, "console:"); ok {
+		return node.Textf("Người dùng tài khoản máy tính “%s”", "Someone using the computer's account “%s”", account)
+	}
+	if by == "" {
+		return node.Text{VI: "Chương trình ghi nhận có người", EN: "The program noticed that someone"}
+	}
+	return verbatim(by)
+}
+
+func predicate(pack *schema.Pack, event acts.Act) node.Text {
+	if command, ok := commandOf(event); ok {
+		return command
+	}
+	if changed, ok := officerOf(pack, event); ok {
+		return changed
+	}
+	for _, w := range wordings[event.Kind] {
+		if match := w.subject.FindStringSubmatchIndex(event.About); match != nil {
+			expand := func(template string) string {
+				return string(w.subject.ExpandString(nil, template, event.About, match))
+			}
+			return node.Text{VI: expand(w.VI), EN: expand(w.EN)}
+		}
+	}
+	return node.Textf("đã làm một việc mà phiên bản này chưa biết (%s)",
+		"did something that this version doesn't know (%s)", strings.TrimSpace(event.Kind+" "+event.About))
+}
+
+// wording is what follows the actor's name if the subject has a certain form. It refers to its parts as $1 and so on.
+type wording struct {
+	subject *regexp.Regexp
+	node.Text
+}
+
+func when(subject, vi, en string) wording {
+	return wording{regexp.MustCompile("(?s)^(?:" + subject + ")$"), node.Text{VI: vi, EN: en}}
+}

@@ -1,0 +1,145 @@
+package audittext
+
+import (
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+)
+
+// wordings lists those of each kind. The first that fits is used, and the last fits every subject.
+var wordings = map[string][]wording{
+	acts.Found: {when(`.*`, "đã thiết lập hệ thống cho $0", "set up the system for $0")},
+	acts.InviteMachine: {
+		when(`.*`, "đã mời thêm một máy vào văn phòng", "invited another machine into the office"),
+	},
+	acts.CertifyMachine: {when(`.*`, "đã nhận máy “$0” vào văn phòng", "took the machine “$0” into the office")},
+	acts.Join:           {when(`.*`, "đã kết nối với $0", "connected to $0")},
+	acts.Invite: {
+		when(`(\d+) xã`, "đã mời $0 kết nối", "invited $1 communes to connect"),
+		when(`(\d+) tỉnh`, "đã mời $0 kết nối", "invited $1 provinces to connect"),
+		when(`.*`, "đã mời $0 kết nối", "invited $0 to connect"),
+	},
+	acts.Certify: {
+		when(`1`, "đã chứng nhận 1 văn phòng", "certified 1 office"),
+		when(`\d+`, "đã chứng nhận $0 văn phòng", "certified $0 offices"),
+		when(`.*`, "đã chứng nhận văn phòng $0", "certified the office of $0"),
+	},
+	acts.Cut: {
+		when(``, "đã cắt một máy khỏi hệ thống", "revoked a machine"),
+		when(`.*`, "đã cắt máy “$0” khỏi hệ thống", "revoked the machine “$0”"),
+	},
+	acts.Block: {when(`.*`, "đã chặn máy “$0”", "blocked the machine “$0”")},
+	acts.Erase: {
+		when(`1 hồ sơ: (.*)`, "đã ra lệnh xóa dữ liệu cá nhân trong $0", "ordered personal data erased in 1 record: $1"),
+		when(`(\d+) hồ sơ: (.*)`, "đã ra lệnh xóa dữ liệu cá nhân trong $0",
+			"ordered personal data erased in $1 records: $2"),
+		when(`.*`, "đã ra lệnh xóa dữ liệu cá nhân: $0", "ordered personal data erased: $0"),
+	},
+	acts.Mark: {when(`.*`, "đã cho máy “$0” đọc hồ sơ hạn chế", "let the machine “$0” read restricted records")},
+	acts.Unmark: {
+		when(`.*`, "đã thôi cho máy “$0” đọc hồ sơ hạn chế", "stopped the machine “$0” from reading restricted records"),
+	},
+	acts.Officer: {
+		when(`Đề xuất cán bộ cho 1 xã`, "đã gửi danh sách cán bộ đề xuất cho 1 xã", "proposed officers to 1 commune"),
+		when(`Đề xuất cán bộ cho (\d+) xã`, "đã gửi danh sách cán bộ đề xuất cho $1 xã",
+			"proposed officers to $1 communes"),
+		when(`.*`, "đã thêm hoặc sửa cán bộ $0", "added or changed the officer $0"),
+	},
+	acts.OfficerCode: {
+		when(`vungxa signin: (.*)`, "đã cấp đường dẫn đăng nhập cho $1", "gave $1 a link to sign in"),
+		when(`(.*), phiếu đăng nhập`, "đã in phiếu đăng nhập cho $1", "printed a sign-in slip for $1"),
+		when(`(.*?), (.*)`, "đã cấp mã cho cán bộ “$1” đăng nhập trên máy “$2”",
+			"gave the officer “$1” a code to sign in on the machine “$2”"),
+		when(`.*`, "đã cấp mã đăng nhập cho cán bộ “$0”", "gave the officer “$0” a code to sign in"),
+	},
+	acts.Token: {
+		when(`(.*?): .*`, "đã cấp mã truy cập cho chương trình “$1”", "gave the program “$1” an access token"),
+		when(`.*`, "đã cấp mã truy cập cho chương trình “$0”", "gave the program “$0” an access token"),
+	},
+	acts.TokenRevoked: {
+		when(`.*`, "đã thu hồi mã truy cập của chương trình “$0”", "revoked the access token of the program “$0”"),
+	},
+	acts.Merger: {
+		when(`Thu hồi: (.*)`, "đã thu hồi một thay đổi về xã, thôn: $1", "withdrew a change of communes or hamlets: $1"),
+		when(`.*`, "đã ghi một thay đổi về xã, thôn: $0", "recorded a change of communes or hamlets: $0"),
+	},
+	acts.Register: {
+		when(`(.*): gửi (\d+) dòng cho (\d+) xã`, "đã gửi $2 dòng của sổ “$1” cho $3 xã",
+			"sent a list for the register “$1” (rows: $2, communes: $3)"),
+		when(`(.*) \((\d+)\)`, "đã ban hành phiên bản $2 của sổ “$1”", "issued version $2 of the register “$1”"),
+		when(`.*`, "đã tạo hoặc sửa sổ “$0”", "made or changed the register “$0”"),
+	},
+	acts.OpenData: {
+		when(`Công bố \S+: (\d+) chỉ số, (\S+) đến (\S+), .*`, "đã công bố dữ liệu mở gồm $1 chỉ số, từ $2 đến $3",
+			"published open data from $2 to $3 (figures: $1)"),
+		when(`Thu hồi .*`, "đã thu hồi dữ liệu mở đã công bố", "withdrew the published open data"),
+		when(`.*`, "đã thay đổi dữ liệu mở: $0", "changed the open data: $0"),
+	},
+	acts.Export: {
+		when(`(.*): 1 dòng, \w+`, "đã xuất 1 dòng của “$1” ra tệp", "exported 1 row of “$1” to a file"),
+		when(`(.*): (\d+) dòng, \w+`, "đã xuất $2 dòng của “$1” ra tệp", "exported $2 rows of “$1” to a file"),
+		when(`e-mail, webhook`, "đã đổi nơi nhận cảnh báo", "changed where alarms are sent"),
+		when(`liên thông: off`, "đã tắt việc gửi hồ sơ liên thông", "stopped sending dossiers to another system"),
+		when(`liên thông: \S+, (.*)`, "đã cho gửi hồ sơ liên thông đến $1", "had dossiers sent to the system at $1"),
+		when(`/metrics`, "đã cho một hệ thống giám sát đọc tình trạng máy chủ",
+			"let a monitoring system read the server's condition"),
+		when(`PostgreSQL (.*)`, "đã cho chép dữ liệu sang cơ sở dữ liệu PostgreSQL “$1”",
+			"had data copied to the PostgreSQL database “$1”"),
+		when(`(.*): (\d+)`, "đã gửi số liệu lên $1 ($2 mục)", "sent figures to $1 (items: $2)"),
+		when(`.*`, "đã xuất dữ liệu: $0", "exported data: $0"),
+	},
+	acts.Update: {when(`.*`, "đã cập nhật chương trình lên phiên bản $0", "updated the program to version $0")},
+	acts.Backup: {when(`.*`, "đã sao lưu dữ liệu vào $0", "backed up the data to $0")},
+	acts.DailyBackup: {
+		when(`\+ (.*)`, "đã cho tự sao lưu hằng ngày vào $1", "turned on daily backups to $1"),
+		when(`− (.*)`, "đã thôi tự sao lưu hằng ngày vào $1", "turned off daily backups to $1"),
+		when(`.*`, "đã đổi nơi tự sao lưu: $0", "changed the places for daily backups: $0"),
+	},
+	acts.Restore: {
+		when(``, "đã khôi phục dữ liệu, hoặc chép dữ liệu sang chỗ khác", "restored the data, or copied it elsewhere"),
+		when(`Chỉ chuyển chỗ, không mất gì`, "đã xác nhận dữ liệu chỉ được chuyển chỗ, không mất gì",
+			"confirmed that the data was only moved, and that nothing was lost"),
+		when(`Đã kiểm tra sau khi dữ liệu lùi về (.*)`, "đã kiểm tra lại công việc sau khi dữ liệu lùi về $1",
+			"checked the work after the data went back to $1"),
+		when(`.*`, "đã xử lý một việc sau khi khôi phục dữ liệu: $0", "settled a matter after a restore: $0"),
+	},
+	acts.Keys: {
+		when(`bật bảo vệ`, "đã bật bảo vệ cho máy", "turned on the machine's protection"),
+		when(`yêu cầu các xã bật bảo vệ`, "đã $0", "required the communes to turn on protection"),
+		when(`thôi yêu cầu các xã bật bảo vệ`, "đã $0", "stopped requiring the communes to turn on protection"),
+		when(`tờ khôi phục mới`, "đã lập $0", "made a new recovery sheet"),
+		when(`tờ khôi phục mới của văn phòng`, "đã lập $0", "made a new recovery sheet for the office"),
+		when(`nhận tờ khôi phục của văn phòng`, "đã cho máy dùng tờ khôi phục của văn phòng",
+			"had the machine use the office's recovery sheet"),
+		when(`Tạo khóa tiếp nhận`, "đã bật tự tiếp nhận các xã được mời", "turned on admitting invited communes"),
+		when(`Thu hồi khóa tiếp nhận`, "đã tắt tự tiếp nhận các xã được mời", "turned off admitting invited communes"),
+		when(`.*`, "đã đổi cách mở khóa dữ liệu của máy", "changed what unlocks the machine's data"),
+	},
+	acts.Protect: {when(`.*`, "đã bật xong bảo vệ cho máy “$0”", "finished protecting the machine “$0”")},
+	acts.Recover: {when(`.*`, "đã cấp hoặc dùng mã khôi phục cho “$0”", "made or used a recovery code for “$0”")},
+	acts.SignInRules: {
+		when(`(\d+) phút`, "đã đặt màn hình tự khóa sau $0 không dùng", "set the screen to lock after $1 idle minutes"),
+		when(`.*`, "đã đổi thời gian tự khóa: $0", "changed the time after which the screen locks: $0"),
+	},
+	acts.Connection: {
+		when(`Tra cứu hồ sơ: ngừng`, "đã ngừng trang tra cứu hồ sơ", "closed the page for looking up dossiers"),
+		when(`Tra cứu hồ sơ: (.*)`, "đã đặt địa chỉ tra cứu hồ sơ là $1", "set the address for looking up dossiers to $1"),
+		when(`proxy ".*`, "đã đổi địa chỉ web của máy chủ", "changed the server's web addresses"),
+		when(``, "đã bỏ địa chỉ kết nối đã đặt", "removed the address that was set for connecting"),
+		when(`.*`, "đã đổi địa chỉ kết nối thành $0", "changed the address for connecting to $0"),
+	},
+	acts.Command:        {when(`.*`, "đã chạy lệnh “$0”", "ran the command “$0”")},
+	acts.CommandRefused: {when(`.*`, "đã bị từ chối khi chạy lệnh “$0”", "was not allowed to run the command “$0”")},
+	acts.Failed:         {when(`.*`, "đã chạy lệnh “$0” nhưng không thành công", "ran the command “$0”, which failed")},
+}
+
+// reasons has those that the program gives itself, by their stored text.
+var reasons = map[string]node.Text{
+	"máy chính bị mất": {VI: "Máy chính bị mất", EN: "The main machine was lost"},
+	"tờ khôi phục":     {VI: "Bằng tờ khôi phục", EN: "With the recovery sheet"},
+	"mã của máy chính": {VI: "Bằng mã của máy chính", EN: "With a code from the main machine"},
+	"mã của tỉnh":      {VI: "Bằng mã của tỉnh", EN: "With a code from the province"},
+	"theo danh sách":   {VI: "Theo danh sách cán bộ", EN: "From a list of officers"},
+	"Tự tiếp nhận theo thư mời": {
+		VI: "Tự tiếp nhận theo thư mời", EN: "Admitted automatically, by its invitation",
+	},
+}
