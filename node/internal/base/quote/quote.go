@@ -1,4 +1,7 @@
 // Package quote explains a suggestion with phrases from what a person wrote.
+//
+// Vietnamese puts a space between syllables, and not only between words, so two neighbouring syllables are often pieces
+// of two words: "đề nghị xã" holds "nghị xã". Callers therefore pass only phrases that their model's lexicon knows.
 package quote
 
 import (

@@ -18,7 +18,7 @@ export const centreVi = {
   figures: 'Số liệu: tự gửi',
   figuresHow: 'Tổng của cả tỉnh theo ngày, tính cả hồ sơ hạn chế người xem. Không có tên người, xã, thôn hay cán bộ.',
   figuresAt: 'Số liệu tới {{at}}.',
-  arrived: 'Trung ương đã ký nhận tất cả.',
+  arrived: 'Trung ương đã nhận tất cả.',
   sending: 'Đang gửi.',
   noLine: 'Chưa kết nối được với trung ương; máy tự gửi khi có mạng.',
   counts: '{{n}} chỉ tiêu được gửi',
@@ -51,7 +51,7 @@ export const centreEn: typeof centreVi = {
   records: 'Records sent',
   join: {
     title: 'The centre',
-    hint: 'The centre gets only what this page lists. It has no line to the communes’ records.',
+    hint: 'The centre gets only what this page lists. It has no access to the communes’ records.',
     joined: 'The province has joined {{province}}.',
     joinedHow: 'Its key, its communes and all records stay as they are.',
     moved: 'The centre has sent a new code?',
@@ -65,9 +65,9 @@ export const centreEn: typeof centreVi = {
   figuresHow:
     'Sums by day over the whole province, restricted records included. They name no person, commune, hamlet or officer.',
   figuresAt: 'Figures as of {{at}}.',
-  arrived: 'The centre has signed for everything.',
+  arrived: 'The centre has received everything.',
   sending: 'They are on their way.',
-  noLine: 'The centre can’t be reached; they go when there is a line.',
+  noLine: 'The centre can’t be reached; they are sent when there is a connection.',
   counts: 'The {{n}} counts that are sent',
   waiting: 'Records: sent only when you agree',
   waitingHow:

@@ -64,7 +64,7 @@ export const cuttingEn: typeof cuttingVi = {
     cut: 'Revoke…',
     title: 'Revoke {{name}}',
     effect:
-      'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a USB drive.',
+      'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, over the network or by USB drive.',
     later:
       'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
     forGood: 'This can’t be undone. If it is found, rescue its unsent work, remove its data, and add it as a new one.',
@@ -73,7 +73,7 @@ export const cuttingEn: typeof cuttingVi = {
     password: 'Your password',
     submit: 'Revoke this machine',
     done: '{{machine}}, {{office}}, is revoked.',
-    key: 'That machine held the office’s key. Press “Replace…” in the commune’s row under Needs a hand, and don’t restore its backup.',
+    key: 'That machine held the office’s key. Press “Replace…” in the commune’s row under Needs attention, and don’t restore its backup.',
     was: 'Revoked {{at}} by {{by}}: {{reason}}',
     heard: 'Have heard of it: {{who}}.',
     waits: 'Not confirmed yet by: {{who}}. The notice and its confirmation travel by network or USB drive.',

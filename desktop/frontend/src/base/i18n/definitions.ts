@@ -61,7 +61,7 @@ export const definitionsVi = {
     waiting:
       'Máy này đang giữ {{n}} mục của một sổ mới do tỉnh tạo. Chúng không mất, và sẽ hiện ra khi máy nhận và dùng được sổ đó.',
     foreign:
-      'Máy này đang giữ dữ liệu của sổ mà nó không biết: {{names}}. Hãy cập nhật chương trình, hoặc nạp sổ đó bằng --packs.',
+      'Máy này đang giữ dữ liệu của sổ mà nó không biết: {{names}}. Hãy nhờ người quản trị cập nhật chương trình hoặc nạp sổ đó.',
     tooOld:
       'Tỉnh đã gửi bản {{version}} của sổ “{{label}}”, nhưng cần cập nhật chương trình trên máy này mới dùng được.',
     failed: 'Máy này không dùng được bản {{version}} của sổ “{{label}}”. Tỉnh sẽ được báo ở lần đồng bộ tới.',
@@ -81,7 +81,7 @@ export const definitionsEn: typeof definitionsVi = {
   draft: 'A draft, not sent',
   communesUsing: 'Communes that use it',
   ofCommunes: '{{current}} of the {{sent}} that were sent the register',
-  needsHand: 'Needs a hand',
+  needsHand: 'Needs attention',
   communes: 'Communes: {{n}}',
   extension: 'adds to a built-in register',
   retired: 'retired',
@@ -131,7 +131,7 @@ export const definitionsEn: typeof definitionsVi = {
     waiting:
       "Records of a new register of the province wait on this machine: {{n}}. They aren't lost, and will show once it has that register and can use it.",
     foreign:
-      "This machine holds data of registers that it doesn't know: {{names}}. Update the program, or load them with --packs.",
+      "This machine holds data of registers that it doesn't know: {{names}}. Ask the administrator to update the program, or to load them.",
     tooOld:
       "The province has sent version {{version}} of “{{label}}”, but this machine's program needs an update to use it.",
     failed: "This machine can't use version {{version}} of “{{label}}”. The province is told at the next sync.",

@@ -64,7 +64,7 @@ export const dossierVi = {
     papersCome: 'Sẽ ghi là đã nhận: {{papers}}.',
     givenTo: 'Giao cho {{to}}',
     story: {
-      title: 'Chuyện của hồ sơ này',
+      title: 'Diễn biến của hồ sơ',
       created: 'Tiếp nhận',
       prepared: 'Soạn sẵn đề nghị cho người dân',
       deleted: 'Xóa hồ sơ',
@@ -151,8 +151,8 @@ export const dossierEn: typeof dossierVi = {
   },
   dossier: {
     temporaryCode: 'no number yet, known as {{code}}',
-    noOfficialCode: 'no official code yet',
-    officialCode: 'official code {{code}}',
+    noOfficialCode: 'no portal code yet',
+    officialCode: 'portal code {{code}}',
     received: 'received {{at}}',
     promised: 'due {{by}}',
     more: 'More',
@@ -187,7 +187,7 @@ export const dossierEn: typeof dossierVi = {
     papers: 'Papers received',
     citizen: 'Citizen',
     details: 'Dossier',
-    showAll: 'Show {{count}} more details',
+    showAll: 'Show {{count}} more {{count, plural(one: detail; other: details)}}',
     openAnswers: 'Required questions are still unanswered',
     handOverAnyway: 'Hand over anyway',
     unsigned: 'The dossier awaits a signature. Hand it over only if a leader has signed on paper.',

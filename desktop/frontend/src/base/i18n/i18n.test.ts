@@ -1,4 +1,6 @@
+import i18next from 'i18next'
 import { describe, expect, it } from 'vitest'
+import { startI18n } from '.'
 import { en } from './en'
 import { vi as vietnamese } from './vi'
 
@@ -31,6 +33,24 @@ describe('the two languages', () => {
       expect(other.trim(), key).not.toBe('')
       expect(placeholders(other), key).toEqual(placeholders(text))
     }
+  })
+
+  it('choose an English word by any number of the text', async () => {
+    await startI18n('en')
+    expect(i18next.t('offices.well', { n: 1 })).toBe('1 commune is well.')
+    expect(i18next.t('offices.well', { n: '1,001' })).toBe('1,001 communes are well.')
+    expect(i18next.t('stick.took', { entries: 0, receipts: '1' })).toBe('Received 0 new saves and 1 confirmation.')
+  })
+
+  it('choose words only by numbers that the text is given', () => {
+    for (const [key, text] of enWords)
+      for (const [, name] of text.matchAll(/{{(\w+), plural/g)) expect(text, key).toContain(`{{${name}}}`)
+  })
+
+  it('name a command only to those who look after a machine', () => {
+    const forAdministrators = /^(acts|care|centre|handback|invite|members|officeSheet|protect|replace|rollback)\./
+    for (const [key, text] of [...viWords, ...enWords])
+      if (!forAdministrators.test(key)) expect(text, key).not.toMatch(/vungxa [a-z]|--[a-z]/)
   })
 
   it('use every key that the code may build from a code of the API', () => {

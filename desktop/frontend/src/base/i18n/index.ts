@@ -34,6 +34,9 @@ export async function startI18n(language: Language = rememberedLanguage()): Prom
     interpolation: { escapeValue: false },
     react: { useSuspense: false },
   })
+  i18next.services.formatter?.add('plural', (value, _, forms: { one: string; other: string }) =>
+    String(value) === '1' ? forms.one : forms.other,
+  )
   document.documentElement.lang = language
 }
 

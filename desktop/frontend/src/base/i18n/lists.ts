@@ -12,7 +12,7 @@ export const listsVi = {
     payments: 'Chi trả',
   },
   year: 'Năm rà soát',
-  noRight: 'Bạn chưa được nhập danh sách hộ. Nếu công việc cần, hãy nhờ quản trị viên cấp quyền trong mục Cán bộ.',
+  noRight: 'Bạn chưa được nhập danh sách hộ. Nếu công việc cần, hãy nhờ người quản trị cấp quyền trong mục Cán bộ.',
   ethnicity: 'Lưu cả dân tộc',
   ethnicityHint: 'Đây là dữ liệu nhạy cảm. Khi tiếp nhận, máy chỉ gợi ý nếu thủ tục có hỏi dân tộc.',
   source: 'Nguồn',
@@ -149,9 +149,10 @@ export const listsEn = {
   date: 'Date of the list',
   noDate: 'Give a day, today at the latest.',
   size: {
-    residents: '{{households}} households, {{people}} people. Nothing is saved yet.',
-    poverty: '{{households}} households. Nothing is saved yet.',
-    payments: '{{people}} payments. Nothing is saved yet.',
+    residents:
+      '{{households}} {{households, plural(one: household; other: households)}}, {{people}} {{people, plural(one: person; other: people)}}. Nothing is saved yet.',
+    poverty: '{{households}} {{households, plural(one: household; other: households)}}. Nothing is saved yet.',
+    payments: '{{people}} {{people, plural(one: payment; other: payments)}}. Nothing is saved yet.',
   },
   import: 'Import the list',
   importing: 'Importing…',

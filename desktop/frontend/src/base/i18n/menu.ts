@@ -71,7 +71,7 @@ export const menuEn = {
     result: { ok: 'OK', note: 'Note', warning: 'Warning', failed: 'Failed' },
     detail: 'Technical detail',
     facts: 'About this machine',
-    device: 'Device',
+    device: 'Machine’s code',
     version: 'Version',
     clock: 'Clock',
     disk: 'Disk',

@@ -116,7 +116,7 @@ export const numberingVi = {
   giveFrom: 'Cấp tiếp từ số {{next}}',
   appoint: 'Chọn máy…',
   appointHint:
-    'Chọn máy hay bật nhất, như hộp xã hoặc máy của văn thư. Máy đó chỉ cấp số sau khi có người xác nhận số cuối tại đó. Máy cũ thôi cấp số khi nhận được tin.',
+    'Chọn máy hay bật nhất, như máy chính hoặc máy của văn thư. Máy đó chỉ cấp số sau khi có người xác nhận số cuối tại đó. Máy cũ thôi cấp số khi nhận được tin.',
   external: 'Hệ thống khác, như của tỉnh',
   externalHint: 'Không máy nào cấp số cho dãy này. Cán bộ ghi số mà hệ thống kia đã cấp.',
   add: 'Thêm dãy số riêng…',
@@ -194,7 +194,7 @@ export const numberingEn: typeof numberingVi = {
   giveFrom: 'Go on from {{next}}',
   appoint: 'Choose a machine…',
   appointHint:
-    "Choose one that is usually on, such as the box or the clerk's PC. It gives numbers once somebody has confirmed the last number there. The old machine stops when it hears of this.",
+    "Choose one that is usually on, such as the main machine or the clerk's PC. It gives numbers once somebody has confirmed the last number there. The old machine stops when it hears of this.",
   external: "Another system, such as the province's",
   externalHint: 'No machine gives the numbers of this series. Officers record those that the other system has given.',
   add: 'Add a separate series…',

@@ -137,7 +137,7 @@ export const privacyEn = {
   term: 'Retention',
   forever: 'For ever',
   noTerm: 'No rule is known',
-  years: '{{years}} years',
+  years: '{{years}} {{years, plural(one: year; other: years)}}',
   expired: 'Past the term',
   previewExpired: 'Preview the {{count}} past their term…',
   termHint: 'What is past its term is only proposed here. The program never erases by itself.',

@@ -47,7 +47,7 @@ export const programsEn: typeof programsVi = {
   made: 'Made',
   secret: 'The token of {{name}}',
   secretHint:
-    'Copy it now and keep it like a password: it isn’t shown again. It works only on this machine, or at a province on all members.',
+    'Copy it now and keep it like a password: it isn’t shown again. It works only on this machine, or at a province on all its servers.',
   revoke: 'Revoke',
   revokeOf: 'Revoke the token of {{name}}',
   revokeHint: 'The program is refused at once. What it has saved stays.',

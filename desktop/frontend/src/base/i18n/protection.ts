@@ -7,7 +7,7 @@ export const protectionVi = {
   atServer:
     'Để máy chủ tự khởi động không cần người, hãy dừng nó và chạy lệnh vungxa protect: lệnh đó tạo cả khóa cho systemd.',
   withoutScreen:
-    'Hộp không có màn hình sẽ không tự mở được: ở đó, hãy dùng lệnh vungxa protect với --tpm hoặc --key-drive.',
+    'Máy không có màn hình sẽ không tự mở được: ở đó, hãy dùng lệnh vungxa protect với --tpm hoặc --key-drive.',
   protect: 'Bật bảo vệ',
   yourPassword: 'Mật khẩu của bạn',
   pause:
@@ -113,7 +113,7 @@ export const protectionEn: typeof protectionVi = {
   what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
   atServer:
     'For a server that starts without a person, stop it and run vungxa protect, which also makes a key for systemd.',
-  withoutScreen: 'A box without a screen can’t unlock itself. There, run vungxa protect with --tpm or --key-drive.',
+  withoutScreen: 'A machine without a screen can’t unlock itself. There, run vungxa protect with --tpm or --key-drive.',
   protect: 'Protect this machine',
   yourPassword: 'Your password',
   pause:

@@ -194,7 +194,7 @@ export const provinceEn = {
     hint: 'Connect the office to the province’s server, by the code on its letter.',
     joined: 'The office has joined {{province}}.',
     joinedHow:
-      'What is saved here goes up whenever there is a line. Where there is none, a USB drive carries it. The tick beside each record says how far it has got.',
+      'What is saved here is sent whenever there is a connection. Where there is none, a USB drive carries it. A record that hasn’t reached the province says so.',
     moved: 'The province has sent a new code?',
     movedHow: 'If the province has sent a new invitation, type its code. A new address alone needs no code.',
     about: 'Type or scan the code on the province’s letter. Machines, names and all records stay as they are.',
@@ -207,7 +207,7 @@ export const provinceEn = {
     cannotLost:
       'If that is lost: ask the province for a new invitation, found the office again on a new machine, and type the code there. Records that had reached the province come back.',
     waiting: 'Waiting to join since {{since}}',
-    noLine: 'No line on this machine?',
+    noLine: 'No network on this machine?',
     noLineHow:
       'Plug in a USB drive and press the button. Send the drive to the province; when it is back, plug it in and press again.',
     path: 'Path of the USB drive',

@@ -90,7 +90,7 @@ export const receptionEn = {
   keys: 'Ctrl Enter saves and prints the slip.',
   clear: 'Start over',
   searchAll: 'A filter is on. Look for “{{text}}” everywhere',
-  showEmpty: 'Show {{count}} empty fields',
+  showEmpty: 'Show {{count}} empty {{count, plural(one: field; other: fields)}}',
   what: 'What does the citizen need?',
   whatHint: 'Type a few words of the procedure’s name; accents are optional',
   whatNeeded: 'Choose a procedure, or write down what the citizen needs.',

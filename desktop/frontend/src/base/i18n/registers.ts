@@ -62,7 +62,7 @@ export const registersEn = {
   whose: {
     label: 'Whose work',
     all: 'Whole office',
-    mine: 'Given to me',
+    mine: 'Assigned to me',
     concerning: 'Concerning me',
   },
   views: {
@@ -81,7 +81,7 @@ export const registersEn = {
     column: 'Progress',
     parts: 'Subtasks',
     none: 'None yet.',
-    unassigned: 'Not given yet',
+    unassigned: 'Unassigned',
     lines: 'Each line is one item and gets its number. You can paste from the minutes.',
     past: 'This deadline has passed, so the task starts overdue.',
     currentDue: 'Current deadline: {{at}}',
@@ -98,7 +98,7 @@ export const registersEn = {
     line: 'For your attention: {{what}}.',
     some: '{{n}} {{reason}}',
     me: 'Mine',
-    nothing: 'There is nothing to remind of.',
+    nothing: 'There are no reminders.',
     partial: 'Too much is open: these are only the items due earliest.',
     asOf: 'By the records on this machine at {{at}}',
     overdue: 'Overdue',

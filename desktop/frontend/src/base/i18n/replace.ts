@@ -68,7 +68,7 @@ export const replaceVi = {
     whole: 'Cả tỉnh',
     server: 'Máy chủ',
     unreachable: 'Không xã nào kết nối được từ {{since}}',
-    unreachableDo: 'Kiểm tra tường lửa, tên miền và đường truyền của máy chủ: vungxa doctor',
+    unreachableDo: 'Kiểm tra tường lửa, tên miền và đường truyền của máy chủ, bằng nút “Kiểm tra máy” ở trang Máy này',
   },
 }
 
@@ -140,6 +140,7 @@ export const replaceEn: typeof replaceVi = {
     whole: 'The province',
     server: 'The server',
     unreachable: 'No office has been connected since {{since}}',
-    unreachableDo: 'Check the server’s firewall, name and connection: vungxa doctor',
+    unreachableDo:
+      'Check the server’s firewall, name and connection with “Check this machine” on the page This machine',
   },
 }

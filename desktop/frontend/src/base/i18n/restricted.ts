@@ -32,7 +32,7 @@ export const restrictedVi = {
   aloneHint:
     'Nếu máy đó hỏng hoặc mất mà không có bản sao lưu thì không ai đọc được các hồ sơ này nữa. Hãy sao lưu máy đó hằng ngày, và đánh dấu thêm một máy hoặc kết nối với tỉnh.',
   keysDue:
-    'Máy còn chờ khóa sẽ nhận khi một máy được đánh dấu khác đồng bộ. Nếu máy giữ khóa đã mất, hãy nhờ quản trị viên của tỉnh cấp khóa.',
+    'Máy còn chờ khóa sẽ nhận khi một máy được đánh dấu khác đồng bộ. Nếu máy giữ khóa đã mất, hãy nhờ người quản trị của tỉnh cấp khóa.',
   province: 'Máy chủ của tỉnh cũng giữ khóa, và cấp lại được khi các máy được đánh dấu bị mất.',
   noOffice: 'Không có xã nào cần cấp lại khóa. Một xã hiện ở đây khi mọi máy được đánh dấu của xã đã bị cắt.',
   exposed: '{{count}} hồ sơ hạn chế còn nội dung chưa mã hóa trên máy này',

@@ -37,7 +37,7 @@ export const accessEn: typeof accessVi = {
   who: 'Who',
   what: 'What',
   about: 'Register, record',
-  record: 'Record id',
+  record: 'Internal number',
   unknown: 'Unknown',
   times: '{{n}} times',
   restricted: 'Restricted',

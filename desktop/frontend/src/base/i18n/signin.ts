@@ -142,7 +142,7 @@ export const signInEn: typeof signInVi = {
     failed: 'Not signed in',
     expired:
       'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
-    noOfficers: 'No officer is known on this device. Open it with the one-time link that the program prints.',
+    noOfficers: 'No officer is known on this machine. Open it with the one-time link that the program prints.',
     hint: 'No password, or forgotten? Ask an administrator. Type a slip’s code as the password, and a sign-in code below.',
     hintKeep:
       'Password forgotten? Ask an administrator for a code or a link, and paste it below; opening it in this tab would lose what you were entering.',

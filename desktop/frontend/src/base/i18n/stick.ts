@@ -2,7 +2,7 @@
 export const stickVi = {
   title: 'Mang bằng USB',
   explain:
-    'Dùng khi không có mạng: cắm USB, bấm nút bên dưới, rồi mang USB tới máy nhận và làm tương tự. Người mang USB không đọc được dữ liệu. Dữ liệu chỉ được tính là đã tới khi có biên nhận gửi về.',
+    'Dùng khi không có mạng: cắm USB, bấm nút bên dưới, rồi mang USB tới máy nhận và làm tương tự. Người mang USB không đọc được dữ liệu. Dữ liệu chỉ được tính là đã tới khi máy nhận gửi xác nhận về.',
   which: 'Chọn USB',
   none: 'Chưa thấy USB nào. Hãy cắm USB vào máy này.',
   path: 'Hoặc đường dẫn tới thư mục của USB',
@@ -21,7 +21,7 @@ export const stickVi = {
   part: 'phần {{n}}',
   for: 'Gửi cho máy nào',
   nobody: 'Máy này chưa kết nối với máy nào khác.',
-  carried: '{{n}} việc đã gửi bằng USB, chưa có biên nhận',
+  carried: '{{n}} việc đã gửi bằng USB, máy đó chưa xác nhận',
   noKey: 'Chứng thư của máy này đã cũ nên chưa nhận được dữ liệu qua USB. Hãy đề nghị tỉnh cấp lại.',
   readerNoKey: 'chứng thư cũ, chưa nhận được qua USB',
   goOn: 'Chỉ ghi phần mà USB trước không còn chỗ',
@@ -33,7 +33,7 @@ export const stickVi = {
   done: 'Xong. Có thể rút USB.',
   doneButs: 'Xong một phần. Có thể rút USB.',
   doneAsks: 'Yêu cầu kết nối với tỉnh trên USB còn chờ chứng nhận.',
-  took: 'Đã nhận {{entries}} lần lưu mới và {{receipts}} biên nhận.',
+  took: 'Đã nhận {{entries}} lần lưu mới và {{receipts}} xác nhận.',
   attachments: 'Kèm {{n}} tệp đính kèm.',
   nothingHere: 'USB không có dữ liệu gửi cho máy này.',
   wrote: 'Đã ghi cho {{name}}: {{entries}} lần lưu, {{files}} tệp, {{size}}.',
@@ -44,7 +44,7 @@ export const stickVi = {
 export const stickEn = {
   title: 'Carry by USB',
   explain:
-    'Where there is no line: plug in a USB drive, press the button, take the USB drive to the other machine and press the button there too. Who carries it can read nothing. What was written counts as on its way until the receipt is back.',
+    'Where there is no network: plug in a USB drive, press the button, take the USB drive to the other machine and press the button there too. Whoever carries it can read nothing. The data counts as on its way until the other machine’s confirmation is back.',
   which: 'Which USB drive',
   none: 'No USB drive is plugged in. Plug one into this machine.',
   path: 'Or the path of the USB drive',
@@ -59,13 +59,13 @@ export const stickEn = {
   state: 'State',
   from: 'from {{name}}',
   to: 'for {{name}}',
-  saves: 'saves: {{n}}',
+  saves: '{{n}} {{n, plural(one: save; other: saves)}}',
   part: 'part {{n}}',
   for: 'Write for',
   nobody: 'This machine knows no other.',
-  carried: 'carried by USB drive, without that machine’s receipt yet: {{n}} saves',
+  carried: '{{n}} {{n, plural(one: save; other: saves)}} sent by USB drive, not yet confirmed by that machine',
   noKey:
-    'The certificate of this machine was issued before data could be carried, so it can’t take anything in. Have it issued anew.',
+    'The certificate of this machine was issued before data could be carried, so it can’t take anything in. Ask the province for a new one.',
   readerNoKey: 'old certificate, can’t be reached by USB drive yet',
   goOn: 'Only what had no room on the last USB drive',
   swap: 'Take in from the USB drive and write to it',
@@ -76,10 +76,11 @@ export const stickEn = {
   done: 'Done. The USB drive may be pulled.',
   doneButs: 'Done in part. The USB drive may be pulled.',
   doneAsks: 'The request to join on the USB drive still waits to be certified.',
-  took: 'Taken in: new saves {{entries}}, receipts {{receipts}}.',
+  took: 'Received {{entries}} new {{entries, plural(one: save; other: saves)}} and {{receipts}} {{receipts, plural(one: confirmation; other: confirmations)}}.',
   attachments: 'With attachments: {{n}}.',
   nothingHere: 'The USB drive carries nothing for this machine.',
-  wrote: 'Written for {{name}}: saves {{entries}}, files {{files}}, {{size}}.',
+  wrote:
+    'Written for {{name}}: {{entries}} {{entries, plural(one: save; other: saves)}} in {{files}} {{files, plural(one: file; other: files)}}, {{size}}.',
   nothingNew: 'Nothing new for {{name}}.',
   more: 'There was no room for all: plug in another USB drive, choose to go on, and press again.',
 }

@@ -92,7 +92,7 @@ export const submitEn: typeof submitVi = {
       "Asking the portal has settled nothing, so it won't be sent again by itself. Look for it on the portal by the code below.",
   },
   reason: 'The portal says: {{reason}}',
-  off: "The province has switched submissions off. If you type it in by hand, enter its official code at once, so that it isn't sent too.",
+  off: "The province has switched submissions off. If you type it in by hand, enter its portal code at once, so that it isn't sent too.",
   sent: 'Sent at {{at}} by {{adapter}}, with the code',
   there: 'the portal',
   thereHint: 'If you find the dossier, paste its code here.',

@@ -79,6 +79,6 @@ export const todayEn = {
     done: 'Done',
     nothing: 'Nothing.',
     born: 'born {{born}}',
-    page: 'all that they have here',
+    page: 'all this person’s records',
   },
 }

@@ -109,7 +109,7 @@ export const watchEn = {
       power: 'all on the feeder {{name}}',
       line: 'all on the line {{name}}',
       together: 'nothing is known that they share',
-      bye: 'said goodbye before stopping',
+      bye: 'reported shutting down beforehand',
     },
     sure: {
       sure: 'certain',
@@ -124,7 +124,7 @@ export const watchEn = {
     need: {
       lost: 'Reported lost {{since}}; not in touch since',
       lostCalls: 'Reported lost {{since}}; still in touch at {{last}}',
-      missing: 'The box is silent since {{last}}; other machines aren’t',
+      missing: 'The main machine has been silent since {{last}}; the others are in touch',
       version: '{{value}} communes fell silent right after getting {{version}}',
       clockYear: 'Its clock says {{year}}; the clock’s battery may be flat',
     },

@@ -172,11 +172,11 @@ export const wordEn: typeof wordVi = {
   },
   send: 'Send',
   sendHint: 'It reaches each commune at its next contact. If you send it to all, those that join later get it too.',
-  sent: 'It was sent to {{n}} communes.',
+  sent: 'It was sent to {{n}} {{n, plural(one: commune; other: communes)}}.',
   sentAlready: 'This version has been sent to those communes already.',
   holders: 'Communes',
   have: '{{n}} of {{of}} communes have it',
-  olderCount: '{{n}} have an older version; send it again',
+  olderCount: '{{n}} {{n, plural(one: has; other: have)}} an older version; send it again',
   commune: 'Commune',
   status: 'State',
   state: {

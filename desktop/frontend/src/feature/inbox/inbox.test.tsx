@@ -150,7 +150,7 @@ describe('the inbox', () => {
       ),
       language: 'en',
     })
-    const told = await screen.findByText(/Hộp xã does not take it: The seal is wrong\. It is still on this device/)
+    const told = await screen.findByText(/Hộp xã does not take it: The seal is wrong\. It is still on this machine/)
     expect(told.textContent).toMatch(/^Sao Mai: Vàng A Páo \(Máy xách tay\) saved it at /)
     expect(screen.getByRole('button', { name: /^Correct and send again/ })).toBeDefined()
   })

@@ -102,7 +102,7 @@ it('says of a value that it is erased, hidden by a cut, or in a conflict, and of
     /đã bị xóa vĩnh viễn/,
     /thay cho 1 giá trị không còn/,
     /giờ được công nhận: 23\/11\/2026 17:30.*Đồng hồ/,
-    /máy này đã bị thu hồi/,
+    /máy đó đã bị cắt/,
     /máy đã chọn theo quy tắc/,
     /có thể đã được dọn/,
     /2 lần lưu bị hỏng/,
@@ -135,7 +135,7 @@ it('keeps a long history in pages, and a long save short until it is asked for',
 it('leaves out what the program notes for itself, but not a field that this machine does not know', async () => {
   const unknown = wrote('tinh_moi', null, { what: 'unread' })
   await open(whole([saved('s1', [wrote('tinh_ghi_luc', '2026-11-23T09:30:00Z'), unknown])]))
-  expect(screen.getByText('Ô không có trong mẫu ở máy này').closest('li')?.dataset.wrote).toBe('tinh_moi')
+  expect(screen.getByText('Một ô mà sổ trên máy này chưa có').closest('li')?.dataset.wrote).toBe('tinh_moi')
 })
 
 it("doesn't show the id of a document's template", async () => {

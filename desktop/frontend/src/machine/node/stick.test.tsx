@@ -69,7 +69,7 @@ it('shows what the only stick carries, and proposes whom no line reaches', async
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy chủ tỉnh' }).checked).toBe(true)
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy xách tay' }).checked).toBe(false)
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy cũ' }).disabled).toBe(true)
-  expect(screen.getByText('mất kết nối · 12 việc đã gửi bằng USB, chưa có biên nhận')).toBeDefined()
+  expect(screen.getByText('mất kết nối · 12 việc đã gửi bằng USB, máy đó chưa xác nhận')).toBeDefined()
 })
 
 it('does both ways with one button, by keyboard, and says what came of it', async () => {
@@ -78,7 +78,7 @@ it('does both ways with one button, by keyboard, and says what came of it', asyn
   const button = await screen.findByRole('button', { name: 'Nhận từ USB và ghi lên USB' })
   button.focus()
   await userEvent.keyboard('{Enter}')
-  expect(await screen.findByText('Đã nhận 7 lần lưu mới và 1 biên nhận.')).toBeDefined()
+  expect(await screen.findByText('Đã nhận 7 lần lưu mới và 1 xác nhận.')).toBeDefined()
   expect(swapStick).toHaveBeenCalledWith({ path, to: ['p'] })
   expect(
     screen.getByText(/Đã ghi cho Máy chủ tỉnh: 300 lần lưu, 1 tệp, 4 KB\. Kèm 2 tệp đính kèm\. Chưa đủ chỗ/),

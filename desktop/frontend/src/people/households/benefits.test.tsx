@@ -160,7 +160,7 @@ it('counts what the menu counts, and still offers a hamlet that has only duplica
 
 it.each<Right>(['write', 'residents'])('says whom to ask for an import if the only right is %s', async (right) => {
   await draw(<ListImportPage schema={schema} />, { api: apiOf(['read', right], {}) })
-  expect(await screen.findByText(/hãy nhờ quản trị viên/)).toBeDefined()
+  expect(await screen.findByText(/hãy nhờ người quản trị/)).toBeDefined()
   expect(document.querySelector('input[type=file]')).toBeNull()
 })
 

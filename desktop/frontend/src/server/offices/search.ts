@@ -11,7 +11,7 @@ const hourMs = 3_600_000
 
 /** Words for a state, in both languages, without accents. */
 const words: [string[], Test][] = [
-  [['can xu ly', 'needs a hand'], needsHand],
+  [['can xu ly', 'needs attention', 'needs a hand'], needsHand],
   [['tot', 'binh thuong', 'well'], ({ state }) => state === 'well'],
   [['den hen', 'due'], ({ state }) => state === 'due'],
   [['tre', 'late'], ({ state }) => state === 'late'],
