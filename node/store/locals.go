@@ -107,9 +107,10 @@ var localKinds = map[string]LocalKind{
 	"forgotten-office": {true, Kept, NoValues},
 
 	// The journal of decisions in a server's backups. Without its marks, a repaired server reads all of it again.
-	"journal-key":     {true, Kept, NoValues},
-	"journal-version": {true, Kept, NoValues},
-	"journal-mark/":   {true, Dropped, NoValues},
+	"journal-key":        {true, Kept, NoValues},
+	"journal-version":    {true, Kept, NoValues},
+	"journal-mark/":      {true, Dropped, NoValues},
+	"journal-revocation": {true, Kept, NoValues},
 
 	// The access log.
 	"access":      {true, Kept, NoValues},

@@ -77,9 +77,8 @@ type Journal struct {
 	cfg    Config
 	writer string // ends the names of the files that this run of the server writes
 
-	working    sync.Mutex                // held during a pass; guards the next two
-	attempts   map[string]attempt        // to take decisions at this start, by set
-	unrepeated map[crdt.Scope][]crdt.Cut // revocations in checkpoints that contradict this server's own
+	working  sync.Mutex         // held during a pass; guards attempts
+	attempts map[string]attempt // to take decisions at this start, by set
 
 	mu      sync.Mutex // guards what follows
 	current time.Time  // when a journal last held everything, or the start
@@ -94,9 +93,7 @@ type attempt struct {
 
 // New returns a Journal. It reads and writes nothing.
 func New(cfg Config) *Journal {
-	return &Journal{
-		cfg: cfg, attempts: map[string]attempt{}, unrepeated: map[crdt.Scope][]crdt.Cut{}, current: cfg.Now(),
-	}
+	return &Journal{cfg: cfg, attempts: map[string]attempt{}, current: cfg.Now()}
 }
 
 // Part returns the loop that copies decisions. A server that stops copies them once more.
@@ -196,16 +193,6 @@ func (j *Journal) copyAll(ctx context.Context, s Server, sets backups.Sets) (pro
 		j.current = began
 	}
 	return problem
-}
-
-func (j *Journal) repeatRevocations(ctx context.Context, s Server) error {
-	for scope, cuts := range j.unrepeated {
-		if err := s.Revoke(ctx, scope, cuts); err != nil {
-			return err
-		}
-		delete(j.unrepeated, scope)
-	}
-	return nil
 }
 
 // State says whether decisions are being copied.

@@ -132,7 +132,8 @@ func (t *taking) run(ctx context.Context) error {
 		return err
 	}
 	for _, at := range files {
-		t.incomplete = t.incomplete || last != "" && numberOf(at.name) > numberOf(last)+1
+		// A store that has never seen another server's journal needn't have its beginning.
+		t.incomplete = t.incomplete || (last != "" || t.folder.own) && numberOf(at.name) > numberOf(last)+1
 		if err := errors.Join(ctx.Err(), t.takeBatch(ctx, at)); err != nil {
 			return err
 		}
@@ -277,15 +278,7 @@ func (t *taking) takeChain(encoded []byte) (err error) {
 		return err
 	}
 	t.incomplete = true
-	for _, checkpoint := range b.Checkpoints {
-		for _, cut := range checkpoint.Cuts {
-			log := crdt.LogID{Device: cut.Subject.Device, Scope: scope}
-			if _, inForce := t.Engine.Authority(scope).Cut(log); !inForce {
-				t.journal.unrepeated[scope] = append(t.journal.unrepeated[scope], cut)
-			}
-		}
-	}
-	return nil
+	return t.journal.keepRevocations(t.Server, b.Checkpoints)
 }
 
 // confirmNothingLost closes the gap of a copied directory whose journal has exactly the decisions of its store.

@@ -101,9 +101,11 @@ func TestRevocationInAContradictedCheckpointIsSignedAgain(t *testing.T) {
 	back.revoke(crdt.Device{2})
 	back.sets = s.connected()
 	back.restart()
+	back.restart() // It has stopped before it could sign, as the command restore does.
 	back.pass()
 	back.pass()
-	if len(back.revoked) != 1 || back.revoked[0].Subject.Device != stolen || !back.Rollback.Open() {
+	if len(back.revoked) != 1 || back.revoked[0].Subject.Device != stolen || back.revoked[0].Logs[0].Seq != 7 ||
+		!back.Rollback.Open() {
 		t.Errorf("it repeats %v, in the state %+v", back.revoked, back.Rollback.State())
 	}
 }
@@ -122,6 +124,17 @@ func TestDamagedOrMissingBatchLeavesTheGapOpen(t *testing.T) {
 		equal(t, name+": decisions may be missing", back.Rollback.Open(), "true")
 		back.pass()
 	}
+}
+
+func TestJournalThatHasLostItsBeginningLeavesTheGapOpen(t *testing.T) {
+	s := newServer(t)
+	snapshot := s.snapshot()
+	s.put("watch", "alarms", "mới")
+	s.pass()
+	s.put("watch", "sites", "mới")
+	s.pass()
+	check(t, os.Remove(s.batchPaths()[0]))
+	equal(t, "decisions may be missing", s.start(snapshot, s.connected()).Rollback.Open(), "true")
 }
 
 func TestTwoCopiesOfAServerOverwriteNothing(t *testing.T) {
