@@ -101,8 +101,8 @@ type Auth struct {
 	codes     map[digest]code
 	sessions  map[string]*Session // by tag
 
-	endedBecause error           // see EndSessions
-	endedSince   map[string]bool // the tags of sessions that have ended for other reasons since then
+	ended        map[string]*Session // by tag; see EndSessions
+	endedBecause error
 
 	former map[string]int64 // by handle: the last sign-in of an officer before she was taken off the list
 

@@ -123,11 +123,14 @@ func (a *Auth) Check(p Proof) (*Session, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	s, ok := a.sessions[p.Tag]
-	if !ok && p.Tag != "" && a.endedBecause != nil && !a.endedSince[p.Tag] {
-		return nil, a.endedBecause
+	if !ok {
+		s, ok = a.ended[p.Tag]
 	}
 	if !ok || subtle.ConstantTimeCompare(s.cookie[:], cookie[:])&subtle.ConstantTimeCompare(s.secret[:], secret[:]) != 1 {
 		return nil, noSession()
+	}
+	if a.sessions[p.Tag] != s {
+		return nil, a.endedBecause
 	}
 	if !a.lives(s) {
 		a.end(s)
@@ -168,17 +171,17 @@ func (a *Auth) SignOut(s *Session) {
 	}
 }
 
-// EndSessions ends the sessions that began before a moment. Whoever goes on using one gets the error why, and
-// so does whoever has a session from before the program started.
+// EndSessions ends the sessions that began before a moment. Whoever still proves one of them gets the error why.
 func (a *Auth) EndSessions(before time.Time, why error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	a.ended, a.endedBecause = map[string]*Session{}, why
 	for _, s := range a.sessions {
 		if s.begun.Before(before) {
+			a.ended[s.Tag] = &Session{cookie: s.cookie, secret: s.secret} // Her keys aren't kept.
 			a.end(s)
 		}
 	}
-	a.endedBecause, a.endedSince = why, map[string]bool{}
 }
 
 // Officer returns the current details of a session's officer.
@@ -199,9 +202,6 @@ func (a *Auth) ByCode(s *Session) bool {
 }
 
 func (a *Auth) end(s *Session) {
-	if a.endedBecause != nil {
-		a.endedSince[s.Tag] = true
-	}
 	delete(a.sessions, s.Tag)
 	close(s.done)
 }

@@ -174,16 +174,14 @@ func TestEndSessionsSaysWhyAndSparesLaterOnes(t *testing.T) {
 	d.must(err)
 }
 
-func TestEndSessionsExplainsThoseOfAnEarlierStartButNoOthers(t *testing.T) {
-	_, earlier := newDesk(t).signIn("lan")
-	d, why := newDesk(t), errors.New("the machine was restored")
-	d.EndSessions(d.clock, why)
-	if _, err := d.Check(earlier); !errors.Is(err, why) {
-		t.Errorf("the session of an earlier start: %v", err)
-	}
+func TestEndSessionsTellsNoStrangerWhy(t *testing.T) {
+	d := newDesk(t)
+	_, ended := d.signIn("lan")
+	d.clock = d.clock.Add(time.Minute)
+	d.EndSessions(d.clock, errors.New("the machine was restored"))
 	session, signedOut := d.signIn("hung")
 	d.SignOut(session)
-	for _, proof := range []Proof{signedOut, {}} {
+	for _, proof := range []Proof{{}, {Tag: "made-up"}, {Tag: ended.Tag, Cookie: ended.Cookie}, signedOut} {
 		_, err := d.Check(proof)
 		d.wants(node.Unauthenticated, err)
 	}

@@ -243,7 +243,7 @@ func (b *Book) Check(secret string) (t *Token, err error) {
 		}
 		return json.Unmarshal(kept, &t)
 	})
-	if err == nil && isLostTo(back, t) {
+	if err == nil && t != nil && isLostTo(back, *t) {
 		return nil, errRolledBack
 	}
 	if err == nil && (t == nil || t.RevokedMS != 0) {
@@ -302,11 +302,8 @@ func (b *Book) RevokeEnded(ctx context.Context) error {
 	return err
 }
 
-// isLostTo reports whether a rollback, which may be nil, is why a token is refused. t is nil for an unknown token.
-func isLostTo(back *rollback.State, t *Token) bool {
-	if t == nil {
-		return back.IsOpen()
-	}
+// isLostTo reports whether a rollback, which may be nil, is why a token is refused.
+func isLostTo(back *rollback.State, t Token) bool {
 	return back != nil && !back.OnlyMoved && t.MadeMS < back.NoticedMS && (back.IsOpen() || t.RevokedMS != 0)
 }
 
