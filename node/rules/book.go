@@ -6,7 +6,9 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
@@ -61,22 +63,45 @@ func idOf(values map[string]any) string {
 }
 
 // List returns the rules, the latest first. A rule that ends on different days in different
-// communes is listed once for each day.
+// communes is listed once for each day. One whose withdrawal is unfinished is listed only where it still stands.
 func (b *Book) List() (all []*Rule, err error) {
 	own, err := b.ownWords()
 	if err != nil {
 		return nil, err
 	}
 	records, err := stored.List(b.Engine)
-	for _, copies := range downlink.Group(records, listedID) {
-		if r := b.ruleOf(copies, own); r != nil {
-			all = append(all, r)
+	for _, same := range downlink.Group(records, idOf) {
+		for _, copies := range downlink.Group(withoutUnfinishedWithdrawal(same), listedID) {
+			if r := b.ruleOf(copies, own); r != nil {
+				all = append(all, r)
+			}
 		}
 	}
 	order.Sort(all, func(a, b *Rule) int {
 		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.From, b.From), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
+}
+
+// oneSending is more than it takes to write all copies of a rule.
+const oneSending = time.Minute
+
+// withoutUnfinishedWithdrawal drops the withdrawn copies of a rule if one that was sent with them still stands, as while
+// the withdrawal is written, or after a restore. A rule that was sent again to fewer communes keeps them.
+func withoutUnfinishedWithdrawal(copies []engine.Placed) []engine.Placed {
+	var standing []engine.Placed
+	var sentMS int64 // of the withdrawn ones
+	for _, p := range copies {
+		if until := stored.Until.Get(p.Values); until == "" || until >= stored.From.Get(p.Values) {
+			standing = append(standing, p)
+		} else {
+			sentMS = max(sentMS, p.MadeMS)
+		}
+	}
+	if slices.ContainsFunc(standing, func(p engine.Placed) bool { return p.MadeMS < sentMS+oneSending.Milliseconds() }) {
+		return standing
+	}
+	return copies
 }
 
 func listedID(values map[string]any) string { return idOf(values) + stored.Until.Get(values) }

@@ -2,7 +2,11 @@ package rules
 
 import (
 	"context"
+	"encoding/json"
+	"fmt"
 	"slices"
+	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -49,6 +53,14 @@ func (b *Book) Post(ctx context.Context, l Letter, communes []string) error {
 
 // KeyOf returns the key that a rule's record has in the scope of each commune.
 func KeyOf(values map[string]any) string { return idOf(values) }
+
+// TitleOf tells a rule's record from others: by its name, if its kind has one, its first day and its basis.
+func TitleOf(values map[string]any) string {
+	var content struct{ Ten string }
+	_ = json.Unmarshal([]byte(stored.Content.Get(values)), &content) // The day and the basis will do otherwise.
+	from, _ := time.Parse(time.DateOnly, stored.From.Get(values))    // The pack requires a date.
+	return strings.TrimSpace(fmt.Sprintf("%s %s (%s)", content.Ten, from.Format("02/01/2006"), stored.Basis.Get(values)))
+}
 
 // Holders lists the communes that a rule was sent to, and for which it still stands as it was sent.
 func (b *Book) Holders(id string) (communes []string, err error) {

@@ -201,6 +201,26 @@ func TestAnInterruptedReplacementIsCompletedByARetryAfterARestart(t *testing.T) 
 	}
 }
 
+func TestARuleIsListedOnceWhileItIsBeingWithdrawn(t *testing.T) {
+	f := newFixture(t)
+	id := f.send(fee(1111, "2026-12-01"))
+	f.hub.FailAfter(1)
+	testkit.Equal(t, "the first attempt", f.province.End(t.Context(), "Lan", id, ""), testkit.ErrInterrupted)
+	f.hub.Restart()
+	testkit.Equal(t, "meanwhile", f.listed(), "[2026-12-01../2]")
+	testkit.Check(t, f.province.End(t.Context(), "Lan", id, ""))
+	testkit.Equal(t, "afterwards", f.listed(), "[2026-12-01..2026-11-30/3]")
+	f.Advance(time.Hour)
+	f.send(fee(1111, "2026-12-01", "00001"))
+	testkit.Equal(t, "sent again to one", f.listed(), "[2026-12-01../1 2026-12-01..2026-11-30/2]")
+}
+
+func TestTitlesTellRulesWithOneBasisApart(t *testing.T) {
+	f := newFixture(t)
+	f.send(dayOff("2027-01-04"))
+	testkit.Equal(t, "the title", rules.TitleOf(f.hub.All(rules.Collection)[0].Values), "Nghỉ lễ 04/01/2027 (Thông báo 2)")
+}
+
 func TestAnEndedCodeItemStillNamesItsCode(t *testing.T) {
 	f := newFixture(t)
 	f.send(rules.Draft{
