@@ -81,8 +81,9 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		"Restored %q to %s from backup %d, of %s: %d pieces of data, %s.",
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
 	if done.DecisionsMS != 0 {
-		c.say("Các quyết định sau bản sao lưu cũng đã trở lại, đến %s.",
-			"The decisions since that backup are back too, up to %s.", c.when(done.DecisionsMS))
+		c.say("Các quyết định về sau đã trở lại tới lúc nơi sao lưu còn ghi được: %s. Hãy làm lại những gì sau lúc đó.",
+			"The later decisions are back as far as the backups reach: %s. Repeat any that were made after that.",
+			c.when(done.DecisionsMS))
 	}
 	c.say("Khóa cơ quan cấp: %s", "Authority: %s", done.Authority)
 	if r.ForRescue {

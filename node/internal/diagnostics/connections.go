@@ -158,9 +158,11 @@ func refusedBy(id, name string) HealthCheck {
 	return check(id, Failed, "%s trả lời, nhưng từ chối máy này.",
 		"%s answers, but refuses this machine.", name).advise(
 		"Hãy hỏi quản trị viên xem máy này có bị cắt hoặc chặn không: lệnh vungxa machines ở máy kia cho biết. "+
-			"Nếu máy kia vừa khôi phục từ bản sao lưu cũ, có thể nó chưa biết máy này.",
+			"Nếu máy kia vừa khôi phục từ bản sao lưu cũ, có thể nó chưa biết máy này: khi đó quản trị viên của tỉnh "+
+			"bấm Nhận lại, theo thông báo ở trang đầu. Việc đã lưu vẫn còn ở đây.",
 		"Ask the administrator whether this machine is revoked or blocked: vungxa machines on the other one tells. "+
-			"If that was just restored from an old backup, it may not know this machine.")
+			"If that was just restored from an old backup, it may not know this machine. A province's administrator "+
+			"then presses Take back, from the notice on its first page. What was saved here is safe.")
 }
 
 // ConnectionLog returns the loop that logs each change of a connection. It names machines by their IDs, because people

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/base/level"
 )
 
 // RollbackReport says what a person should know about a machine that has gone back in time.
@@ -34,11 +35,12 @@ func (s *Service) Report(ctx context.Context) (r RollbackReport, err error) {
 	}
 	r.Finding, r.MayBeMoved, r.Checks = new(state.finding()), state.Cause == Copied, s.usualChecks(state)
 	if journal := state.Recovery; journal != nil {
-		r.CameBack = append(r.CameBack, node.Textf("Nơi sao lưu đã trả lại mọi quyết định tới %s.",
-			"The backup's place has given back all decisions up to %s.", moment(journal.ThroughMS)))
+		*r.Finding = node.Textf("%s Các quyết định tới %s đã được lấy lại từ nơi sao lưu; sau lúc đó thì chưa.",
+			"%s The decisions up to %s have come back from the backups, but no later ones.",
+			*r.Finding, moment(journal.ThroughMS))
 	}
-	r.CameBack = append(r.CameBack, node.Textf("Các máy khác đã trả lại %d lần lưu của khoảng thời gian đó.",
-		"Other machines have given back %d of the saves from that time.", state.CameBack))
+	r.CameBack = append(r.CameBack, node.Textf("Số lần lưu của khoảng thời gian đó mà các máy khác đã trả lại: %d.",
+		"Saves from that time that other machines have given back: %d.", state.CameBack))
 	heard, complete, err := s.heardSince()
 	if err != nil {
 		return r, err
@@ -114,6 +116,21 @@ func (s *Service) usualChecks(state *State) (checks []Check) {
 		checks = append(checks, Check{Page: "/settings/acts", Text: node.Textf(
 			"Làm lại những quyết định từ lúc đó mà nhật ký quản trị không còn: gửi, thu hồi, cắt máy, khóa cán bộ.",
 			"Repeat the decisions since then that the audit log lacks: what was sent, withdrawn, revoked or disabled.")})
+	default: // A journal can't show that it ends early.
+		checks = append(checks, Check{Page: "/settings/acts", Text: node.Textf(
+			"Làm lại những quyết định sau %s, nếu có: gửi, thu hồi, cắt máy, khóa cán bộ.",
+			"Repeat any decisions made after %s: what was sent, withdrawn, revoked or disabled.",
+			moment(state.Recovery.ThroughMS))})
+	}
+	if s.cfg.Server {
+		checks = append(checks, Check{Page: "/communes", Text: s.cfg.Level.Textf(
+			"Nếu còn {xã} chưa kết nối, hãy bật lại tự tiếp nhận: bản sao lưu không có khóa tiếp nhận.",
+			"Turn admission on again if {communes} have yet to join, since backups lack its key.")})
+	}
+	if s.cfg.Server && s.cfg.Level == level.Province {
+		checks = append(checks, Check{Text: node.Textf(
+			"Bản sao lưu không có các bản phát hành. Hãy xem `vungxa update status`, rồi thêm lại bản còn thiếu.",
+			"Backups have no releases. See `vungxa update status`, and add those again that are missing.")})
 	}
 	return append(checks, Check{Page: "/settings/tokens", Text: node.Textf(
 		"Mã truy cập cũ của các chương trình không dùng được nữa. Mật khẩu đổi sau lúc đó có thể phải đổi lại.",

@@ -50,9 +50,10 @@ func TestAServerIsIncompleteUntilEveryCommuneWasHeard(t *testing.T) {
 	server.unheard = nil
 	check(t, server.Recovered(rollback.Recovery{ThroughMS: server.nowMS()}))
 	r = server.report()
-	wantWords(t, fmt.Sprintf("%#v", r.CameBack), "7 of 7 communes", "given back all decisions")
+	wantWords(t, fmt.Sprintf("%#v", r.CameBack), "7 of 7 communes")
+	wantWords(t, r.Finding.EN, "restored from a backup", "have come back from the backups")
 	equal(t, "incomplete", r.Incomplete, false)
-	equal(t, "checks, once the decisions are back", len(r.Checks), 2)
+	wantWords(t, fmt.Sprintf("%#v", r.Checks), "Repeat any decisions made after", "admission", "releases", "tokens")
 }
 
 func TestTheCentreCountsProvinces(t *testing.T) {
@@ -85,13 +86,15 @@ func TestTokensAndSessionsFromBeforeEnd(t *testing.T) {
 	check(t, server.Notice(rollback.PeerKnowsMore, 5000))
 	<-changed
 	server.wantRefused(old) // at once, before it is revoked
-	server.wantRefused("vxt_made-in-the-lost-time")
+	_, err := server.tokens.Check("vxt_made-up")
+	wantWords(t, fmt.Sprint(err), "doesn't know the token") // A stranger learns nothing.
 	check(t, server.EndCredentials(t.Context()))
 	renewed := server.token("accounts") // The name is free again.
 	check(t, server.EndCredentials(t.Context()))
 	equal(t, "times that everybody was signed out", server.signOut, 1)
 
 	testkit.Refused(t, "closing it as a move", server.settle(true), node.Conflict)
+	wantWords(t, fmt.Sprint(server.settle(true)), "merely moved. This machine's data")
 	check(t, server.settle(false))
 	server.wantRefused(old)
 	testkit.Must(server.tokens.Check(renewed))

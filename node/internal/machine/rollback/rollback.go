@@ -94,6 +94,21 @@ func (s *Service) Recovered(r Recovery) error {
 	return s.update(func(tx *store.Tx) error { return RecordRecovery(tx, r) })
 }
 
+// JournalEndsEarly notes that a peer has something which the journal didn't bring, so the gap isn't closed after all.
+func (s *Service) JournalEndsEarly() error {
+	if latest := s.latest(); latest == nil || latest.Recovery == nil {
+		return nil
+	}
+	return s.update(func(tx *store.Tx) error {
+		state, err := Read(tx)
+		if err != nil || state == nil {
+			return err
+		}
+		state.Recovery = nil
+		return write(tx, state)
+	})
+}
+
 // State returns the rollback that no administrator has closed yet, or nil. The caller must not change it.
 func (s *Service) State() *State {
 	if state := s.latest(); state.IsOpen() {

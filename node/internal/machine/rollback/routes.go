@@ -57,9 +57,10 @@ func sessionEnded(cause Cause) error {
 			EN: "This machine's data were copied or moved, so earlier sessions have ended.",
 		}
 	}
-	err := node.Errorf(node.Unauthenticated, "%s Hãy đăng nhập lại.", "%s Sign in again.", why)
-	err.Fields = []node.FieldError{{Field: "session", Message: why}}
-	return err
+	return &node.Error{
+		Code: node.Unauthenticated, Message: node.Textf("%s Hãy đăng nhập lại.", "%s Sign in again.", why),
+		Fields: []node.FieldError{{Field: "session", Message: why}},
+	}
 }
 
 // EndCredentials ends the sessions and revokes the tokens from before an open rollback, since the machine may have
@@ -91,8 +92,8 @@ func (s *Service) Close(ctx context.Context, officer string, onlyMoved bool) err
 	about := "Đã kiểm tra sau khi dữ liệu lùi về " + moment(state.ToMS).VI
 	switch {
 	case onlyMoved && state.Cause != Copied:
-		return node.Errorf(node.Conflict, "Dữ liệu không chỉ được chuyển chỗ. %s", "the data weren't merely moved. %s",
-			state.finding())
+		return &node.Error{Code: node.Conflict, Message: node.Textf(
+			"Dữ liệu không chỉ được chuyển chỗ. %s", "the data weren't merely moved. %s", state.finding())}
 	case onlyMoved:
 		about = "Chỉ chuyển chỗ, không mất gì"
 	default:

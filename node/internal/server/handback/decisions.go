@@ -66,6 +66,9 @@ func (m *message) describe(communes []province.Standing) ReturnedDecision {
 			d.Title = title
 		}
 	}
+	if m.titleOf != nil {
+		d.Title = m.titleOf(newest.Values)
+	}
 	for _, c := range communes {
 		scope := downlink.ScopeOf(c.Code)
 		if slices.ContainsFunc(m.returned, func(record engine.Placed) bool { return record.Scope == scope }) {

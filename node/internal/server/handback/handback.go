@@ -137,6 +137,9 @@ func (s *Service) Follow(ctx context.Context) error {
 
 // notice makes sure that a rollback is known, since a peer has just proved that the server has lost something.
 func (s *Service) notice(lostMS int64) error {
+	if err := s.cfg.Rollback.JournalEndsEarly(); err != nil {
+		return err
+	}
 	if state := s.cfg.Rollback.State(); state != nil && state.Cause != rollback.Copied {
 		return nil // By a clock that has gone back too, each entry would prove a further rollback.
 	}

@@ -99,6 +99,18 @@ func TestJournalEndsTheHoldAndEmptiesTheList(t *testing.T) {
 	testkit.Check(t, s.derive(offers, "1.2.0", offer(), b))
 }
 
+func TestDecisionThatTheJournalLacksStartsTheHoldAgain(t *testing.T) {
+	s := newServer(t)
+	restore, throughMS := s.backUp(), s.world.Now().UnixMilli()
+	s.send(asks, "q1", question(), a)
+	s.contact(a)
+	restore()
+	testkit.Check(t, s.rollback.Recovered(rollback.Recovery{ThroughMS: throughMS}))
+	s.contact(a)
+	testkit.Equal(t, "decisions may be missing", s.rollback.Open(), true)
+	s.wantHeld("a write for another office", s.derive(offers, "1.2.0", offer(), b))
+}
+
 func TestEntryThatComesBackProvesARollback(t *testing.T) {
 	s := newServer(t)
 	open := s.Backup()

@@ -18,6 +18,8 @@ type kind struct {
 	noDecision bool
 	// title names the fields that tell people which decision it is. The first with a value counts.
 	title []string
+	// titleOf, unless nil, is used instead.
+	titleOf func(values) string
 	// key returns the key that all communes' copies of one decision have. If it is nil, nothing is passed on.
 	key func(values) string
 	// own names the fields that differ between the copies.
@@ -42,7 +44,7 @@ var kinds = map[string]kind{
 		withdrawal: func(_ values, today string) values { return values{"NgayRut": today} },
 	},
 	"province_rules": {
-		title: []string{"CanCu", "TuNgay"}, key: rules.KeyOf, everyone: true, withdrawal: endBeforeFirstDay,
+		titleOf: rules.TitleOf, key: rules.KeyOf, everyone: true, withdrawal: endBeforeFirstDay,
 	},
 	"province_templates": {
 		title: []string{"Ten"}, key: keyOf("Ma"), files: "province_template_files", digest: "Tep",
