@@ -39,7 +39,7 @@ func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) erro
 }
 
 // Writers returns the offices' machines that aren't revoked, each with the saves that its last heartbeat announced
-// and that haven't arrived here.
+// and that haven't arrived here. At a province, a commune that has no other is represented by a revoked one.
 func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	if d.isCentre() {
 		return d.provinces()
@@ -50,11 +50,12 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	for _, of := range devices {
 		held[of.Device] = of
 	}
+	var revoked []overview.Machine
 	for _, c := range d.self.Directory.All() {
 		for _, scope := range c.Scopes {
 			code, ok := strings.CutPrefix(string(scope), "c/")
 			isOffice := ok && packs.Organisation(code) == "" && c.Role != identity.RoleHub
-			if !isOffice || !d.self.Claims.Covers(scope) || d.isLost(c) {
+			if !isOffice || !d.self.Claims.Covers(scope) {
 				continue
 			}
 			m := overview.Machine{
@@ -64,11 +65,16 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
 			// Only a province can bound its figures, since an office may lack other saves than the province does.
 			m.Single = m.Single && d.self.Claims.Role == identity.RoleHub
-			all = append(all, m)
+			if d.isLost(c) {
+				revoked = append(revoked, m)
+			} else {
+				all = append(all, m)
+			}
 		}
 	}
 	if d.self.Claims.Role == identity.RoleHub {
 		overview.ConnectRelayed(all, d.opts.Now())
+		all = overview.AddRevoked(all, revoked, pack.Successors.Communes.Successor)
 	}
 	return all, err
 }

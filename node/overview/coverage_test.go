@@ -2,6 +2,7 @@ package overview_test
 
 import (
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/overview"
@@ -49,6 +50,21 @@ func TestCoverageCountsCommunesByTheirOwnRhythm(t *testing.T) {
 	one := desk.Reach(desk.Within(figures.Query{}, []string{"sending"})).Coverage
 	if one.Communes != 1 || len(one.Gaps) != 1 || one.Gaps[0].Unsent != 3 {
 		t.Errorf("one commune has the coverage %+v, want its three unsent saves", one)
+	}
+}
+
+func TestCommuneWithOnlyRevokedMachinesStillCounts(t *testing.T) {
+	working := []overview.Machine{{Name: "new box", Commune: "replaced"}}
+	revoked := []overview.Machine{
+		{Name: "old box", Commune: "replaced"}, {Name: "closed box", Commune: "merged"},
+		{Name: "laptop", Commune: "robbed"}, {Name: "stolen box", Commune: "robbed", HeardMS: new(int64(1))},
+	}
+	var names []string
+	for _, m := range overview.AddRevoked(working, revoked, strings.NewReplacer("merged", "replaced").Replace) {
+		names = append(names, m.Name)
+	}
+	if got := strings.Join(names, ", "); got != "new box, stolen box" {
+		t.Errorf("the machines are %s", got)
 	}
 }
 

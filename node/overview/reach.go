@@ -145,3 +145,20 @@ func ConnectRelayed(all []Machine, now time.Time) {
 		all[i].Connected = m.Connected || online[m.Commune] && orZero(m.HeardMS) > now.Add(-justHeard).UnixMilli()
 	}
 }
+
+// AddRevoked adds, for each commune that has only revoked machines, the one that was heard from last. Its records still
+// count, so it must show as incomplete. An office that has closed after a merger leaves no such gap.
+func AddRevoked(working, revoked []Machine, successor func(commune string) string) []Machine {
+	present := map[string]bool{}
+	for _, m := range working {
+		present[successor(m.Commune)] = true
+	}
+	order.Stable(revoked, func(a, b Machine) int { return cmp.Compare(orZero(b.HeardMS), orZero(a.HeardMS)) })
+	for _, m := range revoked {
+		if !present[successor(m.Commune)] {
+			present[successor(m.Commune)], m.Connected = true, false
+			working = append(working, m)
+		}
+	}
+	return working
+}
