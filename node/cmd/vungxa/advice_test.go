@@ -8,9 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/internal/osfile"
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // typist runs commands in this process, on a stopped node whose path needs quotes.
@@ -121,5 +125,25 @@ func TestRestoreAndVerifyNameTheBackupsBelowAFolder(t *testing.T) {
 				t.Errorf("from %s: got %v, want an error that names %s", from, err, to)
 			}
 		}
+	}
+}
+
+func TestKeysWithoutAStoreAdviseNoRestore(t *testing.T) {
+	p, add := newTypist(t), keysAdd{Kind: "environment"}
+	add.Dir = t.TempDir()
+	if err := add.Run(t.Context(), p.console); err == nil || !strings.Contains(err.Error(), "there is no store in") {
+		t.Errorf("it says %v", err)
+	}
+}
+
+func TestTokenListGivesVietnamsTime(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	at := tokensAt{Dir: p.dir}
+	p.output(tokenNewCmd{Name: "cong", Rights: []schema.Right{schema.Figures}, tokensAt: at}.Run(t.Context(), p.console))
+	made := testkit.Must(at.do(t.Context(), p.console, daemon.TokenOrder{})).Tokens[0].MadeMS
+	want := time.UnixMilli(made).UTC().Add(7 * time.Hour).Format("2006-01-02 15:04")
+	if said := p.output(tokenListCmd{tokensAt: at}.Run(t.Context(), p.console)); !strings.Contains(said, want) {
+		t.Errorf("it says %q, want the time %s", said, want)
 	}
 }

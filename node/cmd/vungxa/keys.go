@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -55,6 +56,11 @@ func (k changing) open(ctx context.Context, c *console) (*keyring.Ring, *asker, 
 // password opens the file, and a slot that she added would stay after she has left.
 func (k changing) openAdmitted(ctx context.Context, c *console, secrets ...keyring.Secret) (*keyring.Ring, error) {
 	ring, err := keyring.Open(k.Dir, rand.Reader, secrets...)
+	if node.CodeOf(err) == node.NotFound && !home.IsThere(k.Dir, home.DirStore) {
+		return nil, node.Errorf(node.NotFound,
+			"Thư mục %s chưa có kho dữ liệu. Hãy xem lại --dir. Nếu là máy mới, hãy chạy nó một lần trước.",
+			"there is no store in %s; check --dir, or start a new machine once first", k.Dir)
+	}
 	if err != nil || !protection.MayBeLocked(k.Dir) {
 		return ring, err
 	}

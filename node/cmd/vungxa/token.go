@@ -76,15 +76,14 @@ func (t tokenListCmd) Run(ctx context.Context, c *console) error {
 	if t.JSON {
 		return json.NewEncoder(c.out).Encode(list.Tokens)
 	}
-	moment := func(ms int64) string { return time.UnixMilli(ms).Format("2006-01-02 15:04") }
 	for _, one := range list.Tokens {
 		if one.RevokedMS == 0 && one.ExpiresMS != 0 {
 			c.say("%s · cấp %s, %s · hết hạn %s", "%s · made %s, %s · expires %s",
-				one.Scope, moment(one.MadeMS), c.who(one.By), moment(one.ExpiresMS))
+				one.Scope, c.when(one.MadeMS), c.who(one.By), c.when(one.ExpiresMS))
 		} else if one.RevokedMS == 0 {
-			c.say("%s · cấp %s, %s", "%s · made %s, %s", one.Scope, moment(one.MadeMS), c.who(one.By))
+			c.say("%s · cấp %s, %s", "%s · made %s, %s", one.Scope, c.when(one.MadeMS), c.who(one.By))
 		} else {
-			c.say("%s · đã thu hồi %s", "%s · revoked %s", one.Scope, moment(one.RevokedMS))
+			c.say("%s · đã thu hồi %s", "%s · revoked %s", one.Scope, c.when(one.RevokedMS))
 		}
 	}
 	if len(list.Tokens) == 0 {
