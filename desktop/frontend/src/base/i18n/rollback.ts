@@ -10,6 +10,10 @@ export const rollbackVi = {
   checked: 'Đã kiểm tra xong',
   onlyMoved: 'Chỉ chuyển sang ổ khác, không mất gì',
   incomplete: 'Có thể còn thiếu: dữ liệu vừa lùi về thời điểm cũ.',
+  communes: 'Có số liệu mới của {{n}} trên {{all}} xã',
+  machines: 'Số liệu tới {{at}}, của {{n}} trên {{all}} máy.',
+  openData:
+    'Dữ liệu vừa lùi về thời điểm cũ, nên chưa biết xã nào còn thiếu số liệu. Hãy kiểm tra xong rồi mới công bố.',
 }
 
 export const rollbackEn: typeof rollbackVi = {
@@ -23,4 +27,8 @@ export const rollbackEn: typeof rollbackVi = {
   checked: 'All is checked',
   onlyMoved: 'It was only moved, and nothing is lost',
   incomplete: 'Possibly incomplete: the data have gone back in time.',
+  communes: 'Recent figures from {{n}} of {{all}} communes',
+  machines: 'As of {{at}}, from {{n}} of {{all}} machines.',
+  openData:
+    'The data have gone back in time, so any commune’s figures may be missing. Finish the check before you publish.',
 }

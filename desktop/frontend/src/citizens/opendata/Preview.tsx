@@ -9,6 +9,7 @@ import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Loaded } from '../../base/ui/Page'
+import { useRollbackDoubt } from '../../machine/node/Rollback'
 import css from './opendata.module.css'
 import { openDataKey, useDownload } from './queries'
 
@@ -28,6 +29,7 @@ export function Preview({ preview, choice, onAgain, onClose }: Props) {
   const { digest, files, coverage } = preview
   const [partial, none] = [coverage.partial.length, coverage.not_reported.length]
   const counts = { communes: coverage.communes, complete: coverage.communes - partial - none, partial, none }
+  const unsure = useRollbackDoubt() !== false
   const error = publish.error ?? download.error
   return (
     <FormDialog
@@ -46,7 +48,7 @@ export function Preview({ preview, choice, onAgain, onClose }: Props) {
       }
     >
       <p>
-        {t('openData.coverage', counts)}{' '}
+        {unsure ? <b>{t('rollback.openData')}</b> : t('openData.coverage', counts)}{' '}
         {t('openData.size', { files: files.length, size: Math.ceil(preview.bytes / 1000) })}
       </p>
       <NativeSelect

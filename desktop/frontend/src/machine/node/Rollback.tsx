@@ -14,16 +14,16 @@ import { Link, paths } from '../../base/ui/router'
 
 const minuteMs = 60_000
 
-function useRollback() {
+export function useRollback() {
   const api = useApi()
   // Under the key of the node, so that it is read again whenever a connection changes.
   return useQuery({ queryKey: ['node', 'rollback'], queryFn: api.rollback, refetchInterval: minuteMs }).data
 }
 
-/** The doubt that belongs beside any coverage until everybody has been heard from again, or else false. */
+/** The doubt that belongs beside any coverage until an administrator has closed the notice, or else false. */
 export function useRollbackDoubt() {
   const { t } = useWords()
-  return useRollback()?.incomplete === true && t('rollback.incomplete')
+  return useRollback()?.finding !== undefined && t('rollback.incomplete')
 }
 
 /** An alert until an administrator closes it. It stands above the first page, and above all of hers. */

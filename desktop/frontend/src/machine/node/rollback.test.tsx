@@ -52,10 +52,11 @@ it('says why dossiers get temporary codes, also after the notice is closed', asy
   await screen.findByText('Máy này đang cấp mã TẠM.')
 })
 
-it('calls no figures complete while somebody is still to be heard from', async () => {
-  const coverage = { communes: 2, gaps: [] }
-  const reach: Reach = { as_of_ms: 1, machines: 2, missing: [], unsent: 0, unread: 0, coverage }
-  await draw(<ReachLine reach={reach} />, { api: nodeWith(restored) })
-  const doubt = await screen.findByText(/Có thể còn thiếu/)
-  expect(doubt.closest('[data-coverage]')?.getAttribute('data-coverage')).toBe('incomplete')
+it.each([{ coverage: { communes: 2, gaps: [] } }, {}])('calls nothing complete until it is closed: %j', async (of) => {
+  const reach: Reach = { as_of_ms: 1, machines: 2, missing: [], unsent: 0, unread: 0, ...of }
+  await draw(<ReachLine reach={reach} />, { api: nodeWith({ ...restored, incomplete: false }) })
+  const line = (await screen.findByText(/Có thể còn thiếu/)).closest('[data-coverage]')
+  expect(line?.getAttribute('data-coverage')).toBe('incomplete')
+  expect(line?.textContent).toContain('2 trên 2')
+  expect(line?.textContent).not.toMatch(/đủ/i)
 })

@@ -55,7 +55,10 @@ export function GapMark({ gap, values }: { gap: Gap | undefined; values: Bounded
   )
 }
 
-export function CoverageLine({ coverage: { communes, gaps }, cards }: { coverage: Coverage; cards: Card[] }) {
+type LineProps = { coverage: Coverage; cards: Card[]; unsure: boolean }
+
+/** While it is unsure, as after a restore, it calls no commune complete. */
+export function CoverageLine({ coverage: { communes, gaps }, cards, unsure }: LineProps) {
   const { t } = useWords()
   const [opened, setOpened] = useState(false)
   const columns: Column<Gap>[] = [
@@ -67,7 +70,7 @@ export function CoverageLine({ coverage: { communes, gaps }, cards }: { coverage
   const title = t('figures.coverage.title')
   return (
     <>
-      {t('figures.coverage.line', { n: communes - gaps.length, all: communes })}
+      {t(unsure ? 'rollback.communes' : 'figures.coverage.line', { n: communes - gaps.length, all: communes })}
       {gaps.length > 0 && (
         <span className={css.warning}>
           {' · '}

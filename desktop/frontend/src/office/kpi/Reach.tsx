@@ -35,7 +35,11 @@ export function ReachLine({ reach, cards = [], children }: Props) {
   const note = [asOf, children].filter(Boolean).join(' ')
   return (
     <p className={css.reach} title={note} data-coverage={lacking === 0 && !doubt ? 'complete' : 'incomplete'}>
-      {coverage === undefined ? <Machines reach={reach} /> : <CoverageLine coverage={coverage} cards={cards} />}{' '}
+      {coverage === undefined ? (
+        <Machines reach={reach} unsure={doubt !== false} />
+      ) : (
+        <CoverageLine coverage={coverage} cards={cards} unsure={doubt !== false} />
+      )}{' '}
       {doubt && <b className={css.doubt}>{doubt} </b>}
       {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
       {mergers.length > 0 && (
@@ -49,11 +53,13 @@ export function ReachLine({ reach, cards = [], children }: Props) {
   )
 }
 
-function Machines({ reach: { as_of_ms: asOf, machines, missing, unsent } }: { reach: Reach }) {
+function Machines({ reach, unsure }: { reach: Reach; unsure: boolean }) {
   const { t } = useWords()
+  const { as_of_ms: asOf, machines, missing, unsent } = reach
+  const counts = { at: showMoment(asOf), n: machines - missing.length, all: machines }
   return (
     <>
-      {t('figures.reach.asOf', { at: showMoment(asOf), n: machines - missing.length, all: machines })}{' '}
+      {t(unsure ? 'rollback.machines' : 'figures.reach.asOf', counts)}{' '}
       {missing.length > 0 && (
         <span className={css.warning}>
           <b className={css.doubt}>{missing.map((machine) => missingText(machine, t)).join('; ')}</b>.{' '}

@@ -1,6 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
 import type { Expected, OfficeHistory, ProvinceCommunes, ProvinceOffices } from '../../base/api/types'
 import { office } from '../../testkit/offices'
 import { draw, fakeApi } from '../../testkit/render'
@@ -94,6 +95,24 @@ it('says what is at stake when a server with a recent backup copies its decision
   })
   await draw(<OfficesPage />, { api })
   await screen.findByRole('row', { name: /không có ổ tự sao lưu nào.*có thể mất/ })
+})
+
+it('names a full disk of the server', async () => {
+  const members = { state: 'full', centre: null } as Awaited<ReturnType<Api['provinceMembers']>>
+  const api = fakeApi({ offices: () => Promise.resolve(province), provinceMembers: () => Promise.resolve(members) })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('row', { name: /Ổ đĩa đầy nên tạm ngừng nhận dữ liệu/ })
+})
+
+it('leads to what waits for confirmation after a restore', async () => {
+  const checks = [{ text: { vi: 'Có 1 văn phòng đang chờ.', en: 'One office waits.' }, page: '/handed-back' }]
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')] }),
+    rollback: () => Promise.resolve({ checks, incomplete: false, may_be_moved: false }),
+  })
+  await draw(<OfficesPage />, { api })
+  const row = await screen.findByRole('row', { name: /Có 1 văn phòng đang chờ/ })
+  expect(within(row).getByRole('link').getAttribute('href')).toBe('/handed-back')
 })
 
 it('does not say that nothing needs a hand before all answers have come', async () => {

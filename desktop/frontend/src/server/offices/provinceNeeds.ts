@@ -5,6 +5,7 @@ import type { ProvinceOffices } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { useRollback } from '../../machine/node/Rollback'
 import { namesText } from './words'
 
 export type ProvinceNeed = { id: string; who: string; text: string; detail?: string; to: string; action: string }
@@ -13,28 +14,28 @@ const refetchInterval = 30_000
 
 /** Returns what the province itself needs, or null while no need is known and some answers are still to come. */
 export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): ProvinceNeed[] | null {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const api = useApi()
   const enabled = useRights().may('manage')
   const ofMembers = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval })
   const ofProvince = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled })
   const ofBackup = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval })
+  const rollback = useRollback()
   const [members, communes, backup] = [ofMembers.data, ofProvince.data?.communes, ofBackup.data]
   const loading = ofMembers.isLoading || ofProvince.isLoading || ofBackup.isLoading
   const [who, whole] = [t('attention.server'), t('attention.whole')]
   const rows: ProvinceNeed[] = []
 
   const steps = t('members.steps')
-  if (members?.state === 'lost' || members?.state === 'removed' || members?.state === 'short')
-    rows.push({
-      id: 'members',
-      who,
-      text: t(`members.group.${members.state}`),
-      to: paths.setting('members'),
-      action: steps,
-    })
+  const state = members?.state
+  if (state === 'lost' || state === 'removed' || state === 'short' || state === 'full')
+    rows.push({ id: 'members', who, text: t(`members.group.${state}`), to: paths.setting('members'), action: steps })
   else if (members !== undefined && members.centre !== null)
     rows.push({ id: 'centre', who, text: t('members.noCentre'), to: paths.setting('centre'), action: steps })
+
+  for (const { text, page } of rollback?.checks ?? [])
+    if (enabled && page === paths.handedBack)
+      rows.push({ id: text.en, who, text: label(text), to: page, action: t('rollback.open') })
 
   for (const { kind, since_ms: since } of needs ?? []) {
     if (kind === 'restored') continue // The notice above the page says it.
