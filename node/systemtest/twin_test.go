@@ -42,17 +42,34 @@ func TestTwinOfAProtectedServerThatIsRestored(t *testing.T) {
 	spareCode := d.enrolSecondFactor()
 	d.yesterday()
 	d.halt(d.offline, d.stolen)
+	protectByCommand(t, d.offline.dir, foundersPassword)
 	d.backUp(d.server)
 	twin := d.work()
 
 	d.server.dir = filepath.Join(t.TempDir(), "restored")
 	given(t, sheet+"\n"+hoasPassword+"\n", "restore", "--from", filepath.Dir(d.journals()[0]), "--dir", d.server.dir,
-		"--new-password", "--password-stdin").says(t, 0, "The decisions since that backup are back too")
+		"--new-password", "--password-stdin").says(t, 0, "The later decisions are back as far as")
 	unlock()
 	d.do("POST", "session/second-factor", values{"code": spareCode})
 	d.wantLike(twin)
 	testkit.Equal(t, "the journals, with the restored server's own", len(d.journals()), "2")
+
+	// The commune that was offline is protected too, and gets the day by a USB drive alone.
+	drive := t.TempDir()
+	reader := testkit.Must(daemon.ReadDevice(d.offline.dir)).String()
+	d.do("POST", "sticks/swap", values{"path": drive, "to": []string{reader}})
+	d.halt(d.server)
+	told(t, foundersPassword+"\n", "bundle", "import", "--from", drive, "--dir", d.offline.dir, "--password-stdin")
+	office := &guarded{t: t, dir: d.offline.dir}
+	office.startLocked()
+	office.unlock(foundersPassword)
+	d.must(office.page.ask("PUT", "session/password", values{"password": hoasPassword}, nil)) // Hers is too weak now.
+	d.offline.page = office.page
+	d.wantDayAtOffline()
 }
+
+// foundersPassword is that of each office's first officer.
+const foundersPassword = "một mật khẩu"
 
 // enrolSecondFactor returns one of the printed codes, which stand in for the phone.
 func (d *workingDay) enrolSecondFactor() any {
@@ -75,6 +92,8 @@ func TestTwinOfAServerWhoseDirectoryIsPutBack(t *testing.T) {
 	putBack()
 	d.must(d.server.run())
 	d.wantLike(twin)
+	d.must(d.offline.run())
+	d.wantDayAtOffline()
 }
 
 func TestTwinOfACentreThatWarnsUntilItHasAPlaceForBackups(t *testing.T) {
@@ -150,6 +169,8 @@ func TestTwinOfARecoveredMemberThatHadMissedTheDay(t *testing.T) {
 	})
 	d.must(survivor.page.enter(values{"officer": hoa, "password": hoasPassword}))
 	d.wantLike(twin)
+	d.must(d.offline.run())
+	d.wantDayAtOffline()
 	d.halt(survivor)
 	d.wantEveryKindBack(before, after, d.itemsOf(survivor))
 }
@@ -217,7 +238,9 @@ func (d *workingDay) wantLike(twin map[string]string) {
 		return differences
 	})
 	d.wantScan()
-	d.must(d.offline.run())
+}
+
+func (d *workingDay) wantDayAtOffline() {
 	d.wantDayAt(d.offline)
 	awaitTotal(d.T, d.offline, atRisk, 1)
 }
@@ -286,6 +309,7 @@ var notCompared = map[string]string{
 	"events":                               "it is a stream",
 	"reports/{id}/workbook":                "it is no JSON, and is made from the answer of reports/{id}",
 	"session":                              "it is another one",
+	"notices":                              "what an officer has read is each machine's own",
 	"office/tokens":                        "backups leave tokens out, so wantLike tries the revoked one",
 	"office/backup":                        "each machine has its own backups",
 	"office/backup/age":                    "each machine has its own backups",

@@ -9,6 +9,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"syscall"
@@ -148,10 +149,14 @@ func (d *workingDay) decideEverything() {
 	d.sendWork()
 	d.sendRegister()
 	d.changeSettings()
-	d.do("POST", "mergers", values{
-		"basis": "NQ 1", "from": "2026-07-01", "into": d.commune(onlineAt), "merged": []string{d.commune(mergedAt)},
+	d.publish()
+	merger := values{
+		"basis": "NQ 1", "from": "2026-06-01", "into": d.commune(offlineAt), "merged": []string{d.commune(mergedAt)},
 		"name": "Xã Mới",
-	})
+	}
+	d.do("DELETE", "mergers/"+firstID(d.do("POST", "mergers", merger)["decisions"]), nil)
+	merger["from"], merger["into"] = "2026-07-01", d.commune(onlineAt)
+	d.do("POST", "mergers", merger)
 	d.do("PUT", "office/officers/vang-a-mau",
 		values{"name": leaver["name"], "roles": leaver["roles"], "left": "2026-01-01"})
 	d.do("POST", "office/officers", values{"name": "Giàng Thị Mới", "roles": leaver["roles"]})
@@ -160,6 +165,22 @@ func (d *workingDay) decideEverything() {
 	d.ids["machines/"] = device
 	d.do("PUT", "province/machines/"+device+"/lost", values{"lost": true})
 	d.do("POST", "province/machines/revoke", values{"machine": device, "password": hoasPassword, "reason": "mất cắp"})
+}
+
+func firstID(list any) string { return fmt.Sprint(list.([]any)[0].(values)["id"]) }
+
+// publish publishes open data twice, and takes the first back.
+func (d *workingDay) publish() {
+	for _, month := range []string{"2026-03", "2026-04"} {
+		choice := values{
+			"figures": []string{"dossiers.received"}, "from": month, "to": month, "threshold": 5, "licence": "CC0-1.0",
+		}
+		digest := d.do("POST", "open-data/preview", choice)["digest"]
+		status := d.do("POST", "open-data/publications", values{"choice": choice, "digest": digest})
+		if month == "2026-03" {
+			d.do("DELETE", "open-data/publications/"+firstID(status["publications"]), nil)
+		}
+	}
 }
 
 func (d *workingDay) admitByDrive() {
@@ -252,16 +273,16 @@ func (d *workingDay) changeSettings() {
 		"user": "tinh", "password": "của cổng", "unit": "000.00.00.H35", "wait_s": 3600,
 	})
 	d.do("PUT", "province/public", values{"address": outside.Listener.Addr().String()})
+	d.do("PUT", "office/sign-in", values{"idle_minutes": 90})
 	d.do("PUT", "province/protection", values{"required": true})
 	d.do("POST", "province/metrics", nil)
 	d.do("DELETE", "province/metrics", nil)
 	d.do("POST", "province/metrics", nil)
 }
 
-// notOfTheDay are the province's own requests that the day doesn't make, with the reason.
+// notOfTheDay are the deciding requests that the day doesn't make, with the reason.
 var notOfTheDay = map[string]string{
 	"POST province/alarms/test": "it decides nothing",
-	"POST province/rules/try":   "it decides nothing",
 	"POST province/recovery":    "it only answers a locked machine",
 	"PATCH province/web":        "it changes node.json, which is in no journal",
 	"PUT province/admission":    "the key is withheld from backups",
@@ -273,13 +294,25 @@ var notOfTheDay = map[string]string{
 
 	"PUT province/handed-back/decisions/{id}": "it follows a restore without a journal",
 	"PUT province/handed-back/offices/{id}":   "it follows a restore without a journal",
+
+	"DELETE definitions/{id}/draft":  "it writes the same record as POST definitions/drafts",
+	"POST definitions/{id}/retire":   "it sends a version like POST definitions/{id}/send, and every node would reopen again",
+	"PATCH reports/{id}":             "only an office fills a report in",
+	"POST reports/{id}/send":         "only an office fills a report in",
+	"POST office/officers/{id}/code": "a code ends with the running program",
 }
 
-// wantEveryRequestUsed fails for a request that only a province takes and that the day has left out.
+// A province decides by the requests that match deciding, except for those that match trial.
+var (
+	deciding = regexp.MustCompile(`^(POST|PUT|PATCH|DELETE) (province|definitions|directives|mergers|open-data|reports|` +
+		`word/templates|office/(officers|tokens|sign-in))(/|$)`)
+	trial = regexp.MustCompile(`/(preview|try|check|propose|read-yaml|write-yaml)$`)
+)
+
+// wantEveryRequestUsed fails for a deciding request that the day has left out.
 func (d *workingDay) wantEveryRequestUsed() {
 	for _, route := range routesOf(d.T, d.server) {
-		method, path, _ := strings.Cut(route, " ")
-		if method == "GET" || !strings.HasPrefix(path, "province/") || notOfTheDay[route] != "" {
+		if !deciding.MatchString(route) || trial.MatchString(route) || notOfTheDay[route] != "" {
 			continue
 		}
 		pattern := parameter.ReplaceAllString(route, "*")
