@@ -36,7 +36,7 @@ phases:
       - {id: petitions, figure: petitions.received, at_least: 1, label: {vi: Phản ánh vào sổ trong 30 ngày, en: Petitions entered in 30 days}}
       - {id: quality-90, figure: quality.score, at_least: 90, label: {vi: Điểm chất lượng dữ liệu, en: Score of data quality}}
 
-  - label: {vi: "Gợi ý của máy, chỉ đạo bằng số liệu", en: AI and the closed loop}
+  - label: {vi: "Gợi ý của máy, chỉ đạo bằng số liệu", en: Suggestions and measured directives}
     pages: [directives]
     needs:
       - {id: second-machine, measure: machines, at_least: 2, label: {vi: Máy đã lắp, en: Machines installed}}

@@ -72,8 +72,8 @@ func (s *Service) checkCertificate(d *Diagnosis) (checks []HealthCheck) {
 	}
 	for _, file := range slices.Concat(s.cfg.Self.Bad, s.cfg.Self.Lacking) {
 		checks = append(checks, check(id, Failed, "Tệp %s bị mất hoặc hỏng.", "The file %s is missing or damaged.",
-			file.Name).advise("Hãy dừng nút và chạy vungxa repair --from BẢN_SAO_LƯU.",
-			"Stop the node, and run vungxa repair --from BACKUP."))
+			file.Name).advise("Hãy dừng chương trình và chạy vungxa repair --from BẢN_SAO_LƯU.",
+			"Stop the program, and run vungxa repair --from BACKUP."))
 	}
 	if s.cfg.Stored == nil {
 		return checks

@@ -192,7 +192,7 @@ func (v *Vault) Checklist(context.Context) ([]protection.ChecklistItem, error) {
 	marked := office.marked()
 	item := protection.ChecklistItem{
 		ID: "restricted", Done: len(marked) > 0, Page: "restricted",
-		Title: node.Text{VI: "Đánh dấu máy được đọc đơn tố cáo", EN: "Mark the machines that may read complaints"},
+		Title: node.Text{VI: "Đánh dấu máy được đọc đơn tố cáo", EN: "Mark the machines that may read denunciations"},
 		Detail: node.Text{
 			VI: "nếu không, hồ sơ hạn chế người xem nằm trên mọi máy của cơ quan",
 			EN: "until then, restricted records lie readable on every machine of the office",

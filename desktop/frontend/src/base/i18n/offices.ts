@@ -146,9 +146,9 @@ export const officesEn = {
     hint: 'late · version<1.2 · unsent>3 days · region III · not …',
     well: '{{n}} {{n, plural(one: commune is; other: communes are)}} well.',
     sum: {
-      explained: '{{n}} {{n, plural(one: is; other: are)}} silent for a reason.',
-      late: '{{n}} {{n, plural(one: is; other: are)}} late.',
-      new: '{{n}} {{n, plural(one: is; other: are)}} new.',
+      explained: '{{n}} {{n, plural(one: commune is; other: communes are)}} silent for a reason.',
+      late: '{{n}} {{n, plural(one: commune is; other: communes are)}} late.',
+      new: '{{n}} {{n, plural(one: commune is; other: communes are)}} new.',
     },
     allWell: 'All communes are well.',
     none: 'No commune has joined yet',

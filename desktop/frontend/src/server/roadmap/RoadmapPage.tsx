@@ -66,7 +66,7 @@ function Phases({ page: { phases, communes } }: { page: Roadmap }) {
             <h2>{`${i + 1} · ${label(phase.label)}`}</h2>
             <small>{phase.proof.map((check) => `${label(check.label)}: ${bounds(check, t)}`).join(' · ')}</small>
             <p>
-              <b>{n}</b> {t('roadmap.communes')}
+              <b>{n}</b> {t('roadmap.communes', { count: n })}
             </p>
             <i style={{ '--share': `${(100 * n) / Math.max(1, communes.length)}%` } as CSSProperties} />
           </li>
