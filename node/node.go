@@ -62,16 +62,20 @@ type FieldError struct {
 }
 
 // Errorf returns an Error whose two messages are formatted from the same arguments. Error arguments are translated for
-// the Vietnamese message where possible. Both formats may use %w.
+// the Vietnamese message where possible, and a [Text] stands in each message's language. Both formats may use %w.
 func Errorf(code Code, vi, en string, args ...any) *Error {
-	err := fmt.Errorf(en, args...)
-	here := slices.Clone(args)
-	for i, arg := range here {
-		if cause, is := arg.(error); is {
-			here[i] = spoken{cause}
+	inVI, inEN := slices.Clone(args), slices.Clone(args)
+	for i, arg := range args {
+		switch arg := arg.(type) {
+		case error:
+			inVI[i] = spoken{arg}
+		case Text:
+			inVI[i], inEN[i] = arg.VI, arg.EN
 		}
 	}
-	return &Error{Code: code, Message: Text{VI: fmt.Errorf(vi, here...).Error(), EN: err.Error()}, Err: errors.Unwrap(err)}
+	err := fmt.Errorf(en, inEN...)
+	message := Text{VI: fmt.Errorf(vi, inVI...).Error(), EN: err.Error()}
+	return &Error{Code: code, Message: message, Err: errors.Unwrap(err)}
 }
 
 // Error returns the English message, followed by the field errors.

@@ -12,3 +12,10 @@ func TestTextfPutsATextArgumentIntoEachLanguage(t *testing.T) {
 		t.Errorf("the caller's arguments were changed to %v", args)
 	}
 }
+
+func TestErrorfPutsATextArgumentIntoEachLanguage(t *testing.T) {
+	got := Errorf(Invalid, "Còn %d %s", "%d %s left", 3, Text{VI: "ngày", EN: "days"}).Message
+	if want := (Text{VI: "Còn 3 ngày", EN: "3 days left"}); got != want {
+		t.Errorf("got %v, want %v", got, want)
+	}
+}
