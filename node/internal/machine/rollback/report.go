@@ -2,11 +2,13 @@ package rollback
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 )
 
@@ -48,7 +50,7 @@ func (s *Service) Report(ctx context.Context) (r RollbackReport, err error) {
 	if r.Incomplete = !complete; heard != (node.Text{}) {
 		r.CameBack = append(r.CameBack, heard)
 	}
-	for _, source := range s.checks {
+	for _, source := range append(slices.Clone(s.checks), s.doubledNumbers) {
 		checks, err := source(ctx)
 		if err != nil {
 			return r, err
@@ -103,6 +105,20 @@ func (s *Service) heardSince() (heard node.Text, complete bool, err error) {
 		heard = node.Textf("%s Còn chờ: %s.", "%s Still to come: %s.", heard, names)
 	}
 	return heard, len(unheard) == 0, nil
+}
+
+// doubledNumbers points to the numbers that an office has given twice, because it had forgotten the first time.
+func (s *Service) doubledNumbers(ctx context.Context) ([]Check, error) {
+	if s.cfg.Server {
+		return nil, nil
+	}
+	doubled, _, err := s.cfg.Engine.Inbox(ctx, engine.InboxNumber, "", 1)
+	if err != nil || len(doubled) == 0 {
+		return nil, err
+	}
+	return []Check{{Page: "/inbox", Text: node.Textf(
+		"Có số đã được cấp hai lần. Hãy xem các hồ sơ trùng số.",
+		"A number was given twice. Look at the records that share it.")}}, nil
 }
 
 // usualChecks returns what no peer gives back.

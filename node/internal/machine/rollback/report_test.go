@@ -3,6 +3,7 @@ package rollback_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"testing"
 	"time"
 
@@ -115,4 +116,19 @@ func TestTokensWorkAgainOnlyIfTheCopyWasAMove(t *testing.T) {
 			equal(t, "the token works", err == nil, onlyMoved)
 		})
 	}
+}
+
+func TestAnOfficeIsToldOfANumberThatWasGivenTwice(t *testing.T) {
+	w := newWorld(t)
+	box, laptop := start(t, w, w.Box(testkit.Commune)), w.Laptop(testkit.Commune)
+	check(t, box.Notice(rollback.Restored, 5000))
+	pointsToInbox := func() bool {
+		return slices.ContainsFunc(box.report().Checks, func(c rollback.Check) bool { return c.Page == "/inbox" })
+	}
+	dossier := map[string]any{"MaHoSo": "MV-261228-8002", "MaTTHC": "1.001193", "ChuHoSo": "Lò Thị Mẫu"}
+	box.Create("dossiers", dossier)
+	equal(t, "a check before the other dossier has come back", pointsToInbox(), false)
+	laptop.Create("dossiers", dossier)
+	w.Sync(laptop, box.Node)
+	equal(t, "a check afterwards", pointsToInbox(), true)
 }
