@@ -170,7 +170,7 @@ func (e *Engine) dropDrafts(rule erasure.Rule) error {
 			switch _, encrypted := asPrivateDraft(form); {
 			case marks.match(name), !encrypted && marks.match(name+" "+string(form)):
 				gone = append(gone, name)
-			case encrypted && len(marks) > 1:
+			case encrypted && rule.Permanent():
 				private = append(private, name)
 			}
 			return nil

@@ -307,3 +307,18 @@ func TestAnOrderRemovesPrivateDraftsBeforeAnybodyReadsThem(t *testing.T) {
 	check(t, err)
 	equal(t, "the erasure's marks have gone", len(settled) < len(stored), true)
 }
+
+func TestAnOrderRemovesAPrivateDraftThatLinksToARecordAboutNobody(t *testing.T) {
+	o := newOffice(t)
+	task := o.box.Create("tasks", map[string]any{"NoiDung": marker})
+	key := testkit.Must(ecdh.X25519().NewPrivateKey([]byte("thirty-two bytes for a test key.")))
+	for name, form := range map[string]string{"linked": `{"origin":"` + task.String() + `"}`, "other": "{}"} {
+		check(t, o.box.PutPrivateDraft("lan", name, []byte(form), key.PublicKey()))
+	}
+	testkit.Must(o.service(o.box).Order(t.Context(), erasures.Request{Officer: "minh", Targets: []erasures.Target{
+		{Collection: "tasks", Record: task, Fields: []string{"NoiDung"}},
+	}}))
+	left := testkit.Must(o.box.Drafts("lan", []*ecdh.PrivateKey{key}))
+	equal(t, "drafts that she gets", len(left), 1)
+	equal(t, "her draft", left[0].Key, "other")
+}
