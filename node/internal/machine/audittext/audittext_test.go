@@ -53,6 +53,8 @@ func TestStoredSubjectsBecomeSentences(t *testing.T) {
 			"gave Hoa the role of One-stop officer, Leader; may not delete records; sees only their own fields of work"},
 		{acts.Officer, "Hoa: mot-cua −fee, 2026-11-23", "đã ghi cán bộ Hoa (Một cửa) thôi làm việc từ ngày 23/11/2026",
 			"recorded that Hoa (One-stop officer) stops working here on 23/11/2026"},
+		{acts.Officer, "vungxa kpi: lanh-dao",
+			"đã giao cho cán bộ vungxa kpi vai trò Lãnh đạo", "gave vungxa kpi the role of Leader"},
 		{acts.Register, "Sổ hộ nghèo (2)",
 			"đã ban hành phiên bản 2 của sổ “Sổ hộ nghèo”", "issued version 2 of the register “Sổ hộ nghèo”"},
 		{acts.OpenData, "Thu hồi 0a1b2c", "đã thu hồi dữ liệu mở đã công bố", "withdrew the published open data"},

@@ -36,7 +36,8 @@ var purposes = map[string]purpose{
 // commandOf says what a command of the command line was for, and how it ended.
 func commandOf(event acts.Act) (node.Text, bool) {
 	name, isCommand := strings.CutPrefix(event.About, "vungxa ")
-	if !isCommand || strings.HasPrefix(name, "signin: ") {
+	// An event about an officer begins with her name, which may be typed to look like a command.
+	if !isCommand || strings.HasPrefix(name, "signin: ") || event.Kind == acts.Officer {
 		return node.Text{}, false
 	}
 	p, known := purposes[name]
