@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
@@ -281,6 +282,27 @@ func TestStoreFails(t *testing.T) {
 		mu.Lock()
 		full = false
 		mu.Unlock()
+		time.Sleep(2 * time.Minute)
+		same(t, laptop, box)
+		halt(laptop, box)
+	})
+}
+
+// A node that can't even store the start of a session gives that as its reason, rather than hang up.
+func TestPeerIsToldWhenASessionCannotBeStored(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, laptop, box, _ := office(t)
+		box.noteErr = errors.New("disk full")
+		laptop.save(1)
+		start(laptop, box)
+		time.Sleep(10 * time.Second)
+		refusal, ok := errors.AsType[*reconcile.Refusal](laptop.state(box).Err)
+		if !ok || !refusal.Remote || refusal.Code != reconcile.Unavailable {
+			t.Errorf("the laptop sees %+v", laptop.state(box))
+		}
+		box.mu.Lock()
+		box.noteErr = nil
+		box.mu.Unlock()
 		time.Sleep(2 * time.Minute)
 		same(t, laptop, box)
 		halt(laptop, box)

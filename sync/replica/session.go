@@ -151,7 +151,11 @@ func (d *drive) open(ctx context.Context) error {
 	if d.r.cfg.Asides != nil {
 		d.talk = d.r.cfg.Asides.Talk(d.p.Device)
 	}
-	return d.remember(d.s.Memory()) // the session counter must be durable before the peer sees it
+	// The session counter must be durable before the peer sees it. Otherwise the peer gets only the reason.
+	if err := d.remember(d.s.Memory()); err != nil {
+		d.trouble(err)
+	}
+	return nil
 }
 
 func (d *drive) read(ctx context.Context) {

@@ -80,9 +80,10 @@ type station struct {
 	stop context.CancelFunc
 	done chan error
 
-	mu    sync.Mutex
-	heard map[crdt.Device]int64
-	notes map[string][]byte // kept over restarts, as a disk does
+	mu      sync.Mutex
+	heard   map[crdt.Device]int64
+	notes   map[string][]byte // kept over restarts, as a disk does
+	noteErr error             // what storing a note fails with
 }
 
 func (s *station) Note(peer crdt.Device, name string) ([]byte, error) {
@@ -94,6 +95,9 @@ func (s *station) Note(peer crdt.Device, name string) ([]byte, error) {
 func (s *station) PutNote(peer crdt.Device, name string, value []byte) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.noteErr != nil {
+		return s.noteErr
+	}
 	s.notes[peer.String()+name] = value
 	return nil
 }
