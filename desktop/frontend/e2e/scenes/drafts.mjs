@@ -133,6 +133,9 @@ export const scenes = [
         (drafts) => drafts.length === 0,
         20_000,
       )
+
+      await page.getByRole('button', { name: 'Đổi người' }).click()
+      await tab.locator('body[data-locked]').waitFor()
       await page.context().close()
     },
   ],

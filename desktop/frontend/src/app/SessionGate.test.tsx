@@ -1,4 +1,4 @@
-import { act, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
 import { Problem } from '../base/api/problem'
@@ -53,6 +53,19 @@ it('hides a half-written form when the session ends and gives it back to the sam
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'mật khẩu{Enter}')
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
   expect(readSession()?.secret).toBe('s2')
+})
+
+it('ends its session and keeps its typing when the officer leaves the desk in another tab', async () => {
+  const { api } = await gate({ kind: 'in', session })
+  const signOut = vi.spyOn(api, 'signOut').mockResolvedValue()
+  await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
+  fireEvent(window, new StorageEvent('storage', { key: 'another key', newValue: 'now' }))
+  expect(signOut).not.toHaveBeenCalled()
+  fireEvent(window, new StorageEvent('storage', { key: 'vungxa.leaving', newValue: 'now' }))
+  expect(signOut).toHaveBeenCalledOnce()
+  expect(screen.queryByRole('textbox', { name: 'draft' })).toBeNull()
+  await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'mật khẩu{Enter}')
+  await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
 })
 
 it('shows the reason that the node gives for ending the session', async () => {

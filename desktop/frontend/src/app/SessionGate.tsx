@@ -11,6 +11,7 @@ import {
   writeSession,
   type StoredSession,
 } from '../base/api/session'
+import { announceLeaving, onLeavingElsewhere } from '../base/api/tabs'
 import type { SignedIn } from '../base/api/types'
 import { sendUnsentTyping } from '../base/drafts/leaving'
 import { LockGate } from '../machine/protection/LockGate'
@@ -98,16 +99,24 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }, [api])
   const signOut = useCallback(() => {
     askBeforeLeaving(() => {
+      announceLeaving()
       end()
       client.clear()
       setPhase({ kind: 'out', reason: 'signedOut' })
     })
   }, [end, client])
-  const lock = useCallback(() => {
+  const lockThisTab = useCallback(() => {
     end()
     setPhase((last) => (last.kind === 'in' ? { kind: 'expired', session: last.session, reason: 'locked' } : last))
   }, [end])
-  useIdle(api, phase.kind === 'in' && phase.session.passwordSet, lock)
+  const lock = useCallback(() => {
+    announceLeaving()
+    lockThisTab()
+  }, [lockThisTab])
+  const inside = phase.kind === 'in'
+  useEffect(() => (inside ? onLeavingElsewhere(lockThisTab) : undefined), [inside, lockThisTab])
+  // An idle tab locks only itself, since she may be working in another.
+  useIdle(api, inside && phase.session.passwordSet, lockThisTab)
 
   const passwordWasSet = () => {
     api.drafts().catch(() => undefined) // Reading them encrypts her private drafts to the new password.

@@ -23,3 +23,20 @@ export async function inOneTab(
   await navigator.locks.request(name, { signal }, () => hold(tell)).catch(() => undefined)
   others.close()
 }
+
+const leavingKey = 'vungxa.leaving'
+
+/** Tells the browser's other tabs that the officer leaves the desk. Each has a session of its own to end. */
+export function announceLeaving(): void {
+  localStorage.setItem(leavingKey, 'now')
+  localStorage.removeItem(leavingKey)
+}
+
+/** Calls `listener` when another tab announces that the officer leaves. Returns the function that stops listening. */
+export function onLeavingElsewhere(listener: () => void): () => void {
+  const hear = ({ key, newValue }: StorageEvent) => {
+    if (key === leavingKey && newValue !== null) listener()
+  }
+  window.addEventListener('storage', hear)
+  return () => window.removeEventListener('storage', hear)
+}
