@@ -33,7 +33,7 @@ export function OfficeSetup({ api, secret, onFounded }: FoundingProps) {
   const places = useQuery({
     queryKey: ['setup-backup-places'],
     queryFn: () => api.backupPlaces(secret),
-    refetchInterval: plugMs,
+    refetchInterval: commune === '' ? false : plugMs, // Until then, the machine may join another office instead.
     enabled: step === '', // the place is chosen by then, and a founded office no longer answers this
   }).data?.map(({ path }) => path)
   const [backups, setBackups] = useDraft('backups', places?.[0])
