@@ -13,7 +13,8 @@ export const replaceVi = {
       restore: 'vungxa restore --from THƯ_MỤC_SAO_LƯU --dir THƯ_MỤC_DỮ_LIỆU',
       rescueBackup: 'vungxa restore --for-rescue --from THƯ_MỤC_SAO_LƯU --dir THƯ_MỤC_TẠM',
       rescue: 'vungxa rescue viec.zip --restricted --dir THƯ_MỤC',
-      moveAll: 'vungxa rescue hoso.zip --all --restricted --dir THƯ_MỤC',
+      rescueRestored: 'vungxa rescue viec.zip --restricted --dir THƯ_MỤC_TẠM',
+      moveAll: 'vungxa rescue hoso.zip --all --restricted --dir THƯ_MỤC_TẠM',
     },
     step: {
       revoke: 'Ngăn máy cũ ngay, để người đang giữ nó không lấy thêm và không sửa được gì.',
@@ -50,6 +51,7 @@ export const replaceVi = {
     refound: {
       open: 'Lấy máy này làm máy chính…',
       submit: 'Lập văn phòng mới',
+      founded: 'Máy này đã là máy chính. Hãy làm tiếp các bước dưới đây.',
       others:
         'Trước hết hãy cho các máy sau đồng bộ với máy này, vì những gì chỉ chúng giữ sẽ không đi theo: {{names}}.',
       readers:
@@ -85,7 +87,8 @@ export const replaceEn: typeof replaceVi = {
       restore: 'vungxa restore --from BACKUP_FOLDER --dir DATA_DIRECTORY',
       rescueBackup: 'vungxa restore --for-rescue --from BACKUP_FOLDER --dir SPARE_DIRECTORY',
       rescue: 'vungxa rescue work.zip --restricted --dir DIRECTORY',
-      moveAll: 'vungxa rescue records.zip --all --restricted --dir DIRECTORY',
+      rescueRestored: 'vungxa rescue work.zip --restricted --dir SPARE_DIRECTORY',
+      moveAll: 'vungxa rescue records.zip --all --restricted --dir SPARE_DIRECTORY',
     },
     step: {
       revoke: 'Shut the old machine out now, so that whoever has it can neither get nor change anything.',
@@ -123,6 +126,7 @@ export const replaceEn: typeof replaceVi = {
     refound: {
       open: 'Make this PC the main machine…',
       submit: 'Found the new office',
+      founded: 'This PC is now the main machine. Go on with the steps below.',
       others: 'First let these PCs sync with this one, since what only they hold stays behind: {{names}}.',
       readers:
         'This PC can’t read the restricted records, and after this step no machine of the new office can. Do it on {{names}}, if you still have that.',

@@ -40,7 +40,7 @@ export function ReplaceAtOffice({ machine, close }: { machine: CoveredDevice; cl
         revoke: block,
         retire: province === '' ? block : call,
         letter: call,
-        refound: <Refound close={close} />,
+        refound: <Refound />,
       }}
       close={close}
     />

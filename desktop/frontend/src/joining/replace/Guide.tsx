@@ -70,7 +70,7 @@ export function Steps({ steps, controls = {} }: { steps: Step[]; controls?: Prop
   const commands: Partial<Record<Step, string[]>> = {
     restore: [t('replace.command.restore')],
     rescue: [t('replace.command.rescue')],
-    unsent: [t('replace.command.rescueBackup'), t('replace.command.rescue')],
+    unsent: [t('replace.command.rescueBackup'), t('replace.command.rescueRestored')],
     moveAll: [t('replace.command.rescueBackup'), t('replace.command.moveAll')],
   }
   return (

@@ -16,16 +16,19 @@ import { SheetForm, useSheet } from '../../machine/protection/Sheet'
 const retryMs = 500
 const retries = 60
 
-export function Refound({ close }: { close: () => void }) {
+export function Refound() {
   const { t, language } = useWords()
   const plan = useQuery({ queryKey: ['refounding'], queryFn: useApi().refounding })
   const [begun, setBegun] = useState(false)
   const [accepted, setAccepted] = useState(false)
+  const [founded, setFounded] = useState(false)
+  if (founded) return <p role="status">{t('replace.refound.founded')}</p>
   return (
     <Loaded query={plan}>
       {({ obstacle, others, readers, needs_sheet }) => {
         if (obstacle !== undefined) return <Note tone="wait">{pick(obstacle, language)}</Note>
-        if (begun) return <Confirmation needsSheet={needs_sheet} done={close} cancel={() => setBegun(false)} />
+        if (begun)
+          return <Confirmation needsSheet={needs_sheet} done={() => setFounded(true)} cancel={() => setBegun(false)} />
         return (
           <>
             {others.length > 0 && <p>{t('replace.refound.others', { names: others.join(', ') })}</p>}

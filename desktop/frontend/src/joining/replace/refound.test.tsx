@@ -12,7 +12,7 @@ it('makes her accept the loss of restricted records, and then signs her in with 
     refound: vi.fn(() => Promise.resolve({})),
     recover: vi.fn().mockRejectedValueOnce(new Error('it is reopening')).mockResolvedValue({ sign_in_code: 'ABCD' }),
   })
-  await draw(<Refound close={vi.fn()} />, { api })
+  await draw(<Refound />, { api })
   expect(await screen.findByRole('button', { name: open })).toHaveProperty('disabled', true)
   await userEvent.click(screen.getByRole('checkbox'))
   await userEvent.click(screen.getByRole('button', { name: open }))
@@ -20,6 +20,7 @@ it('makes her accept the loss of restricted records, and then signs her in with 
   await userEvent.keyboard('000014')
   await userEvent.type(screen.getByLabelText(/Mật khẩu của bạn/), 'mật khẩu{Enter}')
   await waitFor(() => expect(location.hash).toBe('#code=ABCD'))
+  await screen.findByText(/Máy này đã là máy chính/)
   expect(api.refound).toHaveBeenCalledExactlyOnceWith({
     password: 'mật khẩu',
     sheet: { code: '000014-006697', typed: '000014' },
@@ -29,7 +30,7 @@ it('makes her accept the loss of restricted records, and then signs her in with 
 it('says why it cannot be done here', async () => {
   const obstacle = { vi: 'Máy chính đang kết nối.', en: '' }
   const api = fakeApi({ refounding: () => Promise.resolve({ obstacle, needs_sheet: false, others: [], readers: [] }) })
-  await draw(<Refound close={vi.fn()} />, { api })
+  await draw(<Refound />, { api })
   await screen.findByText(obstacle.vi)
   expect(screen.queryByRole('button', { name: open })).toBeNull()
 })
