@@ -139,7 +139,7 @@ func TestFullDiskOfASingleServer(t *testing.T) {
 		t.Errorf("sending a directive: %v", err)
 	}
 	command(t, "province", "member", "status", "--dir", province.dir, "--lang", "en").says(t, 0, "A full disk keeps")
-	eventually(t, "the office's doctor to name the cause", func() error {
+	doctorNamesTheCause := func() error {
 		var diagnosis json.RawMessage
 		err := office.page.ask("POST", "node/doctor", nil, &diagnosis)
 		if said := string(diagnosis); !strings.Contains(said, "is full, so it takes nothing") ||
@@ -147,9 +147,19 @@ func TestFullDiskOfASingleServer(t *testing.T) {
 			return errors.Join(err, errors.New(said))
 		}
 		return nil
-	})
+	}
+	eventually(t, "the office's doctor to name the cause", doctorNamesTheCause)
 
-	testkit.Check(t, os.Remove(neighbour))
+	// Without any room, the server can't even store the start of a session.
+	rest := filepath.Join(disk, "rest")
+	if err := os.WriteFile(rest, make([]byte, 64<<20), 0o600); !errors.Is(err, syscall.ENOSPC) {
+		t.Fatalf("filling the disk: %v", err)
+	}
+	office.kill()
+	office.begun(t)
+	eventually(t, "a new connection to name the cause", doctorNamesTheCause)
+
+	testkit.Check(t, errors.Join(os.Remove(neighbour), os.Remove(rest)))
 	province.has(t, unsent)
 	eventually(t, "the province to send again", direct)
 }
