@@ -17,28 +17,28 @@ type Authority struct {
 	Floor  []Pos           // how far every counted device has each log
 	Lapsed map[Device]bool // devices that no longer hold the floor back
 
-	chain     []*link // from the first to the newest
-	void      []*link // void checkpoints, each after its predecessor
-	covered   map[LogID][]cover
-	heads     map[LogID][]headStep
+	chain  timeline // the checkpoints from the first to the newest
+	logs   map[LogID]*logTimeline
+	loaded []*link // the end of the chain, with at least the newest; the archive has the others
+	void   []*link // void checkpoints
+	voidAt map[Cite]*link
+
+	archive Archive
+	failed  *error // see Using
+
+	decisions packed            // the numbers of the checkpoints from which Epoch, Floor, Lapsed and the following come
 	floors    map[LogID][]cover // each rise of the floor
-	witnesses map[LogID][]Witness
+	cutSince  map[Device]Cite
 	cuts      []Cut
 	verdicts  map[Dot]ruled
 	rejected  map[LogID][]uint64 // seqs, sorted
 	adopted   map[Pos]int        // number of adopted dots in each entry
 }
 
-// cover records a checkpoint that advanced the hub's head of a log, or the log's floor, to seq.
+// cover records a checkpoint that advanced a log's floor to seq.
 type cover struct {
 	at  Cite
 	seq uint64
-}
-
-// headStep is one item in the history of a log's head at the hub: the head, and the checkpoint that listed it.
-type headStep struct {
-	at   Cite
-	head Head
 }
 
 type ruled struct {
@@ -55,10 +55,10 @@ func (c Cite) Compare(d Cite) int {
 func (a *Authority) Clone() *Authority {
 	c := *a
 	c.Floor, c.cuts = slices.Clone(a.Floor), slices.Clone(a.cuts)
-	c.chain, c.void = slices.Clone(a.chain), slices.Clone(a.void)
+	c.loaded, c.void, c.voidAt = slices.Clone(a.loaded), slices.Clone(a.void), maps.Clone(a.voidAt)
 	c.Lapsed, c.verdicts, c.adopted = maps.Clone(a.Lapsed), maps.Clone(a.verdicts), maps.Clone(a.adopted)
-	c.heads, c.witnesses, c.rejected = cloneLists(a.heads), cloneLists(a.witnesses), cloneLists(a.rejected)
-	c.covered, c.floors = cloneLists(a.covered), cloneLists(a.floors)
+	c.logs, c.cutSince = maps.Clone(a.logs), maps.Clone(a.cutSince)
+	c.rejected, c.floors = cloneLists(a.rejected), cloneLists(a.floors)
 	return &c
 }
 
@@ -88,7 +88,7 @@ func (a *Authority) permits(c *Checkpoint) error {
 	for _, w := range c.Witnesses {
 		last, more := latest[w.Log]
 		if !more {
-			last = lastWitness(a.witnesses[w.Log])
+			last = a.lastWitness(w.Log)
 		}
 		latest[w.Log] = w
 		if w.Seq <= last.Seq || w.TimeMS < last.TimeMS || w.TimeMS > c.TimeMS {
@@ -119,11 +119,10 @@ func (a *Authority) permitsVerdicts(c *Checkpoint) error {
 	return nil
 }
 
-func lastWitness(ws []Witness) Witness {
-	if len(ws) == 0 {
-		return Witness{}
-	}
-	return ws[len(ws)-1]
+func (a *Authority) lastWitness(log LogID) Witness {
+	w := Witness{Log: log, Seq: a.logs[log].last().witnessed}
+	w.TimeMS, _ = a.witness(Pos{log, w.Seq})
+	return w
 }
 
 // permitsCuts refuses a revocation below the floor. Only new entries can undo what every device has acknowledged.
@@ -141,43 +140,63 @@ func (a *Authority) permitsCuts(c *Checkpoint) error {
 	return nil
 }
 
-func (a *Authority) take(c *link) {
-	if a.heads == nil {
-		a.heads, a.witnesses = map[LogID][]headStep{}, map[LogID][]Witness{}
+// begin makes c the newest checkpoint.
+func (a *Authority) begin(c *link) {
+	if a.logs == nil {
+		a.logs, a.floors, a.cutSince = map[LogID]*logTimeline{}, map[LogID][]cover{}, map[Device]Cite{}
 		a.verdicts, a.rejected = map[Dot]ruled{}, map[LogID][]uint64{}
-		a.adopted, a.Lapsed, a.covered = map[Pos]int{}, map[Device]bool{}, map[LogID][]cover{}
-		a.floors = map[LogID][]cover{}
+		a.adopted, a.Lapsed = map[Pos]int{}, map[Device]bool{}
 	}
 	a.Scope, a.Newest, a.TimeMS = c.Scope, c.At, c.TimeMS
-	a.chain = append(a.chain, c)
+}
+
+// take appends a checkpoint to the chain.
+func (a *Authority) take(c *link) {
+	a.begin(c)
+	a.chain.add(c)
+	a.loaded = append(a.loaded, c)
+	note := func(log LogID) {
+		if t := a.logs[log]; t.len() == 0 || t.last().number < c.number {
+			a.logs[log] = t.with(log, c)
+		}
+	}
+	for _, h := range c.Heads {
+		note(h.Log)
+	}
+	for _, w := range c.Witnesses {
+		note(w.Log)
+	}
+	if len(c.Floor)+len(c.Cuts)+len(c.Verdicts)+len(c.Lapsed) > 0 {
+		a.decide(c)
+	}
+}
+
+// decide applies what a checkpoint says beyond the progress of logs.
+func (a *Authority) decide(c *link) {
+	a.decisions = a.decisions.with(uint64(c.number))
 	for _, p := range c.Floor {
 		if p.Seq > seqOf(a.Floor, p.Log) {
 			a.floors[p.Log] = append(a.floors[p.Log], cover{at: c.At, seq: p.Seq})
 		}
 	}
 	a.Floor = union(a.Floor, c.Floor)
-	for _, h := range c.Heads {
-		a.heads[h.Log] = append(a.heads[h.Log], headStep{at: c.At, head: Head{Seq: h.Seq, Hash: h.Hash}})
-		a.cover(h.Log, h.Seq)
-	}
-	for _, w := range c.Witnesses {
-		a.witnesses[w.Log] = append(a.witnesses[w.Log], w)
-		a.cover(w.Log, w.Seq)
-	}
 	for _, cut := range c.Cuts {
 		a.cuts = append(a.cuts, cut)
 		a.Epoch = max(a.Epoch, cut.Epoch)
+		if _, before := a.cutSince[cut.Subject.Device]; !before && cut.Subject.Kind == SubjectDevice {
+			a.cutSince[cut.Subject.Device] = c.At
+		}
 	}
 	for _, v := range c.Verdicts {
-		a.rule(v)
+		a.rule(v, c.At)
 	}
 	for _, d := range c.Lapsed {
 		a.Lapsed[d] = true
 	}
 }
 
-func (a *Authority) rule(v Verdict) {
-	if old, ok := a.verdicts[v.Dot]; ok && old.at.Epoch == a.Newest.Epoch && old.Index > v.Index {
+func (a *Authority) rule(v Verdict, at Cite) {
+	if old, ok := a.verdicts[v.Dot]; ok && old.at.Epoch == at.Epoch && old.Index > v.Index {
 		return // the verdict is older than the one already held
 	}
 	entry := Pos{v.Dot.Log, v.Dot.Seq}
@@ -187,7 +206,7 @@ func (a *Authority) rule(v Verdict) {
 	if v.Ruling == Adopted {
 		a.adopted[entry]++
 	}
-	a.verdicts[v.Dot] = ruled{Verdict: v, at: a.Newest}
+	a.verdicts[v.Dot] = ruled{Verdict: v, at: at}
 	seqs := a.rejected[v.Dot.Log]
 	if i, ok := slices.BinarySearch(seqs, v.Dot.Seq); !ok && v.Ruling == Rejected {
 		a.rejected[v.Dot.Log] = slices.Insert(seqs, i, v.Dot.Seq)
@@ -196,12 +215,15 @@ func (a *Authority) rule(v Verdict) {
 
 // Head returns the hub's head of a log, and whether a checkpoint of the newest hub epoch named it.
 func (a *Authority) Head(l LogID) (Head, bool) {
-	if a == nil || len(a.heads[l]) == 0 {
+	if a == nil {
 		return Head{}, false
 	}
-	steps := a.heads[l]
-	last := steps[len(steps)-1]
-	return last.head, last.at.Epoch == a.Newest.Epoch
+	t := a.logs[l]
+	listed := t.last().listed
+	if listed < 0 {
+		return Head{}, false
+	}
+	return t.Head, a.chain.Epoch.at(listed) == a.Newest.Epoch
 }
 
 // Names reports whether any checkpoint has listed a head for one of the device's logs.
@@ -209,8 +231,8 @@ func (a *Authority) Names(d Device) bool {
 	if a == nil {
 		return false
 	}
-	for l := range a.heads {
-		if l.Device == d {
+	for l, t := range a.logs {
+		if l.Device == d && t.last().listed >= 0 {
 			return true
 		}
 	}
@@ -222,34 +244,55 @@ func (a *Authority) Committed(l LogID) (heads []Head) {
 	if a == nil {
 		return nil
 	}
-	for _, s := range a.heads[l] {
-		heads = append(heads, s.head)
+	t := a.logs[l]
+	for i := range t.len() {
+		if listed := t.at(i).listed; listed != t.at(i-1).listed {
+			head, err := a.listedHead(l, listed)
+			if !a.succeeded(err) {
+				return nil
+			}
+			heads = append(heads, head)
+		}
 	}
 	return heads
 }
 
-// headAt returns the hub's head of a log as of checkpoint l. It also works for a checkpoint that a restore of the hub
+// listedHead returns the head of a log that checkpoint n of the chain lists.
+func (a *Authority) listedHead(log LogID, n int) (Head, error) {
+	if t := a.logs[log]; t.last().listed == n {
+		return t.Head, nil
+	}
+	l, err := a.load(n)
+	if err != nil {
+		return Head{}, err
+	}
+	head, _ := l.head(log)
+	return head, nil
+}
+
+// lastListing returns the last of the chain's first n checkpoints that lists a head of a log, if it is of that epoch.
+func (a *Authority) lastListing(log LogID, n int, epoch uint64) (listed int, ok bool) {
+	t := a.logs[log]
+	listed = t.at(t.within(n) - 1).listed
+	return listed, listed >= 0 && a.chain.Epoch.at(listed) == epoch
+}
+
+// headAt returns the hub's head of a log at the end of a path. It also works for a checkpoint that a restore of the hub
 // has made void, because a head is a fact, not a decision.
-func (a *Authority) headAt(log LogID, l *link) (Head, bool) {
-	if l == nil {
+func (a *Authority) headAt(log LogID, to path) (Head, bool) {
+	if to.len() == 0 {
 		return Head{}, false
 	}
-	epoch := l.At.Epoch
-	for ; l != nil && !a.leads(l); l = l.prev {
-		if i := slices.IndexFunc(l.Heads, func(h Pin) bool { return h.Log == log }); i >= 0 && l.At.Epoch == epoch {
-			return Head{Seq: l.Heads[i].Seq, Hash: l.Heads[i].Hash}, true
+	epoch := a.endOf(to).Epoch
+	for _, l := range slices.Backward(to.void) {
+		if head, ok := l.head(log); ok && l.At.Epoch == epoch {
+			return head, true
 		}
 	}
-	steps := a.heads[log]
-	if l == nil || len(steps) == 0 {
-		return Head{}, false
-	}
-	i, ok := slices.BinarySearchFunc(steps, l.At, func(s headStep, at Cite) int { return s.at.Compare(at) })
+	listed, ok := a.lastListing(log, to.valid, epoch)
 	if !ok {
-		i--
-	}
-	if i < 0 || steps[i].at.Epoch != epoch {
 		return Head{}, false
 	}
-	return steps[i].head, true
+	head, err := a.listedHead(log, listed)
+	return head, a.succeeded(err)
 }

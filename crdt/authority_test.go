@@ -133,22 +133,22 @@ func TestNewHubEpoch(t *testing.T) {
 	if _, ok := a.Head(l); ok {
 		t.Error("a head of the old epoch holds without proof")
 	}
-	if head, ok := a.headAt(l, a.said(first.At)); !ok || head.Seq != 3 {
+	if head, ok := a.headAt(l, a.pathTo(first.At)); !ok || head.Seq != 3 {
 		t.Errorf("what an old checkpoint held: %v, %v", head, ok)
 	}
-	if _, ok := a.headAt(l, a.said(c.At)); ok {
+	if _, ok := a.headAt(l, a.pathTo(c.At)); ok {
 		t.Error("the new epoch's checkpoint held what it doesn't name")
 	}
-	if head, ok := a.headAt(l, a.said(Cite{1, 2})); !ok || head.Seq != 5 {
+	if head, ok := a.headAt(l, a.pathTo(Cite{1, 2})); !ok || head.Seq != 5 {
 		t.Errorf("at the second: %v, %v", head, ok)
 	}
-	if head, ok := a.headAt(l, a.said(Cite{1, 3})); !ok || head.Seq != 5 {
+	if head, ok := a.headAt(l, a.pathTo(Cite{1, 3})); !ok || head.Seq != 5 {
 		t.Errorf("at the third, which is void and doesn't name the log: %v, %v", head, ok)
 	}
-	if _, ok := a.headAt(l, a.said(Cite{1, 4})); ok {
+	if _, ok := a.headAt(l, a.pathTo(Cite{1, 4})); ok {
 		t.Error("a checkpoint that never was held something")
 	}
-	if _, ok := a.headAt(testLog(3), a.said(first.At)); ok {
+	if _, ok := a.headAt(testLog(3), a.pathTo(first.At)); ok {
 		t.Error("a checkpoint held a log that none has named")
 	}
 	if !a.Lapsed[Device{8}] || a.Lapsed[Device{7}] || a.Newest != c.At || a.Effective(Write{Dot: Dot{Log: l, Seq: 2}}).UntilMS != aTime {
@@ -264,8 +264,8 @@ func TestTimeOfACite(t *testing.T) {
 	told(4, map[Cite]int64{{1, 8}: aTime + 9, {1, 9}: 0})
 	clone := h.authority.Clone()
 	h.next(aTime+10, witness(l, 4, aTime+10))
-	if clone.coveredTo(l) != 3 || h.authority.coveredTo(l) != 4 {
-		t.Errorf("covered up to %d, in the clone %d", h.authority.coveredTo(l), clone.coveredTo(l))
+	if clone.logs[l].last().covered != 3 || h.authority.logs[l].last().covered != 4 {
+		t.Errorf("covered up to %d, in the clone %d", h.authority.logs[l].last().covered, clone.logs[l].last().covered)
 	}
 	if _, ok := h.authority.Head(testLog(0)); ok {
 		t.Error("a head of a log that was never named")
@@ -273,7 +273,7 @@ func TestTimeOfACite(t *testing.T) {
 	if _, ok := (*Authority)(nil).Head(testLog(0)); ok || (*Authority)(nil).Hash() != (Hash{}) {
 		t.Error("a head by no one")
 	}
-	if _, ok := (*Authority)(nil).headAt(testLog(0), (*Authority)(nil).said(Cite{1, 2})); ok {
+	if _, ok := (*Authority)(nil).headAt(testLog(0), (*Authority)(nil).pathTo(Cite{1, 2})); ok {
 		t.Error("a head by no one")
 	}
 }

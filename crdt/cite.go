@@ -1,7 +1,6 @@
 package crdt
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 )
@@ -18,90 +17,61 @@ func (e *Entry) Citing(before Cite) error {
 	return nil
 }
 
-// cover records that, as of the newest checkpoint, the hub has a log up to seq.
-func (a *Authority) cover(l LogID, seq uint64) {
-	if seq > a.coveredTo(l) {
-		a.covered[l] = append(a.covered[l], cover{at: a.Newest, seq: seq})
+// cited returns the number of the checkpoint that the author of the entry at p is taken to have seen, given the one
+// that the entry claims (says), or -1 for none. Citing an unknown checkpoint counts for nothing until a checkpoint
+// covers the entry. One that covers the entry was signed after it, so the last checkpoint before that counts instead.
+func (a *Authority) cited(p Pos, says Cite) int {
+	if says == (Cite{}) {
+		return -1
 	}
+	n, held := a.chain.find(says)
+	first, covered := a.logs[p.Log].covering(p.Seq)
+	switch {
+	case held && (!covered || n < first):
+		return n
+	case !covered:
+		return -1
+	}
+	return min(n, first) - 1
 }
 
-// coveredTo returns the highest seq of a log that the hub has ever said it holds.
-func (a *Authority) coveredTo(l LogID) uint64 {
-	if cs := a.covered[l]; len(cs) > 0 {
-		return cs[len(cs)-1].seq
-	}
-	return 0
-}
-
-// cited returns the checkpoint that the author of the entry at p is taken to have seen, given the one that the entry
-// claims (says). The zero Cite means none. Citing an unknown checkpoint counts for nothing until a checkpoint covers
-// the entry. One that covers the entry was signed after it, so the last checkpoint before that counts instead.
-func (a *Authority) cited(p Pos, says Cite) Cite {
-	if a == nil || says == (Cite{}) {
-		return Cite{}
-	}
-	cs := a.covered[p.Log]
-	i, _ := slices.BinarySearchFunc(cs, p.Seq, func(c cover, seq uint64) int { return cmp.Compare(c.seq, seq) })
-	at, held := a.find(says)
-	if i == len(cs) {
-		if !held {
-			return Cite{}
-		}
-		return says
-	}
-	if first, _ := a.find(cs[i].at); !held || at >= first {
-		at = min(at, first) - 1
-	}
-	if at < 0 {
-		return Cite{}
-	}
-	return a.chain[at].At
-}
+// citedBy returns the checkpoint that a write's author is taken to have seen, or zero for none.
+func (a *Authority) citedBy(w Write) Cite { return a.endOf(path{valid: a.cited(w.Pos(), w.Cite) + 1}) }
 
 // timeOf returns the time of a checkpoint in the chain, or 0 for any other.
 func (a *Authority) timeOf(cite Cite) int64 {
-	i, ok := a.find(cite)
+	n, ok := a.chain.find(cite)
 	if !ok {
 		return 0
 	}
-	return a.chain[i].TimeMS
+	return a.chain.timeMS(n)
 }
 
 // pinning returns the checkpoint whose heads replace the pins that the entry at p omitted: the cited one, void or not,
 // or its last ancestor that doesn't cover the entry itself. The result never changes once the cited checkpoint is
 // known, so it doesn't depend on the order of arrival.
-func (a *Authority) pinning(p Pos, says Cite) *link {
-	if says == (Cite{}) {
-		return nil
+func (a *Authority) pinning(p Pos, says Cite) path {
+	if a == nil || says == (Cite{}) {
+		return path{}
 	}
-	l := a.said(says)
-	at := l
-	for ; at != nil && !a.leads(at); at = at.prev {
-		if at.covers(p) {
-			l = at.prev
-		}
+	to := a.pathTo(says)
+	if first, covered := a.logs[p.Log].covering(p.Seq); covered && first < to.valid {
+		return path{valid: first}
 	}
-	if at == nil {
-		return l
+	if i := slices.IndexFunc(to.void, func(l *link) bool { return l.covers(p) }); i >= 0 {
+		to.void = to.void[:i]
 	}
-	cs := a.covered[p.Log]
-	i, _ := slices.BinarySearchFunc(cs, p.Seq, func(c cover, seq uint64) int { return cmp.Compare(c.seq, seq) })
-	if i < len(cs) && cs[i].at.Compare(at.At) <= 0 {
-		first, _ := a.find(cs[i].at)
-		return a.chain[first].prev
-	}
-	return l
+	return to
 }
 
 // Complete adds the pins that an entry omitted, taking them from the heads of the checkpoint it cites. A pin stays
 // missing if that checkpoint is unknown or doesn't cover the position that the entry names.
 func (a *Authority) Complete(e *Entry) {
-	cited := a.pinning(e.Pos(), e.Cites)
 	for _, p := range e.Named() {
 		if e.pin(p.Log) != (Head{}) {
 			continue
 		}
-		head, ok := a.headAt(p.Log, cited)
+		head, ok := a.headAt(p.Log, a.pinning(e.Pos(), e.Cites))
 		if !ok || head.Seq < p.Seq {
 			continue
 		}

@@ -137,14 +137,7 @@ func (a *Authority) CutSince(d Device) Cite {
 	if a == nil {
 		return Cite{}
 	}
-	for _, l := range a.chain {
-		for _, c := range l.Cuts {
-			if c.Subject.Kind == SubjectDevice && c.Subject.Device == d {
-				return l.At
-			}
-		}
-	}
-	return Cite{}
+	return a.cutSince[d]
 }
 
 // CutAtMS returns when a device was revoked, in Unix milliseconds by the hub's clock, or 0 if it wasn't.

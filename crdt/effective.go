@@ -27,7 +27,11 @@ func (a *Authority) Effective(w Write) Time {
 	if a == nil {
 		return Time{At: w.Stamp}
 	}
-	t := Time{At: w.Stamp, FromMS: a.timeOf(a.cited(w.Pos(), w.Cite))}
+	cited := a.cited(w.Pos(), w.Cite)
+	if cited < 0 && a.chain.len() > 0 && a.chain.at(0) == (Cite{}) {
+		cited = 0 // Citing none can't be told from citing a checkpoint at position zero.
+	}
+	t := Time{At: w.Stamp, FromMS: a.chain.timeMS(cited)}
 	t.UntilMS, t.Witnessed = a.witness(w.Pos())
 	if t.Witnessed {
 		t.FromMS = min(t.FromMS, t.UntilMS)
@@ -38,7 +42,7 @@ func (a *Authority) Effective(w Write) Time {
 		t.At, t.Suspect = StampAt(t.UntilMS), claim > t.UntilMS+slack
 	case claim < t.FromMS:
 		t.At, t.Suspect = StampAt(t.FromMS), claim < t.FromMS-slack
-	case !t.Witnessed && len(a.chain) > 0 && claim > a.TimeMS+MaxClaimAhead:
+	case !t.Witnessed && a.chain.len() > 0 && claim > a.TimeMS+MaxClaimAhead:
 		t.At, t.Suspect = 0, true
 	case t.FromMS == 0 && claim < a.beginMS():
 		t.Suspect = true
@@ -48,28 +52,20 @@ func (a *Authority) Effective(w Write) Time {
 
 // beginMS returns the earliest credible timestamp for a write that cites no checkpoint.
 func (a *Authority) beginMS() int64 {
-	if len(a.chain) == 0 {
+	if a.chain.len() == 0 {
 		return 0
 	}
-	return a.chain[0].TimeMS - MaxClaimBehind
+	return a.chain.timeMS(0) - MaxClaimBehind
 }
 
 // witness returns when the hub committed the entry at p, in Unix milliseconds, or false if it hasn't yet. A log's
 // witnesses are sorted by seq, and leave no gaps.
 func (a *Authority) witness(p Pos) (int64, bool) {
-	ws := a.witnesses[p.Log]
-	lo, hi := 0, len(ws)
-	for lo < hi {
-		if mid := (lo + hi) / 2; ws[mid].Seq < p.Seq {
-			lo = mid + 1
-		} else {
-			hi = mid
-		}
-	}
-	if lo == len(ws) {
+	by, ok := a.logs[p.Log].witnessing(p.Seq)
+	if !ok {
 		return 0, false
 	}
-	return ws[lo].TimeMS, true
+	return a.chain.timeMS(by.number) - by.earlierMS, true
 }
 
 // newest is the comparison that sorts concurrent writes by effective time, newest first, and then by the larger dot.

@@ -51,13 +51,12 @@ func floored(floors map[LogID][]cover, p Pos) (Cite, bool) {
 
 // flooredBy reports whether the floor covered p as of a checkpoint, void or not.
 func (a *Authority) flooredBy(l *link, p Pos) bool {
-	for ; l != nil && !a.leads(l); l = l.prev {
-		if Covers(l.Floor, p) {
-			return true
-		}
+	to := a.pathTo(l.At)
+	if slices.ContainsFunc(to.void, func(l *link) bool { return Covers(l.Floor, p) }) {
+		return true
 	}
 	at, ok := floored(a.floors, p)
-	return l != nil && ok && at.Compare(l.At) <= 0
+	return to.valid > 0 && ok && at.Compare(a.chain.at(to.valid-1)) <= 0
 }
 
 // Covered rechecks the record's pending claims after a checkpoint has arrived, which may supply an omitted pin or raise
@@ -70,8 +69,11 @@ func (r *Record) Covered(a *Authority, held Held) bool {
 		}
 		c.Pending = slices.Clone(c.Pending)
 		for i, p := range c.Pending {
+			if p.Pin != (Head{}) {
+				continue
+			}
 			head, ok := a.headAt(p.Over.Log, a.pinning(Pos{p.By.Log, p.By.Seq}, p.Cite))
-			if p.Pin == (Head{}) && ok && head.Seq >= p.Over.Seq {
+			if ok && head.Seq >= p.Over.Seq {
 				c.Pending[i].Pin = head
 			}
 		}

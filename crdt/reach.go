@@ -1,6 +1,7 @@
 package crdt
 
 import (
+	"errors"
 	"maps"
 	"slices"
 )
@@ -41,59 +42,72 @@ const end = 1<<64 - 1
 // Reach returns what applying a checkpoint may change; call it before Apply. The result is empty for a checkpoint that
 // is already stored or doesn't fit the chain.
 func (a *Authority) Reach(c *Checkpoint) Reach {
-	if a.said(c.At) != nil {
+	if a.pathTo(c.At).len() > 0 {
 		return Reach{}
 	}
 	prev, err := a.follows(c)
-	if err != nil {
+	if errors.Is(err, ErrOrder) || errors.Is(err, ErrTwoFaced) || errors.Is(err, ErrCheckpoint) || !a.succeeded(err) {
 		return Reach{}
 	}
-	now := &link{Checkpoint: c, prev: prev}
-	if len(a.chain) > 0 && c.At.Compare(a.Newest) < 0 {
-		return Reach{Heads: now.named()} // void from the start
-	}
-	parts := prev
-	for parts != nil && !a.leads(parts) {
-		parts = parts.prev
+	to := path{prev.valid, append(prev.void, &link{Checkpoint: c, number: prev.len()})}
+	if a.chain.len() > 0 && c.At.Compare(a.Newest) < 0 {
+		return Reach{Heads: a.named(c, to)} // void from the start
 	}
 	var r Reach
-	if parts == a.newest() {
+	if prev.valid == a.chain.len() {
 		r = a.reach(c)
-	} else {
-		r = a.when(parts).along(a.newest(), parts)
-		r.join(a.when(parts).along(now, parts))
-		r.Voids = true
+	} else if r, err = a.switching(to); !a.succeeded(err) {
+		return Reach{}
 	}
-	r.times(a, now)
+	firstMS := to.void[0].TimeMS
+	if to.valid > 0 {
+		firstMS = a.chain.timeMS(0)
+	}
+	r.times(a, c, firstMS)
 	return r
 }
 
-// named returns the logs that the checkpoint gives a floor, or that it or an earlier one of its hub epoch gives a head.
-func (l *link) named() []LogID {
+// named returns the logs that c gives a floor, or that a checkpoint of its hub epoch on the path to it gives a head.
+func (a *Authority) named(c *Checkpoint, to path) []LogID {
 	named := map[LogID]bool{}
-	for _, p := range l.Floor {
+	for _, p := range c.Floor {
 		named[p.Log] = true
 	}
-	for at := l; at != nil && at.At.Epoch == l.At.Epoch; at = at.prev {
-		for _, h := range at.Heads {
-			named[h.Log] = true
+	for _, l := range to.void {
+		for _, h := range l.Heads {
+			if l.At.Epoch == c.At.Epoch {
+				named[h.Log] = true
+			}
+		}
+	}
+	for log := range a.logs {
+		if _, ok := a.lastListing(log, to.valid, c.At.Epoch); ok {
+			named[log] = true
 		}
 	}
 	return slices.SortedFunc(maps.Keys(named), LogID.Compare)
 }
 
-// along returns which records the checkpoints after from and up to to may affect, taken together. a must be the state
-// as of from, and is modified.
-func (a *Authority) along(to, from *link) (r Reach) {
-	var path []*link
-	for ; to != from; to = to.prev {
-		path = append(path, to)
+// switching returns which records may be affected when a path becomes the chain: by the checkpoints that become void,
+// and by those that become valid.
+func (a *Authority) switching(to path) (Reach, error) {
+	voided, err := a.loadFrom(to.valid)
+	if err != nil {
+		return Reach{}, err
 	}
-	for _, l := range slices.Backward(path) {
-		r.join(a.reach(l.Checkpoint))
-		a.take(l)
+	common, err := a.prefix(to.valid)
+	if err != nil {
+		return Reach{}, err
 	}
-	return r
+	r := Reach{Voids: true}
+	for _, branch := range [][]*link{voided, to.void} {
+		then := common.Clone()
+		for _, l := range branch {
+			r.join(then.reach(l.Checkpoint))
+			then.take(l)
+		}
+	}
+	return r, nil
 }
 
 func (r *Reach) join(s Reach) {
@@ -102,20 +116,17 @@ func (r *Reach) join(s Reach) {
 }
 
 // times sets r.UnwitnessedMS and r.BeforeMS: the timestamps whose writes may sort differently after checkpoint now.
-func (r *Reach) times(a *Authority, now *link) {
-	first := now
-	for first.prev != nil {
-		first = first.prev
-	}
+// firstMS is the time of the first checkpoint that leads to it.
+func (r *Reach) times(a *Authority, now *Checkpoint, firstMS int64) {
 	switch {
-	case len(a.chain) == 0: // the first checkpoint introduces the time limits
+	case a.chain.len() == 0: // the first checkpoint introduces the time limits
 		r.UnwitnessedMS = [2]int64{now.TimeMS + MaxClaimAhead, maxMillis}
-		r.BeforeMS = first.TimeMS - MaxClaimBehind
+		r.BeforeMS = firstMS - MaxClaimBehind
 	case now.TimeMS != a.TimeMS:
 		r.UnwitnessedMS = [2]int64{min(a.TimeMS, now.TimeMS) + MaxClaimAhead, max(a.TimeMS, now.TimeMS) + MaxClaimAhead}
 	}
-	if len(a.chain) > 0 && first.TimeMS != a.chain[0].TimeMS {
-		r.BeforeMS = max(first.TimeMS, a.chain[0].TimeMS) - MaxClaimBehind
+	if a.chain.len() > 0 && firstMS != a.chain.timeMS(0) {
+		r.BeforeMS = max(firstMS, a.chain.timeMS(0)) - MaxClaimBehind
 	}
 }
 
@@ -123,7 +134,7 @@ func (r *Reach) times(a *Authority, now *link) {
 func (a *Authority) reach(c *Checkpoint) Reach {
 	r := Reach{Cited: []Cite{c.At}}
 	for _, h := range c.Heads {
-		if from := a.coveredTo(h.Log) + 1; from <= h.Seq {
+		if from := a.logs[h.Log].last().covered + 1; from <= h.Seq {
 			r.Writes = append(r.Writes, Range{h.Log, from, h.Seq})
 		}
 		r.Heads = append(r.Heads, h.Log)
@@ -132,7 +143,7 @@ func (a *Authority) reach(c *Checkpoint) Reach {
 		r.Heads = append(r.Heads, p.Log)
 	}
 	for _, w := range c.Witnesses {
-		r.Writes = append(r.Writes, Range{w.Log, lastWitness(a.witnesses[w.Log]).Seq + 1, w.Seq})
+		r.Writes = append(r.Writes, Range{w.Log, a.lastWitness(w.Log).Seq + 1, w.Seq})
 	}
 	for _, cut := range c.Cuts {
 		for _, p := range cut.Logs {

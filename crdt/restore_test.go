@@ -356,7 +356,7 @@ func leavePins(s *saga, o *office, d *desk) {
 	}
 	a := o.after(o.all[i])
 	e.Pins = slices.DeleteFunc(slices.Clone(e.Pins), func(p Pin) bool {
-		head, ok := a.headAt(p.Log, a.said(e.Cites))
+		head, ok := a.headAt(p.Log, a.pathTo(e.Cites))
 		return ok && head.Seq >= p.Seq
 	})
 }
@@ -370,7 +370,7 @@ func (s *saga) decision(a *Authority) func(*Checkpoint) {
 	return func(c *Checkpoint) {
 		c.TimeMS = max(c.TimeMS, a.TimeMS)
 		switch {
-		case what <= 1 && seq > lastWitness(a.witnesses[d.log]).Seq:
+		case what <= 1 && seq > a.lastWitness(d.log).Seq:
 			witness(d.log, seq, c.TimeMS)(c)
 		case what <= 3 && n > 0:
 			head, ok := a.Head(d.log)

@@ -140,7 +140,7 @@ func (s *saga) sign() {
 		case 6:
 			c.Heads = []Pin{pinAt(log, log.log, n)}
 		case 0, 1:
-			if last := lastWitness(s.hub.authority.witnesses[log.log]); n > last.Seq {
+			if last := s.hub.authority.lastWitness(log.log); n > last.Seq {
 				witness(log.log, n, s.now)(c)
 			}
 		case 2:

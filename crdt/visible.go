@@ -111,7 +111,7 @@ func (rd Reader) dropBuilt(all []Write, hidden []Hidden) []Hidden {
 	}
 	for i := 0; i < len(down); i++ {
 		for _, w := range without(all, hidden) {
-			if Covers(rd.over(w), down[i].at) && rd.Authority.cited(w.Pos(), w.Cite).Compare(down[i].by) < 0 {
+			if Covers(rd.over(w), down[i].at) && rd.Authority.citedBy(w).Compare(down[i].by) < 0 {
 				hidden = append(hidden, Hidden{Write: w, Why: BuiltOnOne})
 				down = append(down, fallen{w.Pos(), down[i].by})
 			}

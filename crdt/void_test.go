@@ -63,10 +63,11 @@ func TestPinningBeforeWhatCoversTheEntry(t *testing.T) {
 	lost := o.sign(c2, false, aTime, func(c *Checkpoint) { c.Heads = []Pin{{b, 2, Hash{2}}} })
 	n := o.sign(c2, true, aTime, nil)
 	for _, cs := range [][]*Checkpoint{{c1, c2, lost}, {c1, c2, lost, n}} {
-		if l := fold(t, cs...).pinning(Pos{a, 1}, lost.At); l == nil || l.At != c1.At {
+		all := fold(t, cs...)
+		if l := all.endOf(all.pinning(Pos{a, 1}, lost.At)); l != c1.At {
 			t.Errorf("of %d checkpoints: %v", len(cs), l)
 		}
-		if l := fold(t, cs...).pinning(Pos{a, 2}, lost.At); l == nil || l.At != lost.At {
+		if l := all.endOf(all.pinning(Pos{a, 2}, lost.At)); l != lost.At {
 			t.Errorf("not covered, of %d checkpoints: %v", len(cs), l)
 		}
 	}

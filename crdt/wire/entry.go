@@ -110,10 +110,7 @@ func EncodeEntry(e *crdt.Entry) ([]byte, error) {
 	if err := body.validClasses(); err != nil {
 		return nil, err
 	}
-	b, err := Marshal(wireEntry{Format: Format, Keys: keys, Body: body})
-	if err != nil {
-		return nil, err
-	}
+	b := (&wireEntry{Format: Format, Keys: keys, Body: body}).marshal()
 	if limit := sizeLimit(e); len(b) > limit {
 		return nil, fmt.Errorf("%w: %d bytes; at most %d", crdt.ErrTooLarge, len(b), limit)
 	}
@@ -228,7 +225,11 @@ func bodyOf(e *crdt.Entry, what func(*crdt.Entry, int) []byte) (wireBody, error)
 
 // continuesRecord reports whether an operation names the same record as the one before it, as most do.
 func continuesRecord(e *crdt.Entry, i int) bool {
-	return i > 0 && recordNameOf(&e.Ops[i]) == recordNameOf(&e.Ops[i-1])
+	if i == 0 {
+		return false
+	}
+	a, b := &e.Ops[i], &e.Ops[i-1]
+	return a.Record == b.Record && a.Made == b.Made && a.Collection == b.Collection
 }
 
 // recordName is what an operation says of its record (collection, Ref and Op.Made): a row of an entry's record table.
@@ -286,7 +287,7 @@ func namedLogs(e *crdt.Entry) map[crdt.LogID]bool {
 // DecodeEntry accepts exactly what EncodeEntry writes: the canonical encoding of a valid entry.
 func DecodeEntry(b []byte) (*crdt.Entry, error) {
 	var w wireEntry
-	if err := Unmarshal(b, MaxErased, &w); err != nil {
+	if err := w.unmarshal(b); err != nil {
 		return nil, fmt.Errorf("entry: %w", err)
 	}
 	if err := checkFormat(w.Format); err != nil {
@@ -429,11 +430,7 @@ func Hash(e *crdt.Entry) (crdt.Hash, error) {
 	if err != nil {
 		return crdt.Hash{}, err
 	}
-	b, err := Marshal(body)
-	if err != nil {
-		return crdt.Hash{}, err
-	}
-	return tagged("vungxa entry 1", b), nil
+	return tagged("vungxa entry 1", body.marshal()), nil
 }
 
 // ChainHash is like Hash, for an entry in carried form. Invalid bytes get a hash that no entry can have.

@@ -40,12 +40,12 @@ func derive(key []byte, parts ...[]byte) crdt.Key {
 // keyed returns HMAC-SHA256 (RFC 2104) under a key of at most 64 bytes. Hashing an entry takes two for each operation,
 // each under another key, and crypto/hmac would spend more time on allocating its state than on hashing.
 func keyed(key []byte, parts ...[]byte) crdt.Hash {
-	const innerPad, outerPad = 0x36, 0x5c
+	const innerPad, outerPad = 0x3636363636363636, 0x5c5c5c5c5c5c5c5c
 	var buffer [4 * sha256.BlockSize]byte
-	padded := func(pad byte) []byte {
+	padded := func(pad uint64) []byte {
 		block := buffer[:sha256.BlockSize]
-		for i := range block {
-			block[i] = pad
+		for i := 0; i < len(block); i += 8 {
+			binary.LittleEndian.PutUint64(block[i:], pad)
 		}
 		subtle.XORBytes(block, block, key)
 		return block

@@ -3,58 +3,13 @@ package wire
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
-
-	"github.com/fxamacker/cbor/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 )
 
 // MaxRecord is the largest size of an encoded record, in bytes.
 const MaxRecord = 1<<20 - 1
-
-// wireRecord is a record as a store keeps it. Cells are sorted by field, those of
-// one set by element; logs and officers are sorted, each once.
-type wireRecord struct {
-	_          struct{} `cbor:",toarray"`
-	Format     uint
-	Scope      string
-	Collection string
-	Record     cbor.RawMessage
-	Logs       []logName
-	Officers   []string
-	Cells      []wireCell
-}
-
-type wireCell struct {
-	_       struct{} `cbor:",toarray"`
-	Field   uint32
-	Elem    []byte // a set's element; empty for an assignment
-	Writes  []wireWrite
-	Over    []wirePos
-	Pending []wireClaim
-}
-
-type wireWrite struct {
-	_       struct{} `cbor:",toarray"`
-	Dot     wireDot
-	Stamp   uint64
-	Officer uint
-	Epoch   uint64
-	Cite    wireCite
-	Over    []wirePos
-	Value   []byte
-}
-
-type wireClaim struct {
-	_    struct{} `cbor:",toarray"`
-	By   wireDot
-	Over wirePos
-	Seq  uint64 // of the pin; 0: none
-	Hash []byte // of the pin; empty: none
-	Cite wireCite
-}
 
 // recordTables hold the logs and officers that a record's cells refer to by index.
 type recordTables struct {
@@ -70,10 +25,16 @@ type namedCell struct {
 	crdt.Cell
 }
 
+// cellsOf returns a record's cells sorted by field, and those of one set by element.
 func cellsOf(r *crdt.Record) []namedCell {
-	var cells []namedCell
-	for field, c := range r.Cells {
-		cells = append(cells, namedCell{field, "", c})
+	// Numbers are sorted much faster than cells, which leaves little to do for the last sort.
+	fields, cells := make([]uint32, 0, usualLength), make([]namedCell, 0, len(r.Cells)+len(r.Sets))
+	for field := range r.Cells {
+		fields = append(fields, field)
+	}
+	slices.Sort(fields)
+	for _, field := range fields {
+		cells = append(cells, namedCell{field, "", r.Cells[field]})
 	}
 	for field, set := range r.Sets {
 		for elem, c := range set {
@@ -94,162 +55,202 @@ func EncodeRecord(r *crdt.Record) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	w := wireRecord{
-		Format: Format, Scope: string(r.Scope), Collection: r.Collection, Record: ref,
-		Logs: t.logs, Officers: t.officers, Cells: make([]wireCell, len(cells)),
+	e := &encoder{out: make([]byte, 0, 128+48*len(cells))}
+	e.array(7)
+	e.uint(Format)
+	e.text(string(r.Scope))
+	e.text(r.Collection)
+	e.raw(ref)
+	e.logNames(t.logs)
+	e.array(len(t.officers))
+	for _, officer := range t.officers {
+		e.text(officer)
 	}
-	for i, c := range cells {
-		w.Cells[i] = t.encodeCell(c)
+	e.array(len(cells))
+	for i := range cells {
+		t.encodeCell(e, &cells[i])
 	}
-	b, err := marshalItem(w, MaxRecord)
+	switch {
+	case len(e.out) > MaxRecord:
+		err = fmt.Errorf("%w: %d bytes; at most %d", ErrFormat, len(e.out), MaxRecord)
+	case e.unreadable:
+		err = CheckValue(e.out)
+	}
 	if err != nil {
 		return nil, fmt.Errorf("record %v of %s: %w", r.Ref.ID(), r.Collection, err)
 	}
-	return b, nil
+	return e.out, nil
 }
 
+// tablesOf returns the logs and officers that a record names, sorted, each once.
 func tablesOf(r *crdt.Record, cells []namedCell) recordTables {
-	logs, officers := map[crdt.LogID]bool{}, map[string]bool{}
+	var logs logTable
+	var officers []string
+	add := func(l crdt.LogID) { logs = appendUnlessLast(logs, nameOf(l)) }
 	if !r.Ref.ByKey() {
-		logs[r.Ref.Dot.Log] = true
+		add(r.Ref.Dot.Log)
 	}
 	over := func(ps []crdt.Pos) {
 		for _, p := range ps {
-			logs[p.Log] = true
+			add(p.Log)
 		}
 	}
 	for _, c := range cells {
 		over(c.Over)
 		for _, w := range c.Writes {
-			logs[w.Dot.Log], officers[w.Officer] = true, true
+			officers = appendUnlessLast(officers, w.Officer)
+			add(w.Dot.Log)
 			over(w.Over)
 		}
 		for _, p := range c.Pending {
-			logs[p.By.Log], logs[p.Over.Log] = true, true
+			add(p.By.Log)
+			add(p.Over.Log)
 		}
 	}
-	return recordTables{r.Scope, newLogTable(logs), slices.Sorted(maps.Keys(officers))}
+	slices.SortFunc(logs, compareNames)
+	slices.Sort(officers)
+	return recordTables{r.Scope, slices.Compact(logs), slices.Compact(officers)}
 }
 
-func (t recordTables) encodeCell(c namedCell) wireCell {
-	w := wireCell{
-		Field: c.field, Elem: []byte(c.elem), Over: encodeOver(c.Over, t.logs),
-		Writes: make([]wireWrite, len(c.Writes)), Pending: make([]wireClaim, len(c.Pending)),
+func appendUnlessLast[T comparable](list []T, v T) []T {
+	if len(list) > 0 && list[len(list)-1] == v {
+		return list
 	}
-	for i, x := range c.Writes {
-		officer, _ := slices.BinarySearch(t.officers, x.Officer)
-		w.Writes[i] = wireWrite{
-			Dot: t.dot(x.Dot), Stamp: uint64(x.Stamp), Officer: uint(officer), Epoch: x.Epoch,
-			Cite: wireCite{Epoch: x.Cite.Epoch, Index: x.Cite.Index}, Over: encodeOver(x.Over, t.logs), Value: x.Value,
-		}
-	}
-	for i, p := range c.Pending {
-		w.Pending[i] = wireClaim{
-			By: t.dot(p.By), Over: wirePos{Log: t.logs.place(p.Over.Log), Seq: p.Over.Seq}, Seq: p.Pin.Seq,
-			Cite: wireCite{Epoch: p.Cite.Epoch, Index: p.Cite.Index},
-		}
-		if p.Pin.Hash != (crdt.Hash{}) {
-			w.Pending[i].Hash = p.Pin.Hash[:]
-		}
-	}
-	return w
+	return append(list, v)
 }
 
-func (t recordTables) dot(d crdt.Dot) wireDot {
-	return wireDot{Log: t.logs.place(d.Log), Seq: d.Seq, Index: d.Index}
+func (t *recordTables) encodeCell(e *encoder, c *namedCell) {
+	dot := func(d crdt.Dot) { e.uints(uint64(t.logs.place(d.Log)), d.Seq, uint64(d.Index)) }
+	e.array(5)
+	e.uint(uint64(c.field))
+	e.bytes([]byte(c.elem))
+	e.array(len(c.Writes))
+	for _, w := range c.Writes {
+		officer, _ := slices.BinarySearch(t.officers, w.Officer)
+		e.array(7)
+		dot(w.Dot)
+		e.uint(uint64(w.Stamp))
+		e.uint(uint64(officer))
+		e.uint(w.Epoch)
+		e.uints(w.Cite.Epoch, w.Cite.Index)
+		e.positions(encodeOver(w.Over, t.logs))
+		e.bytes(w.Value)
+	}
+	e.positions(encodeOver(c.Over, t.logs))
+	e.array(len(c.Pending))
+	for _, p := range c.Pending {
+		e.array(5)
+		dot(p.By)
+		e.uints(uint64(t.logs.place(p.Over.Log)), p.Over.Seq)
+		e.uint(p.Pin.Seq)
+		if p.Pin.Hash == (crdt.Hash{}) {
+			e.bytes(nil)
+		} else {
+			e.bytes(p.Pin.Hash[:])
+		}
+		e.uints(p.Cite.Epoch, p.Cite.Index)
+	}
 }
 
 // DecodeRecord decodes a record that EncodeRecord wrote. Its input comes from the local store, so it checks the form
-// but not that the encoding is canonical.
+// but not the order of the tables and cells.
 func DecodeRecord(b []byte) (*crdt.Record, error) {
-	var w wireRecord
-	if len(b) > MaxRecord {
-		return nil, fmt.Errorf("record: %w: %d bytes; at most %d", ErrFormat, len(b), MaxRecord)
-	}
-	if err := decMode.Unmarshal(b, &w); err != nil {
-		return nil, fmt.Errorf("record: %w: %w", ErrFormat, err)
-	}
-	if err := checkFormat(w.Format); err != nil {
-		return nil, fmt.Errorf("record: %w", err)
-	}
-	t := recordTables{crdt.Scope(w.Scope), w.Logs, w.Officers}
-	ref, err := decodeRef(w.Record, t.logs, t.scope)
-	if err != nil {
-		return nil, fmt.Errorf("record: %w", err)
-	}
-	r := crdt.NewRecord(t.scope, w.Collection, ref)
-	for i := range w.Cells {
-		wc := &w.Cells[i]
-		cell, err := t.decodeCell(wc)
-		if err != nil {
-			return nil, fmt.Errorf("record: field %d: %w", wc.Field, err)
-		}
-		if len(wc.Elem) == 0 {
-			r.Cells[wc.Field] = cell
+	d := recordDecoder{decoder: newDecoder(b, MaxRecord)}
+	var format uint
+	d.tuple(7)
+	readUint(d.decoder, &format)
+	d.check(checkFormat(format))
+	r := &crdt.Record{Scope: crdt.Scope(d.text()), Collection: d.text(), Sets: map[uint32]map[string]crdt.Cell{}}
+	name := d.raw()
+	d.recordTables = recordTables{r.Scope, readList(d.decoder, d.logName), readList(d.decoder, d.text)}
+	ref, err := decodeRef(name, d.logs, d.scope)
+	d.check(err)
+	cells := d.length()
+	r.Ref, r.Cells = ref, make(map[uint32]crdt.Cell, min(cells, usualLength))
+	for ; cells > 0 && d.err == nil; cells-- {
+		c := d.cell()
+		if c.elem == "" {
+			r.Cells[c.field] = c.Cell
 			continue
 		}
-		if r.Sets[wc.Field] == nil {
-			r.Sets[wc.Field] = map[string]crdt.Cell{}
+		if r.Sets[c.field] == nil {
+			r.Sets[c.field] = map[string]crdt.Cell{}
 		}
-		r.Sets[wc.Field][string(wc.Elem)] = cell
+		r.Sets[c.field][c.elem] = c.Cell
+	}
+	if err := d.end(); err != nil {
+		return nil, fmt.Errorf("record: %w", err)
 	}
 	return r, nil
 }
 
-func (t recordTables) decodeCell(wc *wireCell) (cell crdt.Cell, err error) {
-	if cell.Over, err = decodeOver(wc.Over, t.logs, t.scope); err != nil {
-		return cell, err
-	}
-	for i := range wc.Writes {
-		w, err := t.decodeWrite(&wc.Writes[i])
-		if err != nil {
-			return cell, err
-		}
-		cell.Writes = append(cell.Writes, w)
-	}
-	for i := range wc.Pending {
-		p, err := t.decodeClaim(&wc.Pending[i])
-		if err != nil {
-			return cell, err
-		}
-		cell.Pending = append(cell.Pending, p)
-	}
-	return cell, nil
+// recordDecoder reads the cells of a record, once it has the record's tables.
+type recordDecoder struct {
+	*decoder
+	recordTables
 }
 
-func (t recordTables) decodeWrite(x *wireWrite) (w crdt.Write, err error) {
-	if x.Officer >= uint(len(t.officers)) {
-		return w, fmt.Errorf("%w: officer %d of a table of %d", ErrFormat, x.Officer, len(t.officers))
-	}
-	w = crdt.Write{
-		Stamp: crdt.Stamp(x.Stamp), Officer: t.officers[x.Officer], Epoch: x.Epoch,
-		Cite: crdt.Cite{Epoch: x.Cite.Epoch, Index: x.Cite.Index}, Value: x.Value,
-	}
-	if w.Dot, err = t.dotOf(x.Dot); err != nil {
-		return w, err
-	}
-	w.Over, err = decodeOver(x.Over, t.logs, t.scope)
-	return w, err
+func (d *recordDecoder) cell() (c namedCell) {
+	d.tuple(5)
+	readUint(d.decoder, &c.field)
+	c.elem = string(d.bytes())
+	c.Writes, c.Over, c.Pending = readList(d.decoder, d.write), readList(d.decoder, d.pos), readList(d.decoder, d.claim)
+	return c
 }
 
-func (t recordTables) decodeClaim(x *wireClaim) (c crdt.Claim, err error) {
-	c = crdt.Claim{Pin: crdt.Head{Seq: x.Seq}, Cite: crdt.Cite{Epoch: x.Cite.Epoch, Index: x.Cite.Index}}
-	switch len(x.Hash) {
-	case 0:
-	case len(c.Pin.Hash):
-		c.Pin.Hash = crdt.Hash(x.Hash)
-	default:
-		return c, fmt.Errorf("%w: a pin's hash of %d bytes", ErrFormat, len(x.Hash))
+func (d *recordDecoder) write() (w crdt.Write) {
+	d.tuple(7)
+	w.Dot = d.dot()
+	readUint(d.decoder, &w.Stamp)
+	var officer uint
+	if readUint(d.decoder, &officer); officer >= uint(len(d.officers)) {
+		d.fail("an officer beyond the table")
+		return w
 	}
-	if c.By, err = t.dotOf(x.By); err != nil {
-		return c, err
-	}
-	c.Over.Seq = x.Over.Seq
-	c.Over.Log, err = t.logs.log(x.Over.Log, t.scope)
-	return c, err
+	readUint(d.decoder, &w.Epoch)
+	w.Officer, w.Cite, w.Over, w.Value = d.officers[officer], d.cite(), readList(d.decoder, d.pos), d.bytes()
+	return w
 }
 
-func (t recordTables) dotOf(w wireDot) (crdt.Dot, error) {
-	log, err := t.logs.log(w.Log, t.scope)
-	return crdt.Dot{Log: log, Seq: w.Seq, Index: w.Index}, err
+func (d *recordDecoder) claim() (c crdt.Claim) {
+	d.tuple(5)
+	c.By, c.Over = d.dot(), d.pos()
+	readUint(d.decoder, &c.Pin.Seq)
+	if hash := d.bytes(); len(hash) == len(c.Pin.Hash) {
+		c.Pin.Hash = crdt.Hash(hash)
+	} else if len(hash) > 0 {
+		d.fail("a pin's hash of the wrong length")
+	}
+	c.Cite = d.cite()
+	return c
+}
+
+func (d *recordDecoder) log() crdt.LogID {
+	var index uint
+	readUint(d.decoder, &index)
+	log, err := d.logs.log(index, d.scope)
+	d.check(err)
+	return log
+}
+
+func (d *recordDecoder) dot() (dot crdt.Dot) {
+	d.tuple(3)
+	dot.Log = d.log()
+	readUint(d.decoder, &dot.Seq)
+	readUint(d.decoder, &dot.Index)
+	return dot
+}
+
+func (d *recordDecoder) pos() (p crdt.Pos) {
+	d.tuple(2)
+	p.Log = d.log()
+	readUint(d.decoder, &p.Seq)
+	return p
+}
+
+func (d *recordDecoder) cite() (c crdt.Cite) {
+	d.tuple(2)
+	readUint(d.decoder, &c.Epoch)
+	readUint(d.decoder, &c.Index)
+	return c
 }

@@ -299,19 +299,21 @@ func dayFrom(ms uint64, stamp crdt.Stamp) (days int64, near bool) {
 }
 
 // head encodes the head of a CBOR item, its major type and its argument n (a value or length), in the shortest form.
-func head(major byte, n uint64) []byte {
+func head(major byte, n uint64) []byte { return appendHead(make([]byte, 0, 9), major, n) }
+
+func appendHead(b []byte, major byte, n uint64) []byte {
 	major <<= 5
 	switch {
 	case n < 24:
-		return []byte{major | byte(n)}
+		return append(b, major|byte(n))
 	case n < 1<<8:
-		return []byte{major | 24, byte(n)}
+		return append(b, major|24, byte(n))
 	case n < 1<<16:
-		return binary.BigEndian.AppendUint16([]byte{major | 25}, uint16(n))
+		return binary.BigEndian.AppendUint16(append(b, major|25), uint16(n))
 	case n < 1<<32:
-		return binary.BigEndian.AppendUint32([]byte{major | 26}, uint32(n))
+		return binary.BigEndian.AppendUint32(append(b, major|26), uint32(n))
 	}
-	return binary.BigEndian.AppendUint64([]byte{major | 27}, n)
+	return binary.BigEndian.AppendUint64(append(b, major|27), n)
 }
 
 // cutHead parses the head of a CBOR item, and returns its major type, its argument and the bytes after the head.

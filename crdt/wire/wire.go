@@ -74,6 +74,11 @@ func Unmarshal(b []byte, limit int, v any) error {
 	if len(b) > limit {
 		return fmt.Errorf("%w: %d bytes; at most %d", ErrFormat, len(b), limit)
 	}
+	if into, ok := v.(*any); ok && *into == nil {
+		if *into = plainValue(b); *into != nil {
+			return nil
+		}
+	}
 	if err := decMode.Unmarshal(b, v); err != nil {
 		return fmt.Errorf("%w: %w", ErrFormat, err)
 	}

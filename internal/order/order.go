@@ -14,14 +14,14 @@ import (
 // Sort sorts items in ascending order, as slices.SortFunc does.
 func Sort[T any](items []T, compare func(a, b T) int) {
 	if len(items) > 1 {
-		sort.Sort(&sorter[T]{items, compare})
+		sort.Sort(sorterOf(items, compare))
 	}
 }
 
 // Stable sorts items in ascending order, and keeps equal items in their original order.
 func Stable[T any](items []T, compare func(a, b T) int) {
 	if len(items) > 1 {
-		sort.Stable(&sorter[T]{items, compare})
+		sort.Stable(sorterOf(items, compare))
 	}
 }
 
@@ -32,11 +32,21 @@ func Sorted[T any](sequence iter.Seq[T], compare func(a, b T) int) []T {
 	return items
 }
 
-type sorter[T any] struct {
-	items   []T
-	compare func(a, b T) int
+// sorter isn't generic, because a generic type would have methods and a type descriptor for every element type.
+type sorter struct {
+	length int
+	less   func(i, j int) bool
+	swap   func(i, j int)
 }
 
-func (s *sorter[T]) Len() int           { return len(s.items) }
-func (s *sorter[T]) Less(i, j int) bool { return s.compare(s.items[i], s.items[j]) < 0 }
-func (s *sorter[T]) Swap(i, j int)      { s.items[i], s.items[j] = s.items[j], s.items[i] }
+func sorterOf[T any](items []T, compare func(a, b T) int) *sorter {
+	return &sorter{
+		length: len(items),
+		less:   func(i, j int) bool { return compare(items[i], items[j]) < 0 },
+		swap:   func(i, j int) { items[i], items[j] = items[j], items[i] },
+	}
+}
+
+func (s *sorter) Len() int           { return s.length }
+func (s *sorter) Less(i, j int) bool { return s.less(i, j) }
+func (s *sorter) Swap(i, j int)      { s.swap(i, j) }
