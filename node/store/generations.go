@@ -54,11 +54,20 @@ const metaGenerations = "generations"
 
 // Generations returns which generations are current, being built and to be dropped.
 func (t *Tx) Generations() (Generations, error) {
-	b, err := t.Meta(metaGenerations)
-	if err != nil {
-		return Generations{}, err
+	if t.does.generations == nil {
+		b, err := t.Meta(metaGenerations)
+		if err != nil {
+			return Generations{}, err
+		}
+		g, err := decodeGenerations(b)
+		if err != nil {
+			return g, err
+		}
+		t.does.generations = &g
 	}
-	return decodeGenerations(b)
+	g := *t.does.generations
+	g.Drop, g.Build.At = slices.Clone(g.Drop), bytes.Clone(g.Build.At)
+	return g, nil
 }
 
 func decodeGenerations(b []byte) (Generations, error) {
@@ -106,7 +115,7 @@ func (t *Tx) generation() (pair, error) {
 
 func (t *Tx) recordsKey(rest []byte) ([]byte, error) {
 	p, err := t.generation()
-	return append(numberKey(keyRecord, p.records), rest...), err
+	return slices.Concat(numberKey(keyRecord, p.records), rest), err
 }
 
 func (t *Tx) rowKey(rest []byte) ([]byte, error) {
@@ -186,32 +195,46 @@ func (t *Tx) ScanRows(s Scan, f func(row []byte) (bool, error)) error {
 	return t.Scan(s, func(k, _ []byte) (bool, error) { return f(k[generationKey:]) })
 }
 
+// indexItems are the named values of the index that one transaction has written, by key. The next one changes most of
+// them again, and Badger would look for each in every level.
+type indexItems map[string][]byte
+
 // IndexItem returns a named value that is stored and dropped with the index's generation, such as a count of records,
 // or nil if there is none. The name must not be a collection's.
 func (t *Tx) IndexItem(name string) ([]byte, error) {
-	k, err := t.rowKey(itemRow(name))
+	k, err := t.itemKey(name)
 	if err != nil {
 		return nil, err
+	}
+	if value, ok := t.does.lastItems[string(k)]; ok {
+		return bytes.Clone(value), nil
 	}
 	return t.Get(k)
 }
 
 // PutIndexItem stores a named value with the index (see IndexItem); nil removes it.
 func (t *Tx) PutIndexItem(name string, value []byte) error {
-	k, err := t.rowKey(itemRow(name))
+	k, err := t.itemKey(name)
 	if err != nil {
 		return err
 	}
 	if value == nil {
 		return t.Delete(k)
 	}
-	return t.Put(k, value)
+	if err := t.Put(k, value); err != nil {
+		return err
+	}
+	if t.does.items == nil {
+		t.does.items = make(indexItems, len(t.does.lastItems))
+	}
+	t.does.items[string(k)] = bytes.Clone(value)
+	return nil
 }
 
 // IndexItems calls f with the items of the index whose names begin with prefix, in order.
 // The name is f's only until it returns.
 func (t *Tx) IndexItems(prefix string, f func(name, value []byte) error) error {
-	k, err := t.rowKey(itemRow(prefix))
+	k, err := t.itemKey(prefix)
 	if err != nil {
 		return err
 	}
@@ -220,8 +243,10 @@ func (t *Tx) IndexItems(prefix string, f func(name, value []byte) error) error {
 	})
 }
 
-// itemRow returns the key of a named value of the index. It sorts before all rows: no collection's name is empty.
-func itemRow(name string) []byte { return append([]byte{0}, name...) }
+// itemKey returns the key of a named value of the index. It sorts before all rows: no collection's name is empty.
+func (t *Tx) itemKey(name string) ([]byte, error) {
+	return t.rowKey(append(make([]byte, 1, 128), name...)) // A usual name stays on the stack.
+}
 
 // IsItem reports whether a key from ScanRows is that of a named value (see IndexItem) rather than an index row.
 func IsItem(row []byte) bool { return len(row) > 0 && row[0] == 0 }

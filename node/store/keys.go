@@ -79,6 +79,14 @@ func (t *Tx) ScanLocals(kind string, reverse bool, f func(name string, value []b
 	})
 }
 
+// LocalsAfter is like Locals, but begins after a name, and stops when f returns false.
+func (t *Tx) LocalsAfter(kind, after string, f func(name string, value []byte) (bool, error)) error {
+	prefix := localKey(kind, "")
+	return t.Scan(Scan{Prefix: prefix, After: localKey(kind, after), Values: true}, func(k, v []byte) (bool, error) {
+		return f(string(k[len(prefix):]), v)
+	})
+}
+
 func logNameKey(l crdt.LogID) []byte {
 	k := append([]byte{keyLogName}, l.Scope...)
 	k = append(k, 0, byte(l.Class))

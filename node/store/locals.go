@@ -44,6 +44,9 @@ var localKinds = map[string]LocalKind{
 	"erasure-rule":     {true, Kept, NoValues},
 	"floor":            {true, Kept, NoValues},
 
+	// What a start needs of the checkpoints. Without it, the node reads them all once.
+	"checkpoint-summary": {false, Dropped, NoValues},
+
 	// What the logs need beside their entries.
 	"salt":    {true, Kept, Obeys},
 	"late":    {true, Kept, NoValues},
@@ -65,6 +68,9 @@ var localKinds = map[string]LocalKind{
 
 	// How far the last purge went. Without it, the node purges again.
 	"erasure-purged": {false, Dropped, NoValues},
+
+	// How far a province has relayed documents. Without it, the relay looks at all of them again.
+	"dispatch": {false, Dropped, NoValues},
 
 	// What follows from the entries.
 	"ahead":        {true, Dropped, NoValues},

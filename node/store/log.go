@@ -61,7 +61,7 @@ func (t *Tx) logAt(number uint32) (Log, error) {
 
 func decodeLog(number uint32, b []byte) (Log, error) {
 	var s storedLog
-	if err := wire.Unmarshal(b, MaxValue, &s); err != nil {
+	if err := decodeOwn(b, &s); err != nil {
 		return Log{}, node.Errorf(node.Damaged, "Nhật ký số %d bị hỏng: %w", "log number %d is damaged: %w", number, err)
 	}
 	return Log{

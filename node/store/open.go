@@ -88,7 +88,7 @@ func openAs(dir string, opts Options) (*Store, error) {
 		files: newDigester(opts.Keys, purposeFile),
 	}
 	s.heads = &headsFile{
-		name: s.path(fileHeads), keys: opts.Keys, mac: newDigester(opts.Keys, purposeHeads), sync: (*os.File).Sync,
+		name: s.path(fileHeads), keys: opts.Keys, mac: newDigester(opts.Keys, purposeHeads), sync: syncData,
 		heads: map[crdt.LogID]crdt.Head{},
 	}
 	s.tablesOut = tablesWriter{name: s.path(fileTables), keys: opts.Keys}
@@ -160,6 +160,8 @@ func (s *Store) abandon() error {
 	return errors.Join(errs...)
 }
 
+// lock keeps other programs out of the store. Badger's own lock is not used: Badger releases it only by closing its
+// file, so a child process that is starting at that moment holds it on, and the store could not be reopened.
 func (s *Store) lock() error {
 	l := flock.New(s.path(fileLock))
 	held, err := l.TryLock()
@@ -167,17 +169,17 @@ func (s *Store) lock() error {
 		return fmt.Errorf("lock the store %s: %w", s.dir, err)
 	}
 	if !held {
-		return taken(s.dir, nil)
+		return taken(s.dir)
 	}
 	s.unlock = l.Unlock
 	return nil
 }
 
-func taken(dir string, err error) error {
+func taken(dir string) error {
 	dir = filepath.Dir(filepath.Clean(dir))
-	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Textf(
+	return node.Errorf(node.Unavailable,
 		"Một chương trình khác đang dùng thư mục %s. Hãy đóng nó trước, hoặc chọn thư mục khác.",
-		"another program is using the directory %s; close it first, or choose another directory", dir)}
+		"another program is using the directory %s; close it first, or choose another directory", dir)
 }
 
 // findGeneration reads CURRENT. It rewrites a damaged one if the heads file proves the keys right. Without one, the
@@ -307,7 +309,7 @@ func (s *Store) openBadger() (err error) {
 			err = openError(s.dir, fmt.Errorf("badger: %v", r))
 		}
 	}()
-	s.sizes = s.wantedSizes().fitting(s.gen)
+	s.sizes, s.lastItems = s.wantedSizes().fitting(s.gen), nil
 	s.manifest.sum = nil  // Badger may have shortened or replaced it, so all of it is read next.
 	s.merge.marks.Clear() // Badger may use the IDs of removed tables again.
 	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
@@ -335,9 +337,6 @@ func tryAgain(open func(badger.Options) (*badger.DB, error), o badger.Options) (
 }
 
 func openError(dir string, err error) error {
-	if strings.Contains(err.Error(), "Cannot acquire directory lock") {
-		return taken(dir, err)
-	}
 	if noBlock(err) {
 		return noRoomToOpen(dir, err)
 	}

@@ -33,6 +33,16 @@ func (s *Store) Purge() (removed []string, err error) { return s.PurgeContext(co
 
 // PurgeContext is like [Store.Purge]. The purge of a large store ends early with ctx, after the current compaction.
 func (s *Store) PurgeContext(ctx context.Context) (removed []string, err error) {
+	return s.purge(ctx, false)
+}
+
+// PurgeInBackground is like [Store.PurgeContext], but an office's store too is read and written meanwhile, unless it is
+// small or its disk lacks the room for that.
+func (s *Store) PurgeInBackground(ctx context.Context) (removed []string, err error) {
+	return s.purge(ctx, true)
+}
+
+func (s *Store) purge(ctx context.Context, inBackground bool) (removed []string, err error) {
 	s.merge.running.Lock()
 	defer s.merge.running.Unlock()
 	if err := s.readRest(ctx); err != nil {
@@ -40,8 +50,9 @@ func (s *Store) PurgeContext(ctx context.Context) (removed []string, err error) 
 	}
 	s.write.Lock()
 	removed, err = s.removeCopies()
+	online := s.Large() || inBackground && s.largest >= grownStore && s.roomToMerge() == nil
 	// Badger doesn't merge a lone level 0 while it runs, but a store that has no other level is merged in a moment.
-	online := s.Large() && slices.ContainsFunc(s.tables.Tables, func(t tableMark) bool { return t.Level > 0 })
+	online = online && slices.ContainsFunc(s.tables.Tables, func(t tableMark) bool { return t.Level > 0 })
 	if err == nil && online {
 		err = s.roomToMerge()
 	} else if err == nil {

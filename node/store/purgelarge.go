@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// This file purges a large store while it is read and written. DESIGN.md, "Purging erased values", has the steps.
+// This file purges a store while it is read and written. DESIGN.md, "Purging erased values", has the steps.
 
 // purgeRounds limits how often a purge starts over. One round is usual, and a second takes what the first has found.
 const purgeRounds = 20
@@ -116,8 +116,8 @@ func (s *Store) mergeLevels(ctx context.Context) (err error) {
 			return errPurgeOfDamaged
 		}
 		// The store can't be reopened without compactors during the merge, so the merge itself has to stop.
-		if room, err := s.space.ask(s.dir); err == nil && room.Free < largeLowWater {
-			return noRoomToMerge(room.Free, largeLowWater)
+		if room, err := s.space.ask(s.dir); err == nil && room.Free < s.space.low(room) {
+			return noRoomToMerge(room.Free, s.space.low(room))
 		}
 		return ctx.Err()
 	}

@@ -12,13 +12,13 @@ import (
 	"github.com/vungxa/vungxa/node"
 )
 
-// largeWithErased returns a store with a server's sizes. Erased text lies in its memory table, in its last level, and
-// beside its own deletion where no merge looks by itself.
-func largeWithErased(t *testing.T, room *Room) (s *Store, dir string) {
+// largeWithErased returns a server's large store, or an office's if serverMemory is 0. Erased text lies in its memory
+// table, in its last level, and beside its own deletion where no merge looks by itself.
+func largeWithErased(t *testing.T, serverMemory uint64, room *Room) (s *Store, dir string) {
 	t.Parallel()
 	dir = filepath.Join(t.TempDir(), "store")
 	opts := testOptions()
-	opts.ServerMemory, opts.Ballast = 4<<30, -1
+	opts.ServerMemory, opts.Ballast = serverMemory, -1
 	opts.Room = func(string) (Room, error) { return *room, nil }
 	s, err := Open(dir, opts)
 	if err != nil {
@@ -36,7 +36,7 @@ func largeWithErased(t *testing.T, room *Room) (s *Store, dir string) {
 	for _, value := range []string{erasedText, "không còn"} {
 		update(t, s, func(tx *Tx) error { return tx.PutMeta("text", []byte(value)) })
 	}
-	if !s.Large() || !bytes.Contains(versions(t, dir), []byte(erasedText)) {
+	if s.Large() != (serverMemory > 0) || !bytes.Contains(versions(t, dir), []byte(erasedText)) {
 		t.Fatal("the test shows nothing")
 	}
 	return s, dir
@@ -51,9 +51,27 @@ type atEachCheck struct {
 func (c atEachCheck) Err() error { return c.check() }
 
 func TestALargeStoreIsWrittenDuringItsPurge(t *testing.T) {
-	s, dir := largeWithErased(t, &Room{Free: 50 << 30, Total: 100 << 30})
+	s, dir := largeWithErased(t, 4<<30, &Room{Free: 50 << 30, Total: 100 << 30})
+	writeDuringPurge(t, s, dir, s.PurgeContext)
+}
+
+func TestAnOfficesStoreIsWrittenDuringItsPurge(t *testing.T) {
+	s, dir := largeWithErased(t, 0, &Room{Free: largeLowWater / 2, Total: 8 << 30})
+	writeDuringPurge(t, s, dir, s.PurgeInBackground)
+}
+
+func TestAnOfficeWithLittleRoomStillPurges(t *testing.T) {
+	room := &Room{Free: 1 << 30, Total: 8 << 30}
+	s, dir := largeWithErased(t, 0, room)
+	room.Free = room.low() + 1
+	if _, err := s.PurgeInBackground(t.Context()); err != nil || bytes.Contains(versions(t, dir), []byte(erasedText)) {
+		t.Errorf("an older version may still be there: %v", err)
+	}
+}
+
+func writeDuringPurge(t *testing.T, s *Store, dir string, purge func(context.Context) ([]string, error)) {
 	db, saves := s.db, 0
-	_, err := s.PurgeContext(atEachCheck{t.Context(), func() error {
+	_, err := purge(atEachCheck{t.Context(), func() error {
 		if s.merge.check.Load() != nil { // between two compactions
 			saves++
 			update(t, s, func(tx *Tx) error { return tx.PutMeta("saves", fmt.Append(nil, saves)) })
@@ -90,7 +108,7 @@ func TestALargeStoreIsWrittenDuringItsPurge(t *testing.T) {
 
 func TestALargePurgeStopsWithItsContextAndNeedsRoom(t *testing.T) {
 	room := &Room{Free: largeLowWater + 1, Total: 100 << 30}
-	s, _ := largeWithErased(t, room)
+	s, _ := largeWithErased(t, 4<<30, room)
 	if _, err := s.Purge(); node.CodeOf(err) != node.Unavailable {
 		t.Errorf("without room: %v", err)
 	}

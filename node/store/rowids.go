@@ -74,7 +74,7 @@ type rowIDs struct {
 	lock    sync.Mutex  // guards what follows, and the readers
 	pieces  []*rowPiece // in order; none lies in another
 	size    int         // ids in all of them
-	writing [][]byte    // rows, sorted, that a new reader may see or not
+	writing writtenRows // rows that a new reader may see or not
 	readers map[*idReader]bool
 	begun   uint64 // readers so far
 }
@@ -92,12 +92,18 @@ type rowPiece struct {
 	reader   uint64 // the last that used it
 }
 
+// writtenRows are the index rows of one commit. They are sorted only if a reader needs them, under the cache's lock.
+type writtenRows struct {
+	count  int
+	sorted func() [][]byte
+}
+
 // idReader is a read transaction's access to the cache of index rows' record ids. It is nil in a write transaction.
 type idReader struct {
 	*rowIDs
 	number uint64
-	missed [][][]byte // lists of rows, each sorted, that were written since it began
-	rows   int        // in all of missed
+	missed []writtenRows // the rows that were written since it began
+	rows   int           // in all of missed
 }
 
 // read registers a reader of the cache. Call it before the read transaction begins, and the reader's end after it.
@@ -120,17 +126,18 @@ func (r *idReader) end() {
 	delete(r.readers, r)
 }
 
-func (r *idReader) miss(rows [][]byte) {
-	if r.rows += len(rows); r.rows > maxMissed {
+func (r *idReader) miss(rows writtenRows) {
+	if r.rows += rows.count; r.rows > maxMissed {
 		r.missed = nil
-	} else if len(rows) > 0 {
+	} else if rows.count > 0 {
 		r.missed = append(r.missed, rows)
 	}
 }
 
 // current reports whether the reader sees the rows in [from, to) as they are now.
 func (r *idReader) current(from, to []byte) bool {
-	return r.rows <= maxMissed && !slices.ContainsFunc(r.missed, func(rows [][]byte) bool {
+	return r.rows <= maxMissed && !slices.ContainsFunc(r.missed, func(written writtenRows) bool {
+		rows := written.sorted()
 		i, _ := slices.BinarySearchFunc(rows, from, bytes.Compare)
 		return i < len(rows) && bytes.Compare(rows[i], to) < 0
 	})
@@ -220,12 +227,15 @@ func (r *rowIDs) drop(which func(*rowPiece) bool) {
 // write invalidates the cached ids of index rows that are being committed. Call it before they become visible, and call
 // written afterwards. If the commit's outcome is unknown, they count as being written from then on.
 func (r *rowIDs) write(rows [][]byte) {
-	slices.SortFunc(rows, bytes.Compare)
+	written := writtenRows{len(rows), sync.OnceValue(func() [][]byte {
+		slices.SortFunc(rows, bytes.Compare)
+		return rows
+	})}
 	r.lock.Lock()
 	defer r.lock.Unlock()
-	r.writing = rows
+	r.writing = written
 	for reader := range r.readers {
-		reader.miss(rows)
+		reader.miss(written)
 	}
 	changed := map[*rowPiece]bool{}
 	for _, row := range rows {
@@ -241,5 +251,5 @@ func (r *rowIDs) write(rows [][]byte) {
 func (r *rowIDs) written() {
 	r.lock.Lock()
 	defer r.lock.Unlock()
-	r.writing = nil
+	r.writing = writtenRows{}
 }

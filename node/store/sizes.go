@@ -131,6 +131,7 @@ func (z sizes) badgerOptions(dir string, key []byte, opts Options) badger.Option
 		WithEncryptionKey(key).
 		WithEncryptionKeyRotationDuration(math.MaxInt64). // see makeBadgerKey
 		WithMetricsEnabled(false).
+		WithBypassLockGuard(true).  // see Store.lock
 		WithDetectConflicts(false). // the engine has one writer
 		WithValueThreshold(valueThreshold).
 		WithValueLogFileSize(1 << 20). // nothing is in it

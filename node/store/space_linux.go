@@ -37,3 +37,9 @@ func uninterrupted(call func() error) error {
 		}
 	}
 }
+
+// syncData makes a file's content and length durable, but not its timestamps. After an overwrite, that spares the file
+// system a commit of its journal.
+func syncData(f *os.File) error {
+	return os.NewSyscallError("fdatasync", uninterrupted(func() error { return syscall.Fdatasync(int(f.Fd())) }))
+}

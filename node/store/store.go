@@ -49,7 +49,7 @@ type Store struct {
 
 	gate sync.RWMutex // readers share it; whoever has it alone may change db
 
-	write     sync.Mutex // held by whoever writes; guards journal, space, sizes, largest, first and ingested
+	write     sync.Mutex // held by whoever writes; guards journal, space, sizes, largest, first, ingested and lastItems
 	journal              // what the files beside Badger say
 	space     space
 	sizes     sizes           // that Badger is open with
@@ -57,6 +57,7 @@ type Store struct {
 	stirs     chan struct{}   // signals that Badger has compactors again
 	first     func(*Tx) error // writes before anything else is written; nil: nothing has to
 	ingested  int             // bytes written since memory was last looked at
+	lastItems indexItems      // of the last commit
 	recovered Recovered       // set by Open
 
 	state     sync.Mutex // guards what follows
@@ -136,6 +137,7 @@ func (s *Store) Update(f func(*Tx) error) error {
 	txn := s.db.NewTransaction(true)
 	defer txn.Discard()
 	tx := &Tx{store: s, txn: txn, does: &change{moved: map[crdt.LogID]crdt.Head{}, room: room}}
+	tx.does.lastItems = s.lastItems
 	if s.first != nil && room == nil && !s.distrusted() {
 		if err := s.first(tx); err != nil {
 			return refusal(err)
@@ -155,6 +157,7 @@ func (s *Store) Update(f func(*Tx) error) error {
 		return s.stop(err)
 	}
 	s.ids.written()
+	s.lastItems = tx.does.items
 	if room == nil {
 		s.first = nil
 	}
@@ -193,6 +196,10 @@ type change struct {
 	rows  [][]byte                 // keys of the index that were written
 	moved map[crdt.LogID]crdt.Head // logs whose heads changed
 	room  error                    // why nothing can be written now
+
+	generations *Generations // as the transaction has read them; nil if they have to be read
+	items       indexItems   // that it has written
+	lastItems   indexItems   // that the last commit wrote, and it hasn't; nil for a reader
 }
 
 // fits returns an error if the transaction would be too large for Badger with an office's settings. A server must not
@@ -202,6 +209,16 @@ func (t *Tx) fits() error {
 		return fmt.Errorf("write the store: %w", refusal(badger.ErrTxnTooBig))
 	}
 	return nil
+}
+
+// forget drops what is remembered of a key that is about to be written.
+func (c *change) forget(key []byte) {
+	if key[0] == keyMeta {
+		c.generations = nil
+	} else if key[0] == keyIndex && IsItem(key[min(len(key), generationKey):]) {
+		delete(c.items, string(key))
+		delete(c.lastItems, string(key))
+	}
 }
 
 func (c *change) row(key []byte) {
@@ -315,6 +332,7 @@ func (t *Tx) writes(key []byte) error {
 		return t.does.room
 	}
 	t.does.wrote = true
+	t.does.forget(key)
 	if t.store.distrusted() {
 		return node.Errorf(node.ReadOnly,
 			"Kho dữ liệu có chỗ hỏng chưa rõ đến đâu nên chỉ còn xem được. Hãy sửa kho bằng `vungxa repair`.",

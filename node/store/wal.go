@@ -39,7 +39,8 @@ type wal struct {
 	Len int64
 	sum hash.Hash
 
-	backed bool // it has its blocks
+	lastCommit int  // in bytes; the next one is probably as long
+	backed     bool // it has its blocks
 }
 
 func walName(dir string, id uint64) string {
@@ -70,12 +71,12 @@ func (w *wal) advance(dir string, buffer []byte) error {
 	}
 	defer f.Close() // nothing was written
 	for {
-		b, more, err := commits(f, w.Len, buffer)
+		b, more, err := commits(f, w.Len, min(len(buffer), w.lastCommit*5/4+4<<10), buffer)
 		if err != nil {
 			return fmt.Errorf("read the write-ahead log %d: %w", w.ID, err)
 		}
 		w.sum.Write(b) // a hash.Hash never fails
-		w.Len += int64(len(b))
+		w.Len, w.lastCommit = w.Len+int64(len(b)), len(b)
 		if !more {
 			return nil
 		}
@@ -83,9 +84,9 @@ func (w *wal) advance(dir string, buffer []byte) error {
 }
 
 // commits reads the next complete transactions of a write-ahead log from offset at, and reports whether more may
-// follow. The result uses buffer if that is long enough.
-func commits(r io.ReaderAt, at int64, buffer []byte) (b []byte, more bool, err error) {
-	for size := 32 << 10; ; size *= 4 {
+// follow. It tries size bytes first. The result uses buffer if that is long enough.
+func commits(r io.ReaderAt, at int64, size int, buffer []byte) (b []byte, more bool, err error) {
+	for ; ; size *= 4 {
 		if size > len(buffer) {
 			buffer = make([]byte, size)
 		}
