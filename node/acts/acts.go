@@ -63,7 +63,9 @@ const (
 	CommandRefused = "command-refused"
 	SignInRules    = "sign-in-rules"
 	Connection     = "connection" // a server's addresses, or a machine's proxy
-	Failed         = "failed"     // a command that was logged when it began
+	Trust          = "trust"      // a certificate confirms the signers of PDF files
+	Distrust       = "distrust"
+	Failed         = "failed" // a command that was logged when it began
 )
 
 // Act is an audit event: something that an administrator has done.

@@ -24,7 +24,7 @@ import (
 // operationKinds gives the access log's event kind for operations where it doesn't follow from the path and the right.
 var operationKinds = map[string]access.Kind{
 	"export-list": access.Export, "export-table": access.Export, "report-workbook": access.Export,
-	"word-record": access.Export, "word-list": access.Export,
+	"word-record": access.Export, "word-list": access.Export, "score-form": access.Export,
 	"file": access.Download, "print": access.Download,
 	"back-up": access.Export, "add-daily-backup": access.Export, // Whoever has its key can read all of a backup.
 	"person-extract": access.Export, "erasure-search": access.Search, "erasure-plan": access.Search,
@@ -109,13 +109,24 @@ func (t *trail) saw(pack *schema.Pack, inList bool, views ...*engine.View) {
 			}
 			t.listed = t.listed || inList
 			if c.IsSecret(v.Values) {
-				if t.restricted == nil {
-					t.restricted = map[string]string{}
-				}
-				t.restricted[v.ID.String()] = c.ID
+				t.addRestricted(c.ID, v.ID)
 			}
 		}
 	})
+}
+
+// LogRestricted adds a restricted record to the access log of the request that ctx belongs to. It is for features that
+// decide by rules of their own who may read a record.
+func LogRestricted(ctx context.Context, collection string, id crdt.RecordID) {
+	t := trailOf(ctx)
+	t.update(func() { t.addRestricted(collection, id) })
+}
+
+func (t *trail) addRestricted(collection string, id crdt.RecordID) {
+	if t.restricted == nil {
+		t.restricted = map[string]string{}
+	}
+	t.restricted[id.String()] = collection
 }
 
 // events returns what the finished request adds to the access log.

@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -56,6 +57,7 @@ func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 	}
 	known["person-extract"], known["erasure-search"], known["erasure-plan"] = true, true, true // package privacy
 	known["word-record"], known["word-list"] = true, true                                      // package templates
+	known["score-form"] = true                                                                 // package scores
 	for operation, right := range needs {
 		method, path, _ := strings.Cut(operation, " ")
 		item := o.doc.Paths[path]
@@ -128,4 +130,14 @@ func TestTheAccessLogHasNoSearchTextAndNoCitizensData(t *testing.T) {
 
 func TestDigestsAreNotServedAsRecords(t *testing.T) {
 	newOffice(t).signIn("lan").ask("POST", "/api/v0/collections/access/search", fieldValues{}).is(403)
+}
+
+func TestAFeatureLogsARestrictedRecordThatItReadsItself(t *testing.T) {
+	request := &trail{operation: "score-sheet", right: schema.Read}
+	request.officer.ID = "lan"
+	LogRestricted(context.WithValue(t.Context(), trailKey{}, request), "score_steps", [16]byte{1})
+	events := request.events(200, nil)
+	if last := events[len(events)-1]; !last.Restricted || last.Collection != "score_steps" || last.Officer != "lan" {
+		t.Errorf("it is logged as %+v", events)
+	}
 }

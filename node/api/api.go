@@ -27,21 +27,17 @@
 package api
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"io/fs"
 	"log/slog"
 	"net"
 	"net/http"
-	"reflect"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi"
@@ -177,6 +173,8 @@ type Config struct {
 	OnRoad  *roadmap.Office
 	// Writers lists the machines whose saves belong in the figures. It is nil if none is known.
 	Writers func() ([]overview.Machine, error)
+	// RolledBack reports whether this machine has gone back in time, and nobody has checked it yet. It may be nil.
+	RolledBack func() bool
 	// Watch and Alarms are nil except on a province's hub.
 	Watch  Watch
 	Alarms *alarms.Sender
@@ -229,13 +227,15 @@ type server struct {
 	Config
 	hosts   map[string]string // maps each allowed Host header to its page's origin
 	mux     *http.ServeMux
-	api     huma.API
 	streams streams
 	sight   guarded      // the same value as Config.Engine
 	uploads atomic.Int32 // the number of uploads in progress
 	delays  suggest.Delays
 	answers idempotency.Cache
 	holders sessionHolders
+
+	described   huma.API         // nil unless the routes are described instead of served
+	middlewares huma.Middlewares // of the routes that are added from now on
 
 	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
@@ -261,7 +261,7 @@ func New(cfg Config) http.Handler {
 		s.KeepAlive = 15 * time.Second
 	}
 	s.streams.open = map[*auth.Session]int{}
-	s.register(s.mux)
+	s.register()
 	s.mux.HandleFunc("/", s.page)
 	if s.Locked != nil {
 		s.mux.HandleFunc("/api/", refuseLocked)
@@ -274,57 +274,18 @@ func New(cfg Config) http.Handler {
 	return s
 }
 
-// Spec returns the OpenAPI 3.1 document as indented JSON. The output is deterministic.
-func Spec() ([]byte, error) { return SpecWith(nil) }
-
-// SpecWith is like [Spec], and also describes the routes that features declare themselves.
-func SpecWith(routes []route.Route) ([]byte, error) {
-	s := &server{Config: Config{Routes: routes}}
-	return s.spec(s.register(http.NewServeMux()))
-}
-
-func (s *server) spec(doc *huma.OpenAPI) ([]byte, error) {
-	b, err := doc.MarshalJSON()
-	if err != nil {
-		return nil, err
-	}
-	var out bytes.Buffer
-	if err := json.Indent(&out, b, "", "  "); err != nil {
-		return nil, err
-	}
-	out.WriteByte('\n')
-	return out.Bytes(), nil
-}
-
-func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
-	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
-	s.api = humago.New(mux, huma.Config{
-		OpenAPI: &huma.OpenAPI{
-			OpenAPI: "3.1.0",
-			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: description},
-			Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{
-				"session": {Type: "apiKey", In: "header", Name: sessionHeader, Description: "The header half of a session; its cookie is needed too."},
-				"setup":   {Type: "apiKey", In: "header", Name: setupHeader, Description: "The secret of the link that the program prints while there is no office."},
-				"token":   {Type: "http", Scheme: "bearer", Description: "A program's token, from the settings or from vungxa token new."},
-				"control": {Type: "http", Scheme: "bearer", Description: "The secret in the daemon's control.json. Refused from a browser."},
-			}},
-		},
-		// No docs page: huma's would load scripts from elsewhere.
-		Formats:                      huma.DefaultFormats,
-		DefaultFormat:                "application/json",
-		RejectUnknownQueryParameters: true,
-		Transformers:                 []huma.Transformer{tellProblem},
-	})
+// register declares all routes that the node has in its present state.
+func (s *server) register() {
 	if s.Locked != nil {
 		s.registerLocked()
-		return s.api.OpenAPI()
+		return
 	}
 	s.registerSetup()
 	if s.Setup != nil {
 		s.registerParts()
-		return s.api.OpenAPI()
+		return
 	}
-	s.api.UseMiddleware(s.beginTrail)
+	s.middlewares = huma.Middlewares{s.beginTrail}
 	s.registerSession()
 	s.registerNode()
 	s.registerRecords()
@@ -375,30 +336,6 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerControl()
 	s.registerParts()
 	s.registerSpec()
-	// Huma adds its own form of errors to the document; ours is Problem.
-	delete(registry.Map(), "ErrorModel")
-	delete(registry.Map(), "ErrorDetail")
-	return s.api.OpenAPI()
-}
-
-// schemaName names a type in the OpenAPI document. It drops the suffix Answer, which avoids clashes in Go: nodeAnswer
-// becomes Node.
-func schemaName(t reflect.Type, hint string) string {
-	return packagePrefix(t) + strings.TrimSuffix(huma.DefaultSchemaNamer(t, hint), "Answer")
-}
-
-type specOutput struct {
-	ContentType string `header:"Content-Type" hidden:"true"`
-	Body        []byte `contentType:"application/openapi+json"`
-}
-
-func (s *server) registerSpec() {
-	op := route.Open(http.MethodGet, "/openapi.json", "spec", "This document.")
-	op.Hidden = true
-	s.add(route.Raw(op, func(context.Context, route.Caller, *struct{}) (*specOutput, error) {
-		b, err := s.spec(s.api.OpenAPI())
-		return &specOutput{"application/openapi+json", b}, err
-	}))
 }
 
 func (s *server) noSuchRoute(w http.ResponseWriter, r *http.Request) {

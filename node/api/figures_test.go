@@ -111,3 +111,14 @@ func TestADirectiveBecomesItsOwnersTask(t *testing.T) {
 		t.Errorf("%d linked tasks; the owner has %s", d.Copies[0].Tasks, mine)
 	}
 }
+
+func TestCoverageIsNotCompleteUntilARollbackIsChecked(t *testing.T) {
+	for _, rolledBack := range []bool{true, false} {
+		o := newOffice(t, func(cfg *Config) { cfg.RolledBack = func() bool { return rolledBack } })
+		var answer kpisAnswer
+		o.signIn("lan").ask("GET", "/api/v0/kpis", nil).is(200).read(&answer)
+		if answer.Coverage.Complete == rolledBack {
+			t.Errorf("rolled back: %v; complete: %v", rolledBack, answer.Coverage.Complete)
+		}
+	}
+}

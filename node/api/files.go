@@ -51,7 +51,9 @@ func (s *server) registerFiles() {
 		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.")
 	op.Slow = true
 	s.add(route.Raw(op, s.content))
-	s.api.OpenAPI().Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
+	s.amendDescription(func(doc *huma.OpenAPI) {
+		doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
+	})
 	s.add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
 		"Take a file off a record. Its history still names it."), s.detach))
 }
@@ -232,17 +234,24 @@ func which(files []schema.File, hash string) (int, error) {
 	return i, nil
 }
 
-func (s *server) content(ctx context.Context, _ route.Caller, in *fileInput) (*huma.StreamResponse, error) {
-	c, _, v, err := s.found(ctx, in.C, in.ID)
+// openAttachment opens a file of a record that the request's officer may see.
+func (s *server) openAttachment(
+	ctx context.Context, collection, record, hash string,
+) (schema.File, io.ReadCloser, error) {
+	c, _, v, err := s.found(ctx, collection, record)
 	if err != nil {
-		return nil, err
+		return schema.File{}, nil, err
 	}
 	_, files := kept(c, v.Values)
-	i, err := which(files, in.Hash)
+	i, err := which(files, hash)
 	if err != nil {
-		return nil, err
+		return schema.File{}, nil, err
 	}
-	file, content, err := s.openFile(v, files[i])
+	return s.openFile(v, files[i])
+}
+
+func (s *server) content(ctx context.Context, _ route.Caller, in *fileInput) (*huma.StreamResponse, error) {
+	file, content, err := s.openAttachment(ctx, in.C, in.ID, in.Hash)
 	if err != nil {
 		return nil, err
 	}

@@ -138,6 +138,8 @@ func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 		return "unread", nil
 	case f.KeptBy == schema.KeeperSlips:
 		return "printed", slipTitle(v.Value)
+	case f.KeptBy == schema.KeeperReading:
+		return "written", nil // The text is long, and the file itself shows it better.
 	case f.KeptBy == submit.Keeper:
 		return "submitted", submit.Step(v.Field, v.Value)
 	case f.Type == schema.Files:
@@ -152,5 +154,6 @@ func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 	return "written", f.Present(v.Value)
 }
 
-// untoldKeepers selects the program-kept fields that a record's history omits, since the save's step explains them.
-var untoldKeepers = []string{schema.KeeperSteps, schema.KeeperRequests, schema.KeeperSignature}
+// untoldKeepers selects the program-kept fields that a record's history omits, since the save's step or the
+// record's page explains them.
+var untoldKeepers = []string{schema.KeeperSteps, schema.KeeperRequests, schema.KeeperSignature, schema.KeeperDispatch}

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"fmt"
-	"net/http"
 	"slices"
 	"strings"
 	"sync"
@@ -95,7 +94,7 @@ func TestRepeatedRequestForATokenOrOfficerGetsTheFirstAnswer(t *testing.T) {
 
 func TestEveryListedCreateDocumentsTheKey(t *testing.T) {
 	var found []string
-	for _, path := range (&server{}).register(http.NewServeMux()).Paths {
+	for _, path := range describeRoutes(Config{}).Paths {
 		if op := path.Post; op != nil {
 			if described, _ := json.Marshal(op.Parameters); bytes.Contains(described, []byte(idempotencyHeader)) {
 				found = append(found, op.OperationID)

@@ -119,7 +119,7 @@ func (s *server) conflictsInSight(ctx context.Context, all int) (int, error) {
 }
 
 func (s *server) dismiss(_ context.Context, _ route.Caller, in *dismissInput) (*struct{}, error) {
-	if s.Node.Info().ReadOnly {
+	if s.basicInfo().ReadOnly {
 		return nil, node.Errorf(node.ReadOnly, "Máy này chỉ xem; hãy làm việc này ở máy của xã.", "this node only shows records; do this on the commune's node")
 	}
 	return nil, s.Engine.Dismiss(in.ID)

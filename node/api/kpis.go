@@ -42,7 +42,7 @@ type figure struct {
 }
 
 type coverage struct {
-	Complete bool                `json:"complete" doc:"Every device that writes, and wasn't cut off, is connected now."`
+	Complete bool                `json:"complete" doc:"Every device that may write is connected; no rollback is open."`
 	Devices  list[coveredDevice] `json:"devices"`
 }
 
@@ -210,10 +210,10 @@ func (s *server) firstMonth(ctx context.Context, c *schema.Collection) (kpi.Mont
 
 // coverage lists the devices whose saves the figures may include: all that are certified here, except provinces. It is
 // complete only while all others are connected to this node or to another member of its province, since a disconnected
-// device may have saves that are unknown here.
+// device may have saves that are unknown here. After a rollback, a whole device may be unknown.
 func (s *server) coverage() (coverage, error) {
 	all, err := s.devices()
-	out := coverage{Complete: true}
+	out := coverage{Complete: s.RolledBack == nil || !s.RolledBack()}
 	for _, d := range all {
 		if d.Role != "province" {
 			out.Complete = out.Complete && (d.Self || d.Connected || d.Lost != nil)

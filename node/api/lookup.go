@@ -11,7 +11,7 @@ import (
 
 // registerCode returns the changes, if any, that link the look-up code on a citizen's slip to its dossier.
 func (s *server) registerCode(ctx context.Context, dossier *engine.View, slip slips.Slip) ([]engine.Change, error) {
-	if slip.LookupCode == "" || s.Node.Info().Role == "province" {
+	if slip.LookupCode == "" || s.basicInfo().Role == "province" {
 		return nil, nil
 	}
 	return slipcode.Register(ctx, s.sight.Engine, slipcode.Code(slip.LookupCode), dossier)

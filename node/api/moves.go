@@ -38,7 +38,7 @@ type possibleMove struct {
 // movesOf returns the workflow steps that are available for a record, or none if it can't be changed here.
 func (s *server) movesOf(ctx context.Context, c *schema.Collection, v *engine.View) (*list[possibleMove], error) {
 	out := &list[possibleMove]{}
-	if v.Edited || s.Node.Info().ReadOnly {
+	if v.Edited || s.basicInfo().ReadOnly {
 		return out, nil
 	}
 	steps, next, err := s.registers(ctx).Steps(v)

@@ -214,7 +214,7 @@ func (s *server) registerNode() {
 	s.add(route.New(route.Get("/schema", route.Anyone, "schema",
 		"The pack: collections that the officer may see, their fields, code lists, and roles."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (schemaAnswer, error) {
-			return schemaOf(s.Pack(), s.rightsOf(ctx), s.Node.Info().Role == "province"), nil
+			return schemaOf(s.Pack(), s.rightsOf(ctx), s.basicInfo().Role == "province"), nil
 		}))
 	s.add(route.Raw(route.Post("/demo/lines/{device}", schema.Write, "cut-line",
 		"Cut or mend a line of the demonstration."), s.cutLine))
@@ -533,4 +533,13 @@ func codeListOf(l *schema.CodeList) codeList {
 		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed})
 	}
 	return out
+}
+
+// basicInfo returns at least the node's name, role and commune, and whether it is read-only. Lists ask for those at
+// each row, where all of Info would take a third of their time.
+func (s *server) basicInfo() Info {
+	if n, ok := s.Node.(interface{ BasicInfo() Info }); ok {
+		return n.BasicInfo()
+	}
+	return s.Node.Info()
 }

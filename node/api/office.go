@@ -161,7 +161,7 @@ func (s *server) calendar(_ context.Context, _ route.Caller, in *calendarInput) 
 	out := calendarAnswer{Year: cmp.Or(in.Year, s.Now().In(s.Pack().Zone()).Year())}
 	within := func(day string) bool { return strings.HasPrefix(day, fmt.Sprintf("%04d-", out.Year)) }
 	days := map[string]calendarDay{}
-	elsewhere := s.Node.Info().Role == "province" // which holds those of its communes
+	elsewhere := s.basicInfo().Role == "province" // which holds those of its communes
 	words, err := rules.Words(s.Engine, s.Pack(), "office_days")
 	words = slices.DeleteFunc(words, func(w rules.Word) bool { return !within(w.From) || elsewhere && !w.WholeYear })
 	out.Known = holidays.Announced(s.Pack(), out.Year) ||

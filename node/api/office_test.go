@@ -184,7 +184,7 @@ func newOffice(t *testing.T, change ...func(*Config)) *office {
 	for _, f := range change {
 		f(&o.cfg)
 	}
-	o.doc = (&server{}).register(http.NewServeMux())
+	o.doc = describeRoutes(Config{})
 	o.listen(done)
 	return o
 }

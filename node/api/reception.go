@@ -35,7 +35,7 @@ func (s *server) registerReception() {
 
 func (s *server) desk() *reception.Desk {
 	d := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Merges: s.Merges}
-	if c := s.Node.Info().Commune; c != nil {
+	if c := s.basicInfo().Commune; c != nil {
 		d.Commune = c.Name
 	}
 	return d

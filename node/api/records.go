@@ -342,6 +342,9 @@ func (s *server) save(
 	if err != nil {
 		return recordAnswer{}, at("values.", err)
 	}
+	if change.Record == nil && !c.Single {
+		return s.wholeNew(ctx, c, v)
+	}
 	return s.whole(ctx, c, v)
 }
 
@@ -395,6 +398,14 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 
 // whole returns a record's full response, with the details that lists omit, such as its steps, files and conflicts.
 func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out recordAnswer, err error) {
+	if out, err = s.wholeNew(ctx, c, v); err == nil {
+		err = s.addTakeBack(ctx, c, v, &out)
+	}
+	return out, err
+}
+
+// wholeNew is whole for a record that has just been created, whose history needn't be read.
+func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.View) (out recordAnswer, err error) {
 	out = s.recordOf(c, v)
 	if err := s.addWhose(ctx, c, v, &out); err != nil {
 		return recordAnswer{}, err
@@ -405,9 +416,7 @@ func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View
 	if v.Locked {
 		out.Moves = &list[possibleMove]{}
 	}
-	if err := s.addSteps(ctx, c, v, &out); err != nil {
-		return recordAnswer{}, err
-	}
+	s.addSteps(c, v, &out)
 	if out.Submission, err = s.submissionOf(ctx, v); err != nil {
 		return recordAnswer{}, err
 	}
@@ -435,10 +444,10 @@ func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View
 
 func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	r := recordAnswer{
-		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: s.titleOf(c, v.Values), Values: map[string]any{}, Secret: c.IsSecret(v.Values),
+		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: s.titleOf(c, v.Values), Secret: c.IsSecret(v.Values),
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
-	r.Erased = v.Erased
+	r.Erased, r.Values = v.Erased, make(map[string]any, len(c.Fields))
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
 			r.Values[f.Name] = f.Present(v.Values[f.Name])

@@ -52,7 +52,7 @@ func (s *server) reportDesk() *reports.Desk {
 	if s.Communes != nil {
 		d.SaveIn, d.Unconfirmed = s.Communes.SaveIn, s.unconfirmed
 		d.Scoped, _ = s.sight.Engine.(reports.ScopedRecords)
-	} else if c := s.Node.Info().Commune; c != nil {
+	} else if c := s.basicInfo().Commune; c != nil {
 		d.Office = c.Name
 	}
 	return d

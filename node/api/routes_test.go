@@ -32,7 +32,7 @@ func officeWithCountRoute(t *testing.T) *office {
 		route.New(route.Operation{Method: http.MethodPost, Path: "/count", Right: schema.Read, ID: "count"}, count),
 	}
 	o := newOffice(t, func(cfg *Config) { cfg.Routes = routes })
-	o.doc = (&server{Config: Config{Routes: routes}}).register(http.NewServeMux())
+	o.doc = describeRoutes(Config{Routes: routes})
 	return o
 }
 

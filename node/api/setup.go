@@ -45,6 +45,7 @@ type setupAnswer struct {
 	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`
 	Locked      bool   `json:"locked,omitempty" doc:"The machine is protected, and waits for /unlock."`
 	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
+	Demo        bool   `json:"demo,omitempty" doc:"The node is a demo's, so its page follows the browser's language."`
 }
 
 type setupCommune struct {
@@ -79,7 +80,7 @@ func (s *server) registerSetup() {
 	s.add(route.New(route.Open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
 		func(ctx context.Context, _ route.Caller, _ *struct{}) (setupAnswer, error) {
 			out := setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || isProxied(ctx)}
-			out.Proxied = isProxied(ctx)
+			out.Proxied, out.Demo = isProxied(ctx), s.Lines != nil
 			if s.Setup == nil {
 				i := s.Node.Info()
 				out.Machine = i.Name

@@ -23,7 +23,7 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 		return &schema.Viewer{} // no record names it, so it sees no restricted one
 	}
 	me := s.Auth.Officer(session)
-	if s.Node.Info().Role == "province" { // names in records are those of the communes' officers
+	if s.basicInfo().Role == "province" { // names in records are those of the communes' officers
 		return &schema.Viewer{Roles: me.Roles}
 	}
 	viewer := registers.ViewerOf(me, s.Auth.Officers())

@@ -56,8 +56,8 @@ func (s *server) takenStepOf(c *schema.Collection, step steplog.Step) takenStep 
 // savesSearched is how far back in a record's history its last step is looked for.
 const savesSearched = 100
 
-// addSteps adds to a record's answer its steps, its requests, and the step that the officer may take back.
-func (s *server) addSteps(ctx context.Context, c *schema.Collection, v *engine.View, out *recordAnswer) error {
+// addSteps adds to a record's answer its steps and its requests.
+func (s *server) addSteps(c *schema.Collection, v *engine.View, out *recordAnswer) {
 	for _, step := range steplog.Standing(c, v) {
 		out.Steps = append(out.Steps, s.takenStepOf(c, step))
 	}
@@ -68,6 +68,10 @@ func (s *server) addSteps(ctx context.Context, c *schema.Collection, v *engine.V
 		}
 		out.Requests = append(out.Requests, request)
 	}
+}
+
+// addTakeBack adds to a record's answer the step that the officer may take back.
+func (s *server) addTakeBack(ctx context.Context, c *schema.Collection, v *engine.View, out *recordAnswer) error {
 	if _, logs := c.Kept(schema.KeeperSteps); !logs || v.Edited || sessionOf(ctx) == nil || !s.mayStep(ctx) {
 		return nil
 	}

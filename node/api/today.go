@@ -148,7 +148,7 @@ func (s *server) taskOf(ctx context.Context, v *engine.View) (task, error) {
 
 // mayStep reports whether the officer may take workflow steps on this node.
 func (s *server) mayStep(ctx context.Context) bool {
-	return !s.Node.Info().ReadOnly && slices.Contains(s.rightsOf(ctx), schema.Write)
+	return !s.basicInfo().ReadOnly && slices.Contains(s.rightsOf(ctx), schema.Write)
 }
 
 func (s *server) taskWords(c *schema.Collection, v *engine.View) task {

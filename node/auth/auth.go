@@ -88,6 +88,9 @@ type Auth struct {
 	// BeforeReset is called under a policy, before a one-time code signs an officer in. An error refuses the sign-in.
 	// It may be nil, and is set before the first sign-in.
 	BeforeReset func(o Officer, source string, issuer Issuer) error
+	// BeforeReused is called under a policy, before a password that has to be replaced because it is also a shared one
+	// signs an officer in. An error refuses the sign-in. It may be nil, and is set before the first sign-in.
+	BeforeReused func(o Officer) error
 	// KeySalt names this machine in [Auth.PersonalKeys]. If it is empty, sessions have no keys. It is set before the
 	// first sign-in.
 	KeySalt string

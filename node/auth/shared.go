@@ -139,6 +139,15 @@ func (a *Auth) isReused(ctx context.Context, officer, password string) (bool, er
 	return a.Shared.IsReused(officer, password), nil
 }
 
+func (a *Auth) announceReused(officer string) error {
+	for _, o := range a.Officers() {
+		if o.ID == officer && a.BeforeReused != nil {
+			return a.BeforeReused(o)
+		}
+	}
+	return nil
+}
+
 func (a *Auth) refuseReused(ctx context.Context, officer, password string) error {
 	reused, err := a.isReused(ctx, officer, password)
 	if reused {

@@ -197,6 +197,10 @@ func (a *Auth) signIn(ctx context.Context, source, officer, hash, password strin
 		if s, p, err := a.signInShared(ctx, officer, password); s != nil || err != nil || !isOwn {
 			return s, p, err
 		}
+	case reused:
+		if err := a.announceReused(officer); err != nil {
+			return nil, Proof{}, err
+		}
 	}
 	a.mu.Lock()
 	defer a.mu.Unlock()

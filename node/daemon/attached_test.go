@@ -4,22 +4,19 @@ import (
 	"bytes"
 	"crypto/ed25519"
 	"errors"
-	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
 	"filippo.io/age"
-	"github.com/dgraph-io/badger/v4"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
-	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/internal/testkit/remains"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -143,68 +140,12 @@ func TestAttachmentsAreCollected(t *testing.T) {
 // the data key: every version that Badger has of every item, and every attachment.
 func found(t *testing.T, dir, text string) (places []string) {
 	t.Helper()
-	ring := testkit.Ring(dir)
-	key := ring.Keys().Derive("badger 1")
-	err := filepath.WalkDir(dir, func(name string, e fs.DirEntry, err error) error {
-		if err != nil || e.IsDir() {
-			return err
+	remains.Walk(t, dir, func(place string, content []byte) {
+		if bytes.Contains(content, []byte(text)) {
+			places = append(places, place)
 		}
-		b, err := os.ReadFile(name)
-		if bytes.Contains(b, []byte(text)) {
-			places = append(places, name)
-		}
-		if e.Name() == badger.ManifestFilename && versionsHold(t, filepath.Dir(name), key[:], text) {
-			places = append(places, filepath.Base(filepath.Dir(filepath.Dir(name))))
-		}
-		return err
 	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	s := attachmentsOf(t, dir)
-	err = s.Each(t.Context(), func(h attach.Hash) error {
-		f, err := s.Open(h)
-		if err != nil {
-			return err
-		}
-		b, err := io.ReadAll(f)
-		if bytes.Contains(b, []byte(text)) {
-			places = append(places, "attachments")
-		}
-		return errors.Join(err, f.Close())
-	}, func(f attach.Finding) { t.Errorf("%+v", f) })
-	if err != nil {
-		t.Fatal(err)
-	}
 	return places
-}
-
-func versionsHold(t *testing.T, gen string, key []byte, text string) (holds bool) {
-	t.Helper()
-	copied := filepath.Join(t.TempDir(), "g")
-	if err := os.CopyFS(copied, os.DirFS(gen)); err != nil {
-		t.Fatal(err)
-	}
-	db, err := badger.Open(badger.DefaultOptions(copied).WithLogger(nil).WithEncryptionKey(key).WithIndexCacheSize(1 << 20))
-	if err != nil {
-		t.Fatal(err)
-	}
-	err = db.View(func(txn *badger.Txn) error {
-		it := txn.NewIterator(badger.IteratorOptions{AllVersions: true})
-		defer it.Close()
-		for it.Rewind(); it.Valid(); it.Next() {
-			b, err := it.Item().ValueCopy(nil)
-			if err != nil {
-				return err
-			}
-			holds = holds || bytes.Contains(b, []byte(text)) || bytes.Contains(it.Item().Key(), []byte(text))
-		}
-		return nil
-	})
-	if err = errors.Join(err, db.Close()); err != nil {
-		t.Fatal(err)
-	}
-	return holds
 }
 
 // An order reaches all that the data key opens: older versions in the store's files,

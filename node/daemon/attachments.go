@@ -54,7 +54,7 @@ func (d *Daemon) forget(erased []attach.Hash) error {
 	if err := d.eraseAttachments(erased); err != nil {
 		return err
 	}
-	return d.purgeStore(context.Background())
+	return d.logPurged(d.store.Purge())
 }
 
 func (d *Daemon) eraseAttachments(erased []attach.Hash) error {
@@ -66,9 +66,15 @@ func (d *Daemon) eraseAttachments(erased []attach.Hash) error {
 	return nil
 }
 
-// purgeStore removes old copies of erased data from the disk, and logs the copies of the store that it removes.
-func (d *Daemon) purgeStore(ctx context.Context) error {
-	removed, err := d.store.PurgeContext(ctx)
+// purgeInBackground completes the erasures of records as forget does, while saves go on.
+func (d *Daemon) purgeInBackground(ctx context.Context) error {
+	return d.engine.ObeyInBackground(ctx, d.eraseAttachments, func(ctx context.Context) error {
+		return d.logPurged(d.store.PurgeInBackground(ctx))
+	})
+}
+
+// logPurged logs the copies of the store that a purge has removed, and returns its error.
+func (d *Daemon) logPurged(removed []string, err error) error {
 	for _, name := range removed {
 		d.opts.Log.Warn("an order to erase was obeyed: a copy put aside, which may have held what it names, "+
 			"was removed", "path", name)

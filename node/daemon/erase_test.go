@@ -6,9 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"net/http"
-	"os"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -16,13 +14,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/internal/testkit/remains"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/hub"
 )
 
 // stoppable runs a node until stop is called or the test ends.
@@ -64,47 +60,8 @@ func purged(d *daemon.Daemon) error {
 	return err
 }
 
-// raftStore is an empty store that Raft's files are replayed into. It looks for a word in what they bring.
-type raftStore struct {
-	word    string
-	applied uint64
-	found   bool
-}
-
-func (s *raftStore) Applied() (uint64, error)                 { return s.applied, nil }
-func (s *raftStore) Segments(func(*wire.Segment) error) error { return nil }
-func (s *raftStore) Knows(string) bool                        { return true }
-func (s *raftStore) Item(string, string) ([]byte, error)      { return nil, nil }
-func (s *raftStore) PutItem(hub.Item) error                   { return nil }
-func (s *raftStore) Items(func(hub.Item) error) error         { return nil }
-
-func (s *raftStore) ApplySegments(index uint64, segments []*wire.Segment) error {
-	s.applied = index
-	for _, segment := range segments {
-		s.found = s.found || bytes.Contains(bytes.Join(segment.Entries, nil), []byte(s.word))
-	}
-	return nil
-}
-
-// inRaft reports whether a copy of a server's Raft directory has a word.
 func inRaft(t *testing.T, dir, word string) bool {
-	t.Helper()
-	s, ring := &raftStore{word: word}, testkit.Ring(dir)
-	testkit.Check(t, hub.Drain(hub.Config{
-		Dir: copyOf(t, filepath.Join(dir, home.DirRaft)), Store: s, Items: s,
-		Sealer: home.RaftSealer{Keys: ring.Keys()}, Log: inviting().Log,
-	}))
-	return s.found
-}
-
-func copyOf(t *testing.T, dir string) string {
-	t.Helper()
-	to := filepath.Join(t.TempDir(), "copy")
-	testkit.Check(t, os.CopyFS(to, os.DirFS(dir)))
-	testkit.Check(t, filepath.WalkDir(to, func(name string, _ fs.DirEntry, err error) error {
-		return errors.Join(err, os.Chmod(name, 0o700))
-	}))
-	return to
+	return bytes.Contains(remains.Raft(t, dir), []byte(word))
 }
 
 // An office has three machines and a province. One laptop is away while a dossier is erased, and edits it meanwhile.
@@ -155,7 +112,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 	away = office(t, dirs["away"])
 	write(away, &id, map[string]any{"DiaChi": "Bản " + word, "Phi": int64(8000)})
 	closed(t, away)
-	key, backups, oldImage := recoveryKey(t), filepath.Join(t.TempDir(), "backups"), copyOf(t, dirs["away"])
+	key, backups, oldImage := recoveryKey(t), filepath.Join(t.TempDir(), "backups"), remains.Copy(t, dirs["away"])
 	backUp(t, box, backups, key.Recipient().String())
 
 	order := map[string]any{"records": []string{"dossiers/" + id.String()}}

@@ -41,17 +41,23 @@ var roleNames = map[identity.Role]string{
 	identity.RoleBox: "box", identity.RoleLaptop: "laptop", identity.RoleHub: "province",
 }
 
-// Info describes the node and its connections as they are now.
-func (d *Daemon) Info() api.Info {
+// BasicInfo returns the part of [Daemon.Info] that says what the node is. It reads no file, and lists no peers.
+func (d *Daemon) BasicInfo() api.Info {
 	c := d.self.Claims
 	info := api.Info{
 		Name: c.Name, Role: roleNames[c.Role], Device: c.Device.String(), Scope: string(d.self.Config.Scopes[0]),
-		Province: d.provinceName(), ReadOnly: c.Role == identity.RoleHub,
-		Protection: d.protection(), Damage: d.damage(),
+		ReadOnly: c.Role == identity.RoleHub,
 	}
 	if commune := d.self.Config.Commune; commune != nil {
 		info.Commune = &api.Commune{Code: commune.Code, Name: cmp.Or(d.Pack().Successors.OfficeName, commune.Name)}
 	}
+	return info
+}
+
+// Info describes the node and its connections as they are now.
+func (d *Daemon) Info() api.Info {
+	info := d.BasicInfo()
+	info.Province, info.Protection, info.Damage = d.provinceName(), d.protection(), d.damage()
 	info.Lost = d.revokedAtMS() != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
 	for _, s := range d.cluster.VisiblePeers() {

@@ -28,10 +28,14 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/handout"
 	"github.com/vungxa/vungxa/node/internal/office/definitions/proposal"
+	"github.com/vungxa/vungxa/node/internal/office/dispatch"
 	"github.com/vungxa/vungxa/node/internal/office/drafts"
 	"github.com/vungxa/vungxa/node/internal/office/errands"
 	"github.com/vungxa/vungxa/node/internal/office/mergers"
 	"github.com/vungxa/vungxa/node/internal/office/numbering"
+	"github.com/vungxa/vungxa/node/internal/office/reading"
+	"github.com/vungxa/vungxa/node/internal/office/scores"
+	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
@@ -105,11 +109,15 @@ func (d *Daemon) officeParts() []part.Part {
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
 		d.consecutiveNumbersPart(),
+		d.dispatchPart(),
 		d.mergersPart(),
 		d.residentsPart(),
+		d.signaturesPart(),
 		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
+		(&reading.Service{Engine: d.engine, HasFile: d.attachments.Has}).Part(),
 		d.benefitsPart(),
+		d.scoresPart(),
 		d.duplicatesPart(),
 		d.householdListsPart(),
 		d.staffListPart(),
@@ -128,9 +136,12 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.staffProposalsPart(),
 		d.nextStepsPart(),
 		d.benefitCountsPart(),
+		d.scoreCountsPart(),
 		d.openData().Part(),
+		d.signaturesPart(),
 		d.mergersPart(),
 		d.templatesPart(),
+		d.dispatchPart(),
 		d.uplinkPart(),
 	})
 }
@@ -198,12 +209,16 @@ func describedRoutes() []route.Route {
 	return slices.Concat(
 		benefits.Routes(nil),
 		cash.Routes(nil),
+		scores.Routes(nil),
+		scores.ProvinceRoutes(nil),
 		review.Routes(nil),
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
+		dispatch.Routes(nil),
 		drafts.Routes(nil),
 		errands.Routes(nil),
 		numbering.Routes(nil),
+		reading.Routes(nil),
 		proposal.Routes(proposal.Config{}),
 		handout.Routes(nil),
 		stafflist.Routes(nil),
@@ -213,6 +228,7 @@ func describedRoutes() []route.Route {
 		lists.Routes(nil),
 		opendata.Routes(nil),
 		opendata.PosterRoutes(nil),
+		signatures.Routes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),
 		authority.Routes(nil),

@@ -16,6 +16,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Acts: d.acts(), Access: d.accessLog().Note, Care: d.backups(), BeforeBackup: d.guard.AnnounceBackup,
 		Sticks: d.usb, Inviting: d.inviter(), Joining: d.provinceJoiner(), Visit: d.remotePages.Visit,
 		Writers: d.Writers, Merges: d.duplicates(), Adapters: authorityAdapters(),
+		RolledBack: func() bool { return d.rollback.State() != nil },
 		Control: api.Control{
 			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,
 		},

@@ -21,6 +21,7 @@ func (d *Daemon) erasures() *erasures.Service {
 	}
 	cfg := erasures.Config{
 		Engine: d.engine, Pack: d.pack, Device: d.self.Claims.Device, Machines: d.machinesHolding, Now: d.opts.Now,
+		Purge: d.purgeInBackground,
 	}
 	if d.self.Claims.Role == identity.RoleHub {
 		cfg.Scrub = func(ctx context.Context) error {
@@ -30,9 +31,6 @@ func (d *Daemon) erasures() *erasures.Service {
 		}
 		cfg.SaveIn, cfg.Silent = d.writer.SaveIn, d.isCentre()
 		cfg.Nightly = d.purgesAtNight
-		cfg.PurgeNightly = func(ctx context.Context) error {
-			return d.engine.ObeyInBackground(ctx, d.eraseAttachments, d.purgeStore)
-		}
 	}
 	d.eraser = erasures.New(cfg)
 	return d.eraser

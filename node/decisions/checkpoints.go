@@ -20,8 +20,10 @@ const (
 )
 
 // Name returns the name under which a checkpoint's local items are stored. Names sort in chain order.
-func Name(c *crdt.Checkpoint) string {
-	return fmt.Sprintf("%s/%016x/%016x", c.Scope, c.At.Epoch, c.At.Index)
+func Name(c *crdt.Checkpoint) string { return nameAt(c.Scope, c.At) }
+
+func nameAt(scope crdt.Scope, at crdt.Cite) string {
+	return fmt.Sprintf("%s/%016x/%016x", scope, at.Epoch, at.Index)
 }
 
 // Kept is a checkpoint as it is stored.
@@ -66,10 +68,19 @@ func (d *Book) Obeyed(c *crdt.Checkpoint, now Authorities) error {
 		}
 		return tx.DeleteLocal(localFlip, Name(c))
 	})
-	if err == nil {
-		d.current.Store(&now)
+	if err != nil {
+		return err
 	}
-	return err
+	now = maps.Clone(now) // The caller may have shared it.
+	now[c.Scope] = now[c.Scope].Clone()
+	now[c.Scope].Unload(d.Archive(c.Scope))
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.current.Store(&now)
+	if d.unsummarized != nil { // Without Load, now may lack stored checkpoints.
+		d.unsummarized.byScope[c.Scope]++
+	}
+	return nil
 }
 
 // Pending is a checkpoint that is stored but not yet in effect.
@@ -127,32 +138,4 @@ func lastOf(tx *store.Tx, scope crdt.Scope) (last string, err error) {
 		return err
 	})
 	return last, err
-}
-
-// Load reads the checkpoints that are in effect, and reports whether others are pending.
-func (d *Book) Load() (pending bool, err error) {
-	now := Authorities{}
-	err = d.Store.View(func(tx *store.Tx) error {
-		marks, err := marked(tx)
-		if err != nil {
-			return err
-		}
-		pending = len(marks) > 0
-		return tx.Locals(localCheckpoint, func(name string, b []byte) error {
-			k, err := decodeKept(name, b)
-			if _, waits := marks[name]; waits || err != nil {
-				return err
-			}
-			// Nobody sees them yet, so they change in place. A copy for each checkpoint would take quadratic time.
-			if now[k.Checkpoint.Scope] == nil {
-				now[k.Checkpoint.Scope] = &crdt.Authority{}
-			}
-			if err := now[k.Checkpoint.Scope].Apply(&k.Checkpoint, k.Hash); err != nil {
-				return fmt.Errorf("the stored checkpoint %s: %w", name, err)
-			}
-			return nil
-		})
-	})
-	d.current.Store(&now)
-	return pending, err
 }

@@ -3,10 +3,14 @@
 //
 // A checkpoint is applied in three steps. Keep stores it, the engine re-evaluates the records that Reached lists, and
 // Obeyed puts it into effect. Until then it is [Pending], and stays so across a crash.
+//
+// Memory holds only a timeline of the checkpoints, which a start reads from a stored summary. The checkpoints
+// themselves are read from the store when they are needed.
 package decisions
 
 import (
 	"maps"
+	"sync"
 	"sync/atomic"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -18,7 +22,13 @@ type Book struct {
 	Store *store.Store
 
 	current atomic.Pointer[Authorities]
+
+	mu           sync.Mutex // guards unsummarized
+	unsummarized *backlog   // nil until Load
 }
+
+// backlog counts the checkpoints that each stored summary lacks. A Book points to it, and so stays comparable.
+type backlog struct{ byScope map[crdt.Scope]int }
 
 // Authorities is the accumulated state of the checkpoints, by scope. A missing scope gives nil, which acts as having no
 // checkpoints. It is immutable: each checkpoint produces a new value.
@@ -48,4 +58,5 @@ func (d *Book) Current() Authorities {
 }
 
 // Authority returns the state of a scope's checkpoints, or nil if it has none. The caller must not modify it.
+// For the methods that read older checkpoints, use [Authorities.In], which reports the errors of the store.
 func (d *Book) Authority(scope crdt.Scope) *crdt.Authority { return d.Current()[scope] }

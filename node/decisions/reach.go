@@ -36,6 +36,11 @@ func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reac
 			return places, err
 		}, nil
 	}
+	return InPortions(all), err
+}
+
+// InPortions returns a function that pages through sorted keys of records.
+func InPortions(all []string) func(after []byte) ([][]byte, error) {
 	return func(after []byte) (places [][]byte, _ error) {
 		i, found := slices.BinarySearch(all, string(after))
 		if found {
@@ -45,7 +50,7 @@ func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reac
 			places = append(places, []byte(p))
 		}
 		return places, nil
-	}, err
+	}
 }
 
 // written returns the sorted keys of the records that a scope's entries write, so that a province doesn't read all

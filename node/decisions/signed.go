@@ -67,17 +67,19 @@ func (d *Book) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named,
 	}
 	held := map[crdt.Hash]*identity.Signed{}
 	var last crdt.Hash
-	err := d.Store.View(func(tx *store.Tx) error {
-		all, hashes := a.Since(after.Hash)
-		for i, size := 0, 0; i < len(all) && size <= most; i++ {
-			s, err := signed(tx, all[i])
-			if err != nil || wire.CheckpointHash(s.Bytes) != hashes[i] {
+	err := d.Store.View(func(tx *store.Tx) (failed error) {
+		size := 0
+		for c, hash := range a.Using(archiveIn(tx, scope), &failed).After(after.Hash) {
+			s, err := signed(tx, c)
+			if err != nil || wire.CheckpointHash(s.Bytes) != hash {
 				return err // one that was made otherwise than from its bytes can't be passed on, nor what follows it
 			}
-			held[hashes[i]], last = s, hashes[i]
-			size += len(s.Bytes)
+			held[hash], last = s, hash
+			if size += len(s.Bytes); size > most {
+				break
+			}
 		}
-		return nil
+		return failed
 	})
 	if err != nil {
 		return nil, err

@@ -3,6 +3,9 @@
 // data is about a real person or dossier.
 //
 // These are ordinary nodes, and each can be run on its own.
+//
+// A demo with a tour also has a centre and eleven simulated communes. [Make] replays its past through the engines, and
+// [ServeTour] does today's work through the API of the running nodes, and then serves the page that chooses a role.
 package demo
 
 import (
@@ -163,10 +166,10 @@ func Certify(dir string, rand io.Reader) error {
 func Scope() crdt.Scope { return crdt.Scope("c/" + commune.Code) }
 
 // Finish marks the demo in dir as complete.
-func Finish(dir string) error { return finish(dir, 1) }
+func Finish(dir string) error { return finish(dir, done{Communes: 1}) }
 
-func finish(dir string, communes int) error {
-	b, err := json.Marshal(done{Communes: communes})
+func finish(dir string, d done) error {
+	b, err := json.Marshal(d)
 	if err != nil {
 		return err
 	}
@@ -175,19 +178,27 @@ func finish(dir string, communes int) error {
 
 // done is the JSON content of the file that marks a demo as complete.
 type done struct {
-	Format   int `json:"format"`
-	Communes int `json:"communes,omitempty"`
+	Format   int        `json:"format"`
+	Communes int        `json:"communes,omitempty"`
+	Tour     *tourState `json:"tour,omitempty"`
 }
 
-// Has returns an error if the complete demo in dir has a different number of communes. Zero accepts any number.
-func Has(dir string, communes int) error {
+func readDone(dir string) (d done, err error) {
 	b, err := os.ReadFile(filepath.Join(dir, fileDone))
-	d := done{}
 	if err == nil {
 		err = json.Unmarshal(b, &d)
 	}
 	if err != nil {
-		return fmt.Errorf("read what demo this is: %w", err)
+		return d, fmt.Errorf("read what demo this is: %w", err)
+	}
+	return d, nil
+}
+
+// Has returns an error if the complete demo in dir has a different number of communes. Zero accepts any number.
+func Has(dir string, communes int) error {
+	d, err := readDone(dir)
+	if err != nil {
+		return err
 	}
 	if is := max(1, d.Communes); communes != 0 && communes != is {
 		return node.Errorf(node.Conflict,
@@ -197,9 +208,9 @@ func Has(dir string, communes int) error {
 }
 
 // vacant removes the node directories of an incomplete demo. It fails if directories with these names aren't a demo's.
-func vacant(dir string) error {
+func vacant(dir string, more ...Node) error {
 	_, begun := os.Stat(filepath.Join(dir, fileBegun))
-	for _, n := range Nodes {
+	for _, n := range slices.Concat(Nodes, more) {
 		at := filepath.Join(dir, n.Name)
 		if _, err := os.Stat(at); err == nil && begun != nil {
 			return node.Errorf(node.Conflict,

@@ -66,6 +66,19 @@ var habits = []habit{
 	{of: 34, days: everyDay, often: 1, always: true},
 }
 
+// tourHabits are those of the tour's eleven neighbours. Dealt from habits, nearly all of so few would be in trouble.
+var tourHabits = []habit{
+	alwaysOn, alwaysOn, {days: workDays, often: 1, fills: 5}, inValley, inValley, inValley,
+	{days: fridays, often: 1, note: "Xe máy mang USB ra thị trấn mỗi thứ Sáu."},
+	{days: workDays, often: 1, silent: [2]int{8, 12}}, usual, {days: workDays, often: 1, reset: true},
+	{days: everyDay, often: 1, newFor: 4},
+}
+
+var (
+	alwaysOn = habit{days: everyDay, often: 1, always: true}
+	inValley = habit{days: everyDay, often: 1, always: true, valley: true}
+)
+
 // deal assigns habits to n offices. Those of a valley are adjacent.
 func deal(n int, draw *rand.Rand) []habit {
 	var valley, others []habit

@@ -45,6 +45,9 @@ func lead(ctx context.Context, dir string, home daemon.Commune, o Order, opts da
 	if err := lastReport.sendFrom(ctx, office); err != nil {
 		return err
 	}
+	if o.Tour { // Its office has directives already.
+		return deliver(ctx, hub, office, filepath.Join(dir, Nodes[0].Name))
+	}
 	return issueOwnDirective(ctx, office.Engine(), office.Pack(), now)
 }
 

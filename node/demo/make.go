@@ -26,11 +26,17 @@ type Order struct {
 	Roadmap []byte
 	// Phases is the same file. With it and without Roadmap, the other communes are only placed in their phases.
 	Phases []byte
+	// Tour makes the demo that shows the whole program, whatever Communes and Roadmap say. [ServeTour] completes it.
+	Tour bool
 }
 
 // Make creates a complete demo in dir: the nodes, and half a year of records up to now on the office's box. The
 // province's other communes get only a simulated history, and no runnable nodes.
 func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Logger) error {
+	opts := daemon.Options{Now: func() time.Time { return o.Now }, Rand: rand, Log: log, Roadmap: o.Roadmap}
+	if o.Tour {
+		return makeTour(ctx, dir, o, opts)
+	}
 	home, err := homeOf(o.Communes)
 	if err != nil {
 		return err
@@ -38,7 +44,6 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err := provision(dir, home, Nodes[founder:], rand); err != nil {
 		return err
 	}
-	opts := daemon.Options{Now: func() time.Time { return o.Now }, Rand: rand, Log: log, Roadmap: o.Roadmap}
 	early := opts
 	if o.Communes > 1 {
 		early.Now = func() time.Time { return o.Now.AddDate(0, 0, -daysKnown) }
@@ -57,7 +62,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err := lead(ctx, dir, home, o, opts); err != nil {
 		return fmt.Errorf("give the sample instructions: %w", err)
 	}
-	return finish(dir, o.Communes)
+	return finish(dir, done{Communes: o.Communes})
 }
 
 // savesTogether is the number of generated records per save, about a morning's work for one officer.

@@ -102,7 +102,10 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	if o.Roadmap != nil {
 		return s.travel(ctx, all, o, pack, opts.Rand)
 	}
-	return s.populate(ctx, all, home, o.Seed, pack, opts.Rand)
+	if err := s.populate(ctx, all, home, o, pack, opts.Rand); err != nil || !o.Tour {
+		return err
+	}
+	return sendRegister(ctx, p)
 }
 
 // neighbourStream is the neighbours' random stream, distinct from those of package sample.
@@ -119,7 +122,11 @@ func othersOf(home daemon.Commune) []places.Commune {
 func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
 	communes := othersOf(home)
 	now := o.Now.In(pack.Zone())
-	for i, h := range deal(o.Communes-1, draw) {
+	dealt := tourHabits
+	if !o.Tour {
+		dealt = deal(o.Communes-1, draw)
+	}
+	for i, h := range dealt {
 		n := &neighbour{habit: h, ends: h.until(now, draw), joined: midnight(now).AddDate(0, 0, -30-draw.IntN(daysKnown-30)).Add(9 * time.Hour)}
 		if h.newFor > 0 {
 			n.joined = midnight(now).AddDate(0, 0, -h.newFor).Add(9 * time.Hour)

@@ -36,6 +36,7 @@ type population struct {
 	pack    *schema.Pack
 	random  io.Reader
 	room    string // the directory of the offices' stores
+	replays bool   // each record is saved at its own times, which is too slow for a large province
 }
 
 const (
@@ -46,20 +47,22 @@ const (
 // populate gives the province its neighbours' past: they join and work, the province instructs them, and those that
 // have been in touch since then reply. The roadmap then places each commune by what it has done.
 func (s *story) populate(
-	ctx context.Context, all []*neighbour, home daemon.Commune, seed uint64, pack *schema.Pack, random io.Reader,
+	ctx context.Context, all []*neighbour, home daemon.Commune, o Order, pack *schema.Pack, random io.Reader,
 ) (err error) {
-	p := &population{story: s, offices: all, pack: pack, random: random}
+	p := &population{story: s, offices: all, pack: pack, random: random, replays: o.Tour}
 	if p.room, err = os.MkdirTemp("", "vungxa-demo-"); err != nil {
 		return fmt.Errorf("make room for the neighbours' saves: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(p.room)) }()
 	for i, n := range all {
-		n.plan(i, s.draw)
+		if n.plan(i, s.draw); p.replays {
+			n.workload.Dossiers, n.workload.Petitions = min(n.workload.Dossiers/2, 1), n.workload.Petitions/2
+		}
 		if err := s.join(n); err != nil {
 			return fmt.Errorf("let %s join: %w", n.office.Commune.Name, err)
 		}
 	}
-	if err := p.work(ctx, seed); err != nil {
+	if err := p.work(ctx, o.Seed); err != nil {
 		return fmt.Errorf("make the neighbours' saves: %w", err)
 	}
 	if err := p.instruct(ctx, home); err != nil {
@@ -104,7 +107,11 @@ func (p *population) work(ctx context.Context, seed uint64) error {
 	return p.visit(ctx, func(ctx context.Context, i int, o *openOffice) error {
 		records := o.workload.Records(seed<<16+uint64(i), o.lastContact(), p.pack)
 		records = append(records, report.answerOf(o.neighbour, rand.New(rand.NewPCG(seed, uint64(i))))...)
-		if err := o.saveAll(ctx, records); err != nil || o.phase < 4 {
+		save := o.saveAll
+		if p.replays {
+			save = o.replay
+		}
+		if err := save(ctx, records); err != nil || o.phase < 4 {
 			return err
 		}
 		o.setClock(o.lastContact())
@@ -234,6 +241,12 @@ func (o *openOffice) setClock(t time.Time) {
 func (o *openOffice) Save(ctx context.Context, s engine.Save) ([]crdt.RecordID, error) {
 	o.machines[0].saved = append(o.machines[0].saved, o.now())
 	return o.Engine.Save(ctx, s)
+}
+
+func (o *openOffice) replay(ctx context.Context, records []sample.Record) error {
+	past := &replay{save: o.Save, setClock: o.setClock, keeper: reports.Keeper}
+	past.add(records...)
+	return past.until(ctx, o.lastContact())
 }
 
 func (o *openOffice) saveAll(ctx context.Context, records []sample.Record) error {

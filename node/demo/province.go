@@ -15,13 +15,11 @@ import (
 // Passphrase unlocks the key of a demo's province. It is public, so anyone can issue certificates in a demo.
 const Passphrase = "tỉnh dùng thử"
 
-// joinProvince founds the demo's province, and joins the office to it as an offline office would: with the code from a
-// letter and a USB drive.
-func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts daemon.Options) (err error) {
-	at, office := filepath.Join(dir, Nodes[0].Name), filepath.Join(dir, Nodes[founder].Name)
-	in, _ := places.Find(home.Code)
-	_, err = daemon.FoundProvince(ctx, at, daemon.ProvinceFounding{
-		Province: in.Province.Code, Machine: Nodes[0].Title, Officer: Nodes[0].Officer.Name, Passphrase: Passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+// foundServer founds the server of a province or of the country, and marks it as a demo's.
+func foundServer(ctx context.Context, at string, n Node, of places.Province, opts daemon.Options) error {
+	_, err := daemon.FoundProvince(ctx, at, daemon.ProvinceFounding{
+		Province: of.Code, Machine: n.Title, Officer: n.Officer.Name, Passphrase: Passphrase,
+		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
 	}, opts)
 	if err != nil {
 		return err
@@ -31,7 +29,15 @@ func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts dae
 		return err
 	}
 	c.Demo = true
-	if err := c.Write(at); err != nil {
+	return c.Write(at)
+}
+
+// joinProvince founds the demo's province, and joins the office to it as an offline office would: with the code from a
+// letter and a USB drive.
+func joinProvince(ctx context.Context, dir string, home daemon.Commune, opts daemon.Options) (err error) {
+	at, office := filepath.Join(dir, Nodes[0].Name), filepath.Join(dir, Nodes[founder].Name)
+	in, _ := places.Find(home.Code)
+	if err := foundServer(ctx, at, Nodes[0], in.Province, opts); err != nil {
 		return err
 	}
 	stick, err := os.MkdirTemp("", "vungxa-demo-")

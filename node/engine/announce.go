@@ -17,7 +17,7 @@ type scopeWatch struct {
 	changed chan struct{}
 }
 
-// ChangedIn is like Changed, but ignores entries and receipts that arrive in other scopes.
+// ChangedIn is like Changed, but ignores entries, receipts and routine checkpoints that arrive in other scopes.
 func (e *Engine) ChangedIn(scopes ...crdt.Scope) <-chan struct{} {
 	var key []byte
 	for _, scope := range scopes {

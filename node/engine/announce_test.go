@@ -58,6 +58,15 @@ func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testi
 	}
 	testkit.Check(t, receipt.Sign(func(message []byte) []byte { return ed25519.Sign(key, message) }))
 	testkit.Equal(t, "woken by a receipt", woken(func() error { return hub.StoreReceipt(receipt) }), scopes[:1])
+	checkpoint := func(index byte, c crdt.Checkpoint) func() error {
+		c.Scope, c.At, c.Prev = scopes[0], crdt.Cite{Epoch: 1, Index: uint64(index)}, crdt.Hash{index - 1}
+		return func() error { return hub.ApplyCheckpoint(&c, crdt.Hash{index}) }
+	}
+	witness := crdt.Checkpoint{Witnesses: []crdt.Witness{{Log: segments[0].Log, Seq: 1}}}
+	revocation := crdt.Checkpoint{Cuts: []crdt.Cut{{Subject: crdt.Subject{Device: crdt.Device{9}}, Epoch: 1}}}
+	testkit.Equal(t, "woken by a new epoch", woken(checkpoint(1, crdt.Checkpoint{})), scopes)
+	testkit.Equal(t, "woken by a checkpoint", woken(checkpoint(2, witness)), scopes[:1])
+	testkit.Equal(t, "woken by a revocation", woken(checkpoint(3, revocation)), scopes)
 	testkit.Equal(t, "woken by a group", woken(func() error { return hub.StoreGroup([]byte("group")) }), scopes)
 
 	testkit.Check(t, hub.Close())

@@ -28,9 +28,14 @@ type batch struct {
 	again    bool                           // stored entries are being merged again; late ones were noted on arrival
 	aside    bool                           // damaged records are skipped
 	saving   bool                           // this device is creating an entry
+	rereads  []crdt.Scope                   // the scopes whose records it changes without a new entry
 	doubt    [][]byte                       // keys of records written before it was known which history the writer meant
 	floor    []crdt.Pos                     // a snapshot's floor: all records created up to it are loaded
-	failed   error                          // of held, whose callers can't return it
+	failed   error                          // of held and authority, whose callers can't return it
+
+	// An id costs a hash, and most operations name the same record as the one before.
+	lastRef crdt.Ref
+	lastID  crdt.RecordID
 }
 
 type touched struct {
@@ -91,6 +96,9 @@ func (e *Engine) remember() (undo func()) {
 	}
 }
 
+// authority returns a scope's checkpoints, for the methods that may read the store. The caller checks b.failed.
+func (b *batch) authority(scope crdt.Scope) *crdt.Authority { return b.now.In(b.tx, scope, &b.failed) }
+
 func (b *batch) log(id crdt.LogID) (*store.Log, error) {
 	if l := b.logs[id]; l != nil {
 		return l, nil
@@ -105,7 +113,10 @@ func (b *batch) log(id crdt.LogID) (*store.Log, error) {
 
 // record loads a record into the batch for changing, or creates an empty one named ref if none is stored.
 func (b *batch) record(scope crdt.Scope, collection string, ref crdt.Ref) (*touched, error) {
-	name := ledger.RecordName{Collection: collection, ID: ref.ID()}
+	if ref != b.lastRef || b.lastID == (crdt.RecordID{}) {
+		b.lastRef, b.lastID = ref, ref.ID()
+	}
+	name := ledger.RecordName{Collection: collection, ID: b.lastID}
 	if t := b.lookup[name]; t != nil {
 		return t, nil
 	}
@@ -186,7 +197,7 @@ func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 	if err != nil {
 		return err
 	}
-	b.now[entry.Log.Scope].Complete(entry)
+	b.authority(entry.Log.Scope).Complete(entry)
 	b.aside = true
 	if err := b.merge(entry, only); err != nil {
 		return err

@@ -104,7 +104,7 @@ func (b *batch) remake(place []byte) error {
 	}
 	t.record, t.dirty = crdt.NewRecord(t.record.Scope, t.record.Collection, t.record.Ref), true
 	for _, w := range ops {
-		b.now[w.entry.Log.Scope].Complete(w.entry)
+		b.authority(w.entry.Log.Scope).Complete(w.entry)
 		late, err := b.lateNow(w)
 		if err != nil {
 			return err

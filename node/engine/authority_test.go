@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"math/rand/v2"
 	"testing"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -286,5 +288,39 @@ func deliver(rt *rapid.T, r *peer, rng *rand.Rand, segments []*wire.Segment, che
 			rt.Fatal(err)
 		}
 		next = next[1:]
+	}
+}
+
+// An entry may leave its pins to the checkpoint that it cites, and an old checkpoint is only in the store.
+func TestAnEntryIsNotTakenWhileTheCheckpointWithItsPinIsUnreadable(t *testing.T) {
+	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	hub, ref, now := &province{ms: testNow.UnixMilli()}, crdt.RefByKey(testScope, "cases", "one"), testNow.UnixMilli()
+	first, second := newForger(t, testScope), newForger(t, testScope)
+	second.log.Incarnation[0]++
+	commit := func(ops ...crdt.Op) *crdt.Checkpoint {
+		box.ingest(first.segment(now, ops...))
+		c := hub.checkpoint(crdt.Checkpoint{Heads: []crdt.Pin{{Log: first.log, Seq: first.head.Seq, Hash: first.head.Hash}}})
+		box.checkpoint(c)
+		return c
+	}
+	cited := commit(exist(ref), write(ref, 2, "Đầu"))
+	commit(write(ref, 3, "Khác"))
+	second.cite = cited.At
+	overwrite := second.segment(now, write(ref, 2, "Sau", crdt.Pos{Log: first.log, Seq: 1}))
+
+	name := decisions.Name(cited)
+	intact, err := box.Local("checkpoint", name)
+	if err = errors.Join(err, box.StoreLocal("checkpoint", name, []byte("?"))); err != nil {
+		t.Fatal(err)
+	}
+	if err := box.Engine.Ingest(t.Context(), []*wire.Segment{overwrite}); node.CodeOf(err) != node.Unavailable {
+		t.Fatalf("got %v, want the error of the unreadable checkpoint", err)
+	}
+	if err := box.StoreLocal("checkpoint", name, intact); err != nil {
+		t.Fatal(err)
+	}
+	box.ingest(overwrite)
+	if got := box.siblings(ref.ID(), "subject"); len(got) != 1 || got[0] != "Sau" {
+		t.Errorf("got %v, want only the later value", got)
 	}
 }

@@ -22,6 +22,7 @@ func (e *Engine) ApplyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash) error {
 
 // applyCheckpoint is ApplyCheckpoint that also stores the encoded signatures, unless signed is nil.
 func (e *Engine) applyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash, signed []byte) error {
+	defer e.surveyCheckpoint(c, hash)()
 	e.write.Lock()
 	defer e.write.Unlock()
 	if err := e.payOwed(); err != nil {
@@ -31,17 +32,21 @@ func (e *Engine) applyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash, signed []by
 	if _, err := old.With(c, hash); err != nil {
 		return refusedCheckpoint(err)
 	}
-	if old[c.Scope].Holds(c.At, hash) {
+	held, err := e.decided.Holds(c.Scope, c.At, hash)
+	if err != nil {
+		return err
+	}
+	if held {
 		err := e.cfg.Store.Update(func(tx *store.Tx) error { return decisions.PutSigned(tx, c, signed) })
 		if err == nil && signed != nil {
-			e.announce() // perhaps it can be passed on now
+			e.announceIn(c.Scope) // perhaps it can be passed on now
 		}
 		return err
 	}
 	for _, w := range c.Witnesses {
 		e.clock.Trust(w.TimeMS)
 	}
-	err := e.cfg.Store.Update(func(tx *store.Tx) error {
+	err = e.cfg.Store.Update(func(tx *store.Tx) error {
 		if err := decisions.Keep(tx, c, hash, signed); err != nil {
 			return err
 		}
@@ -89,7 +94,7 @@ func (e *Engine) obeyCheckpoints() error {
 		e.halfRead = false
 		e.renew()
 	}
-	return nil
+	return unlessReadOnly(e.decided.Summarize())
 }
 
 // flip rereads the records that checkpoint c affects, starting at the key from, and then puts c into effect. old and
@@ -99,7 +104,11 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 	if before == nil {
 		before = &crdt.Authority{}
 	}
-	next, err := e.decided.Reached(c.Scope, before, before.Reach(c))
+	reach, err := e.decided.Reach(before, c)
+	if err != nil {
+		return err
+	}
+	next, err := e.toReread(c, before, reach)
 	if err != nil {
 		return fmt.Errorf("look for what a checkpoint changes: %w", err)
 	}
@@ -111,10 +120,10 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 		if len(places) == 0 {
 			break
 		}
-		err = e.flipSome(old, now, c, before.Reach(c), places)
+		err = e.flipSome(old, now, c, reach, places)
 		for errors.Is(err, store.ErrTooBig) && len(places) > 1 {
 			places = places[:len(places)/2]
-			err = e.flipSome(old, now, c, before.Reach(c), places)
+			err = e.flipSome(old, now, c, reach, places)
 		}
 		if err != nil {
 			return fmt.Errorf("read anew what a checkpoint changes: %w", err)
@@ -124,12 +133,17 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 	if err := e.decided.Obeyed(c, now); err != nil {
 		return err
 	}
-	e.announce()
+	if len(c.Cuts) > 0 || c.At.Epoch != before.Newest.Epoch {
+		e.announce() // A machine that is revoked, or no longer is, may have sessions in other scopes too.
+	} else {
+		e.announceIn(c.Scope)
+	}
 	return nil
 }
 
 func (e *Engine) flipSome(old, now decisions.Authorities, c *crdt.Checkpoint, reach crdt.Reach, places [][]byte) error {
 	return e.updateUnder(old, now, func(b *batch) error {
+		b.rereads = []crdt.Scope{c.Scope}
 		cited := map[string]bool{}
 		if err := decisions.Citing(b.tx, c.At, c.Scope, cited); err != nil {
 			return err
@@ -145,7 +159,8 @@ func (e *Engine) flipSome(old, now decisions.Authorities, c *crdt.Checkpoint, re
 			if t.record.Scope != c.Scope {
 				continue
 			}
-			t.dirty = t.record.Covered(now[c.Scope], b.held) || old[c.Scope] == nil || reach.Voids || cited[string(place)] || decisions.MayChange(t.record, c, reach)
+			t.dirty = t.record.Covered(b.authority(c.Scope), b.held) || old[c.Scope] == nil || reach.Voids ||
+				cited[string(place)] || decisions.MayChange(t.record, c, reach)
 			if err := decisions.DropCite(b.tx, c, place); err != nil {
 				return err
 			}

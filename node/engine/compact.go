@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -77,16 +78,17 @@ func (e *Engine) damagedRecords() (places [][]byte, err error) {
 // be compared with entries that would be dropped.
 func (e *Engine) holdsFloor(a *crdt.Authority) (whole bool, err error) {
 	err = e.cfg.Store.View(func(tx *store.Tx) error {
-		whole, err = e.newBatch(tx, e.authorities(), e.authorities()).reaches(a, a.Floor)
+		under := decisions.Authorities{a.Scope: a}
+		whole, err = e.newBatch(tx, under, under).reaches(a.Scope, a.Floor)
 		return err
 	})
 	return whole, err
 }
 
 // reaches reports whether all entries at or below a floor are stored, in the histories that the hub has committed.
-func (b *batch) reaches(a *crdt.Authority, floor []crdt.Pos) (bool, error) {
+func (b *batch) reaches(scope crdt.Scope, floor []crdt.Pos) (bool, error) {
 	for _, p := range floor {
-		if ours, err := b.committed(a, p); !ours || err != nil {
+		if ours, err := b.committed(b.authority(scope), p); !ours || err != nil {
 			return false, err
 		}
 	}
@@ -105,6 +107,9 @@ func (b *batch) committed(a *crdt.Authority, p crdt.Pos) (bool, error) {
 		}
 	}
 	shared := a.Shared(p.Log)
+	if b.failed != nil {
+		return false, b.failed
+	}
 	for i, s := range shared {
 		if i+1 == len(shared) || shared[i+1].At.Epoch != s.At.Epoch { // an epoch has one history
 			behind = append(behind, s.Head)

@@ -26,10 +26,15 @@ func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, id
 	if !slices.Contains(e.cfg.Scopes, s.Scope) {
 		return nil, nil, node.Errorf(node.Forbidden, "Máy này không được ghi cho phạm vi %q.", "this machine may not write in the scope %q", s.Scope)
 	}
-	write := (*writer).changes
+	write, side := (*writer).changes, schema.FromProvince
+	if s.Keeper == schema.KeeperErasures && s.Scope == e.cfg.Scopes[0] {
+		side = schema.FromOffice // A province orders the erasure of its own records as an office does.
+	}
 	if s.Keeper == KeeperHandout {
 		write = (*writer).handOut
-	} else if err := e.mayWriteAll(s, schema.FromProvince); err != nil {
+	} else if s.Keeper == KeeperDelivery {
+		write = (*writer).deliver
+	} else if err := e.mayWriteAll(s, side); err != nil {
 		return nil, nil, err
 	}
 	e.write.Lock()

@@ -3,8 +3,8 @@ package engine
 import (
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -12,10 +12,13 @@ import (
 // finish completes a transaction: it updates indirectly affected records, stores the records, and then updates what is
 // derived from them.
 func (b *batch) finish() error {
+	if err := firstError(b.arrivals, b.remakeDoubted, b.noteLates, b.readAfter); err != nil {
+		return err
+	}
+	writeIndex := b.engine.search.Prepare(b.changes)
 	return firstError(
-		b.arrivals, b.remakeDoubted, b.noteLates,
-		b.readAfter, b.noteNumbers, b.putRecords,
-		b.writeViews, func() error { return b.engine.arrival.WriteHeard(b.tx) }, func() error { return b.engine.saveClock(b.tx) },
+		b.noteNumbers, b.putRecords, func() error { return b.writeViews(writeIndex) },
+		func() error { return b.engine.arrival.WriteHeard(b.tx) }, func() error { return b.engine.saveClock(b.tx) },
 		b.writeDeferredNotes,
 	)
 }
@@ -81,6 +84,7 @@ func (b *batch) put(t *touched) error {
 		}
 		return b.putWaits(t.waits, nil)
 	}
+	b.engine.survey.noteWritten(t.record)
 	if err := b.tx.PutRecord(t.record); err != nil {
 		return err
 	}
@@ -88,9 +92,14 @@ func (b *batch) put(t *touched) error {
 }
 
 // writeViews updates the stored views and the change journal.
-func (b *batch) writeViews() (err error) {
+func (b *batch) writeViews(writeIndex func(*store.Tx) error) (err error) {
 	for _, v := range b.engine.views {
-		if err := v.Write(b.tx, b.changes); err != nil {
+		if v == views.View(b.engine.search) {
+			err = writeIndex(b.tx)
+		} else {
+			err = v.Write(b.tx, b.changes)
+		}
+		if err != nil {
 			return err
 		}
 	}
@@ -113,19 +122,19 @@ func (e *Engine) publish(b *batch) {
 	if e.rebuild.failed() != nil {
 		e.rebuild.start(e) // there is room again, perhaps
 	}
-	if !b.moved {
-		return
-	}
 	e.state.Lock()
-	for _, t := range b.order {
+	for _, t := range b.order { // After a fork, records change although no log has grown.
 		e.revisions[t.record.Collection] = e.revisions[t.record.Collection].next(t.record.Ref.ID())
 	}
 	e.state.Unlock()
+	if !b.moved {
+		return
+	}
 	if b.saving { // It may go with a change that has no announcement of its own, such as a new certificate.
 		e.announce()
 		return
 	}
-	var scopes []crdt.Scope
+	scopes := b.rereads
 	for log := range b.logs {
 		scopes = append(scopes, log.Scope)
 	}

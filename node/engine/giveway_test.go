@@ -72,6 +72,23 @@ func TestWhatGaveWayWaitsUntilItIsSavedAgainWithItsOldTimes(t *testing.T) {
 	}
 }
 
+// Caches, such as the index of documents' numbers, would otherwise keep the records that are gone.
+func TestGivingWayCountsTheRemovedRecordsAsChanged(t *testing.T) {
+	_, box, other := parted(t)
+	removed := box.search(Query{}).Items
+	collection := removed[0].Collection
+	before := box.Revision(collection)
+	if err := box.GiveWay(other); err != nil {
+		t.Fatal(err)
+	}
+	changed, _, _ := box.ChangedSince(collection, before)
+	for _, v := range removed {
+		if !slices.Contains(changed, v.ID) {
+			t.Errorf("%v is gone, but the changed records are %v", v.ID, changed)
+		}
+	}
+}
+
 // A receipt for the history that gave way must not tick the one that takes its place.
 func TestGivingWayAcrossACrashDropsReceipts(t *testing.T) {
 	laptop, box, other := parted(t)

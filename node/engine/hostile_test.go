@@ -21,6 +21,7 @@ type forger struct {
 	log  crdt.LogID
 	head crdt.Head
 	pins []crdt.Pin // of its next entries
+	cite crdt.Cite  // likewise
 }
 
 func newForger(t *testing.T, scope crdt.Scope) *forger {
@@ -35,7 +36,7 @@ func (f *forger) raw(stampMS int64, ops ...crdt.Op) []byte {
 	f.t.Helper()
 	raw, err := wire.EncodeEntry(&crdt.Entry{
 		Log: f.log, Seq: f.head.Seq + 1, Prev: f.head.Hash, Stamp: crdt.StampAt(stampMS),
-		Officer: "x", Pack: crdt.Pack{ID: "test", Version: 1}, Ops: ops, Pins: f.pins, Key: crdt.Key{1},
+		Officer: "x", Pack: crdt.Pack{ID: "test", Version: 1}, Ops: ops, Pins: f.pins, Cites: f.cite, Key: crdt.Key{1},
 	})
 	if err != nil {
 		f.t.Fatal(err)

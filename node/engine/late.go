@@ -54,7 +54,7 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 		if told, err := b.tellsMaker(entry, i); !told || err != nil {
 			return false, err
 		}
-		if late, err := b.reaches(a, floor); late || err != nil {
+		if late, err := b.reaches(entry.Log.Scope, floor); late || err != nil {
 			return late, err
 		}
 	}

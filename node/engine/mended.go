@@ -21,7 +21,7 @@ func (b *batch) mended(collection string, id crdt.RecordID, damage error) (*crdt
 	first := ops[0].entry
 	r := crdt.NewRecord(first.Log.Scope, collection, ops[0].op().Record)
 	for _, w := range ops {
-		b.now[w.entry.Log.Scope].Complete(w.entry)
+		b.authority(w.entry.Log.Scope).Complete(w.entry)
 		r.Apply(w.entry, w.index, b.now[w.entry.Log.Scope].Past(w.entry.Pos(), b.held))
 	}
 	return r, b.failed

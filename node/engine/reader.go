@@ -38,7 +38,8 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 
 // prior returns the writes to a field or set element, including superseded ones, from the entries still stored.
 func (x *reader) prior(field uint32, elem string) []crdt.Write {
-	return x.Authority.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
+	a := x.under.In(x.tx, x.record.Scope, &x.err)
+	return a.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
 }
 
 func (x *reader) entries() []*crdt.Entry {

@@ -46,7 +46,8 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 
 // reading interprets the record: whether it exists and, if so, the values of its fields.
 func (x *reader) reading(c *schema.Collection) reading {
-	v := reading{Collection: c, Scope: x.record.Scope, Ref: x.record.Ref, Values: map[string]any{}}
+	v := reading{Collection: c, Scope: x.record.Scope, Ref: x.record.Ref}
+	v.Values = make(map[string]any, len(x.record.Cells))
 	v.Existence, _ = x.existence()
 	if !v.Shown() {
 		return v
@@ -64,6 +65,9 @@ func (x *reader) reading(c *schema.Collection) reading {
 // readField decodes a field's current value into v, and notes a conflict on it.
 func readField(v *reading, x *reader, f *schema.Field) {
 	if f.IsSet() {
+		if x.record.Sets[f.ID] == nil {
+			return
+		}
 		if items := x.set(f); len(items) > 0 {
 			v.Values[f.Name] = items
 		}

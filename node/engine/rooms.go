@@ -87,6 +87,16 @@ func (e *Engine) CheckLate(name string, value []byte) error { return e.ledger.Ch
 // Authority returns the state of a scope's checkpoints; see [decisions.Book.Authority].
 func (e *Engine) Authority(scope crdt.Scope) *crdt.Authority { return e.decided.Authority(scope) }
 
+// HoldsCheckpoint reports whether a checkpoint has taken effect; see [decisions.Book.Holds].
+func (e *Engine) HoldsCheckpoint(scope crdt.Scope, at crdt.Cite, hash crdt.Hash) (bool, error) {
+	return e.decided.Holds(scope, at, hash)
+}
+
+// Checkpoint returns a stored checkpoint and its hash.
+func (e *Engine) Checkpoint(scope crdt.Scope, at crdt.Cite) (*crdt.Checkpoint, crdt.Hash, error) {
+	return e.decided.Archive(scope)(at)
+}
+
 // Newest returns a scope's newest checkpoint; see [decisions.Book.Newest].
 func (e *Engine) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
 	return e.decided.Newest(scope)

@@ -128,6 +128,8 @@ type writer struct {
 	entry   *crdt.Entry
 	numbers []givenNumber
 	created *createdBy // nil unless the save has an idempotency key
+	// delivers leaves generated fields empty, so that the office that gets a record can give it its own number.
+	delivers bool
 
 	deletedKeys *deletedKeys // nil until an imported row would create a record
 
@@ -290,7 +292,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if creating && collection.Retired {
 		return id, collection.RetiredError()
 	}
-	values := map[string]any{}
+	values := make(map[string]any, len(c.Values)+1)
 	maps.Copy(values, c.Values)
 	if err := w.generate(collection, c.Key != "", creating, id, values); err != nil {
 		return id, err
@@ -313,6 +315,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err != nil {
 		return id, err
 	}
+	w.entry.Ops = slices.Grow(w.entry.Ops, len(values)+1)
 	switch {
 	case creating && !t.before.Shown():
 		w.add(t.record.Create(nil))
@@ -327,7 +330,8 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		if creating && values[name] == nil {
 			continue
 		}
-		anew := c.Anew || isAmountPaid(collection, name, t.before.Values, values)
+		// The words of files and the note of which were read are written together, so that a merge can't mix them.
+		anew := c.Anew || f.KeptBy == schema.KeeperReading || isAmountPaid(collection, name, t.before.Values, values)
 		if secret.cipher != nil && collection.Encrypts(f) && values[name] != nil {
 			err = w.writeEncrypted(secret, t, f, values[name], seen, anew)
 		} else {
@@ -480,11 +484,14 @@ const temporaryPrefix = "TẠM-"
 // that two offices that import it agree. Emptying such a field generates a new value.
 func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.RecordID, values map[string]any) error {
 	for _, f := range c.Fields {
+		if f.Generated == "" && f.KeptBy != schema.KeeperEntry {
+			continue
+		}
 		v, given := values[f.Name]
 		if f.KeptBy == schema.KeeperEntry && f.Type == schema.Datetime && creating && v == nil {
 			values[f.Name] = w.engine.nowMS()
 		}
-		if f.Generated == "" || v != nil || !creating && (keyed || !given) {
+		if f.Generated == "" || w.delivers || v != nil || !creating && (keyed || !given) {
 			continue
 		}
 		code := id[:5]
@@ -509,15 +516,20 @@ func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.Re
 	return nil
 }
 
+// valuesWith returns the values that a record would have after some changes. The result must not be modified.
+func (t *touched) valuesWith(changes map[string]any) map[string]any {
+	if len(t.before.Values) == 0 {
+		return changes
+	}
+	values := maps.Clone(t.before.Values)
+	maps.Copy(values, changes)
+	return values
+}
+
 // check validates the resulting record against the pack. It ignores errors in fields that an edit doesn't touch.
 func check(c *schema.Collection, t *touched, values map[string]any, creating bool) error {
-	merged := maps.Clone(t.before.Values)
-	if merged == nil {
-		merged = map[string]any{}
-	}
-	maps.Copy(merged, values)
 	var wrong []node.FieldError
-	for _, f := range c.Validate(merged, creating) {
+	for _, f := range c.Validate(t.valuesWith(values), creating) {
 		if _, touched := values[f.Field]; touched || creating {
 			wrong = append(wrong, f)
 		}
@@ -544,6 +556,9 @@ func (w *writer) assign(t *touched, f *schema.Field, value []byte, seen []crdt.P
 // visible returns a field's current writes that no checkpoint hides and no deletion removed before the record was
 // recreated.
 func (w *writer) visible(t *touched, f *schema.Field) []crdt.Write {
+	if len(t.record.Cells[f.ID].Writes) == 0 {
+		return nil
+	}
 	x := w.engine.reader(w.tx, t.record, w.now)
 	said := x.cell(f)
 	w.failed = cmp.Or(w.failed, x.err)

@@ -112,7 +112,7 @@ func TestFullestEntryFitsATransaction(t *testing.T) {
 	}
 	for _, c := range pack.Collections {
 		// An entry of many such records is applied record by record.
-		if keys := 2 * (schema.MaxTokens + 2*len(c.Fields) + 6); keys > store.MaxKeys {
+		if keys := 2 * (schema.MaxTokens + schema.MaxFileTokens + 2*len(c.Fields) + 6); keys > store.MaxKeys {
 			t.Errorf("%s: a record may write %d index rows; a transaction takes %d", c.ID, keys, store.MaxKeys)
 		}
 	}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"maps"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -24,9 +23,7 @@ func (w *writer) refuseNamesake(c *schema.Collection, t *touched, changed map[st
 	if !c.UniqueTitle {
 		return nil
 	}
-	values := map[string]any{}
-	maps.Copy(values, t.before.Values)
-	maps.Copy(values, changed)
+	values := t.valuesWith(changed)
 	own, isNew := titleOf(c, c.TitleField, values), !t.before.Shown()
 	if !isNew && own == titleOf(c, c.TitleField, t.before.Values) {
 		return nil

@@ -88,7 +88,7 @@ func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []
 	}
 	var outcomes []Outcome
 	err = e.compose(officer, crdt.ClassBulk, func(w *writer) error {
-		outcomes = outcomes[:0]
+		outcomes, w.entry.Ops = outcomes[:0], make([]crdt.Op, 0, operationsFor(rows))
 		for _, row := range rows {
 			o, err := w.upsert(c, row)
 			if err != nil {
@@ -111,6 +111,14 @@ func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []
 		return nil, err
 	}
 	return outcomes, nil
+}
+
+// operationsFor returns how many operations it takes to create the rows' records, with their existence and digest.
+func operationsFor(rows []Row) (n int) {
+	for _, row := range rows {
+		n += len(row.Values) + len(row.Defaults) + 2
+	}
+	return min(n, crdt.MaxOps)
 }
 
 func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
@@ -166,9 +174,7 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 func (w *writer) applyRow(
 	c *schema.Collection, row Row, t *touched, change Change, said rowDigest, o Outcome,
 ) (Outcome, error) {
-	creating, merged := !t.before.Shown(), map[string]any{}
-	maps.Copy(merged, t.before.Values)
-	maps.Copy(merged, change.Values)
+	creating, merged := !t.before.Shown(), t.valuesWith(change.Values)
 	source, repeated, err := said.after(w.visible(t, sourceField))
 	if err != nil || repeated {
 		return Outcome{Record: o.Record, Flags: t.before.Flags}, err
@@ -208,7 +214,12 @@ func (w *writer) applyRow(
 }
 
 func (w *writer) hasWritten(t *touched) bool {
-	return slices.ContainsFunc(w.entry.Ops, func(op crdt.Op) bool { return op.Record == t.record.Ref })
+	for i := range w.entry.Ops {
+		if ref := &w.entry.Ops[i].Record; ref.Key == t.record.Ref.Key && *ref == t.record.Ref { // Keys differ soonest.
+			return true
+		}
+	}
+	return false
 }
 
 func repeatedKey() error {

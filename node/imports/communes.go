@@ -42,6 +42,12 @@ func (v *converter) assignCommune(row sheet.Row, j *judged) {
 			finding.Kind = "other-commune"
 		}
 		j.note(&finding, v.table.headings[v.communeColumns[0]], match.Text)
+	} else if match.Code == "" && match.Text != "" { // It may be one of the office's communes from before July 2025.
+		finding := RowError{Level: Doubtful, Kind: "unknown-commune", Reason: node.Text{
+			VI: "không nhận ra tên xã này; dòng vẫn được nhập cho xã mình, hãy xem lại",
+			EN: "this commune isn't recognised; the row is taken as this office's, so check it",
+		}}
+		j.note(&finding, v.table.headings[v.communeColumns[0]], match.Text)
 	}
 }
 

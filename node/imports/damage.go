@@ -25,7 +25,7 @@ var (
 func (v *converter) damage(f *schema.Field, from sheet.Cell) *RowError {
 	text, clock := from.Text, v.Collection.Clock
 	switch {
-	case strings.ContainsAny(text, "\ufffdº»ÆÄÃ") && garbled.MatchString(text):
+	case strings.ContainsFunc(text, isOftenGarbled) && garbled.MatchString(text):
 		return lostLetters.found()
 	case strings.Contains(text, "?"):
 		return questionMarks(f, text)
@@ -65,4 +65,8 @@ func identityDamage(text string) *RowError {
 		return maybeLostZero.found()
 	}
 	return nil
+}
+
+func isOftenGarbled(r rune) bool {
+	return r == '\ufffd' || r == 'º' || r == '»' || r == 'Æ' || r == 'Ä' || r == 'Ã'
 }

@@ -90,9 +90,10 @@ func (v *converter) observeDates(row sheet.Row) {
 			continue
 		}
 		from := v.gather(c, row)
-		if m := dateInText.FindStringSubmatch(from.Text); m != nil && !v.basic && v.isDeadline(c.field) &&
-			!isDigits(from.Text[:1]) {
-			from.Text = m[1] // of a deadline in words
+		if !v.basic && from.Text != "" && !isDigits(from.Text[:1]) && v.isDeadline(c.field) {
+			if m := dateInText.FindStringSubmatch(from.Text); m != nil {
+				from.Text = m[1] // of a deadline in words
+			}
 		}
 		c.dates.observe(from)
 		if !v.basic && c.dates.layout == "" {
@@ -150,7 +151,10 @@ func (d *dateColumn) read(c sheet.Cell) (written, bool) {
 		}
 		return w, true
 	}
-	if t, err := time.Parse(d.layout, c.Text); err == nil && c.Kind != sheet.Date && (!ok || !w.swappable) {
+	if c.Kind == sheet.Date || ok && w.swappable {
+		return w, ok
+	}
+	if t, err := time.Parse(d.layout, c.Text); err == nil {
 		if w, ok = writtenAs(t), true; strings.Contains(d.format, "XXX") {
 			w.zone = t.Location()
 		}

@@ -28,6 +28,25 @@ var (
 
 // readDate parses a text that is only a date, in any common format, with or without a time.
 func readDate(text string) (w written, ok bool) {
+	if w, ok = readUsualDate(text); ok {
+		return w, true
+	}
+	return readAnyDate(text)
+}
+
+// readUsualDate is a shortcut for 31/12/2026 and 31/12/2026 8:30, which fill most long files.
+func readUsualDate(text string) (w written, ok bool) {
+	layout := "2/1/2006"
+	if len(text) > len("31/12/2026") {
+		layout = "2/1/2006 15:04"
+	}
+	t, err := time.Parse(layout, text)
+	w = writtenAs(t)
+	w.swappable = true
+	return w, err == nil
+}
+
+func readAnyDate(text string) (w written, ok bool) {
 	if days, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64); err == nil {
 		const from, to = 3654, 73051 // 1910 and 2100, as a workbook counts
 		if t, err := time.Parse("20060102", text); err == nil {
@@ -50,8 +69,9 @@ func readDate(text string) (w written, ok bool) {
 }
 
 func writtenAs(t time.Time) written {
-	midnight := time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, t.Location())
-	return written{day: t.Day(), month: int(t.Month()), year: t.Year(), clock: t.Sub(midnight)}
+	year, month, day := t.Date()
+	midnight := time.Date(year, month, day, 0, 0, 0, 0, t.Location())
+	return written{day: day, month: int(month), year: year, clock: t.Sub(midnight)}
 }
 
 func (w *written) readClock(m []string) bool {

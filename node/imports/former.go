@@ -58,7 +58,9 @@ func isLabelOf(c *schema.Collection, name string, code *schema.Field) bool {
 }
 
 // hasEth reports whether text has a look-alike of Đ, such as Ð, which the first release's rules didn't read as Đ.
-func hasEth(text string) bool { return strings.ContainsAny(text, "ÐðƉɖ") }
+func hasEth(text string) bool {
+	return strings.ContainsFunc(text, func(r rune) bool { return r == 'Ð' || r == 'ð' || r == 'Ɖ' || r == 'ɖ' })
+}
 
 // addFormerKeys gives a row the other keys under which it may have been imported. Only the first row that has such a
 // key gets it, as only that one was imported. The row is given as it stands in the file, and as it was read.

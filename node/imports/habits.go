@@ -103,7 +103,7 @@ func (v *converter) readByHand(row sheet.Row, j *judged) sheet.Row {
 }
 
 func (v *converter) isDitto(into *cell, text string) bool {
-	if len(text) > 24 || v.missing[text] || !ditto.MatchString(schema.Fold(text)) {
+	if len(text) > 24 || hasDigit(text) || v.missing[text] || !ditto.MatchString(schema.Fold(text)) {
 		return false
 	}
 	if into == nil {
@@ -259,7 +259,7 @@ func (v *converter) doubt(c *cell, text string) *RowError {
 			return unknownStatus.found()
 		}
 	}
-	if c.dates == nil && !nothing.MatchString(text) && v.isMisplaced(c.field, text) {
+	if c.dates == nil && v.isMisplaced(c.field, text) && !nothing.MatchString(text) {
 		return misplaced.found()
 	}
 	return nil
@@ -267,15 +267,18 @@ func (v *converter) doubt(c *cell, text string) *RowError {
 
 // isMisplaced reports whether a text is plainly of another kind than its field's.
 func (v *converter) isMisplaced(f *schema.Field, text string) bool {
-	digits := ungrouped.Replace(text)
-	_, isDay := readDate(text)
-	isDay = isDay && strings.Contains(text, "/")
+	isDay := strings.Contains(text, "/")
+	if isDay {
+		_, isDay = readDate(text)
+	}
 	isNumber := phoneNumber.MatchString(text) || identityNumber.MatchString(text)
 	switch {
 	case f.Name == v.person.Phone:
-		return len(nonDigits.ReplaceAllString(text, "")) < 7 || isDay || identityNumber.MatchString(digits)
+		return len(nonDigits.ReplaceAllString(text, "")) < 7 || isDay ||
+			identityNumber.MatchString(ungrouped.Replace(text))
 	case f.Name == v.person.Number:
-		return !hasDigit(text) || isDay || mobileNumber.MatchString(digits) || address.MatchString(text)
+		return !hasDigit(text) || isDay || mobileNumber.MatchString(ungrouped.Replace(text)) ||
+			address.MatchString(text)
 	case f.Name == v.person.Email:
 		return !strings.Contains(text, "@")
 	case f.Name == v.person.Address:

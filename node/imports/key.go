@@ -124,7 +124,7 @@ func (v *converter) contentKey(row sheet.Row, r Row) string {
 // says encodes a row's values without its key, for comparing and hashing rows. The encoding must never change, because
 // stored keys depend on it.
 func (v *converter) says(r Row) string {
-	var b []byte
+	b := make([]byte, 0, 512)
 	for _, name := range sortedKeys(r.Values) {
 		if value := r.Values[name]; value != nil && value != any(r.Key) {
 			f, _ := v.Collection.Field(name)

@@ -17,6 +17,9 @@ const maxLookups = 2000
 // names, or the name of one that it only has the code of.
 func (v *converter) defaults(values map[string]any) (filled map[string]any) {
 	for _, label := range v.Collection.Fields {
+		if label.LabelOf == "" {
+			continue
+		}
 		code, ok := v.Collection.Field(label.LabelOf)
 		if !ok || (values[code.Name] == nil) == (values[label.Name] == nil) {
 			continue

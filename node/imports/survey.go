@@ -2,17 +2,19 @@ package imports
 
 import (
 	"context"
-	"hash/fnv"
-	"io"
+	"hash/maphash"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
+var checksumSeed = maphash.MakeSeed()
+
 // each calls f with every non-blank row below the header, and returns a checksum of the rows. mark is an exported row's
 // hidden cell, and isFrame means that the row is a total, a subheading or a signature.
 func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string, isFrame bool) error) (uint64, error) {
-	frame, sum := framing{table: v.table}, fnv.New64a()
+	frame, sum := framing{table: v.table}, maphash.Hash{}
+	sum.SetSeed(checksumSeed)
 	for row, err := range v.table.sheet.Rows() {
 		if err == nil {
 			err = ctx.Err()
@@ -27,7 +29,7 @@ func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string,
 			return 0, err
 		}
 		for _, c := range row.Cells {
-			_, _ = io.WriteString(sum, c.Text)
+			sum.WriteString(c.Text)
 		}
 	}
 	return sum.Sum64(), nil

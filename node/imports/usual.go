@@ -126,8 +126,10 @@ func spelt(word string) string {
 	words := strings.FieldsFunc(strings.ToLower(clean(word)), func(r rune) bool {
 		return !unicode.IsLetter(r) && !unicode.IsDigit(r) && r != '%'
 	})
-	return normal.Text(strings.NewReplacer(" lí", " lý", " kí", " ký", "ð", "đ").Replace(strings.Join(words, " ")))
+	return normal.Text(usualSpelling.Replace(strings.Join(words, " ")))
 }
+
+var usualSpelling = strings.NewReplacer(" lí", " lý", " kí", " ký", "ð", "đ")
 
 // usualWords maps the labels and usual synonyms of the code list with this id, normalised by spelt, to their codes.
 func usualWords(id string, list *schema.CodeList) (words vocabulary) {

@@ -184,12 +184,17 @@ func (v *converter) isUnknown(c *cell, from sheet.Cell, row sheet.Row) bool {
 		return false
 	}
 	if c.dates != nil { // a date that is mistyped has to be corrected in the file
+		if hasDigit(from.Text) {
+			return false
+		}
 		_, why := v.deadline(c, from, row)
-		return why == nil && strings.ContainsFunc(from.Text, unicode.IsLetter) && !hasDigit(from.Text)
+		return why == nil && strings.ContainsFunc(from.Text, unicode.IsLetter)
 	}
-	_, listed := c.list.find(from.Text)
+	if _, listed := c.list.find(from.Text); listed {
+		return false
+	}
 	_, usual := c.usualMeaning(cmp.Or(from.Shown, from.Text))
-	return !listed && !usual
+	return !usual
 }
 
 func (p *Proposal) ask(c *cell, word string) {

@@ -27,8 +27,12 @@ func (n RecordName) Place() []byte { return store.Place(n.Collection, n.ID) }
 // RecordsOf returns the records that an entry writes, each once.
 func RecordsOf(entry *crdt.Entry) []RecordName {
 	var names []RecordName
-	for _, op := range entry.Ops {
-		if name := RecordOf(&op); !slices.Contains(names, name) {
+	for i := range entry.Ops {
+		op := &entry.Ops[i]
+		if i > 0 && op.Record == entry.Ops[i-1].Record && op.Collection == entry.Ops[i-1].Collection {
+			continue // A name costs a hash.
+		}
+		if name := RecordOf(op); !slices.Contains(names, name) {
 			names = append(names, name)
 		}
 	}

@@ -124,8 +124,7 @@ func (d *Desk) UnitOf(f *schema.Figure, by, key string) Unit {
 			}
 		}
 	}
-	name := cmp.Or(procedureName(by, key), key)
-	return Unit{key, node.Text{VI: name, EN: name}}
+	return Unit{key, cmp.Or(procedureName(by, key), node.Text{VI: key, EN: key})}
 }
 
 // Mend returns the fields that an officer has to edit to correct a record that fails a rule.
@@ -147,14 +146,15 @@ func Mend(hit figures.Hit) (fields []string) {
 }
 
 // procedureName returns the name of a dossier's kind, or nothing, in which case its code is shown.
-func procedureName(by, code string) string {
+func procedureName(by, code string) (name node.Text) {
 	if by != "kind" {
-		return ""
+		return name
 	}
 	if list, err := procedures.All(); err == nil {
 		if p, found, err := list.Get(code); found && err == nil {
-			return cmp.Or(p.Short, p.Name)
+			name.VI = cmp.Or(p.Short, p.Name)
+			name.EN = list.English(name.VI)
 		}
 	}
-	return ""
+	return name
 }

@@ -29,13 +29,14 @@ update r set extended = first where due isnull or due > first;
 update r set promised = coalesce(first, due);
 update r set promised = iif(waits, null, iif(first < resumed, resumed + first - paused, promised)) where paused <= promised;
 update r set due = null where waits;
-update r set closed = 1 where status in ('3','7','8','9','10','refused','forwarded','resolved','confirming','closed','published','done','passed','kept');
+update r set closed = 1 where status in ('3','7','8','9','10','refused','forwarded','resolved','confirming','closed',
+  'published','done','passed','kept','returned');
 `
 
 const sqlPeriod = `with p as materialized (select *,
   began between $from and $to as came, ended between $from and $to as went, coalesce(began, 0) <= $to as there,
-  ended between $from and $to and coalesce(status, '') not in ('3','7','8') as solved,
-  coalesce(began <= $to, coalesce(status, '') not in ('3','7','8'))
+  ended between $from and $to and coalesce(status, '') not in ('3','7','8','returned') as solved,
+  coalesce(began <= $to, coalesce(status, '') not in ('3','7','8','returned'))
     and (ended > $to or ended is null and not closed) as open from r)`
 
 func sqlFigures() map[string]string {

@@ -10,6 +10,7 @@
 //	more.jsonl        public lists of October and November 2026, transcribed by a model; most have only a name
 //	replaced.json     old codes and their successors; all but the first are inferred from the subject
 //	everyday.json     what people call the procedures that they often ask for (model-written)
+//	english.json      English for the first two files and the slips' titles (model-written); the page reads it too
 //
 // The portal's tables were scraped as running text. Rows that came out as fragments have been left out, and their
 // procedures are marked with [Procedure.PapersIncomplete]. A test keeps fragments out of the files. The two large
@@ -170,10 +171,15 @@ var economy []byte
 //go:embed data/everyday.json
 var everyday []byte
 
+// english holds translations by their Vietnamese text.
+//
+//go:embed data/english.json
+var english []byte
+
 // entry holds what a search needs of a procedure. The rest is parsed from line on demand.
 type entry struct {
 	code, name, short, field string
-	words                    []string
+	words, englishWords      []string
 	said                     [][]string // what people call it; the procedures that are asked for most have some
 	line                     []byte     // of others
 	whole                    *Procedure // of the most used
@@ -185,6 +191,7 @@ type List struct {
 	successors map[string]Replacement // by the old code
 	byCode     map[string]int
 	said       map[string][]string
+	english    map[string]string
 }
 
 // All returns the built-in list of procedures, which is parsed at the first call.
@@ -194,6 +201,9 @@ func load() (*List, error) {
 	l := &List{byCode: map[string]int{}}
 	if err := json.Unmarshal(everyday, &l.said); err != nil {
 		return nil, fmt.Errorf("read what people call procedures: %w", err)
+	}
+	if err := json.Unmarshal(english, &l.english); err != nil {
+		return nil, fmt.Errorf("read the procedures' English names: %w", err)
 	}
 	if err := json.Unmarshal(replaced, &l.successors); err != nil {
 		return nil, fmt.Errorf("read the replaced procedures: %w", err)
@@ -266,6 +276,7 @@ func asksOf(pack *schema.Pack, code string) (asks []Ask) {
 
 func (l *List) add(e entry) {
 	e.words = schema.Words(e.code + " " + e.short + " " + e.name + " " + e.field)
+	e.englishWords = schema.Words(l.english[e.name])
 	for _, phrase := range l.said[e.code] {
 		e.said = append(e.said, schema.Words(phrase))
 	}
@@ -284,6 +295,9 @@ func (l *List) Each(yield func(Found) bool) {
 
 // Said returns what people call a procedure, if it is one that they often ask for.
 func (l *List) Said(code string) []string { return l.said[code] }
+
+// English returns a procedure's name in English, or as it is if there is no translation.
+func (l *List) English(name string) string { return cmp.Or(l.english[name], name) }
 
 // Current returns the code of the procedure that has replaced the given one, or else the given code.
 func (l *List) Current(code string) string { return cmp.Or(l.successors[code].Code, code) }
@@ -443,6 +457,9 @@ func (e *entry) match(words []string) (score int, ok bool) {
 		if has && (!ok || at < score) {
 			score, ok = at, true
 		}
+	}
+	if at, has := match(words, e.englishWords); has && !ok {
+		return 10000 + at, true // A Vietnamese syllable often begins an English word, so these come last.
 	}
 	return score, ok
 }

@@ -78,7 +78,7 @@ func (d *Desk) Named(words string) (code, name string) {
 func byAccident(words string, f procedures.Found, guessed []Asked, list *procedures.List) bool {
 	said := list.Said(f.Code)
 	doubted := said == nil || len(guessed) > 0 && guessed[0].Code != f.Code && guessed[0].Guess.Score >= minBesideRecords
-	names := strings.Join(append([]string{f.Code, f.Name, f.Field, f.Short}, said...), " ")
+	names := strings.Join(append([]string{f.Code, f.Name, f.Field, f.Short, list.English(f.Name)}, said...), " ")
 	return doubted && !f.Own && !f.Province && f.Replaces == "" && !strings.Contains(fold(names), fold(words))
 }
 

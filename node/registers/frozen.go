@@ -102,8 +102,42 @@ func (s *saving) seal(context.Context) error {
 	return nil
 }
 
+// receive registers a document that the province has delivered, as if it were entered now. Passing it on, filing it,
+// making a task of it or typing its number does that too.
+func (s *saving) receive(context.Context) error {
+	n := s.c.Numbering
+	if n == nil || s.before[n.Sender] == nil || s.before[n.Entered] != nil || s.before[n.Number] != nil {
+		return nil
+	}
+	status := fields.Text(s.c.StatusField).Get(s.said)
+	_, returns := s.c.KPI.Dropped[status]
+	movesOn := s.changes(s.c.StatusField) && status != s.c.Starts && !returns
+	if !movesOn && !s.changes(n.Entered) && !s.changes(n.Number) {
+		return nil
+	}
+	now := s.Desk.Now().UnixMilli()
+	s.said[n.Entered] = now
+	s.fill(s.w.By, s.Me.ID)
+	if s.before[s.c.CodeField] == nil {
+		s.said[s.c.CodeField] = nil // The engine fills it with this machine's next number.
+		if !s.changes(n.Date) {
+			s.said[n.Date] = now
+		}
+	}
+	if !s.timed() || s.c.Done(s.after()) {
+		return nil
+	}
+	terms, err := s.terms()
+	if err != nil {
+		return err
+	}
+	due, err := terms.deadline(s.c, s.after())
+	s.fill(s.c.KPI.Due, due)
+	return err
+}
+
 // askForNumber marks a record as waiting for its consecutive number: when it enters the status for that, or, in a
-// register without one, when it is created after a machine was named to give the numbers.
+// register without one, when it is created or received after a machine was named to give the numbers.
 func (s *saving) askForNumber(context.Context) error {
 	n := s.c.Numbering
 	if n == nil {
@@ -115,7 +149,7 @@ func (s *saving) askForNumber(context.Context) error {
 			"nobody has signed this document in the program; send it back, and submit it")
 	}
 	var err error
-	if n.Waits == "" && s.id == nil && s.said[n.Number] == nil {
+	if n.Waits == "" && (s.id == nil || s.changes(n.Entered)) && s.after()[n.Number] == nil {
 		err = s.Engine.EachRecord("number_series", func(_ crdt.RecordID, _ int64, series map[string]any) error {
 			asks = asks || series["Ma"] == s.c.ID && series["MayGiu"] != nil
 			return nil

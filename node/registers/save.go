@@ -42,8 +42,8 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.view, s.before, s.conflicts = v, v.Values, v.Conflicts
 	}
 	for _, step := range []func(context.Context) error{
-		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.sendBack,
-		s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
+		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
+		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
 		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
 		s.checkTypedNumber, s.keepYear, s.askForNumber, s.seal, s.keepFingerprint,
 	} {
@@ -265,9 +265,15 @@ func (s *saving) markOrigin(ctx context.Context) (err error) {
 			values[there] = s.said[here]
 		}
 	}
-	values, err = s.Desk.Follow(c, v.Values, values)
+	if values, err = s.Desk.Follow(c, v.Values, values); err != nil {
+		return err
+	}
 	s.others = append(s.others, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: values})
-	return err
+	origin := &saving{Office: s.Office, c: c, w: c.Working(), id: &v.ID, before: v.Values, said: values}
+	if err := origin.receive(ctx); err != nil || c.Numbering == nil || !origin.changes(c.Numbering.Entered) {
+		return err
+	}
+	return origin.askForNumber(ctx)
 }
 
 // hide passes a record's new secrecy on to its tasks, which repeat its text, including those

@@ -56,10 +56,14 @@ func (t terms) of(c *schema.Collection, values map[string]any, received int64) (
 	day := time.UnixMilli(received).In(t.calendar.Zone).Format(time.DateOnly)
 	hours := map[string]*int{"GioNhan": &out.accept, "GioXong": &out.finish, "SapDenHan": &out.soon, "BaoTruong": &out.head, "BaoChuTich": &out.chairman}
 	hours["GioKhan"] = &out.urgent
-	kind := fields.Text(c.Work.Kind).Get(values)
+	has := func(field, typed string) bool {
+		code := fields.Text(field).Get(values)
+		return typed == code || codeOf(t.pack, c, field, typed) == code
+	}
 	for _, row := range t.rows {
 		register, only := fields.Text("So").Get(row.Values), fields.Text("LinhVuc").Get(row.Values)
-		if !row.On(day) || register != "" && register != c.ID || only != "" && only != kind && codeOf(t.pack, c, c.Work.Kind, only) != kind {
+		isOfKind := only == "" || has(c.Work.Kind, only) || has(c.Work.Type, only)
+		if !row.On(day) || register != "" && register != c.ID || !isOfKind {
 			continue
 		}
 		for name, into := range hours {

@@ -131,7 +131,7 @@ func (m *maker) process(v map[string]any, p procedure, received tick) []time.Tim
 
 // finish picks when a dossier is finished: mostly before it is due, sometimes late, and rarely never.
 func (m *maker) finish(received, due tick) (at tick, ends bool) {
-	switch never, late := m.fate(0.015); {
+	switch never, late := m.fate(0.015, due); {
 	case never:
 		return 0, false
 	case late:

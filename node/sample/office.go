@@ -52,10 +52,14 @@ type office struct {
 // weeks of meetings, documents, letters and their tasks. Records that others link to have keys, whose IDs depend on the
 // scope.
 func Office(seed uint64, now time.Time, pack *schema.Pack, scope crdt.Scope) []Record {
+	return officeWith(generate(seed, now, pack), seed, now, pack, scope)
+}
+
+func officeWith(work []Record, seed uint64, now time.Time, pack *schema.Pack, scope crdt.Scope) []Record {
 	const stream = 4
 	o := &office{maker: &maker{Rand: rand.New(rand.NewPCG(seed, stream)), hours: newHours(now.In(pack.Zone()))}, scope: scope}
 	o.units()
-	for _, r := range generate(seed, now, pack) {
+	for _, r := range work {
 		o.adopt(r)
 	}
 	o.meetings()

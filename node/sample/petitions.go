@@ -94,7 +94,7 @@ func (m *maker) turnAway(v map[string]any, received tick, term int, status, answ
 // answer that may be public is published soon after.
 func (m *maker) resolve(v map[string]any, passed, due tick) []time.Time {
 	done := passed + 30 + tick(m.Float64()*float64(max(due-passed-31, 1)))
-	switch never, late := m.fate(0.01); {
+	switch never, late := m.fate(0.01, due); {
 	case never:
 		return nil
 	case late:

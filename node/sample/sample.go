@@ -84,6 +84,9 @@ type maker struct {
 	hours    *hours
 	late     float64 // the share of work that is finished late; 0 means [usualLate]
 	official int     // how many official codes were made up; no agency has them
+
+	turn          time.Time
+	lateAfterTurn float64 // unless it is 0, it replaces late for work that is due after turn
 }
 
 // usualLate is the share of the sample office's work that is finished late.
@@ -91,8 +94,12 @@ const usualLate = 0.1
 
 // fate draws whether a piece of work is never finished, or finished late. The share that is never finished is given
 // for the sample office, and grows or shrinks with the share that is late.
-func (m *maker) fate(unfinished float64) (never, late bool) {
-	x := m.Float64() * usualLate / cmp.Or(m.late, usualLate)
+func (m *maker) fate(unfinished float64, due tick) (never, late bool) {
+	share := cmp.Or(m.late, usualLate)
+	if m.lateAfterTurn > 0 && m.hours.at(due).After(m.turn) {
+		share = m.lateAfterTurn
+	}
+	x := m.Float64() * usualLate / share
 	return x < unfinished, x < unfinished+usualLate
 }
 

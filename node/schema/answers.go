@@ -77,11 +77,14 @@ func (c *Collection) CompleteAnswers(before, saved map[string]any) {
 		return values
 	}
 	changes := func(f *Field) bool {
+		if !f.Answer {
+			return false
+		}
 		value, given := saved[f.Name]
-		return f.Answer && given && value != before[f.Name]
+		return given && value != before[f.Name]
 	}
-	was, procedure := c.procedureOf(before), c.procedureOf(after())
-	otherProcedure := was != "" && was != procedure
+	was := c.procedureOf(before)
+	otherProcedure := was != "" && was != c.procedureOf(after())
 	if !otherProcedure && !slices.ContainsFunc(c.Fields, changes) {
 		return
 	}

@@ -68,8 +68,10 @@ func (c *Collection) Flags(values map[string]any) []Flag {
 func (c *Collection) Validate(values map[string]any, creating bool) []node.FieldError {
 	var out []node.FieldError
 	for _, f := range c.Fields {
-		v, given := values[f.Name]
-		if f.Required && v == nil && (given || creating) && f.Generated == "" {
+		if !f.Required || f.Generated != "" {
+			continue
+		}
+		if v, given := values[f.Name]; v == nil && (given || creating) {
 			out = append(out, *f.fault("bắt buộc; hãy điền vào", "required; fill it in"))
 		}
 	}
@@ -156,8 +158,11 @@ func (c *Collection) inOrder(a, b string, years int, values map[string]any) bool
 	if year, ok := values[c.yearOf(a)].(int64); ok && first == nil {
 		first = new(time.Date(int(year), time.January, 1, 0, 0, 0, 0, c.office).UnixMilli())
 	}
+	if first == nil {
+		return true
+	}
 	_, last := c.span(b, values)
-	return first == nil || last == nil || time.UnixMilli(*first).In(c.office).AddDate(years, 0, 0).UnixMilli() <= *last
+	return last == nil || time.UnixMilli(*first).In(c.office).AddDate(years, 0, 0).UnixMilli() <= *last
 }
 
 func (c *Collection) isClock(name string) bool {

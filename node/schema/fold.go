@@ -1,7 +1,6 @@
 package schema
 
 import (
-	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -13,8 +12,9 @@ import (
 
 // Limits of what one record gives to the search index.
 const (
-	MaxTokens     = 300 // words, the first ones in the order of the fields
-	maxTokenRunes = 32  // longer words are cut, on both sides of a search
+	MaxTokens     = 300  // words, the first ones in the order of the fields
+	MaxFileTokens = 2000 // further words, from the text of its files
+	maxTokenRunes = 32   // longer words are cut, on both sides of a search
 )
 
 // FoldVersion counts the changes to [Fold]. An index of folded texts is rebuilt when it was made by another version.
@@ -93,6 +93,9 @@ var ungrouped = strings.NewReplacer(" ", "", ".", "", "-", "", "(", "", ")", "")
 // Number returns the digits of a text that is one long number, such as a telephone or identity number, however they are
 // grouped: 0902 222 222, +84 902 222 222, (0204) 3888 999, 001.203.004.567. For any other text it returns "".
 func Number(s string) string {
+	if strings.ContainsFunc(s, unicode.IsLetter) {
+		return ""
+	}
 	if from, abroad := strings.CutPrefix(strings.TrimSpace(s), "+84"); abroad {
 		s = "0" + from
 	}
@@ -104,20 +107,23 @@ func Number(s string) string {
 }
 
 // Tokens returns the words under which a record is indexed: the distinct words of its searchable fields, sorted, at
-// most MaxTokens.
+// most MaxTokens, and MaxFileTokens more from the text of its files.
 func (c *Collection) Tokens(values map[string]any) []string {
-	seen := map[string]bool{}
+	words, limit := make([]string, 0, 32), MaxTokens
 	for _, f := range c.Fields {
 		if !f.Search {
 			continue
 		}
+		if f.KeptBy == KeeperReading {
+			limit = MaxTokens + MaxFileTokens
+		}
 		for _, w := range valueWords(values[f.Name]) {
-			if len(seen) < MaxTokens {
-				seen[w] = true
+			if at, seen := slices.BinarySearch(words, w); !seen && len(words) < limit {
+				words = slices.Insert(words, at, w)
 			}
 		}
 	}
-	return slices.Sorted(maps.Keys(seen))
+	return words
 }
 
 func valueWords(v any) []string {

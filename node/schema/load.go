@@ -1,12 +1,16 @@
 package schema
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path"
+	"runtime"
 	"strings"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
@@ -88,33 +92,35 @@ func loadError(problems []*yamlfile.Problem) error {
 }
 
 func readAll(fsys fs.FS, overlay bool) ([]*source, error) {
-	var out []*source
+	var all []*source
+	var failures []*error
+	var parsing errgroup.Group // Parsing is the longest part of a node's start.
+	parsing.SetLimit(runtime.GOMAXPROCS(0))
 	err := fs.WalkDir(fsys, ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() || path.Ext(name) != ".yaml" {
 			return err
 		}
-		s, err := readFile(fsys, name)
+		content, err := fs.ReadFile(fsys, name)
 		if err != nil {
 			return err
 		}
-		s.overlay = overlay
-		out = append(out, s)
+		s, failure := &source{overlay: overlay}, new(error)
+		all, failures = append(all, s), append(failures, failure)
+		parsing.Go(func() error {
+			s.file, *failure = yamlfile.Read(name, content, &s.document)
+			return *failure
+		})
 		return nil
 	})
+	if parsing.Wait() != nil {
+		for _, failure := range failures { // The first file's is reported, whichever was parsed first.
+			err = cmp.Or(err, *failure)
+		}
+	}
 	if err != nil {
 		return nil, fmt.Errorf("read the pack: %w", err)
 	}
-	return out, nil
-}
-
-func readFile(fsys fs.FS, name string) (*source, error) {
-	b, err := fs.ReadFile(fsys, name)
-	if err != nil {
-		return nil, err
-	}
-	s := &source{}
-	s.file, err = yamlfile.Read(name, b, &s.document)
-	return s, err
+	return all, nil
 }
 
 // join merges the documents into a pack, and reports duplicates.

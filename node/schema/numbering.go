@@ -12,6 +12,9 @@ import (
 // series.
 const KeeperNumbering = "numbering"
 
+// KeeperDispatch is the KeptBy value of what the program writes about documents that travel between offices.
+const KeeperDispatch = "dispatch"
+
 // Numbering names the fields of a register whose records get consecutive numbers, counted by the year.
 type Numbering struct {
 	Number string `yaml:"number"` // the number as it is printed, with the symbol if there is one
@@ -25,6 +28,10 @@ type Numbering struct {
 	// Without them, a record asks for its number when it is created.
 	Waits string `yaml:"waits"`
 	Then  string `yaml:"then"`
+	// Sender is filled in a record that the province has delivered. Such a record gets its numbers only when an officer
+	// registers it, which Entered notes. Both are optional.
+	Sender  string `yaml:"sender"`
+	Entered string `yaml:"entered"`
 }
 
 // Frozen says when the records of a register can't be changed any more.
@@ -101,6 +108,12 @@ func (v *verifier) numbering(key string, c *Collection, fields map[string]*Field
 		"want a datetime field with kept_by: %s", KeeperNumbering)
 	v.want(series != nil && series.Type == Text && series.KeptBy == KeeperNumbering, key+".series",
 		"want a text field with kept_by: %s", KeeperNumbering)
+	if n.Sender != "" || n.Entered != "" {
+		v.named(fields, n.Sender, key+".sender", Text)
+		v.named(fields, n.Entered, key+".entered", Datetime)
+		v.named(fields, n.Date, key+".date", Datetime)
+		v.want(c.KPI != nil, key+".sender", "only kpi says which status returns a record; add it")
+	}
 	if n.Waits != "" || n.Then != "" {
 		v.statuses(key+".waits", c, fields, []string{n.Waits, n.Then})
 		v.named(fields, n.Date, key+".date", Date)

@@ -37,6 +37,9 @@ const (
 // the figures.
 const KeeperErasures = "erasures"
 
+// KeeperReading is the KeptBy value of the fields that hold the words of a record's files, and say which were read.
+const KeeperReading = "reading"
+
 // personalKeepers keep fields that quote a record's values, or from which those could be guessed.
 var personalKeepers = []string{KeeperFiles, KeeperSlips, KeeperSteps, KeeperSignature}
 

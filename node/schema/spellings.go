@@ -15,6 +15,9 @@ const maxPaddedDigits = 5
 // shortest first: 1/2026, 01/2026 and so on. Any other text has one spelling. So has every key of a collection that
 // doesn't number its records, because zeros belong to codes.
 func (c *Collection) NumberSpellings(number string) []string {
+	if !strings.Contains(number, "/") && strings.Trim(number, "0123456789") != "" {
+		return []string{number} // This is much quicker than the pattern.
+	}
 	m := countedNumber.FindStringSubmatch(number)
 	if f, ok := c.Field(c.CodeField); m == nil || !ok || f.Generated == "" {
 		return []string{number}

@@ -36,6 +36,7 @@ func (v *verifier) work(key string, c *Collection, fields map[string]*Field) {
 	for part, name := range map[string]string{"department": w.Department, "hamlet": w.Hamlet, "kind": w.Kind, "by": w.By} {
 		v.optional(fields, name, key+"."+part, Code)
 	}
+	v.optional(fields, w.Type, key+".type", Code)
 	v.optional(fields, w.Field, key+".field", Code)
 	v.optional(fields, w.Procedure, key+".procedure", Code)
 	v.want(w.Procedure == "" || w.Field != "", key+".procedure", "a procedure needs the key field beside it")

@@ -1,6 +1,6 @@
 package sheet
 
-// All limits of files, in and out. The manual lists them in docs/office.md.
+// All limits of files, in and out. The manual lists them in docs/files.md.
 const (
 	MaxRows     = 1_000_000
 	MaxColumns  = 1000

@@ -106,10 +106,15 @@ func (p *place) run() error {
 	if err != nil {
 		return err
 	}
+	return p.signInWith(p.process)
+}
+
+// signInWith opens the page by the link that a command prints.
+func (p *place) signInWith(printer *process) error {
 	var opened struct {
 		SignIn string `json:"sign_in"`
 	}
-	if err := p.process.tell(&opened); err != nil {
+	if err := printer.tell(&opened); err != nil {
 		return err
 	}
 	page, err := signInBy(p.loopback(), opened.SignIn)

@@ -16,12 +16,18 @@ import (
 
 var seed = flag.Uint64("seed", 1, "of what is left to chance: moments, targets, values")
 
-// TestMain lets the test binary be the writer whose power is cut, or the copy that
-// tries a suspect store, and takes the
-// program away that tests have built.
+// TestMain lets the test binary be the writer whose power is cut, the copy that tries a suspect store, or a node with
+// an injected clock. It removes the program that tests have built.
 func TestMain(m *testing.M) {
 	if code, asked := playRole(); asked {
 		os.Exit(code)
+	}
+	if len(os.Args) > 1 && os.Args[1] == "run" {
+		if err := runWithClock(os.Args[2:]); err != nil {
+			fmt.Fprintln(os.Stderr, err)
+			os.Exit(1)
+		}
+		return
 	}
 	for _, name := range []string{"GOGC", "GOMEMLIMIT"} { // the program under test keeps its own limits
 		if err := os.Unsetenv(name); err != nil {

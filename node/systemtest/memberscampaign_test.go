@@ -318,6 +318,7 @@ func (c *cluster) recover(p *place) {
 	c.is(p, "lost")
 	c.change(p, "recover").says(c.T, 1, "again with --yes")
 	c.change(p, "recover", "--yes").says(c.T, 0, "now the only member")
+	c.must(p.signInWith(command(c.T, "signin", "--json", "--dir", p.dir))) // A recovery ends all sessions.
 	c.members = []*place{p}
 }
 

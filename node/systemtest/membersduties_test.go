@@ -481,11 +481,11 @@ func withoutTokens(t *testing.T) string {
 	source, err := os.ReadFile(kinds)
 	c.must(err)
 	other, overlay, program := filepath.Join(dir, "kinds.go"), filepath.Join(dir, "overlay.json"), filepath.Join(dir, "vungxa")
-	before, after, found := strings.Cut(string(source), "kinds: kinds}")
+	before, after, found := strings.Cut(string(source), "c.kinds = kinds")
 	if !found {
 		t.Fatalf("%s no longer lists the known kinds where this test removes one", kinds)
 	}
-	const without = `kinds: slices.DeleteFunc(kinds, func(kind string) bool { return kind == "token" })}`
+	const without = `c.kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "token" })`
 	c.must(os.WriteFile(other, []byte(before+without+after), 0o600))
 	c.must(os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, kinds, other), 0o600))
 	build := exec.Command("go", "build", "-overlay", overlay, "-o", program, "../cmd/vungxa")

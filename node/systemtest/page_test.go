@@ -136,7 +136,13 @@ type record struct {
 	Conflicts []string `json:"conflicts"`
 	Tick      string   `json:"tick"`
 	Carried   []load   `json:"carried"`
-	Cells     map[string]struct {
+	Erased    []string `json:"erased"`
+	Moves     []struct {
+		ID   string   `json:"id"`
+		Next bool     `json:"next"`
+		Asks []string `json:"asks"`
+	} `json:"moves"`
+	Cells map[string]struct {
 		Conflict bool `json:"conflict"`
 		Siblings []struct {
 			Value any `json:"value"`
@@ -218,6 +224,7 @@ type peer struct {
 	Role      string `json:"role"`
 	Connected bool   `json:"connected"`
 	Cut       bool   `json:"cut"`
+	Lost      bool   `json:"lost"`
 	WhyNot    string `json:"why_not"`
 }
 

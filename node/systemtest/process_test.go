@@ -79,7 +79,9 @@ func start(cmd *exec.Cmd, input string) (*process, error) {
 		_ = p.Wait() // ProcessState says how it ended
 		close(p.ended)
 	}()
-	go p.watch()
+	if cmd.Path != testkit.Must(os.Executable()) { // The test binary's memory says nothing about the program's.
+		go p.watch()
+	}
 	return p, nil
 }
 

@@ -409,10 +409,11 @@ type serverSecrets struct {
 }
 
 // protectByCommand runs `vungxa protect`, and types the sheet back with one mistake first.
-func protectByCommand(t *testing.T, dir, password string) (printed serverSecrets) {
+func protectByCommand(t *testing.T, dir, password string, flags ...string) (printed serverSecrets) {
 	path, err := program()
 	testkit.Check(t, err)
 	cmd := exec.CommandContext(t.Context(), path, "protect", "--dir", dir, "--password-stdin", "--json")
+	cmd.Args = append(cmd.Args, flags...)
 	cmd.Stderr = t.Output()
 	in, err := cmd.StdinPipe()
 	testkit.Check(t, err)

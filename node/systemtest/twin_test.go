@@ -160,9 +160,10 @@ func TestTwinOfARecoveredMemberThatHadMissedTheDay(t *testing.T) {
 	delete(twin, "province/addresses")
 	twin["province"] = withPortsOf(survivor, first, twin["province"])
 	d.must(survivor.run())
+	earlier := *survivor.page // recover signs in again.
 	d.recover(survivor)
 	eventually(t, "the end of the sessions from before", func() error {
-		if survivor.page.ask("GET", "office/officers", nil, nil) == nil {
+		if earlier.ask("GET", "office/officers", nil, nil) == nil {
 			return errors.New("the old one works")
 		}
 		return nil
@@ -238,6 +239,7 @@ func (d *workingDay) wantLike(twin map[string]string) {
 		return differences
 	})
 	d.wantScan()
+	d.server.hasFile(d.T, "province_documents", d.ids["province/documents/"], signedDecision)
 }
 
 func (d *workingDay) wantDayAtOffline() {
@@ -277,7 +279,8 @@ func (d *workingDay) wantErased() {
 
 // wantDayAt waits until an office has what was sent to all of them.
 func (d *workingDay) wantDayAt(office *place) {
-	for _, path := range []string{directivesPath, "reports", "rules", "asks", "word/templates"} {
+	office.hasFile(d.T, "documents", office.arrived(d.T, "Giảm hồ sơ quá hạn").ID, signedDecision)
+	for _, path := range []string{directivesPath, "reports", "rules", "asks", "word/templates", "scoring"} {
 		eventually(d.T, path+" at "+office.name, func() error {
 			var answer any
 			err := office.page.ask("GET", path, nil, &answer)

@@ -213,12 +213,16 @@ func (d *workingDay) sendWork() {
 			d.ids[path+"/"] = fmt.Sprint(d.do("POST", path, body)["id"])
 		}
 		d.do("POST", "word/templates/"+d.ids["word/templates/"]+"/send", values{})
+		d.ids["province/documents/"] = fmt.Sprint(d.do("POST", "province/documents", provinceDecision(text))["id"])
 		if i == 0 {
 			d.withdrawWork()
 		}
 	}
 	d.do("POST", "reports/"+d.ids["reports/"]+"/remind", nil)
 	d.do("POST", "reports/disaster", values{"began": time.Now().Add(-time.Hour)})
+	d.do("POST", "province/scoring/catalogue", values{
+		"from": "2026-06-01", "basis": "Giảm hồ sơ quá hạn", "content": []byte("Mã CV;Nhiệm vụ;Hệ số\nDC.05;Báo cáo;12\n"),
+	})
 }
 
 func (d *workingDay) reportForm() []byte {
@@ -239,6 +243,9 @@ func (d *workingDay) withdrawWork() {
 	d.do("POST", "province/rules/"+d.ids["province/rules/"]+"/end", values{})
 	d.do("PUT", "reports/"+d.ids["reports/"]+"/closed", values{"closed": true})
 	d.do("DELETE", "word/templates/"+d.ids["word/templates/"], nil)
+	d.do("DELETE", "province/documents/"+d.ids["province/documents/"], nil)
+	d.do("POST", "province/documents/"+d.ids["province/documents/"]+"/erasure",
+		values{"reason": "Gửi nhầm", "password": hoasPassword})
 }
 
 // sendRegister sends a register with rows, of which the online office then has one erased.

@@ -28,7 +28,7 @@ func sqliteCost(ctx context.Context, dir string, d *loadgen.Dossiers, rows, perT
 		}
 		return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime(), nil
 	}
-	if _, err := run(createTable(d.Collection)); err != nil {
+	if _, err := run(d.SQLiteSchema()); err != nil {
 		return 0, err
 	}
 	var script strings.Builder
@@ -41,18 +41,6 @@ func sqliteCost(ctx context.Context, dir string, d *loadgen.Dossiers, rows, perT
 	}
 	used, err := run(script.String() + "commit;\n")
 	return used / time.Duration(rows), err
-}
-
-func createTable(c *schema.Collection) string {
-	columns, indexes := []string{"n integer primary key"}, ""
-	for _, f := range c.Fields {
-		columns = append(columns, fmt.Sprintf("%q", f.Name))
-		if f.Sortable || f.Filter {
-			indexes += fmt.Sprintf("create index %q on dossiers (%q);\n", "by "+f.Name, f.Name)
-		}
-	}
-	return "create table dossiers (" + strings.Join(columns, ", ") + ");\n" + indexes +
-		"create virtual table words using fts5 (word, content='', detail=none);\n"
 }
 
 func insert(c *schema.Collection, n int, values map[string]any) string {

@@ -8,7 +8,7 @@ import (
 )
 
 func TestTheSizingTableIsExtrapolatedAndReplacesTheManualsOwn(t *testing.T) {
-	manual, err := os.ReadFile("../../../docs/province.md")
+	manual, err := os.ReadFile("../../../docs/province/growing.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -54,7 +54,7 @@ func run(program, sizeList, parent, docs string, keep bool) error {
 		sizing := y.growth.sizing()
 		fmt.Println(sizing)
 		if docs != "" {
-			err = errors.Join(province.replaceIn(docs, "benchmarks.md"), sizing.replaceIn(docs, "province.md"))
+			err = errors.Join(province.replaceIn(docs, "benchmarks.md"), sizing.replaceIn(docs, "province/growing.md"))
 		}
 	}
 	if err == nil {

@@ -14,9 +14,11 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/testkit/loadgen"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 const (
@@ -122,9 +124,33 @@ func (y *year) startAfterStop(ctx context.Context) error {
 	if err := y.server.Stop(); err != nil {
 		return err
 	}
+	opening, err := y.openStore()
+	if err != nil {
+		return err
+	}
 	used, err := y.start(ctx, "A start after a clean stop")
+	y.results.add("Of that, opening the store", "%s", short(opening))
 	y.growth.startSeconds = append(y.growth.startSeconds, used.Seconds())
 	return err
+}
+
+// openStore returns the processor time that it takes to open the stopped server's store.
+func (y *year) openStore() (time.Duration, error) {
+	ring, err := keyring.Open(y.server.Dir, rand.Reader)
+	if err != nil {
+		return 0, err
+	}
+	options := store.Options{Keys: ring.Keys(), ServerMemory: maintenance.MachineMemory()}
+	runtime.GC() // Otherwise collecting the offices' logs, which are in this process, might count too.
+	var s *store.Store
+	used, err := cost(os.Getpid(), func() (err error) {
+		s, err = store.Open(filepath.Join(y.server.Dir, home.DirStore), options)
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	return used, s.Close()
 }
 
 // start returns the processor time of a start, and checks that no record is lost.

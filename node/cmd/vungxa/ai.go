@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/bench"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 )
 
 type aiCmd struct {
@@ -62,6 +63,7 @@ type benchAI struct {
 // Run measures the suggestions.
 func (b benchAI) Run(c *console) error {
 	if b.Text == "" {
+		maintenance.LimitMemory() // Memory is measured with the collector's pace in an office.
 		return bench.AI(time.Now, b.report(c))
 	}
 	text, err := os.ReadFile(b.Text)

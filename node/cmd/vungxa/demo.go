@@ -7,9 +7,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
@@ -23,17 +25,21 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 )
 
 type demoCmd struct {
-	Dir      string   `default:"./var" type:"path" help:"Where the three nodes live." vi:"Nơi đặt ba nút."`
+	Dir      string   `default:"./var" type:"path" help:"Where the nodes live." vi:"Nơi đặt các nút."`
 	Listen   string   `default:"127.0.0.1:8700" help:"Loopback address of the first page; the others take the ports after it. Port 0: any free ones." vi:"Địa chỉ loopback của trang đầu; các trang khác lấy các cổng sau đó. Cổng 0: cổng trống bất kỳ."`
 	JSON     bool     `help:"Print one JSON object when ready." vi:"In một đối tượng JSON khi sẵn sàng."`
 	Apart    bool     `help:"Run each node as a process of its own." vi:"Chạy mỗi nút thành một tiến trình riêng."`
 	Seed     uint64   `default:"1" help:"Random seed of the generated office, used when it is first filled." vi:"Hạt giống của dữ liệu mẫu, khi tạo lần đầu."`
 	Communes int      `help:"Communes of the province, with the one that runs. The others have a past of up to 90 days. Used when the demo is first made." vi:"Số xã của tỉnh, kể cả xã đang chạy. Các xã khác có lịch sử đến 90 ngày. Dùng khi tạo lần đầu."`
 	Roadmap  bool     `help:"The other communes get a good release, a bad one and a phase, in waves. Used when the demo is first made; 60 communes unless --communes says otherwise." vi:"Các xã khác nhận một bản tốt, một bản lỗi và một bước mới, theo đợt. Dùng khi tạo lần đầu; 60 xã nếu không có --communes."`
+	Tour     bool     `help:"Show the whole program: twelve communes, their province, the centre and the citizens' page. Prints one link, to a page that chooses a role and offers a tour. Not with --apart, --communes or --roadmap." vi:"Cho xem toàn bộ chương trình: mười hai xã, tỉnh, trung ương và trang của người dân. In ra một liên kết tới trang chọn vai và tham quan. Không dùng cùng --apart, --communes hay --roadmap."`
 	Packs    []string `type:"existingdir" help:"Directories of further collections (YAML)." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
+
+	tourPort net.Listener // nil without a tour
 }
 
 // Run makes the demo where there is none, and runs it until it is told to stop.
@@ -46,6 +52,13 @@ func (r demoCmd) Run(ctx context.Context, c *console) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
+	if r.tourPort, err = r.listenTour(c); err != nil {
+		return err
+	}
+	if r.tourPort != nil {
+		defer r.tourPort.Close()
+		maintenance.ShareProcess()
+	}
 	if err := r.prepare(ctx, c); err != nil {
 		return r.interrupted(ctx, c, err)
 	}
@@ -53,15 +66,21 @@ func (r demoCmd) Run(ctx context.Context, c *console) (err error) {
 	if r.Apart {
 		run = r.apart
 	}
-	err = run(ctx, c)
-	if err == nil && !r.JSON {
+	if err := run(ctx, c); err != nil {
+		return r.interrupted(ctx, c, err)
+	}
+	if !r.JSON {
 		c.say("\nĐã dừng. Lần chạy sau tiếp tục với dữ liệu trong %s.", "\nStopped. The next start continues with the data in %s.", r.Dir)
 	}
-	return err
+	return nil
 }
 
 // mayBegin refuses what would leave a directory behind that nobody wanted.
 func (r demoCmd) mayBegin() error {
+	if r.Tour && (r.Apart || r.Roadmap || r.Communes != 0) {
+		return node.Errorf(node.Invalid, "--tour không dùng cùng --apart, --communes hay --roadmap.",
+			"--tour can't be used with --apart, --communes or --roadmap")
+	}
 	if err := demo.Fits(r.Dir); err != nil {
 		return err
 	}
@@ -98,8 +117,7 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 		if err := demo.Make(ctx, r.Dir, r.order(), rand.Reader, c.log); err != nil {
 			return err
 		}
-	}
-	if err := demo.Has(r.Dir, int(r.Communes)); err != nil {
+	} else if err := demo.Has(r.Dir, int(r.Communes)); err != nil {
 		return err
 	}
 	if err := demo.Certify(r.Dir, rand.Reader); err != nil {
@@ -109,7 +127,7 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 }
 
 func (r demoCmd) order() demo.Order {
-	o := demo.Order{Seed: r.Seed, Now: time.Now(), Communes: r.Communes, Phases: roadmap.File}
+	o := demo.Order{Seed: r.Seed, Now: time.Now(), Communes: r.Communes, Phases: roadmap.File, Tour: r.Tour}
 	if r.Roadmap {
 		o.Communes, o.Roadmap = cmp.Or(r.Communes, 60), roadmap.File
 	}
@@ -120,7 +138,11 @@ func (r demoCmd) order() demo.Order {
 func (r demoCmd) together(ctx context.Context, c *console) (err error) {
 	var nodes []opened
 	var daemons []*daemon.Daemon
-	for _, n := range demo.Nodes {
+	all := slices.Clone(demo.Nodes)
+	if r.tourPort != nil {
+		all = append(all, demo.Centre)
+	}
+	for _, n := range all {
 		dir := filepath.Join(r.Dir, n.Name)
 		d, openErr := daemon.New(dir, options(c, r.Packs))
 		if openErr != nil {
@@ -133,10 +155,12 @@ func (r demoCmd) together(ctx context.Context, c *console) (err error) {
 		}
 		nodes, daemons = append(nodes, o), append(daemons, d)
 	}
-	if err := r.announce(c, nodes); err != nil {
+	group, ctx := errgroup.WithContext(ctx)
+	if r.tourPort != nil {
+		group.Go(func() error { return r.serveTour(ctx, c, nodes) })
+	} else if err := r.announce(c, nodes); err != nil {
 		return err
 	}
-	group, ctx := errgroup.WithContext(ctx)
 	for _, d := range daemons {
 		group.Go(func() error { return d.Run(ctx) })
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/imports"
 	communeindex "github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/machine/maintenance"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -166,6 +167,7 @@ func (r importCmd) target(ctx context.Context, c *console, job *imports.Job) (*i
 		if err != nil {
 			return nil, errors.Join(err, office.Close())
 		}
+		maintenance.FavourSpeed()
 		sink := imports.EngineSink{
 			Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun,
 			Overwrite: r.Overwrite, Complete: office.Desk().AddDeadlines,

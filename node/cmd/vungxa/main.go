@@ -89,6 +89,9 @@ func run() int {
 	if strings.HasPrefix(parsed.Command(), "centre ") {
 		c.level = level.Centre
 	}
+	if parsed.Command() == "run" {
+		parsed.Model.Children = nil // The other commands' flags and help would hold 2 MB while the node runs.
+	}
 	err = parsed.Run(c)
 	log.Flush() // before the error, which the desktop window takes from the end of the log
 	return c.end(ctx, parsed, err)

@@ -14,9 +14,9 @@ import (
 )
 
 var (
-	codeBlock     = regexp.MustCompile("(?ms)^```.*?^```")
+	codeBlock     = regexp.MustCompile("(?ms)^ *```.*?^ *```")
 	codeSpan      = regexp.MustCompile("`([^`]+)`")
-	typedCommand  = regexp.MustCompile(`(?m)(?:^[$#] |\$\(|/usr/bin/|-- )(?:bin/)?vungxa ([a-z][^#)\n]*)`)
+	typedCommand  = regexp.MustCompile(`(?m)(?:^ *[$#] |\$\(|/usr/bin/|-- )(?:bin/)?vungxa ([a-z][^#)\n]*)`)
 	quotedCommand = regexp.MustCompile("`(?:bin/)?vungxa ([^`]+)`")
 	shellWord     = regexp.MustCompile(`'[^']*'|\S+`)
 	italics       = regexp.MustCompile(`(?:^|[\s(])\*([^*\s][^*]*)\*`)
@@ -24,7 +24,7 @@ var (
 )
 
 func manualPages(t *testing.T) map[string]string {
-	return textsOf(t, "*.md", "docs/*.md", "deploy/packages/README.md")
+	return textsOf(t, "*.md", "docs/*.md", "docs/*/*.md", "deploy/packages/README.md")
 }
 
 // A command in a code block has to be complete. One in a sentence may leave out required flags and arguments.
@@ -132,8 +132,7 @@ func TestManualLabelsAreOnThePage(t *testing.T) {
 	for _, text := range textsOf(t, "desktop/frontend/src/base/i18n/*.ts", "node/packs/commune/*.yaml", "node/demo/demo.go") {
 		source.WriteString(text)
 	}
-	guides := textsOf(t, "README*.md", "docs/office*.md", "docs/province*.md", "docs/updates.md",
-		"docs/configuration.md", "docs/http-api.md", "docs/troubleshooting.md")
+	guides := textsOf(t, "README*.md", "docs/README*.md", "docs/*/*.md", "docs/configuration.md", "docs/http-api.md")
 	for file, page := range guides {
 		prose := codeSpan.ReplaceAllString(codeBlock.ReplaceAllString(page, ""), "")
 		for _, found := range italics.FindAllStringSubmatch(prose, -1) {

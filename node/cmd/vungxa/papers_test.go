@@ -37,6 +37,7 @@ func TestPapersAreTrue(t *testing.T) {
 	}
 	commands := newParser(&console{english: true}).Model.Node
 	for file, paper := range textsOf(t, "deploy/papers/*.md") {
+		paper = strings.Join(strings.Fields(paper), " ")
 		for _, bold := range regexp.MustCompile(`\*\*(.+?)\*\*`).FindAllStringSubmatch(paper, -1) {
 			for words := range strings.SplitSeq(bold[1], " › ") {
 				if !regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(words), "…", `(…|\{\{\w+\}\}|%s)`)).MatchString(said.String()) {

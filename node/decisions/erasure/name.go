@@ -159,7 +159,7 @@ func widenIn(tx *store.Tx, under decisions.Authorities, er *Order, name ledger.R
 		}
 	}
 	var failed error
-	all, missing := under[order[0].Log.Scope].Widen(entries, order, ledger.HeldIn(tx, &failed))
+	all, missing := under.In(tx, order[0].Log.Scope, &failed).Widen(entries, order, ledger.HeldIn(tx, &failed))
 	for _, dot := range all {
 		if slices.Contains(order, dot) {
 			continue

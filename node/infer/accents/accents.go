@@ -22,7 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/infer/models"
 )
 
-// Sections of the model file. Each source also has accents/SOURCE/words, /pairs and /triples.
+// Sections of the model file. Each source also has accents/SOURCE/words, /pairs, /rests and /triples.
 const (
 	HeadSection    = "accents/head"    // Head, as JSON
 	HeldOutSection = "accents/heldout" // lines of SET and TEXT, with a tab between
@@ -63,8 +63,10 @@ func Open(all models.Sections) (*Model, error) {
 		m.spellings[bare] = append(m.spellings[bare], i)
 	}
 	for i, source := range Sources {
-		at := "accents/" + source
-		m.tries[i] = trie{all[at+"/words"], all[at+"/pairs"], all[at+"/triples"]}
+		var err error
+		if m.tries[i], err = openTrie(all, source); err != nil {
+			return nil, err
+		}
 	}
 	for word := range m.head.Words {
 		const noise = 2e-5 // there is too little speech to say much about rare words

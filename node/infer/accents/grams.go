@@ -1,9 +1,10 @@
 package accents
 
 import (
+	"fmt"
 	"math"
-	"sort"
 
+	"github.com/vungxa/vungxa/node/infer/accents/internal/table"
 	"github.com/vungxa/vungxa/node/infer/models"
 )
 
@@ -25,18 +26,30 @@ var styles = [...][len(Sources)]float64{
 	{0.07, 0.03, 0.30, 0.60},
 }
 
-// Sizes of the rows of a trie, in bytes.
-const (
-	wordRow   = 5 // share (1), rest (1), first pair (3); a row's number is the word's
-	pairRow   = 7 // word (2), share (1), rest (1), first triple (3)
-	tripleRow = 3 // word (2), share (1)
-)
+// wordRow is the size of a word's row: its share and its rest, one byte each. A row's number is the word's.
+const wordRow = 2
 
-// trie holds the trigrams of one source. Words and pairs each end with a row that only says
-// where the last children end. The chance of w after u v is
+// trie holds the trigrams of one source. The chance of w after u v is
 //
 //	share(u v w) + rest(u v) * (share(v w) + rest(v) * share(w))
-type trie struct{ words, pairs, triples string }
+type trie struct {
+	words   string
+	pairs   table.Table // share(v w), at v * vocabulary + w
+	rests   table.Table // rest(u v), at the rank of u v in pairs, if it begins a triple
+	triples table.Table // share(u v w), at (the rank of u v in rests) * vocabulary + w
+}
+
+// openTrie opens the sections of one source.
+func openTrie(all models.Sections, source string) (t trie, err error) {
+	at := "accents/" + source + "/"
+	t.words = all[at+"words"]
+	for name, part := range map[string]*table.Table{"pairs": &t.pairs, "rests": &t.rests, "triples": &t.triples} {
+		if *part, err = table.Open(all[at+name]); err != nil {
+			return t, fmt.Errorf("read %s%s: %w", at, name, err)
+		}
+	}
+	return t, nil
+}
 
 const stepsPerNat = 12
 
@@ -53,38 +66,33 @@ var chanceOf = func() (table [256]float64) {
 
 // history is what a trie knows about the words that follow two others.
 type history struct {
-	words, pairs, triples string // the rows that may follow
-	wordRest, pairRest    float64
+	trie               *trie
+	pairs, triples     int // the keys of word 0 in the tables; triples is negative if there are none
+	wordRest, pairRest float64
 }
 
 func (t *trie) after(u, v int) history {
-	from, to := children(t.words, wordRow, v)
-	h := history{words: t.words, pairs: t.pairs[from*pairRow : to*pairRow], wordRest: chanceOf[t.words[v*wordRow+1]], pairRest: 1}
-	from, to = children(t.words, wordRow, u)
-	if i, found := find(t.pairs[from*pairRow:to*pairRow], pairRow, v); found {
-		h.pairRest = chanceOf[t.pairs[(from+i)*pairRow+3]]
-		from, to = children(t.pairs, pairRow, from+i)
-		h.triples = t.triples[from*tripleRow : to*tripleRow]
+	vocabulary := len(t.words) / wordRow
+	h := history{trie: t, pairs: v * vocabulary, triples: -1, wordRest: chanceOf[t.words[v*wordRow+1]], pairRest: 1}
+	if pair, found := t.pairs.Find(u*vocabulary + v); found {
+		if rank, found := t.rests.Find(pair); found {
+			h.triples, h.pairRest = rank*vocabulary, table.Chance(t.rests.Value(rank))
+		}
 	}
 	return h
 }
 
 func (h *history) chance(w int) float64 {
-	return share(h.triples, tripleRow, w) + h.pairRest*(share(h.pairs, pairRow, w)+h.wordRest*chanceOf[h.words[w*wordRow]])
+	chance := h.pairRest * (share(&h.trie.pairs, h.pairs+w) + h.wordRest*chanceOf[h.trie.words[w*wordRow]])
+	if h.triples >= 0 {
+		chance += share(&h.trie.triples, h.triples+w)
+	}
+	return chance
 }
 
-func children(rows string, size, i int) (from, to int) {
-	end := (i + 1) * size
-	return models.Uint(rows[end-3 : end]), models.Uint(rows[end+size-3 : end+size])
-}
-
-func share(rows string, size, word int) float64 {
-	if i, found := find(rows, size, word); found {
-		return chanceOf[rows[i*size+2]]
+func share(shares *table.Table, key int) float64 {
+	if rank, found := shares.Find(key); found {
+		return table.Chance(shares.Value(rank))
 	}
 	return 0
-}
-
-func find(rows string, size, word int) (int, bool) {
-	return sort.Find(len(rows)/size, func(i int) int { return word - int(rows[i*size]) - int(rows[i*size+1])<<8 })
 }

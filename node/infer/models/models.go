@@ -51,7 +51,7 @@ func Size() int { return len(file) }
 
 // Section returns one section of the shipped file.
 func Section(name string) (string, error) {
-	all, err := Shipped()
+	all, err := decode(file, strings.TrimSpace(hash), name)
 	if _, has := all[name]; err == nil && !has {
 		err = damaged()
 	}

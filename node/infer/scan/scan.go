@@ -136,6 +136,29 @@ func (p *Page) Confidence(from, to int) float64 {
 	return sum / n
 }
 
+// PlacedWord is a word with its box, in fractions of the straightened picture's width and height.
+type PlacedWord struct {
+	Text   string  `json:"text"`
+	Left   float64 `json:"left"`
+	Right  float64 `json:"right"`
+	Top    float64 `json:"top"`
+	Bottom float64 `json:"bottom"`
+}
+
+// Words returns the words that OCR has found. A QR code has none.
+func (p *Page) Words() []PlacedWord {
+	text, words := []rune(p.Text), []PlacedWord{}
+	for _, w := range p.words {
+		width, height := float64(p.picture.Rect.Dx()), float64(p.picture.Rect.Dy())
+		words = append(words, PlacedWord{
+			Text: string(text[w.from:w.to]),
+			Left: float64(w.box.Min.X) / width, Right: float64(w.box.Max.X) / width,
+			Top: float64(w.box.Min.Y) / height, Bottom: float64(w.box.Max.Y) / height,
+		})
+	}
+	return words
+}
+
 // Cutout returns the part of the picture with some characters as a PNG file; nil for a QR code.
 func (p *Page) Cutout(from, to int) ([]byte, error) {
 	var box image.Rectangle

@@ -24,7 +24,7 @@ collections:
     assigned: NguoiLam
     columns: [So, NoiDung, BoPhan, NguoiLam, Han, TrangThai]
     sort: {field: NgayGiao, desc: true}
-    asks: [NoiDung, BoPhan, NguoiLam, Han]
+    asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham]
     kpi: {received: NgayGiao, resolved: NgayXong, due: Han, closed: [done, passed]}
     starts: new
     work: {department: BoPhan, hamlet: Thon, by: NguoiGiao, with: PhoiHop, first: HanDau, approval: [approval]}
@@ -49,7 +49,8 @@ collections:
       - {id: submit, label: {vi: Trình duyệt, en: Submit}, from: [accepted, doing], to: approval, asks: [KetQua], by: holder}
       - {id: approve, label: {vi: Duyệt hoàn thành, en: Approve as done}, from: [new, accepted, doing, approval], to: done, sets: [NgayXong], approves: true}
       - {id: return, label: {vi: Trả lại làm tiếp, en: Send back}, from: [approval, done], to: doing, asks: [LyDo], approves: true}
-      - {id: assign, label: {vi: Phân công, en: Assign}, from: [new, accepted, doing, paused], asks: [NguoiLam], offers: [BoPhan]}
+      - {id: assign, label: {vi: Phân công, en: Assign}, from: [new, accepted, doing, paused], asks: [NguoiLam],
+         offers: [BoPhan, MaSanPham, SoSanPham]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, accepted, doing, paused], asks: [Han, LyDo], clock: extend}
       - {id: pause, label: {vi: Tạm dừng, en: Pause}, from: [accepted, doing], to: paused, asks: [LyDo]}
       - {id: pass, label: {vi: Chuyển nơi khác, en: Pass on}, from: [new, accepted, doing, paused], to: passed, asks: [LyDo], sets: [NgayXong], approves: true}
@@ -85,24 +86,37 @@ collections:
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
       - {id: 30, name: ViecCha, label: {vi: Thuộc nhiệm vụ, en: Part of the task}, type: text, max: 64, filter: true,
-         link: {to: tasks, label: {vi: Thêm việc con, en: Add a subtask}, asks: [NoiDung, BoPhan, NguoiLam, Han],
+         link: {to: tasks, label: {vi: Thêm việc con, en: Add a subtask},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham],
            copies: {Han: Han, BoPhan: BoPhan, Thon: Thon}}}
       - {id: 31, name: TuKetLuan, label: {vi: Từ kết luận, en: From the conclusion}, type: text, max: 64, filter: true,
-         link: {to: conclusions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], date_in: NoiDung,
+         link: {to: conclusions, label: {vi: Giao việc, en: Make a task},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham], date_in: NoiDung,
            copies: {NoiDung: NoiDung, Han: Han, BoPhan: BoPhan}}}
       - {id: 32, name: TuDonThu, label: {vi: Từ đơn thư, en: From the letter}, type: text, max: 64, filter: true,
-         link: {to: letters, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], marks: assigned,
+         link: {to: letters, label: {vi: Giao việc, en: Make a task},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham], marks: assigned,
            copies: {NoiDung: NoiDung, Han: Han, BoPhan: BoPhan, NguoiLam: NguoiLam, Thon: Thon}}}
       - {id: 33, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, max: 64, filter: true,
-         link: {to: documents, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], marks: assigned,
+         link: {to: documents, label: {vi: Giao việc, en: Make a task},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham], marks: assigned,
            copies: {NoiDung: TrichYeu, Han: Han, BoPhan: BoPhan, NguoiLam: NguoiLam, CoQuan: CoQuan, SoVanBan: SoVanBan, NgayVanBan: NgayVanBan}}}
       - {id: 34, name: TuPhanAnh, label: {vi: Từ phản ánh, en: From the petition}, type: text, max: 64, filter: true,
-         link: {to: petitions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], marks: processing,
+         link: {to: petitions, label: {vi: Giao việc, en: Make a task},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham], marks: processing,
            copies: {NoiDung: NoiDung, Han: HanGiaiQuyet, BoPhan: BoPhan, NguoiLam: CanBoXuLy, Thon: Thon}}}
       - {id: 40, name: TuChiDao, label: {vi: Từ chỉ đạo, en: From the directive}, type: text, max: 64, filter: true,
-         link: {to: directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}}}
+         link: {to: directives, label: {vi: Giao việc, en: Make a task},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham], copies: {NoiDung: NoiDung, Han: Han}}}
       - {id: 41, name: TuChiDaoTinh, label: {vi: Từ chỉ đạo của tỉnh, en: From the province's directive}, type: text, max: 64, filter: true,
-         link: {to: province_directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}}}
+         link: {to: province_directives, label: {vi: Giao việc, en: Make a task},
+           asks: [NoiDung, BoPhan, NguoiLam, Han, MaSanPham, SoSanPham], copies: {NoiDung: NoiDung, Han: Han}}}
+      - {id: 50, name: MaSanPham, label: {vi: Tính điểm theo danh mục, en: Counts in the catalogue as}, type: code,
+         list: SanPhamCongViec, policy: review}
+      - {id: 51, name: SoSanPham, label: {vi: Số đơn vị tính điểm, en: Units that count}, type: integer, policy: review,
+         hint: {vi: Để trống là 1, en: "Left empty, it is 1"}}
+      - {id: 52, name: DotXuat, label: {vi: Việc đột xuất, en: Unplanned}, type: bool,
+         hint: {vi: Việc ngoài kế hoạch được tính thêm điểm, en: Work outside the plan earns extra}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
@@ -113,5 +127,10 @@ collections:
         fields: [NoiDung, BoPhan, NguoiLam, Han, Thon, PhoiHop]
       - label: {vi: Giao theo văn bản, en: Given by a document}
         fields: [CoQuan, SoVanBan, NgayVanBan, SanPham]
+      - label: {vi: Chấm điểm, en: Scoring}
+        fields: [MaSanPham, SoSanPham, DotXuat]
       - label: {vi: Theo dõi, en: Progress}
         fields: [So, TrangThai, NguoiGiao, NgayGiao, HanDau, NgayXong, LyDo, KetQua, HanChe, VeCanBo]
+    checks:
+      - {id: units, each: [SoSanPham], matches: '[1-9][0-9]{0,3}', severity: flag, advisory: true,
+         message: {vi: cần một số từ 1 đến 9999, en: should be from 1 to 9999}}

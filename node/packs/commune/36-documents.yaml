@@ -12,6 +12,7 @@ code_lists:
       - {code: Thông báo, label: {vi: Thông báo, en: Notice}}
       - {code: Công điện, label: {vi: Công điện, en: Dispatch}}
       - {code: Giấy mời, label: {vi: Giấy mời, en: Invitation}}
+      - {code: Kiến nghị của Mặt trận, label: {vi: Kiến nghị của Mặt trận, en: Recommendation of the Fatherland Front}}
 
   DoKhan:
     label: {vi: Độ khẩn, en: Urgency}
@@ -32,6 +33,7 @@ code_lists:
       - {code: assigned, label: {vi: Đã chuyển xử lý, en: Passed on}}
       - {code: done, label: {vi: Đã xử lý, en: Done}}
       - {code: kept, label: {vi: Lưu để biết, en: Filed}}
+      - {code: returned, label: {vi: Đã trả lại, en: Returned}}
 
 collections:
   - id: documents
@@ -44,10 +46,10 @@ collections:
     columns: [SoDen, So, SoVanBan, TrichYeu, CoQuan, Han, TrangThai]
     sort: {field: NgayDen, desc: true}
     asks: [TrichYeu, SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han]
-    kpi: {received: NgayDen, resolved: NgayXong, due: Han, closed: [done, kept]}
+    kpi: {received: NgayDen, resolved: NgayXong, due: Han, closed: [done, kept, returned], dropped: {returned: {vi: Đã trả lại, en: Returned}}}
     starts: new
-    work: {department: BoPhan, kind: DoKhan, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
-    numbering: {number: SoDen, date: NgayDen, asked: XinSoLuc, series: DaySo}
+    work: {department: BoPhan, kind: DoKhan, type: Loai, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
+    numbering: {number: SoDen, date: NgayDen, asked: XinSoLuc, series: DaySo, sender: NoiGui, entered: VaoSoLuc}
     printed:
       title: {vi: Sổ đăng ký văn bản đến, en: Register of incoming documents}
       columns:
@@ -64,12 +66,16 @@ collections:
         - {field: NgayChuyen}
         - {field: YKien, label: {vi: Ghi chú, en: Note}}
     moves:
+      - {id: register, label: {vi: Vào sổ, en: Register}, from: [new], sets: [VaoSoLuc],
+         if: [{field: NoiGui, set: true}, {field: VaoSoLuc, set: false}, {field: SoDen, set: false}]}
       - {id: finish, label: {vi: Đã xử lý, en: Finish}, from: [assigned], to: done, sets: [NgayXong]}
       - {id: assign, label: {vi: Chuyển xử lý, en: Pass on}, from: [new, assigned], to: assigned, offers: [BoPhan, NguoiLam, YKien], sets: [NgayChuyen]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, assigned], asks: [Han, LyDo], clock: extend}
       - {id: keep, label: {vi: Lưu để biết, en: File}, from: [new, assigned], to: kept, sets: [NgayXong]}
+      - {id: return, label: {vi: Trả lại nơi gửi, en: Return to the sender}, from: [new], to: returned, asks: [LyDo], sets: [NgayXong],
+         if: [{field: NoiGui, set: true}, {field: VaoSoLuc, set: false}, {field: SoDen, set: false}]}
     database: [So, SoDen, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
-    privacy: {personal: [TrichYeu, YKien, LyDo]}
+    privacy: {personal: [NoiDungTep, TepChinh, TepDaDoc, ChoDoc, TrichYeu, YKien, LyDo]}
     fields:
       - {id: 1, name: So, label: {vi: Số đến, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
@@ -99,9 +105,19 @@ collections:
          hint: {vi: "Để trống để máy cấp. Nếu hệ thống của tỉnh đã cấp số thì ghi số đó", en: "Leave it to the program, or type the number from the province's system"}}
       - {id: 50, name: XinSoLuc, label: {vi: Xin cấp số lúc, en: Number asked for at}, type: datetime, filter: true, sortable: true, kept_by: numbering}
       - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
+      - {id: 56, name: ChoDoc, label: {vi: Còn tệp chưa đọc, en: Has unread files}, type: bool, filter: true, kept_by: reading}
+      - {id: 57, name: TepDaDoc, label: {vi: Các tệp đã đọc, en: Files that were read}, type: list, max: 64, kept_by: reading}
+      - {id: 58, name: NoiDungTep, label: {vi: Nội dung tệp, en: Text of the file}, type: multiline, max: 8000, search: true, kept_by: reading}
+      - {id: 59, name: TepChinh, label: {vi: Tệp chính, en: Main file}, type: text, max: 64, filter: true, kept_by: reading}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      # Of a document that the province has delivered: the sender's code, the dispatch or the province's document that
+      # it came from, and the outgoing document of this office that it answers.
+      - {id: 70, name: NoiGui, label: {vi: Mã nơi gửi, en: Sender's code}, type: text, max: 16, sortable: true, kept_by: dispatch, from: province}
+      - {id: 71, name: LanGui, label: {vi: Lần gửi, en: Dispatch}, type: text, max: 64, kept_by: dispatch, from: province}
+      - {id: 72, name: TraLoiCho, label: {vi: Trả lời văn bản đi, en: Answers the outgoing document}, type: text, max: 64, filter: true, kept_by: dispatch, from: province}
+      - {id: 73, name: VaoSoLuc, label: {vi: Vào sổ lúc, en: Registered at}, type: datetime, policy: min, filter: true, kept_by: dispatch}
     sections:
       - label: {vi: Văn bản, en: Document}
         fields: [SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han, TrichYeu]

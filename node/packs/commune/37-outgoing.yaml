@@ -105,7 +105,7 @@ collections:
       - {id: withdraw, label: {vi: Thu hồi văn bản, en: Withdraw}, from: [issued], to: withdrawn, asks: [LyDo], by: leader}
     database: [SoDi, NgayBanHanh, Loai, TrangThai, BoPhan, NgayChuyen]
     privacy:
-      personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo]
+      personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo, BiTraLai]
       mentions: [TrichYeu, KinhGui, NoiNhan]
       disclosed: [SoDi, NgayBanHanh, Loai, TrangThai]
     fields:
@@ -172,6 +172,9 @@ collections:
       - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      # Why addressees have returned it, each as "DISPATCH REASON". Here erasure and restriction cover it; a set
+      # wouldn't be encrypted.
+      - {id: 70, name: BiTraLai, label: {vi: Lý do nơi nhận trả lại, en: Why addressees returned it}, type: list, max: 600, kept_by: dispatch, from: province}
     sections:
       - label: {vi: Văn bản, en: Document}
         fields: [SoDi, NgayBanHanh, Loai, KyHieu, TrichYeu, KinhGui, NoiNhan, CanCu, NoiDung, Mau]

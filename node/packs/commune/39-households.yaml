@@ -1,5 +1,5 @@
 # The office's dated copy of who lives in the commune, and of who is paid a pension or an allowance. It is never the
-# master register. Package node/internal/people/households reads and writes it, and docs/households.md explains it.
+# master register. Package node/internal/people/households reads and writes it. See docs/officer/households.md.
 #
 # Records keep the code of their hamlet for good, so a merger of hamlets rewrites none of them.
 

@@ -37,7 +37,7 @@ collections:
       - {id: 2, name: So, label: {vi: Sổ, en: Register}, type: code, list: SoCoHan, filter: true, sortable: true,
          hint: {vi: "Để trống: mọi sổ", en: "Empty: all registers"}}
       - {id: 3, name: LinhVuc, label: {vi: "Lĩnh vực, loại", en: Kind}, type: code, list: LinhVucPhanAnh, filter: true, sortable: true,
-         hint: {vi: "Lĩnh vực phản ánh, loại đơn hoặc độ khẩn; để trống: tất cả", en: "A category of petitions, a kind of letter or an urgency; empty: all"}}
+         hint: {vi: "Lĩnh vực phản ánh, loại đơn, loại văn bản (như Kiến nghị của Mặt trận) hoặc độ khẩn; để trống: tất cả", en: "A category of petitions, a kind of letter or document (such as Recommendation of the Fatherland Front) or an urgency; empty: all"}}
       - {id: 4, name: GioNhan, label: {vi: Nhận trong, en: Accept within}, type: integer, form: hours}
       - {id: 5, name: GioXong, label: {vi: Xong trong, en: Finish within}, type: integer, form: hours}
       - {id: 10, name: GioKhan, label: {vi: Việc khẩn xong trong, en: Finish urgent work within}, type: integer, form: hours,

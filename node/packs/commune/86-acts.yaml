@@ -37,6 +37,8 @@ code_lists:
       - {code: protect, label: {vi: Máy đã được bảo vệ, en: The machine is protected}}
       - {code: recover, label: {vi: Cấp hoặc dùng mã khôi phục, en: Made or used a recovery code}}
       - {code: connection, label: {vi: Đổi địa chỉ máy chủ hoặc proxy, en: Changed the server's address or the proxy}}
+      - {code: trust, label: {vi: Thêm chứng thư số tin cậy, en: Added a trusted certificate}}
+      - {code: distrust, label: {vi: Xóa chứng thư số tin cậy, en: Removed a trusted certificate}}
       - {code: failed, label: {vi: Lệnh không thành công, en: The command failed}}
 
 collections:

@@ -8,7 +8,7 @@ import (
 )
 
 // The workbook library keeps all that it parses in memory, and searches its lists once for each cell. So a workbook is
-// counted before the library sees it. The manual lists the limits in docs/office.md.
+// counted before the library sees it. The manual lists the limits in docs/files.md.
 
 // quota is the maximum for one kind of content in a workbook, such as rows or cells, with its name for error messages.
 type quota struct {

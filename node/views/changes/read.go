@@ -18,6 +18,8 @@ type Query struct {
 	Since       string // the position of the last page; "": from the beginning
 	Collections []*schema.Collection
 	Limit       int // of changes in a page; may be exceeded to finish a transaction
+	// SkipListing leaves a page with Anew empty, for a reader that lists the records it needs by itself.
+	SkipListing bool
 
 	Wait time.Duration   // how long to wait while nothing has happened since
 	Stop <-chan struct{} // ends the waiting
@@ -70,7 +72,9 @@ func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
 	}
 	if !known && err == nil {
 		r = &reading{Query: q, of: of, tx: tx, at: now, page: Page{Anew: true}}
-		err = r.list()
+		if !q.SkipListing {
+			err = r.list()
+		}
 	}
 	if err != nil {
 		return Page{}, err

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"encoding/binary"
 	"math"
+	"math/bits"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -242,8 +243,35 @@ func compareIDs(a, b crdt.RecordID) int {
 }
 
 func sorted(ids []crdt.RecordID) []crdt.RecordID {
-	slices.SortFunc(ids, compareIDs)
+	if len(ids) < manyRows {
+		slices.SortFunc(ids, compareIDs)
+	} else {
+		bucketSort(ids)
+	}
 	return slices.Compact(ids)
+}
+
+// bucketSort sorts in linear time, because ids are hashes: their first bits spread them evenly over small buckets.
+func bucketSort(ids []crdt.RecordID) {
+	width := bits.Len(uint(len(ids) / 4))
+	bucketOf := func(id crdt.RecordID) uint64 { return binary.BigEndian.Uint64(id[:]) >> (64 - width) }
+	next := make([]int32, 1<<width+1) // where each bucket's next id goes
+	for _, id := range ids {
+		next[bucketOf(id)+1]++
+	}
+	for i := 1; i < len(next); i++ {
+		next[i] += next[i-1]
+	}
+	for _, id := range slices.Clone(ids) {
+		bucket := bucketOf(id)
+		ids[next[bucket]] = id
+		next[bucket]++
+	}
+	var begin int32
+	for _, end := range next {
+		slices.SortFunc(ids[begin:end], compareIDs)
+		begin = end
+	}
 }
 
 func holds(ids []crdt.RecordID, id crdt.RecordID) bool {

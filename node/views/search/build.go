@@ -2,6 +2,7 @@ package search
 
 import (
 	"bytes"
+	"cmp"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
@@ -29,10 +30,27 @@ func (x *Index) Plan() error {
 		planned, err = x.planned(tx)
 		return err
 	})
-	if err != nil || planned {
+	if err == nil && !planned {
+		err = x.cfg.Store.Update(x.plan)
+	}
+	if err != nil {
 		return err
 	}
-	return x.cfg.Store.Update(x.plan)
+	return x.cfg.Store.View(x.noteMatching)
+}
+
+// noteMatching spares each later save and search from reading the index's definition, which takes 40 KB.
+func (x *Index) noteMatching(tx *store.Tx) error {
+	g, err := tx.Generations()
+	if err != nil {
+		return err
+	}
+	newest := cmp.Or(g.Build.Number, g.Index)
+	made, err := x.madeOf(tx, newest)
+	if made == x.today {
+		x.matching.Store(newest)
+	}
+	return err
 }
 
 // planned reports whether the index, or the one being built, matches the current pack.
@@ -97,7 +115,7 @@ func (x *Index) begin(tx *store.Tx, records bool) error {
 	if err := tx.PutGenerations(g); err != nil {
 		return err
 	}
-	return tx.In(g.Records, g.Last).PutIndexItem(itemMade, x.today.bytes)
+	return x.putParts(tx.In(g.Records, g.Last), x.today)
 }
 
 // trim limits the current index's definition to the parts that stay valid during a build: only those that the current
@@ -111,7 +129,7 @@ func (x *Index) trim(tx *store.Tx, number uint32) error {
 	if err != nil {
 		return err
 	}
-	return tx.In(0, number).PutIndexItem(itemMade, left.bytes)
+	return x.putParts(tx.In(0, number), left)
 }
 
 // Begin starts a new generation into which all records and their index rows will be loaded, and returns its number.

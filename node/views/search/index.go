@@ -16,6 +16,7 @@ package search
 import (
 	"fmt"
 	"sync"
+	"sync/atomic"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -46,6 +47,9 @@ type Index struct {
 
 	mu  sync.Mutex // guards old
 	old *parts     // of the last index that was made of something else
+
+	lastRead atomic.Pointer[partsRead]
+	matching atomic.Uint32 // a generation that Plan has found to match the pack, which it then always does
 }
 
 // New returns a store's index for the current pack. Call Plan before anything else.

@@ -32,11 +32,21 @@ const (
 const packing = "packed 1"
 
 // isPacked reports whether index rows with this prefix are stored as bitmaps. Those of words that begin with a digit
-// are not: most belong to one record.
+// are not, since most belong to one record. Their beginnings are.
 func isPacked(row []byte) bool {
 	_, rest, _ := bytes.Cut(row, []byte{0})
-	return len(rest) > 1 && (rest[0] == indexEqual || rest[0] == indexScope || rest[0] == indexToken && rest[1] > '9')
+	if len(rest) < 2 {
+		return false
+	}
+	kind := rest[0]
+	return kind == indexEqual || kind == indexScope || kind == indexDigits || kind == indexToken && rest[1] > '9'
 }
+
+// packedDigits is how many of a number's first digits have bitmaps. Nearly all telephone numbers of a commune share
+// two of them, and its identity numbers three.
+const packedDigits = 3
+
+func beginsWithDigit(word string) bool { return word != "" && word[0] <= '9' }
 
 func termOf(row []byte) []byte { return row[:len(row)-idBytes] }
 

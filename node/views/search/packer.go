@@ -15,7 +15,10 @@ type packer struct {
 }
 
 func newPacker(tx *store.Tx) *packer {
-	return &packer{tx: tx, blocks: map[string]bitmap{}, pages: map[string][]byte{}, slots: map[string]uint32{}}
+	const usualTerms = 56 // of a dossier
+	return &packer{
+		tx: tx, blocks: make(map[string]bitmap, usualTerms), pages: map[string][]byte{}, slots: map[string]uint32{},
+	}
 }
 
 // put turns a record's rows from before into after. Both are sorted.
@@ -108,15 +111,18 @@ func (p *packer) setID(h Hit, slot uint32) (err error) {
 // flush writes what was gathered. An empty block is removed: its name has a word that may
 // have been erased.
 func (p *packer) flush() error {
-	items := p.pages
+	for name, page := range p.pages {
+		if err := p.tx.PutIndexItem(name, page); err != nil {
+			return err
+		}
+	}
 	for name, m := range p.blocks {
-		items[name] = m.stored()
+		if err := p.tx.PutIndexItem(name, m.stored()); err != nil {
+			return err
+		}
 	}
 	for collection, n := range p.slots {
-		items[itemSlots+collection] = number(n)
-	}
-	for name, value := range items {
-		if err := p.tx.PutIndexItem(name, value); err != nil {
+		if err := p.tx.PutIndexItem(itemSlots+collection, number(n)); err != nil {
 			return err
 		}
 	}

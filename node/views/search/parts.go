@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"weak"
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
@@ -97,6 +98,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 		}
 	}
 	add([]any{searched, packing, schema.FoldVersion, wordsVersion}, indexToken)
+	add([]any{searched, packing, schema.FoldVersion, wordsVersion, packedDigits}, indexDigits)
 	add(packing, indexScope)
 	if f := usualOrder(c); byScope && f != nil {
 		add(p.digests[string(store.Row(c.ID, []byte{indexSort}, fieldBytes(f)))], indexScopeSort) // the same keys
@@ -184,6 +186,39 @@ func (p *parts) knows(c *schema.Collection) bool {
 // madeOf returns the parts of a generation of the index: x.today itself if they match the current pack, and nil if
 // there is no such generation.
 func (x *Index) madeOf(tx *store.Tx, number uint32) (*parts, error) {
+	if number != 0 && number == x.matching.Load() {
+		return x.today, nil
+	}
+	key := partsKey{weak.Make(tx), number}
+	if last := x.lastRead.Load(); last != nil && last.key == key {
+		return last.made, nil
+	}
+	made, err := x.readParts(tx, number)
+	if err == nil {
+		x.lastRead.Store(&partsRead{key, made})
+	}
+	return made, err
+}
+
+// partsRead is what a transaction has found a generation to be made of. The stored list is long, and an import would
+// read and verify it for each row.
+type partsRead struct {
+	key  partsKey
+	made *parts
+}
+
+type partsKey struct {
+	tx         weak.Pointer[store.Tx]
+	generation uint32
+}
+
+// putParts stores what the transaction's generation of the index is made of.
+func (x *Index) putParts(tx *store.Tx, made *parts) error {
+	x.lastRead.Store(nil)
+	return tx.PutIndexItem(itemMade, made.bytes)
+}
+
+func (x *Index) readParts(tx *store.Tx, number uint32) (*parts, error) {
 	if number == 0 {
 		return nil, nil
 	}

@@ -132,7 +132,7 @@ func (x *Index) advance(tx *store.Tx, g store.Generations, p *patch) (done bool,
 	if len(p.Collections) > 0 {
 		return false, p.write(tx, g)
 	}
-	return true, errors.Join(index.PutIndexItem(itemMade, x.today.bytes), index.PutIndexItem(itemPatch, nil))
+	return true, errors.Join(x.putParts(index, x.today), index.PutIndexItem(itemPatch, nil))
 }
 
 var errEnough = errors.New("enough keys")

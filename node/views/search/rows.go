@@ -19,6 +19,7 @@ const (
 	indexSort    = 's' // field, sort key
 	indexEqual   = 'f' // field, value; where the sort index doesn't tell (sortTells)
 	indexToken   = 't' // word 0
+	indexDigits  = 'n' // the first bytes of a word that begins with a digit, 0
 	indexScope   = 'x' // scope 0
 	indexFlag    = '!' // nothing
 	indexOpen    = 'o' // due moment, or 0xff if none: records received and not resolved
@@ -90,6 +91,9 @@ func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	}
 	for _, word := range c.Tokens(r.Values) {
 		add(indexToken, wordKey(word), []byte{0})
+		if beginsWithDigit(word) {
+			add(indexDigits, []byte(word[:min(len(word), packedDigits)]), []byte{0})
+		}
 	}
 	for _, tag := range c.Tags(r.Values) {
 		add(indexTag, tagKey(tag))

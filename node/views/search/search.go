@@ -330,10 +330,18 @@ func (s *search) words() (all []band) {
 		if i < len(words)-1 {
 			all = append(all, s.exact(indexToken, wordKey(w), []byte{0}))
 		} else {
-			all = append(all, s.band(indexToken, wordKey(w)))
+			all = append(all, s.beginningWith(w))
 		}
 	}
 	return all
+}
+
+// beginningWith returns the index range of the words that have a prefix.
+func (s *search) beginningWith(prefix string) band {
+	if beginsWithDigit(prefix) && len(prefix) <= packedDigits && s.has(s.band(indexDigits)) {
+		return s.band(indexDigits, []byte(prefix))
+	}
+	return s.band(indexToken, wordKey(prefix))
 }
 
 // filter appends to all the index range that a filter selects. From and To narrow their field's range in ranges

@@ -54,7 +54,7 @@ func (s *search) respelled() ([]crdt.RecordID, error) {
 
 func (s *search) pieceRows(p names.Piece) band {
 	if p.Prefix {
-		return s.band(indexToken, wordKey(p.Word))
+		return s.beginningWith(p.Word)
 	}
 	return s.exact(indexToken, wordKey(p.Word), []byte{0})
 }
@@ -87,7 +87,7 @@ func (s *search) usablePieces(pieces []names.Piece) (usable []names.Piece, err e
 }
 
 // withChainOf returns a bitmap of the records that contain all words of some way to divide the typed text into the
-// given pieces. Numbers aren't stored in bitmaps, and are left to their own index ranges.
+// given pieces. Whole numbers aren't stored in bitmaps, and are left to their own index ranges.
 func (s *search) withChainOf(pieces []names.Piece) (bitmap, error) {
 	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)
 	if err != nil {
@@ -120,7 +120,7 @@ func (s *search) withNeighbours(slots bitmap, typed []string) (ids []crdt.Record
 	if err != nil {
 		return nil, err
 	}
-	typed = slices.DeleteFunc(slices.Clone(typed), func(word string) bool { return word[0] <= '9' })
+	typed = slices.DeleteFunc(slices.Clone(typed), beginsWithDigit)
 	for _, id := range candidates.ids {
 		r, err := s.index.readAt(s.tx, store.Place(s.c.ID, id))
 		if err != nil {

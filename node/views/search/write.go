@@ -3,6 +3,7 @@ package search
 import (
 	"bytes"
 	"slices"
+	"sync"
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/store"
@@ -11,7 +12,20 @@ import (
 
 // Write updates the index rows of changed records: in the current index, for the parts that match the pack, and in the
 // one being built, for the records that the build has passed.
-func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
+func (x *Index) Write(tx *store.Tx, changes []views.Change) error { return x.Prepare(changes)(tx) }
+
+// Prepare returns a function that does what Write does. If there are many changes, another processor works out their
+// rows until it is called, so they must not be modified any more.
+func (x *Index) Prepare(changes []views.Change) (write func(*store.Tx) error) {
+	const many = 8
+	rows := sync.OnceValue(func() []rowChange { return x.rowChanges(changes) })
+	if len(changes) >= many {
+		go rows()
+	}
+	return func(tx *store.Tx) error { return x.write(tx, rows()) }
+}
+
+func (x *Index) write(tx *store.Tx, all []rowChange) error {
 	g, err := tx.Generations()
 	if err != nil {
 		return err
@@ -26,14 +40,13 @@ func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
 			return err
 		}
 		if p != nil {
-			return x.writeDuring(p, tx.In(g.Records, g.Index), made, x.rowChanges(changes))
+			return x.writeDuring(p, tx.In(g.Records, g.Index), made, all)
 		}
 		if err := x.begin(tx, false); err != nil {
 			return err
 		}
-		return x.Write(tx, changes)
+		return x.write(tx, all)
 	}
-	all := x.rowChanges(changes)
 	if made != nil {
 		if err := x.put(tx.In(g.Records, g.Index), made, all); err != nil {
 			return err

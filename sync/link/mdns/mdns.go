@@ -98,8 +98,7 @@ type heard struct {
 }
 
 func (s *service) run(ctx context.Context) {
-	second := time.NewTicker(time.Second)
-	defer second.Stop()
+	var second <-chan time.Time // runs only after a packet, so that a silent network doesn't wake the node
 	wait, answered := askFirst, false
 	ask := time.NewTimer(0)
 	defer ask.Stop()
@@ -107,8 +106,8 @@ func (s *service) run(ctx context.Context) {
 		select {
 		case <-ctx.Done():
 			return
-		case <-second.C:
-			s.count, answered = 0, false
+		case <-second:
+			s.count, answered, second = 0, false, nil
 		case <-ask.C:
 			if s.listen() {
 				wait = askFirst // a new network: start again with short intervals
@@ -118,6 +117,9 @@ func (s *service) run(ctx context.Context) {
 			ask.Reset(wait)
 			wait = min(2*wait, askAtMost)
 		case h := <-s.heard:
+			if second == nil {
+				second = time.After(time.Second)
+			}
 			if s.take(h) && !answered {
 				answered = true
 				s.announce()

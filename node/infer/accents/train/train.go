@@ -77,8 +77,9 @@ func Train(corpus fs.FS) (models.Sections, error) {
 	encoded, err := json.Marshal(head)
 	all := models.Sections{accents.HeadSection: string(encoded), accents.HeldOutSection: heldOut.String()}
 	for i, source := range accents.Sources {
-		at := "accents/" + source
-		all[at+"/words"], all[at+"/pairs"], all[at+"/triples"] = trigrams(c.texts[i], len(head.Words), minGain[i])
+		for name, content := range trigrams(c.texts[i], len(head.Words), minGain[i]) {
+			all["accents/"+source+"/"+name] = content
+		}
 	}
 	return all, err
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/infer/accents"
+	"github.com/vungxa/vungxa/node/infer/accents/internal/table"
 	"github.com/vungxa/vungxa/node/infer/models"
 )
 
@@ -23,7 +24,7 @@ const (
 
 // trigrams returns the trie of an interpolated Kneser-Ney model of a text. What is pruned is
 // counted towards the shorter history, which has to stand in for it.
-func trigrams(text []int32, vocabulary int, minGain float64) (words, pairs, triples string) {
+func trigrams(text []int32, vocabulary int, minGain float64) models.Sections {
 	three := countTriples(text)
 	two := shorten(three)
 	one := singles(two, vocabulary)
@@ -132,39 +133,46 @@ func prune(grams []gram, minGain float64, shorter func(key uint64) float64) {
 	}
 }
 
-// encode serialises the unigrams, pairs and triples with their backoff weights, as the rows that package accents reads.
-func encode(one []float64, two, three []gram, wordRest, pairRest map[uint64]float64) (words, pairs, triples string) {
-	dropped := func(g gram) bool { return !g.kept }
-	two, three = slices.DeleteFunc(two, dropped), slices.DeleteFunc(three, dropped)
-	var w, p, t []byte
-	ofWord, ofPair := parents(two, wordRest), parents(three, pairRest)
-	for word, chance := range append(one, 1) {
-		w = ofWord(append(w, accents.Quantize(chance)), uint64(word))
-	}
-	for _, g := range append(two, gram{key: lastPair, share: 1}) {
-		p = ofPair(g.appendTo(p), g.key)
-	}
-	for _, g := range three {
-		t = g.appendTo(t)
-	}
-	return string(w), string(p), string(t)
-}
-
-func (g gram) appendTo(b []byte) []byte {
-	return append(models.AppendUint(b, int(g.key&lastWord), 2), accents.Quantize(g.share))
-}
-
-// parents returns a function that appends a history's rest and first child. Call it in ascending order.
-func parents(children []gram, rests map[uint64]float64) func(b []byte, history uint64) []byte {
-	first := 0
-	return func(b []byte, history uint64) []byte {
-		for first < len(children) && children[first].key>>16 < history {
-			first++
-		}
-		rest, has := rests[history]
+// encode serialises the unigrams, pairs and triples with their backoff weights, as package accents reads them.
+func encode(one []float64, two, three []gram, wordRest, pairRest map[uint64]float64) models.Sections {
+	var words []byte
+	for word, chance := range one {
+		rest, has := wordRest[uint64(word)]
 		if !has {
 			rest = 1
 		}
-		return models.AppendUint(append(b, accents.Quantize(rest)), first, 3)
+		words = append(words, accents.Quantize(chance), accents.Quantize(rest))
+	}
+	var pairs, rests, triples entries
+	ranks := map[uint64]int{} // of the pairs in rests
+	for _, g := range two {
+		if !g.kept {
+			continue
+		}
+		if rest, has := pairRest[g.key]; has {
+			ranks[g.key] = len(rests.keys)
+			rests.add(len(pairs.keys), rest)
+		}
+		pairs.add(int(g.key>>16)*len(one)+int(g.key&lastWord), g.share)
+	}
+	for _, g := range three {
+		if rank, has := ranks[g.key>>16]; has && g.kept {
+			triples.add(rank*len(one)+int(g.key&lastWord), g.share)
+		}
+	}
+	return models.Sections{
+		"words": string(words), "pairs": pairs.encode(), "rests": rests.encode(), "triples": triples.encode(),
 	}
 }
+
+// entries collects a table's probabilities, in the ascending order of their keys.
+type entries struct {
+	keys   []int
+	values []byte
+}
+
+func (e *entries) add(key int, chance float64) {
+	e.keys, e.values = append(e.keys, key), append(e.values, table.Quantize(chance))
+}
+
+func (e *entries) encode() string { return table.Encode(e.keys, e.values) }

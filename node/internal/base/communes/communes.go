@@ -106,8 +106,8 @@ func (x *Index) Find(cells ...string) Match {
 		m.Why = node.Text{VI: "chưa ghi xã; hãy điền tên xã", EN: "no commune is given; fill in its name"}
 	case len(codes) == 0:
 		m.Why = node.Text{
-			VI: "tỉnh không có xã nào tên như vậy; hãy ghi tên hiện nay hoặc mã xã",
-			EN: "the province has no such commune; write its present name or its code",
+			VI: "tỉnh không có xã nào tên như vậy; hãy xem lại dấu, ghi tên hiện nay hoặc mã xã",
+			EN: "the province has no such commune; check the accents, or write its present name or its code",
 		}
 	default:
 		m.Why = node.Textf("có thể là %s; hãy ghi đầy đủ tên hoặc mã xã",

@@ -14,7 +14,10 @@ import (
 )
 
 // Collection reads and writes the records of one collection. It is embedded in the struct that is given to [Declare].
-type Collection struct {
+// Each such struct gets its own copies of the methods, and they are smaller if they pass on only a pointer.
+type Collection struct{ *declaration }
+
+type declaration struct {
 	name   string
 	keeper string // the pack's kept_by
 	fields []anyField
@@ -25,7 +28,7 @@ type Collection struct {
 func Declare[T any](name, keeper string) T {
 	var declared T
 	target := reflect.ValueOf(&declared).Elem()
-	c := Collection{name: name, keeper: keeper}
+	c := Collection{&declaration{name: name, keeper: keeper}}
 	for _, member := range reflect.VisibleFields(target.Type()) {
 		if member.Type.Implements(reflect.TypeFor[anyField]()) {
 			field := target.FieldByIndex(member.Index)

@@ -26,6 +26,9 @@ type Loop struct {
 
 	// Every is the time from the end of a pass to the next one. Zero means no timer.
 	Every time.Duration
+	// InStep counts the intervals from the runner's start instead, so that a pass may come early. Frequent loops then
+	// run at the same moments, and wake an idle node only once.
+	InStep bool
 	// Next replaces Every for a loop whose interval varies. It is called after each successful pass.
 	Next func() time.Duration
 	// Delay is the wait before the first pass. A change or a wake channel ends it early.

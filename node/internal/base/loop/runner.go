@@ -24,13 +24,16 @@ type Records interface {
 // Runner runs loops. Set its fields before calling Run.
 type Runner struct {
 	Log *slog.Logger
-	// Now gives the times in a Status. Waits use the runtime's monotonic clock, which testing/synctest controls.
+	// Now gives the times in a Status, and keeps loops in step. Waits use the runtime's monotonic clock, which
+	// testing/synctest controls.
 	Now func() time.Time
 	// Records is needed only by loops that watch collections.
 	Records Records
 	// WhileLeading calls its argument whenever this node leads, with a context that ends with the leadership, and
 	// returns when ctx ends or the argument returns by itself. Nil means that this node always leads.
 	WhileLeading func(ctx context.Context, run func(context.Context) error) error
+
+	began time.Time // when Run was called
 
 	mu       sync.Mutex // guards statuses and what they point to
 	statuses []*Status
@@ -67,7 +70,7 @@ func (r *Runner) Run(ctx context.Context, loops ...Loop) error {
 		statuses[i] = &Status{Name: l.Name}
 	}
 	r.mu.Lock()
-	r.statuses = statuses
+	r.statuses, r.began = statuses, r.Now()
 	r.mu.Unlock()
 
 	group, ctx := errgroup.WithContext(ctx)
@@ -103,6 +106,8 @@ func (r *Runner) repeat(ctx context.Context, l Loop, status *Status) error {
 			changes.wait(ctx, l.Next())
 		case l.Every == 0 && l.Wake == nil && len(l.Watch)+len(l.Changed) == 0:
 			return nil
+		case l.InStep && l.Every > 0:
+			changes.wait(ctx, l.Every-r.Now().Sub(r.began).Abs()%l.Every)
 		default:
 			changes.wait(ctx, l.Every)
 		}

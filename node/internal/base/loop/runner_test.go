@@ -251,3 +251,14 @@ func TestDuplicateNamesAreRefused(t *testing.T) {
 		t.Errorf("Run returned %v after %d passes", err, len(f.passes))
 	}
 }
+
+func TestLoopStaysInStepAfterAChange(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		f := newFixture()
+		f.start(t, loop.Loop{Every: 5 * time.Second, InStep: true, Watch: []string{"dossiers"}})
+		advance(7)
+		f.save("dossiers")
+		advance(9)
+		f.wantPasses(t, 0, 5, 7, 10, 15)
+	})
+}

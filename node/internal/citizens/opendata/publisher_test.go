@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net/http"
 	"net/http/httptest"
 	"strings"
@@ -246,6 +247,11 @@ func TestMarkersInEveryRegisterAreInNoPublishedByte(t *testing.T) {
 			case field.Type == schema.Integer, field.Type == schema.Money:
 				values[field.Name] = int64(2026)
 			}
+		}
+		if register.ID == "score_rules" { // Its checks allow only numbers in these fields.
+			maps.Copy(values, map[string]any{
+				"DiemChung": "3 3 3 3 3 3 3 3 3 3", "TruMoiLan": int64(25), "MucThap": int64(50), "DiemDat": int64(50),
+			})
 		}
 		if len(values) == 0 {
 			continue

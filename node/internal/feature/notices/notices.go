@@ -104,15 +104,20 @@ func (b *Board) Post(ctx context.Context, n Notice) error {
 	return b.putLocal(kindQueued, now.UTC().Format(time.RFC3339Nano), n)
 }
 
-func (b *Board) save(ctx context.Context, n Notice) error {
+// Values returns the values of the notice's record.
+func (n Notice) Values() map[string]any {
 	values := map[string]any{fieldVI: n.Text.VI, fieldLeaders: n.Leaders, fieldAt: n.AtMS}
 	values[fieldEN] = cmp.Or(n.Text.EN, n.Text.VI)
 	if len(n.Officers) > 0 {
 		values[fieldOfficers] = n.Officers
 	}
+	return values
+}
+
+func (b *Board) save(ctx context.Context, n Notice) error {
 	ids, err := b.cfg.Engine.Save(ctx, engine.Save{
 		Officer: "vungxa", Class: crdt.ClassRecords, Keeper: Collection,
-		Changes: []engine.Change{{Collection: Collection, Values: values}},
+		Changes: []engine.Change{{Collection: Collection, Values: n.Values()}},
 	})
 	if actor := route.ActorOf(ctx); err == nil && actor != "" {
 		return b.MarkRead(actor, []string{ids[0].String()})

@@ -9,6 +9,7 @@ package route
 import (
 	"context"
 	"crypto/ecdh"
+	"io"
 	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -32,6 +33,8 @@ type Caller struct {
 	Keys func() []*ecdh.PrivateKey
 	// Query checks a list's filters, and returns its query for Records.Search.
 	Query func(ctx context.Context, collection string, search SearchBody) (engine.Query, error)
+	// OpenFile opens an attachment of a record that she may see, and decrypts it if need be.
+	OpenFile func(ctx context.Context, collection, record, hash string) (schema.File, io.ReadCloser, error)
 }
 
 // Records reads and saves records on a caller's behalf.

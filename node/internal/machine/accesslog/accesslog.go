@@ -82,7 +82,7 @@ func (l *Log) Part() part.Part {
 		Routes: Routes(l),
 		Jobs:   []part.Job{part.NewStreamingJob("audit-access", l.Print)},
 		Loops: []loop.Loop{
-			{Name: "access.flush", Delay: flushEvery, Every: flushEvery, Wake: l.wake, Run: flush},
+			{Name: "access.flush", Delay: flushEvery, Every: flushEvery, InStep: true, Wake: l.wake, Run: flush},
 			{Name: "access.tend", Delay: time.Minute, Every: 15 * time.Minute, Run: tend},
 		},
 		Close: l.Flush,

@@ -58,6 +58,13 @@ var wordings = map[string][]wording{
 	acts.TokenRevoked: {
 		when(`.*`, "đã thu hồi mã truy cập của chương trình “$0”", "revoked the access token of the program “$0”"),
 	},
+	acts.Trust: {
+		when(`.*`, "đã thêm chứng thư số tin cậy có dấu vân tay $0", "trusted the certificate with the fingerprint $0"),
+	},
+	acts.Distrust: {
+		when(`.*`, "đã thôi tin cậy chứng thư số có dấu vân tay $0",
+			"stopped trusting the certificate with the fingerprint $0"),
+	},
 	acts.Merger: {
 		when(`Thu hồi: (.*)`, "đã thu hồi một thay đổi về xã, thôn: $1", "withdrew a change of communes or hamlets: $1"),
 		when(`.*`, "đã ghi một thay đổi về xã, thôn: $0", "recorded a change of communes or hamlets: $0"),

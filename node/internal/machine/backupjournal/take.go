@@ -268,8 +268,8 @@ func (t *taking) takeChain(encoded []byte) (err error) {
 	}
 	last := len(b.Checkpoints) - 1
 	scope := b.Checkpoints[last].Scope
-	if t.Engine.Authority(scope).Holds(b.Checkpoints[last].At, b.Hashes[last]) {
-		return nil
+	if held, err := t.Engine.HoldsCheckpoint(scope, b.Checkpoints[last].At, b.Hashes[last]); err != nil || held {
+		return err
 	}
 	if err := t.noticeLoss(); err != nil {
 		return err

@@ -22,7 +22,7 @@ func (s *Service) diskLoop() loop.Loop {
 		Backoff: loop.Backoff{Min: diskBusyEvery, Max: diskBusyEvery},
 		Run: func(context.Context) error {
 			if s.cfg.ReturnMemory {
-				defer func() { s.idle.observe(s.cfg.Engine.Position(), s.cfg.Store.Resting()) }()
+				defer s.returnMemory()
 			}
 			return s.CheckDisk()
 		},

@@ -24,3 +24,16 @@ func TestHeapFloorNeverCountsAgainstAMemoryLimit(t *testing.T) {
 		t.Error("a process with a memory limit has a floor")
 	}
 }
+
+func TestFavourSpeedNeedsALimitAndKeepsIt(t *testing.T) {
+	t.Setenv("GOGC", "")
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	for limit, want := range map[int64]int{math.MaxInt64: 100, memoryLimit: 400} {
+		debug.SetMemoryLimit(limit)
+		FavourSpeed()
+		if got, kept := debug.SetGCPercent(100), debug.SetMemoryLimit(-1); got != want || kept != limit {
+			t.Errorf("the heap grows by %d %% up to %d; want %d %% up to %d", got, kept, want, limit)
+		}
+	}
+}

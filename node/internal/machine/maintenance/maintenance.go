@@ -1,8 +1,8 @@
 // Package maintenance is the part that looks after a node's store in the background.
 //
-// Once a day, and after each start, it removes attachments that nothing refers to and compacts old entries. Once a
-// week it first scrubs the store, which means reading all of it to find damage. All the time it watches the free disk
-// space, and on an office's machine it returns unused memory to the system.
+// Once a day it removes attachments that nothing refers to and compacts old entries. Once a week it first scrubs the
+// store, which means reading all of it to find damage. All the time it watches the free disk space, and on an office's
+// machine it returns unused memory to the system.
 package maintenance
 
 import (
@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/store"
@@ -37,6 +38,9 @@ const (
 	compactPause = 20 * time.Millisecond
 
 	lastScrubFile = "store.read" // holds the time of the latest scrub
+	// lastCollectionFile holds the time at which an office last compared its attachments with all records and entries.
+	// It is in the store's directory, so that a restored or repaired store lacks it.
+	lastCollectionFile = home.DirStore + "/collected"
 )
 
 // Config is what maintenance works with.
@@ -86,14 +90,17 @@ func (s *Service) daily(ctx context.Context) error {
 		return nil
 	}
 	var err error
-	if isDue(s.lastScrub(), now, scrubEvery) || len(s.cfg.Store.Damage()) > 0 {
+	cleaned, collect := now, s.CollectAttachments
+	if isDue(s.readTime(lastScrubFile), now, scrubEvery) || len(s.cfg.Store.Damage()) > 0 {
 		err = s.scrub(ctx)
+	} else if last := s.readTime(lastCollectionFile); !isDue(last, now, cleanUpEvery) {
+		cleaned, collect = last, s.finishErasures // A restart is no reason to read everything again.
 	}
 	if ctx.Err() != nil {
 		return err
 	}
-	if err = errors.Join(err, s.CollectAttachments(ctx), s.Compact(ctx)); err == nil {
-		s.lastCleanUp = now
+	if err = errors.Join(err, collect(ctx), s.Compact(ctx)); err == nil {
+		s.lastCleanUp = cleaned
 	}
 	return err
 }
@@ -116,26 +123,23 @@ func (s *Service) scrub(ctx context.Context) error {
 	if err == nil && s.cfg.ServerScopes != nil {
 		err = s.cfg.Engine.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, compactPause) })
 	}
-	stamp := s.cfg.Now().UTC().Format(time.RFC3339) + "\n"
-	return errors.Join(err, durable.WriteFile(filepath.Join(s.cfg.Dir, lastScrubFile), []byte(stamp)))
+	return errors.Join(err, s.writeTime(lastScrubFile))
 }
 
-// lastScrub returns the zero time if the file is missing or unreadable, so that a scrub is due.
-func (s *Service) lastScrub() time.Time {
-	b, _ := os.ReadFile(filepath.Join(s.cfg.Dir, lastScrubFile))
+func (s *Service) writeTime(file string) error {
+	return durable.WriteFile(filepath.Join(s.cfg.Dir, file), []byte(s.cfg.Now().UTC().Format(time.RFC3339)+"\n"))
+}
+
+// readTime returns the zero time if the file is missing or unreadable, so that the work is due.
+func (s *Service) readTime(file string) time.Time {
+	b, _ := os.ReadFile(filepath.Join(s.cfg.Dir, file))
 	at, _ := time.Parse(time.RFC3339, strings.TrimSpace(string(b)))
 	return at
 }
 
 // CollectAttachments finishes pending erasures, and removes attachments that no record refers to.
 func (s *Service) CollectAttachments(ctx context.Context) error {
-	erasing := s.cfg.Engine.Obey()
-	if errors.Is(erasing, store.ErrPurgeLater) {
-		erasing = nil // Package erasures tries again at night, and reports what fails.
-	}
-	if erasing != nil {
-		erasing = fmt.Errorf("finish an erasure: %w", erasing)
-	}
+	erasing := s.finishErasures(ctx)
 	done, err := s.collect(ctx)
 	if err != nil {
 		return errors.Join(erasing, fmt.Errorf("remove unused attachments: %w", err))
@@ -147,11 +151,23 @@ func (s *Service) CollectAttachments(ctx context.Context) error {
 	return erasing
 }
 
+func (s *Service) finishErasures(context.Context) error {
+	// Package erasures retries a postponed purge at night, and reports what fails.
+	if err := s.cfg.Engine.Obey(); err != nil && !errors.Is(err, store.ErrPurgeLater) {
+		return fmt.Errorf("finish an erasure: %w", err)
+	}
+	return nil
+}
+
 func (s *Service) collect(ctx context.Context) (attach.Collected, error) {
 	if s.cfg.ServerScopes != nil {
 		return s.cfg.Engine.CollectUnclaimed(ctx, s.cfg.Attachments, s.cfg.ServerScopes)
 	}
-	return s.cfg.Engine.CollectAttachments(ctx, s.cfg.Attachments)
+	done, err := s.cfg.Engine.CollectAttachments(ctx, s.cfg.Attachments)
+	if err == nil && done.Kept > 0 { // Without attachments, the next collection reads nothing.
+		err = s.writeTime(lastCollectionFile)
+	}
+	return done, err
 }
 
 // Compact drops entries that every device has acknowledged and that are older than the retention. The engine compacts

@@ -1,8 +1,17 @@
 package maintenance
 
 import (
+	"os"
+	"path/filepath"
+	"strings"
 	"testing"
 	"time"
+
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 func TestCleanUpIsDueAfterADayOrAClockReset(t *testing.T) {
@@ -14,5 +23,47 @@ func TestCleanUpIsDueAfterADayOrAClockReset(t *testing.T) {
 		if got := isDue(last, last.Add(after), cleanUpEvery); got != want {
 			t.Errorf("after %v it is due: %v; want %v", after, got, want)
 		}
+	}
+}
+
+func TestRestartCollectsAttachmentsOnlyWhenDue(t *testing.T) {
+	for _, test := range []struct {
+		name    string
+		after   time.Duration
+		removed string // a file that is missing at the restart
+		kept    bool
+	}{
+		{name: "on the same day", after: 23 * time.Hour, kept: true},
+		{name: "on the next day", after: 24 * time.Hour},
+		{name: "with a replaced store", removed: lastCollectionFile},
+		{name: "with a scrub", removed: lastScrubFile},
+	} {
+		t.Run(test.name, func(t *testing.T) {
+			dir, now := t.TempDir(), testkit.Start
+			e := testkit.OpenEngine(t, filepath.Join(dir, home.DirStore), testkit.Key("box"), engine.Config{})
+			defer func() { testkit.Check(t, e.Close()) }()
+			start := func() *Service {
+				options := attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}
+				return New(Config{
+					Dir: dir, Store: e.Store, Engine: e.Engine, Log: testkit.Log, Now: func() time.Time { return now },
+					Attachments: testkit.Must(attach.OpenStore(filepath.Join(dir, "scans"), options)),
+				})
+			}
+			s := start()
+			unused, _, err := s.cfg.Attachments.Put(t.Context(), strings.NewReader("a scan of an unsaved form"))
+			testkit.Check(t, err)
+			keptAfter := func(d time.Duration) bool {
+				now = testkit.Start.Add(d)
+				testkit.Check(t, s.daily(t.Context()))
+				return testkit.Must(s.cfg.Attachments.Has(unused))
+			}
+			testkit.Equal(t, "kept while its form may be open", keptAfter(0), true)
+			if test.removed != "" {
+				testkit.Check(t, os.Remove(filepath.Join(dir, test.removed)))
+			}
+			s = start()
+			testkit.Equal(t, "kept after the restart", keptAfter(test.after), test.kept)
+			testkit.Equal(t, "kept a day after the first collection", keptAfter(24*time.Hour), false)
+		})
 	}
 }

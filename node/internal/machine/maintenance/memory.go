@@ -9,6 +9,7 @@ import (
 	"runtime/metrics"
 	"strconv"
 	"strings"
+	"sync/atomic"
 
 	"github.com/pbnjay/memory"
 )
@@ -20,22 +21,35 @@ const (
 	// bounds.
 	memoryLimit, memoryLimitMax = 120 << 20, 208 << 20
 
-	memoryMargin = 8 << 20  // this far above the limit, bulk writers wait
-	memoryIdle   = 40 << 20 // an idle node returns what it holds beyond this
+	memoryMargin = 8 << 20 // this far above the limit, bulk writers wait
 	gcPercent    = 50
-
-	// An idle node returns memory this many times, because Badger releases its buffers one by one.
-	memoryReturns = 12
 )
+
+var sharedProcess atomic.Bool
+
+// ShareProcess makes [LimitMemory] do nothing from now on. Its targets suit one office, and not the tour's many nodes.
+func ShareProcess() { sharedProcess.Store(true) }
 
 // LimitMemory sets the garbage collector's targets for an office's machine, unless the environment sets them.
 func LimitMemory() {
+	if sharedProcess.Load() {
+		return
+	}
 	heapFloor.Store(nil) // The demo runs a server and its offices in one process.
 	if os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(limitFor(MachineMemory()))
 	}
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
+	}
+}
+
+// FavourSpeed lets the heap grow further between collections, still within the limit that [LimitMemory] has set. It is
+// for a command that ends when its work is done.
+func FavourSpeed() {
+	const commandGCPercent = 400
+	if os.Getenv("GOGC") == "" && debug.SetMemoryLimit(-1) != math.MaxInt64 {
+		debug.SetGCPercent(commandGCPercent)
 	}
 }
 
@@ -76,26 +90,4 @@ func memoryHeld() (held, limit uint64) {
 	}
 	metrics.Read(samples)
 	return samples[0].Value.Uint64() - samples[1].Value.Uint64(), samples[2].Value.Uint64()
-}
-
-// idleness notices that the store has stopped changing.
-type idleness struct {
-	calls     int
-	position  uint64 // of the store, when it last changed
-	unchanged int    // observations since then
-}
-
-// observe returns memory to the system if the store hasn't changed. It acts at every tenth call while Badger is busy.
-func (i *idleness) observe(position uint64, resting bool) {
-	if i.calls++; i.calls%10 != 0 && !resting {
-		return
-	}
-	if position != i.position {
-		i.position, i.unchanged = position, 0
-		return
-	}
-	i.unchanged++
-	if held, _ := memoryHeld(); i.unchanged <= memoryReturns && held > memoryIdle {
-		debug.FreeOSMemory()
-	}
 }

@@ -96,7 +96,7 @@ func (s *Service) Part() part.Part {
 	// that expire. A pass costs next to nothing unless something has changed.
 	return part.Part{Name: "passwords", Open: s.open, Routes: Routes(s), Loops: []loop.Loop{{
 		Name: "passwords.follow", Every: recheckInterval, Changed: []func() <-chan struct{}{s.cfg.Engine.Changed},
-		Backoff: loop.Backoff{Max: time.Minute}, Wake: s.wake, Run: s.Follow,
+		Backoff: loop.Backoff{Max: time.Minute}, Wake: s.wake, InStep: true, Run: s.Follow,
 	}}}
 }
 

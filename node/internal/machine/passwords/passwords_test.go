@@ -194,7 +194,16 @@ func TestReusedPasswordOfTheMainMachineIsReplacedThereAndNowhereElse(t *testing.
 
 	_, err := main.signIn(a.cfg.Self.Claims.Device.String(), hoa, first)
 	refused(t, "from a PC's page", err, node.Forbidden)
+	main.accounts.BeforeReused = func(auth.Officer) error { return node.Errorf(node.Conflict, "đầy", "full") }
+	_, err = main.signIn("::/64", hoa, first)
+	refused(t, "when nobody can be told", err, node.Conflict)
+	var told []string
+	main.accounts.BeforeReused = func(o auth.Officer) error {
+		told = append(told, o.ID)
+		return nil
+	}
 	session := testkit.Must(main.signIn("::/64", hoa, first))
+	equal(t, "whose sign-in is reported", told, []string{hoa.ID})
 	equal(t, "she has to replace it", main.accounts.IsReused(session), true)
 	equal(t, "the next step", main.accounts.NextStep(session), auth.StepPassword)
 	for _, shared := range []string{first, second} {

@@ -112,7 +112,8 @@ func fingerprint(ring *keyring.Ring) []byte {
 	return derived[:]
 }
 
-// addSlots adds the conversion's slots to the key file, and their secrets to the node's.
+// addSlots adds the conversion's slots to the key file, and their secrets to the node's. Each change of the file must
+// be followed by OnRotation, so that this version is overwritten too.
 func addSlots(n *care.Node, c Conversion) error {
 	add := func(secret keyring.Secret, label string, replaces func(keyring.Slot) bool) error {
 		defer n.OnRotation("slot " + secret.Kind.String())
@@ -123,7 +124,9 @@ func addSlots(n *care.Node, c Conversion) error {
 		return err
 	}
 	if c.Shared {
-		if err := n.Ring.SetOfficeSheet(c.Sheet, SheetLabel(n.Now())); err != nil {
+		err := n.Ring.SetOfficeSheet(c.Sheet, SheetLabel(n.Now()))
+		n.OnRotation("slot " + keyring.OfficeSheet.String())
+		if err != nil {
 			return err
 		}
 	}
@@ -160,7 +163,7 @@ func Settle(dir string, ring *keyring.Ring) error {
 		return nil
 	case err != nil:
 	case bytes.Equal(before, fingerprint(ring)):
-		err = removeSlots(ring, func(s keyring.Slot) bool { return isSheet(s) || isOfficer(s) || isCredential(s) })
+		err = undoSlots(dir, ring)
 	default:
 		err = markProtected(dir)
 	}
@@ -171,6 +174,16 @@ func Settle(dir string, ring *keyring.Ring) error {
 		return fmt.Errorf("finish protecting the node: %w", err)
 	}
 	return durable.SyncDir(dir)
+}
+
+// undoSlots removes what addSlots has added. Each removal replaces a key file that has the key in the clear.
+func undoSlots(dir string, ring *keyring.Ring) error {
+	former := keyFiles{dir: dir}
+	err := removeSlots(ring, func(s keyring.Slot) bool {
+		former.hold()
+		return isSheet(s) || isOfficer(s) || isCredential(s)
+	})
+	return errors.Join(err, former.overwrite())
 }
 
 func markProtected(dir string) error {

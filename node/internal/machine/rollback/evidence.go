@@ -107,7 +107,11 @@ func (s *Service) Believing(verified reconcile.Believe) error {
 		return nil
 	}
 	for i, checkpoint := range verified.Checkpoints {
-		if a := s.cfg.Engine.Authority(checkpoint.Scope); a == nil || !a.Holds(checkpoint.At, verified.Hashes[i]) {
+		held, err := s.cfg.Engine.HoldsCheckpoint(checkpoint.Scope, checkpoint.At, verified.Hashes[i])
+		if err != nil {
+			return err
+		}
+		if !held {
 			return s.NoticeLost(PeerKnowsMore, checkpoint.TimeMS)
 		}
 	}

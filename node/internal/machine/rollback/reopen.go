@@ -31,8 +31,8 @@ func (s *Service) checkNothingRequired(ctx context.Context) error {
 		}
 		for _, check := range checks {
 			if check.Required {
-				return &node.Error{Code: node.Conflict, Message: node.Textf(
-					"Còn việc phải làm trước. %s", "something must be done first. %s", check.Text)}
+				return node.Errorf(node.Conflict,
+					"Còn việc phải làm trước. %s", "something must be done first. %s", check.Text)
 			}
 		}
 	}

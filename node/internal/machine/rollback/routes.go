@@ -92,8 +92,8 @@ func (s *Service) Close(ctx context.Context, officer string, onlyMoved bool) err
 	about := "Đã kiểm tra sau khi dữ liệu lùi về " + moment(state.ToMS).VI
 	switch {
 	case onlyMoved && state.Cause != Copied:
-		return &node.Error{Code: node.Conflict, Message: node.Textf(
-			"Dữ liệu không chỉ được chuyển chỗ. %s", "the data weren't merely moved. %s", state.finding())}
+		return node.Errorf(node.Conflict,
+			"Dữ liệu không chỉ được chuyển chỗ. %s", "the data weren't merely moved. %s", state.finding())
 	case onlyMoved:
 		about = "Chỉ chuyển chỗ, không mất gì"
 	default:

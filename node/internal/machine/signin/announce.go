@@ -61,6 +61,18 @@ func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer
 	return s.cfg.Notices.Post(ctx, notice)
 }
 
+// announceReused reports a sign-in with a password of this machine that is also a shared one. The owner of a PC may
+// have learned it, and whoever signs in first chooses its replacement.
+func (s *Service) announceReused(o auth.Officer) error {
+	text := node.Textf(
+		"Tài khoản của %[1]s tại %[2]s đã được mở bằng mật khẩu trùng với mật khẩu chung. "+
+			"Nếu không phải %[1]s làm, hãy báo ngay.",
+		"The account of %[1]s on %[2]s was opened with a password that is also a shared one. "+
+			"If that wasn't %[1]s, report it at once.",
+		o.Name, s.cfg.Self.Claims.Name)
+	return s.cfg.Notices.Post(context.Background(), notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: true})
+}
+
 // checkIssuer refuses the code of an administrator who has left, since she may have kept it for herself. A code from
 // another machine doesn't name its issuer, and passes.
 func (s *Service) checkIssuer(issuer auth.Issuer) error {

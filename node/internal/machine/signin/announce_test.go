@@ -107,6 +107,16 @@ func TestLeadersAreToldOfAFirstCodeOnAMarkedMachine(t *testing.T) {
 	}
 }
 
+func TestASignInWithAReusedPasswordIsReportedToItsOfficerAndTheLeaders(t *testing.T) {
+	s := newOffice(t, true)
+	testkit.Check(t, s.Auth.BeforeReused(auth.Officer{ID: "hoa", Name: "Hoa"}))
+	for _, reader := range []string{"hoa", "observer"} {
+		if told := takeNotices(t, s, reader); !strings.Contains(told, "Hoa on Máy một was opened with a password") {
+			t.Errorf("%s is told %q", reader, told)
+		}
+	}
+}
+
 func TestACodeEndsWhenItsIssuerLeaves(t *testing.T) {
 	s := newOffice(t, true)
 	kept, err := s.Office.NewCode(t.Context(), "Hoa", "thang", "")

@@ -55,7 +55,8 @@ func (s *Service) openPolicy() (err error) {
 	if s.protected, err = isProtected(s.cfg.Self, s.cfg.Engine); err != nil || !s.protected {
 		return err
 	}
-	s.Auth.BeforeReset, s.Office.BeforeChange = s.announceCode, s.announceChange
+	s.Auth.BeforeReset, s.Auth.BeforeReused = s.announceCode, s.announceReused
+	s.Office.BeforeChange = s.announceChange
 	if err := s.followRules(); err != nil {
 		return err
 	}

@@ -91,5 +91,5 @@ func TestAnOfficeHoldsBackOtherCommunesOfTheProvincesFile(t *testing.T) {
 	rows := newOffice(t, testkit.NewWorld(t), lyBon).preview(allCommunes)
 	testkit.Equal(t, "rows", describe(rows[1:]), `Ma Thị Hoa|Văn thư|unusable: the row belongs to another commune
 Ma Thị Hoa|Văn thư|new [mot-cua]
-Lý Văn Mẫu|Kế toán|unusable: the province has no such commune; write its present name or its code`)
+Lý Văn Mẫu|Kế toán|unusable: the province has no such commune; check the accents, or write its present name or its code`)
 }

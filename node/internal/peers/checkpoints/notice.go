@@ -149,12 +149,15 @@ func (n *Notices) For(peer ed25519.PublicKey) ([]byte, error) {
 // shortestChain returns a signed chain that begins with a device's revocation. It is kept short because later
 // checkpoints show how much the other machines have written since.
 func (n *Notices) shortestChain(scope crdt.Scope, device crdt.Device) ([]byte, error) {
-	all, _ := n.follower.Engine.Authority(scope).Since([16]byte{})
-	i := slices.IndexFunc(all, revokes(device))
-	if i < 0 {
+	since := n.follower.Engine.Authority(scope).CutSince(device)
+	if since == (crdt.Cite{}) {
 		return nil, errNoNotice
 	}
-	before := reconcile.Named{Hash: reconcile.Hash(all[i].Prev[:16])}
+	revocation, _, err := n.follower.Engine.Checkpoint(scope, since)
+	if err != nil {
+		return nil, err
+	}
+	before := reconcile.Named{Hash: reconcile.Hash(revocation.Prev[:16])}
 	for room := 1024; room <= identity.MaxChain; room += room / 8 {
 		chain, err := n.follower.Chain(scope, before, room)
 		if err != nil {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -57,6 +58,27 @@ type person struct {
 	numbers  []string
 	decision decision // the latest in any of her records
 	head     string   // the name of her household's head
+}
+
+// clone returns a copy to keep. The original's texts lie among those of all other residents, and would each keep a
+// whole page of memory from being returned.
+func (p *person) clone() *person {
+	c := *p
+	c.records, c.names, c.numbers = slices.Clone(p.records), cloneTexts(p.names), cloneTexts(p.numbers)
+	for _, text := range []*string{
+		&c.Name, &c.Sex, &c.Number, &c.Relation, &c.Hamlet, &c.Ethnicity, &c.Phone, &c.Since, &c.Note, &c.head,
+		(*string)(&c.Born), (*string)(&c.Status),
+	} {
+		*text = strings.Clone(*text)
+	}
+	return &c
+}
+
+func cloneTexts(texts []string) (clones []string) {
+	for _, text := range texts {
+		clones = append(clones, strings.Clone(text))
+	}
+	return clones
 }
 
 func (p *person) isGone() bool { return p.Status != households.Present }

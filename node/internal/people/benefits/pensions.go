@@ -43,6 +43,9 @@ func (c *commune) entitled() (all []entitled) {
 			all = append(all, e)
 		}
 	}
+	for i := range all { // In a loop of its own, so that the copies lie together.
+		all[i].person = all[i].clone()
+	}
 	order.Stable(all, func(a, b entitled) int { return cmp.Compare(a.Birthday, b.Birthday) })
 	return all
 }

@@ -1,8 +1,10 @@
 package residents
 
 import (
+	"bytes"
 	"cmp"
 	"context"
+	"slices"
 	"time"
 	"unique"
 
@@ -27,6 +29,7 @@ const (
 
 // counted is what the counts need of one resident.
 type counted struct {
+	id        households.ID
 	household households.ID
 	hamlet    unique.Handle[string]
 	present   bool
@@ -35,16 +38,23 @@ type counted struct {
 
 // census holds every resident in about 50 bytes, so that a save doesn't have all of them read again.
 type census struct {
-	people   map[households.ID]counted // nil until they were read
+	people   []counted // ordered by id, as the store has them; nil until they were read
 	revision uint64
+}
+
+func (c *census) find(id households.ID) (at int, found bool) {
+	return slices.BinarySearchFunc(c.people, id, func(p counted, id households.ID) int {
+		return bytes.Compare(p.id[:], id[:])
+	})
 }
 
 func (c *census) add(p households.Resident) {
 	if p.Name != "" {
-		c.people[p.ID] = counted{
-			household: p.Household, hamlet: unique.Make(p.Hamlet),
+		at, _ := c.find(p.ID)
+		c.people = slices.Insert(c.people, at, counted{
+			id: p.ID, household: p.Household, hamlet: unique.Make(p.Hamlet),
 			present: p.Status == households.Present, listed: p.Copy != households.ID{},
-		}
+		})
 	}
 }
 
@@ -58,11 +68,13 @@ func (c *census) update(ctx context.Context, e *engine.Engine) (err error) {
 	changed, now, known := e.ChangedSince(households.Residents, c.revision)
 	c.revision = now
 	if c.people == nil || !known {
-		c.people = map[households.ID]counted{}
+		c.people = []counted{}
 		return households.EachResident(e, c.add)
 	}
 	for _, id := range changed {
-		delete(c.people, id)
+		if at, found := c.find(id); found {
+			c.people = slices.Delete(c.people, at, at+1)
+		}
 		switch v, err := e.Get(ctx, households.Residents, id); {
 		case err == nil && !v.Edited:
 			c.add(households.ResidentOf(id, v.Values))
@@ -99,12 +111,12 @@ func (s *Service) Count(ctx context.Context) error {
 	successors := s.cfg.Pack().Successors.Hamlets
 	covered, hamletOf := map[string]bool{}, map[households.ID]string{}
 	homes, people := map[string]int64{}, map[string]int64{}
-	for id, p := range s.census.people {
+	for _, p := range s.census.people {
 		hamlet := p.hamlet.Value()
 		if p.listed {
 			covered[successors.Successor(hamlet)] = true
 		}
-		if !p.present || merges.Whereabouts(id) != id {
+		if !p.present || merges.Whereabouts(p.id) != p.id {
 			continue
 		}
 		people[hamlet]++

@@ -53,9 +53,10 @@ const (
 
 	// targetsPerOrder leaves room in one entry for the order and for a change to each of its records.
 	targetsPerOrder = 25
-	// centreCopies is the only collection that the program keeps and an order may name.
-	centreCopies = "province_records"
-	centreText   = "NoiDung"
+	// An order may name these two collections, although the program keeps them.
+	provinceDocuments = "province_documents"
+	centreCopies      = "province_records"
+	centreText        = "NoiDung"
 )
 
 // Config is what a Service works with.
@@ -73,9 +74,9 @@ type Config struct {
 	Silent bool
 	// Nightly, unless nil, reports whether purges wait for the night.
 	Nightly func() bool
-	// PurgeNightly takes the place of [engine.Engine.Obey] for those purges.
-	PurgeNightly func(context.Context) error
-	Now          func() time.Time
+	// Purge, unless nil, takes the place of [engine.Engine.Obey], for which saves would wait.
+	Purge func(context.Context) error
+	Now   func() time.Time
 }
 
 // Service gives orders, obeys them, and knows who else has.
@@ -144,6 +145,19 @@ func (s *Service) save(ctx context.Context, r Request) (orders []crdt.RecordID, 
 	return orders, nil
 }
 
+// OrderAtProvince is like Order for a few records in a province's own scope. The order is committed on all members.
+func (s *Service) OrderAtProvince(ctx context.Context, scope crdt.Scope, r Request) error {
+	save, err := s.compose(r, r.Targets)
+	if err != nil {
+		return err
+	}
+	save.Scope = scope
+	if _, err := s.cfg.SaveIn(ctx, []engine.Save{save}); err != nil {
+		return err
+	}
+	return s.Apply(ctx)
+}
+
 // EraseCopies orders the texts erased that a province has sent to the centre, with all their earlier versions.
 func (s *Service) EraseCopies(ctx context.Context, copies []crdt.RecordID) error {
 	r := Request{Officer: program}
@@ -209,9 +223,11 @@ func (s *Service) encode(t Target) (string, error) {
 	return item, err
 }
 
-// mayErase keeps orders away from the audit log, the settings and the books that are kept for ever.
+// mayErase keeps orders away from the audit log, the settings and the books that are kept for ever. Restricted
+// records that the program keeps aren't exempt, since their readable values must go once they are encrypted.
 func mayErase(c *schema.Collection) bool {
-	return c.ID == centreCopies || c.Erasable() && c.Privacy.Keep != schema.KeepForever
+	return c.ID == centreCopies || c.ID == provinceDocuments ||
+		(c.Erasable() || c.Secret != nil) && c.Privacy.Keep != schema.KeepForever
 }
 
 // decode reads what encode writes. The rule still lacks its number and its scope.
@@ -242,16 +258,17 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 	return rule, err
 }
 
-// withLaterFields adds the personal fields that the province has defined, and the fingerprint of what was signed, to a
-// rule that erases a person for good. The order's machine may not have had them yet, or they may have become personal
-// since.
+// withLaterFields adds the personal fields that the province has defined, the fingerprint of what was signed, the text
+// of a file and the reasons for a return to a rule that erases a person for good. The order's machine may not have had
+// them yet, or they may have become personal since.
 func (s *Service) withLaterFields(rule erasure.Rule) erasure.Rule {
 	c, known := s.cfg.Pack.Collection(rule.Collection)
 	if !known || !rule.Permanent() {
 		return rule
 	}
 	for _, f := range c.PersonalFields() {
-		later := f.ID >= schema.FirstProvinceField || f.KeptBy == schema.KeeperSignature
+		later := f.ID >= schema.FirstProvinceField ||
+			slices.Contains([]string{schema.KeeperSignature, schema.KeeperReading, schema.KeeperDispatch}, f.KeptBy)
 		if later && !slices.Contains(rule.Fields, f.ID) {
 			rule.Fields = append(rule.Fields, f.ID)
 		}

@@ -45,10 +45,12 @@ func (o *office) service(n *testkit.Node) *erasures.Service {
 	cfg := erasures.Config{
 		Engine: n.Engine, Pack: testkit.Pack(o.t), Device: n.ID, Now: o.Now, Scrub: o.scrub,
 		Nightly: func() bool { return o.nightly },
-		PurgeNightly: func(ctx context.Context) error {
+		Purge: func(ctx context.Context) error {
 			return n.ObeyInBackground(ctx, func([]attach.Hash) error { return nil }, func(ctx context.Context) error {
 				// This would never return if the purge kept saves waiting.
-				n.Create("petitions", map[string]any{"NoiDung": "Saved during the purge"})
+				if n != o.province {
+					n.Create("petitions", map[string]any{"NoiDung": "Saved during the purge"})
+				}
 				_, err := n.Store.PurgeContext(ctx)
 				return err
 			})
@@ -147,6 +149,15 @@ func TestAnEditThatArrivesLaterIsNeverStored(t *testing.T) {
 	equal(t, "the name is in a log", o.holds(o.box, marker), false)
 	equal(t, "the rest of the edit", o.view(o.box).Values["DiaDiem"], "Chợ")
 	equal(t, "operations for the next purge", o.box.ErasedCount()-before, 1)
+}
+
+func TestAnOrderForValuesThatAreErasedAlreadyIsFinished(t *testing.T) {
+	o := newOffice(t)
+	for _, through := range []string{o.view(o.box).Version, ""} {
+		o.order(through)
+		o.obey(o.box)
+		equal(t, "unfinished orders", len(testkit.Must(o.box.Unobeyed())), 0)
+	}
 }
 
 func TestErasedFieldsTakeNoValueAgain(t *testing.T) {

@@ -19,7 +19,7 @@ import (
 const (
 	// kindPurged is the local item with the engine's count of erased operations at the last purge.
 	kindPurged = "erasure-purged"
-	// restFactor is how many times as long as a purge took the next one waits, since saves wait for a purge.
+	// restFactor is how many times as long as a purge took the next one waits, since a purge keeps a core busy.
 	restFactor = 20
 	// purgeEvery is how often a node looks for entries that it has stripped on arrival, and for a purge that is due.
 	purgeEvery       = 5 * time.Second
@@ -32,7 +32,7 @@ func (s *Service) Part() part.Part {
 	return part.Part{Name: "erasures", Loops: []loop.Loop{
 		{Name: "erasures.apply", Watch: []string{Collection}, Every: time.Hour, Run: s.Apply},
 		{
-			Name: "erasures.purge", Wake: s.applied, Every: purgeEvery, Run: s.Purge,
+			Name: "erasures.purge", Wake: s.applied, Every: purgeEvery, InStep: true, Run: s.Purge,
 			Backoff: loop.Backoff{Max: 15 * time.Minute},
 		},
 	}}
@@ -77,7 +77,7 @@ func (s *Service) Purge(ctx context.Context) error {
 	count := s.cfg.Engine.ErasedCount()
 	s.mu.Unlock()
 
-	if clean, err := s.purgeThrough(ctx, count); !clean || orders == nil {
+	if clean, err := s.purgeThrough(ctx, count, orders != nil); !clean || orders == nil {
 		return err
 	}
 	if err := s.saveReceipts(ctx, orders); err != nil {
@@ -89,14 +89,20 @@ func (s *Service) Purge(ctx context.Context) error {
 
 // purgeThrough purges unless that was done since the engine erased its count of operations, and reports whether
 // nothing is left of them.
-func (s *Service) purgeThrough(ctx context.Context, count int64) (clean bool, err error) {
+func (s *Service) purgeThrough(ctx context.Context, count int64, newOrders bool) (clean bool, err error) {
 	if count == 0 {
 		return true, nil
 	}
 	mark := strconv.FormatInt(count, 10)
 	last, _ := s.cfg.Engine.Local(kindPurged, "count") // A damaged mark only costs another purge.
 	if string(last) == mark {
-		return true, nil
+		if !newOrders {
+			return true, nil
+		}
+		// An order for values that were erased before leaves the count as it is, but only a purge finishes it.
+		if unfinished, err := s.cfg.Engine.Unobeyed(); err != nil || len(unfinished) == 0 {
+			return err == nil, err
+		}
 	}
 	began := s.cfg.Now()
 	if rest := s.restEnds.Sub(began); rest > 0 && rest < 24*time.Hour { // A longer rest means a changed clock.
@@ -105,8 +111,8 @@ func (s *Service) purgeThrough(ctx context.Context, count int64) (clean bool, er
 	if waits, err := s.waitsForNight(began); waits {
 		return false, err
 	}
-	if s.nightly() {
-		err = s.cfg.PurgeNightly(ctx)
+	if s.cfg.Purge != nil {
+		err = s.cfg.Purge(ctx)
 	} else {
 		err = s.cfg.Engine.Obey()
 	}

@@ -35,7 +35,7 @@ type Config struct {
 	Pack     func() *schema.Pack
 	Erasures *erasures.Service
 	Merges   *duplicates.Index // may be nil
-	// Scope is the office's. It is empty on a province's server, which only reports on lost machines.
+	// Scope is the office's. It is empty on a province's server, which can't erase its communes' records.
 	Scope crdt.Scope
 	// Administrators returns the handles of those who may give orders.
 	Administrators func() []string

@@ -32,6 +32,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
 	"github.com/vungxa/vungxa/node/internal/feature/notices"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -94,8 +95,9 @@ type Vault struct {
 
 	marked atomic.Pointer[marks] // of this machine's own office; signing in reads it under a lock of its own
 
-	mu      sync.Mutex // guards offices
+	mu      sync.Mutex // guards offices and read
 	offices map[crdt.Scope]*office
+	read    memo.Mark[uint64] // the engine's position when the lists and grants were read
 
 	sweep sweep
 }
@@ -130,8 +132,8 @@ func (v *Vault) office(scope crdt.Scope) *office {
 	return o
 }
 
-// refresh takes in the lists and grants of the records. The caller holds v.mu.
-func (v *Vault) refresh() error {
+// readRecords reads each office's lists and grants. The caller holds v.mu.
+func (v *Vault) readRecords() error {
 	for _, scope := range v.cfg.Self.Config.Scopes {
 		o := v.office(scope)
 		o.lists, o.grants = nil, nil
@@ -147,7 +149,12 @@ func (v *Vault) refresh() error {
 		return nil
 	}
 	err := v.cfg.Engine.EachPlaced(officeCollection, note)
-	err = errors.Join(err, v.cfg.Engine.EachPlaced(provinceCollection, note))
+	return errors.Join(err, v.cfg.Engine.EachPlaced(provinceCollection, note))
+}
+
+// refresh takes in the lists and grants of the records. The caller holds v.mu.
+func (v *Vault) refresh() error {
+	err := v.read.Do(v.cfg.Engine.Position(), v.readRecords)
 	private := map[keyID]*ecdh.PrivateKey{}
 	for _, o := range v.offices {
 		v.followLists(o)

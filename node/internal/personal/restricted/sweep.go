@@ -42,8 +42,8 @@ func (v *Vault) Part() part.Part {
 		watched = append(watched, c.ID)
 	}
 	loops := []loop.Loop{
-		{Name: "restricted.share", Watch: access, Every: lookEvery, Run: v.Share},
-		{Name: "restricted.sweep", Watch: watched, Every: lookEvery, Run: v.Sweep},
+		{Name: "restricted.share", Watch: access, Every: lookEvery, InStep: true, Run: v.Share},
+		{Name: "restricted.sweep", Watch: watched, Every: lookEvery, InStep: true, Run: v.Sweep},
 	}
 	if v.isServer() { // Every server reads, and only their leader writes.
 		loops = []loop.Loop{

@@ -70,7 +70,11 @@ func (s *Signer) newestItem(scope crdt.Scope) ([]byte, error) {
 	if err := json.Unmarshal(value, &newest); err != nil {
 		return nil, err
 	}
-	if !s.cfg.Engine.Authority(scope).Holds(newest.At, newest.Hash) {
+	held, err := s.cfg.Engine.HoldsCheckpoint(scope, newest.At, newest.Hash)
+	if err != nil {
+		return nil, err
+	}
+	if !held {
 		return nil, fmt.Errorf("this member still lacks earlier checkpoints of %s", scope)
 	}
 	return value, nil

@@ -123,3 +123,17 @@ func TestEntryThatComesBackProvesARollback(t *testing.T) {
 	testkit.Equal(t, "the cause", s.rollback.State().Cause, rollback.PeerKnowsMore)
 	s.wantHeld("a write for another office", s.derive(offers, "1.2.0", offer(), b))
 }
+
+func TestProbeOfARestoredCopyIsNoRollbackOfTheRunningServer(t *testing.T) {
+	s := newServer(t)
+	running, restore := s.Node, s.backUp()
+	restore()
+	s.contact(a)
+	testkit.Equal(t, "probes at the office", len(s.boxes[a].All(probes.Name())), 1)
+
+	s.run(running)
+	s.contact(a)
+	testkit.Equal(t, "probes that were passed on", len(s.All(probes.Name())), 1)
+	testkit.Equal(t, "a rollback is noticed", s.rollback.Open(), false)
+	testkit.Check(t, s.derive(offers, "1.2.0", offer(), a, b))
+}

@@ -50,6 +50,7 @@ var kinds = map[string]kind{
 		title: []string{"Ten"}, key: keyOf("Ma"), files: "province_template_files", digest: "Tep",
 		withdrawal: flag("DaXoa"),
 	},
+	"province_certificates": {title: []string{"Ten"}, key: keyOf("Ma"), everyone: true, withdrawal: flag("DaXoa")},
 	"program_offers": {
 		title: []string{"PhienBan"}, key: keyOf("PhienBan"), own: []string{"Luot"}, withdrawal: flag("DaRut"),
 	},
@@ -58,6 +59,8 @@ var kinds = map[string]kind{
 	"server_addresses":   {title: []string{"DiaChi"}, key: keyOf("MayChu", "Luc")},
 	"protection_policy":  {key: func(values) string { return "policy" }, everyone: true},
 	"officer_proposals":  {withdrawal: flag("DaRut")},
+
+	"province_catalogues": {title: []string{"CanCu"}, key: keyOf("TuNgay"), everyone: true},
 
 	// These have a Source, which passes them on. Their key only tells which copies belong together.
 	"commune_successors": {title: []string{"Ten"}, key: keyOf("TuNgay", "MaXa")},

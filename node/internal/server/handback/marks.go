@@ -47,7 +47,7 @@ func (s *Service) Ingest(
 	return commit(ctx, segments)
 }
 
-// lacking returns those entries of a segment that lie beyond the end of its log here.
+// lacking returns those entries of a segment that lie beyond the end of its log here, except for probes.
 func (s *Service) lacking(segment *wire.Segment) (entries []*crdt.Entry, err error) {
 	heads, err := s.cfg.Engine.Heads(segment.Log.Scope)
 	if err != nil {
@@ -59,10 +59,18 @@ func (s *Service) lacking(segment *wire.Segment) (entries []*crdt.Entry, err err
 			if err != nil {
 				return nil, err
 			}
-			entries = append(entries, entry)
+			if !s.isProbe(entry) {
+				entries = append(entries, entry)
+			}
 		}
 	}
 	return entries, nil
+}
+
+// isProbe reports whether an entry only writes a probe. That proves no loss here: a member that is restored from a
+// backup of when it was alone sends probes before it learns of the others, and offices pass them on.
+func (s *Service) isProbe(entry *crdt.Entry) bool {
+	return !slices.ContainsFunc(entry.Ops, func(op crdt.Op) bool { return op.Collection != probes.Name() })
 }
 
 func (s *Service) markEntries(ctx context.Context, entries []*crdt.Entry) error {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -42,6 +43,19 @@ func (d *Dossiers) Values(office, n int) map[string]any {
 	values := maps.Clone(d.samples[(office*stride+n)%len(d.samples)].Values)
 	values["MaHoSo"] = fmt.Sprintf("H29.%03d-%08d", office, n)
 	return values
+}
+
+// SQLiteSchema returns the statements that give SQLite the store's columns, indexes and searchable words.
+func (d *Dossiers) SQLiteSchema() string {
+	columns, indexes := []string{"n integer primary key"}, ""
+	for _, f := range d.Collection.Fields {
+		columns = append(columns, fmt.Sprintf("%q", f.Name))
+		if f.Sortable || f.Filter {
+			indexes += fmt.Sprintf("create index %q on dossiers (%q);\n", "by "+f.Name, f.Name)
+		}
+	}
+	return "create table dossiers (" + strings.Join(columns, ", ") + ");\n" + indexes +
+		"create virtual table words using fts5 (word, content='', detail=none);\n"
 }
 
 // create makes an entry into the save that creates a dossier.

@@ -213,6 +213,13 @@ func TestAnOfficesOwnListAndItsBuiltInRegistersAreImportedWhole(t *testing.T) {
 	office := f.world.Box(baoLam)
 	own := f.importAt(office, baoLam, houses, "Xã,Chủ hộ\nBảo Lâm,Hộ Một\nMông Ân,Hộ Hai\n,Hộ Ba\n")
 	testkit.Equal(t, "rows of its own list", own.Created, 3)
+	var doubted []int
+	for _, finding := range own.Remarks {
+		if finding.Kind == "unknown-commune" {
+			doubted = append(doubted, finding.Row)
+		}
+	}
+	testkit.Equal(t, "rows whose commune is pointed out", doubted, "[3]")
 	days := f.importAt(office, baoLam, "office_days", "Ngày,Tên gọi,Xã\n30/04/2027,Nghỉ lễ,Lý Bôn\n")
 	testkit.Equal(t, "rows of a built-in register", days.Created, 1)
 }

@@ -49,6 +49,12 @@ const (
 	Declaration = "declaration"
 )
 
+// The ids of the forms of NĐ 335/2025/NĐ-CP. They belong to no register, so [All] doesn't list them.
+const (
+	ScoreMonth = "score-month"
+	ScoreYear  = "score-year"
+)
+
 // Template describes one of the templates.
 type Template struct {
 	ID   string

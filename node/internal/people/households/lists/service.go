@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -31,8 +32,9 @@ type Service struct {
 	Duplicates  *duplicates.Index // may be nil
 	Unprotected bool              // the machine may not hold the registers
 
-	step int        // replaces stepSize in tests
-	busy sync.Mutex // lets one list at a time be in memory, and be compared with the registers
+	step       int        // replaces stepSize in tests
+	busy       sync.Mutex // lets one list at a time be in memory, and be compared with the registers
+	unfinished *remainder // guarded by busy
 }
 
 // Part returns the feature, which has no routes if the pack has no households.
@@ -40,6 +42,7 @@ func (s *Service) Part() part.Part {
 	p := part.Part{Name: "household lists"}
 	if households.InPack(s.Pack()) {
 		p.Routes = Routes(s)
+		p.Loops = []loop.Loop{{Name: "lists.release", Every: 15 * time.Minute, Run: s.releaseIfIdle}}
 	}
 	return p
 }
@@ -90,32 +93,22 @@ func (s *Service) Import(ctx context.Context, officer string, upload ListUpload)
 	}
 	s.busy.Lock()
 	defer s.busy.Unlock()
-	p, err := s.plan(ctx, upload)
-	switch {
-	case err != nil:
-		return ListProgress{}, err
-	case p.preview.Problem != nil:
-		return ListProgress{}, &node.Error{Code: node.Invalid, Message: *p.preview.Problem}
-	case upload.Expect != "" && upload.Expect != p.preview.Plan:
-		return ListProgress{}, node.Errorf(node.Conflict,
-			"Sổ vừa thay đổi sau khi bạn xem trước. Hãy xem lại rồi nhập.",
-			"the registers have changed since the preview; look at it again")
-	case p.isImported():
-		return ListProgress{}, nil
-	}
-	saved := min(len(p.saves), cmp.Or(s.step, stepSize))
-	changes := []engine.Change{p.copyChange(upload.Source)}
-	for _, change := range p.saves[:saved] {
-		changes = append(changes, change())
-	}
-	progress, pack := ListProgress{Saved: saved, Remaining: len(p.saves) - saved}, p.pack
-	finished := households.Create(p.listKey, households.Copy{ImportedMS: s.Now().UnixMilli(), ImportedBy: officer})
-	if _, err := households.Save(ctx, bulk{s.Engine}, pack, officer, changes...); err != nil {
+	left, err := s.remainderOf(ctx, upload)
+	if err != nil || left == nil {
 		return ListProgress{}, err
 	}
-	if progress.Remaining == 0 {
-		_, err = households.Save(ctx, bulk{s.Engine}, pack, officer, finished)
+	step := left.take(cmp.Or(s.step, stepSize))
+	changes := append([]engine.Change{left.listCopy}, step...)
+	if _, err := households.Save(ctx, bulk{s.Engine}, left.pack, officer, changes...); err != nil {
+		return ListProgress{}, err
 	}
+	progress := ListProgress{Saved: len(step), Remaining: len(left.saves)}
+	if progress.Remaining > 0 {
+		s.unfinished = left
+		return progress, nil
+	}
+	finished := households.Create(left.listKey, households.Copy{ImportedMS: s.Now().UnixMilli(), ImportedBy: officer})
+	_, err = households.Save(ctx, bulk{s.Engine}, left.pack, officer, finished)
 	return progress, err
 }
 

@@ -1,0 +1,98 @@
+package api
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"net/http"
+	"reflect"
+	"strings"
+	"sync"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+)
+
+// Spec returns the OpenAPI 3.1 document as indented JSON. The output is deterministic.
+func Spec() ([]byte, error) { return SpecWith(nil) }
+
+// SpecWith is like [Spec], and also describes the routes that features declare themselves.
+func SpecWith(routes []route.Route) ([]byte, error) { return specOf(Config{Routes: routes}) }
+
+func specOf(cfg Config) ([]byte, error) {
+	b, err := describeRoutes(cfg).MarshalJSON()
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	if err := json.Indent(&out, b, "", "  "); err != nil {
+		return nil, err
+	}
+	return append(out.Bytes(), '\n'), nil
+}
+
+// describeRoutes returns the OpenAPI document of the routes that a node with this configuration serves.
+func describeRoutes(cfg Config) *huma.OpenAPI {
+	s := &server{Config: cfg, described: newHumaAPI(http.NewServeMux())}
+	s.register()
+	doc := s.described.OpenAPI()
+	// Huma adds its own form of errors to the document; ours is Problem.
+	delete(doc.Components.Schemas.Map(), "ErrorModel")
+	delete(doc.Components.Schemas.Map(), "ErrorDetail")
+	return doc
+}
+
+// amendDescription adds to the OpenAPI document what huma can't tell from a route's types.
+func (s *server) amendDescription(amend func(*huma.OpenAPI)) {
+	if s.described != nil {
+		amend(s.described.OpenAPI())
+	}
+}
+
+func newHumaAPI(mux *http.ServeMux) huma.API {
+	registry := huma.NewMapRegistry("#/components/schemas/", schemaName)
+	return humago.New(mux, huma.Config{
+		OpenAPI: &huma.OpenAPI{
+			OpenAPI: "3.1.0",
+			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: description},
+			Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{
+				"session": {Type: "apiKey", In: "header", Name: sessionHeader,
+					Description: "The header half of a session; its cookie is needed too."},
+				"setup": {Type: "apiKey", In: "header", Name: setupHeader,
+					Description: "The secret of the link that the program prints while there is no office."},
+				"token": {Type: "http", Scheme: "bearer",
+					Description: "A program's token, from the settings or from vungxa token new."},
+				"control": {Type: "http", Scheme: "bearer",
+					Description: "The secret in the daemon's control.json. Refused from a browser."},
+			}},
+		},
+		// No docs page: huma's would load scripts from elsewhere.
+		Formats:                      huma.DefaultFormats,
+		DefaultFormat:                "application/json",
+		RejectUnknownQueryParameters: true,
+		Transformers:                 []huma.Transformer{tellProblem},
+	})
+}
+
+// schemaName names a type in the OpenAPI document. It drops the suffix Answer, which avoids clashes in Go: nodeAnswer
+// becomes Node.
+func schemaName(t reflect.Type, hint string) string {
+	return packagePrefix(t) + strings.TrimSuffix(huma.DefaultSchemaNamer(t, hint), "Answer")
+}
+
+type specOutput struct {
+	ContentType string `header:"Content-Type" hidden:"true"`
+	Body        []byte `contentType:"application/openapi+json"`
+}
+
+func (s *server) registerSpec() {
+	op := route.Open(http.MethodGet, "/openapi.json", "spec", "This document.")
+	op.Hidden = true
+	spec := sync.OnceValues(func() ([]byte, error) { return specOf(s.Config) })
+	s.add(route.Raw(op, func(context.Context, route.Caller, *struct{}) (*specOutput, error) {
+		b, err := spec()
+		return &specOutput{"application/openapi+json", b}, err
+	}))
+}

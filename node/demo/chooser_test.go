@@ -1,0 +1,45 @@
+package demo
+
+import (
+	"log/slog"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+)
+
+func TestTheChooserAnswersOnlyItsOwnPageWithTheSecret(t *testing.T) {
+	const host = "127.0.0.1:8708"
+	opts := daemon.Options{Now: func() time.Time { return time.Unix(0, 0) }, Log: slog.New(slog.DiscardHandler)}
+	handler := chooser{t.TempDir(), tourState{Secret: "secret", LookupCode: "1234-5678"}}.handler(host, opts)
+	for _, c := range []struct {
+		name, host, origin, body string
+		status                   int
+	}{
+		{"the secret", host, host, `{"key": "secret"}`, http.StatusOK},
+		{"no secret", host, host, `{"key": "", "role": "chairman"}`, http.StatusForbidden},
+		{"half the secret", host, host, `{"key": "sec"}`, http.StatusForbidden},
+		{"another host name", "other.test", "other.test", `{"key": "secret"}`, http.StatusForbidden},
+		{"another page", host, "127.0.0.1:8700", `{"key": "secret"}`, http.StatusForbidden},
+		{"an unknown role", host, host, `{"key": "secret", "role": "mayor"}`, http.StatusUnprocessableEntity},
+	} {
+		r := httptest.NewRequest(http.MethodPost, "http://"+c.host+"/api/v0/tour", strings.NewReader(c.body))
+		r.Header.Set("Content-Type", "application/json")
+		r.Header.Set("Origin", "http://"+c.origin)
+		w := httptest.NewRecorder()
+		handler.ServeHTTP(w, r)
+		if w.Code != c.status || strings.Contains(w.Body.String(), "1234-5678") != (c.status == http.StatusOK) {
+			t.Errorf("%s: %d %s, want %d", c.name, w.Code, w.Body, c.status)
+		}
+	}
+}
+
+func TestTheTourListensOnlyOnLoopback(t *testing.T) {
+	if l, err := ListenTour("0.0.0.0:0"); err == nil {
+		l.Close()
+		t.Error("it listens on all addresses")
+	}
+}

@@ -1,0 +1,165 @@
+package demo
+
+import (
+	_ "embed"
+	"encoding/base64"
+	"fmt"
+	"path"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/sample"
+)
+
+// today is what people do on the running nodes just before the tour's first visitor comes.
+type today struct {
+	box, laptop, chairman, specialist, province, centre *session
+
+	now time.Time // in office time
+}
+
+// playToday does today's work, waits until it has synced, and returns what the tour needs to know of it.
+func playToday(s *script, now time.Time) (tourState, error) {
+	t := today{
+		box: s.signIn(atBox), laptop: s.signIn(atLaptop), chairman: s.signIn(asChairman),
+		specialist: s.signIn(seat{atBox.node, "dia-chinh"}), province: s.signIn(atProvince), centre: s.signIn(atCentre),
+		now: now,
+	}
+	t.province.do("PUT province/public", `{"address": %q}`, t.province.publicPage())
+	t.box.create("office", `"TenCoQuan": "ỦY BAN NHÂN DÂN XÃ BẢO LÂM (MẪU)", "DienThoai": "0000 000 100"`)
+	t.handOutRows()
+	t.sendDocument()
+	t.scoreMonth()
+	t.attest()
+	t.submitForSignature()
+	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Giàng Thị Mai")
+	t.province.version(dossier)
+	t.joinCentre()
+	t.followDirective()
+	t.publishOpenData()
+	// The laptop restarts to take up the province's register. That must be over before it is used.
+	t.laptop.until(func(a answer) bool { return a.Total > 0 }, "POST collections/"+repairsID+"/search", "{}")
+	t.disagree()
+	return tourState{Dossier: path.Base(dossier), LookupCode: t.printSlip(dossier)}, s.err
+}
+
+func encoded(file string) string { return base64.StdEncoding.EncodeToString([]byte(file)) }
+
+func (t today) receive(code, procedure, applicant string) (dossier string) {
+	due := time.UnixMilli(t.box.do("POST due", `{"procedure": %q}`, code).DueMS)
+	return t.box.create("dossiers", `"MaTTHC": %q, "TenTTHC": %q, "ChuHoSo": %q, "KenhThucHien": "1",
+		"SoDienThoai": "0000 123 456", "Thon": "Thôn Thượng", "DiaChi": "Thôn Thượng (dữ liệu mẫu)", "NgayHenTra": %q`,
+		code, procedure, applicant, due.Format(time.RFC3339))
+}
+
+func (t today) submitForSignature() {
+	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Hoàng Văn Dũng")
+	t.box.do("POST "+dossier+"/moves/submit", `{"version": %s}`, t.box.version(dossier))
+}
+
+var lookupCodeOnSlip = regexp.MustCompile(`\b\w{4}(-\w{4}){2,}\b`)
+
+func (t today) printSlip(dossier string) (lookupCode string) {
+	hasCode := func(slip answer) bool { return lookupCodeOnSlip.MatchString(slip.HTML) }
+	return lookupCodeOnSlip.FindString(t.box.until(hasCode, "POST "+dossier+"/slips/receipt?anew=true", "").HTML)
+}
+
+// disagree has two machines correct one name differently while they are apart.
+func (t today) disagree() {
+	dossier := t.receive("2.000635", "Cấp bản sao trích lục hộ tịch", "Lò Văn Son")
+	version := t.laptop.version(dossier)
+	t.laptop.setOffline(true)
+	t.box.do("PATCH "+dossier, `{"version": %s, "values": {"ChuHoSo": "Lò Văn Sơn"}}`, t.box.version(dossier))
+	t.laptop.do("PATCH "+dossier, `{"version": %s, "values": {"ChuHoSo": "Lô Văn Sơn"}}`, version)
+	t.laptop.setOffline(false)
+	t.laptop.until(func(a answer) bool { return len(a.Conflicts) > 0 }, "GET "+dossier, "")
+}
+
+func (t today) attest() {
+	t.box.create("signatures", `"NguoiYeuCau": "Nông Thị Huệ", "GiayTo": "Sơ yếu lý lịch", "Phi": 10000`)
+	t.box.create("transactions",
+		`"BenA": "Vi Văn Thắng", "BenB": "Vi Thị Lan", "GiayTo": "Hợp đồng tặng cho", "Phi": 50000`)
+	t.box.create("copies",
+		`"NguoiYeuCau": "Hoàng Văn Páo", "GiayTo": "Căn cước", "SoTrang": 2, "SoBan": 3, "Phi": 12000`)
+}
+
+// followDirective has the chairman acknowledge the newest directive, which is the province's, and make it a task.
+func (t today) followDirective() {
+	arrived := func(a answer) bool { return len(a.Directives) > len(sample.Directives) }
+	all := t.chairman.until(arrived, "GET directives?limit=10", "").Directives
+	if len(all) > 0 {
+		t.chairman.do("PATCH directives/"+all[0].ID, `{"step": "acknowledge"}`)
+		t.chairman.create("tasks", `"TuChiDaoTinh": %q, "NoiDung": "Lập danh sách hồ sơ quá hạn", "NguoiLam": "ho-tich",
+			"Han": %q`, all[0].ID, midnight(t.now).Add(24*time.Hour-time.Minute).Format(time.RFC3339))
+	}
+}
+
+//go:embed document.pdf
+var sampleDocument string
+
+func (t today) sendDocument() {
+	t.province.do("POST province/documents", `{"number": "905/UBND-KT", "date": %q, "issuer": "UBND tỉnh",
+		"subject": "Rà soát nhà ở cần sửa chữa (văn bản mẫu)", "files": [{"name": "van-ban-mau.pdf", "content": %q}]}`,
+		dayAfter(t.now, 0), encoded(sampleDocument))
+}
+
+func (t today) scoreMonth() {
+	const catalogue = "Mã CV;Nhiệm vụ;Hệ số quy đổi\nM.01;Báo cáo định kỳ;12\nM.02;Xử lý văn bản đến;6\n"
+	setup := t.box.do("POST scoring/catalogue", `{"basis": "Danh mục mẫu", "from": %q, "content": %q}`,
+		t.now.Format("2006-01")+"-01", encoded(catalogue))
+	var choices []string
+	for _, choice := range setup.Officers {
+		choices = append(choices, fmt.Sprintf("%q: %q", choice.Key, choice.Proposed))
+	}
+	t.box.do("PUT scoring", `{"choices": {%s}}`, strings.Join(choices, ","))
+	task := t.chairman.create("tasks",
+		`"NoiDung": "Báo cáo đất công", "NguoiLam": "dia-chinh", "MaSanPham": "M.01", "SoSanPham": 2`)
+	t.chairman.do("POST "+task+"/moves/approve", `{"version": %s}`, t.chairman.version(task))
+	sheet := "scores/" + t.now.Format("2006-01") + "/dia-chinh"
+	var points []string
+	for _, criterion := range t.specialist.do("GET "+sheet, "").Criteria {
+		points = append(points, fmt.Sprint(criterion.Max))
+	}
+	step := `{"kind": %q, "version": %s, "assessment": {"general": [` + strings.Join(points, ",") + `]}}`
+	t.specialist.do("POST "+sheet+"/steps", step, "submit", t.specialist.version(sheet))
+	t.chairman.do("POST "+sheet+"/steps", step, "confirm", t.chairman.version(sheet))
+}
+
+func (t today) handOutRows() {
+	list := "Xã;Chủ hộ;Số khẩu;Mức hỗ trợ\n"
+	for i, name := range []string{"Sùng A Lử", "Triệu Thị Mùi", "Ma Văn Khoa"} {
+		list += fmt.Sprintf("%s;%s;%d;30000000\n", commune.Code, name, 3+i)
+	}
+	t.province.do("POST definitions/"+repairsID+"/rows", `{"send": true, "content": %q}`, encoded(list))
+}
+
+func (t today) publishOpenData() {
+	lastMonth := t.now.AddDate(0, 0, -t.now.Day())
+	choice := fmt.Sprintf(`{"figures": ["dossiers.received", "dossiers.on_time"], "from": %q, "to": %q,
+		"licence": "CC-BY-4.0", "threshold": 5}`,
+		lastMonth.AddDate(0, 0, -45).Format("2006-01"), lastMonth.Format("2006-01"))
+	preview := t.province.do("POST open-data/preview", "%s", choice)
+	t.province.do("POST open-data/publications", `{"choice": %s, "digest": %q}`, choice, preview.Digest)
+}
+
+var codeOnLetter = regexp.MustCompile(`[^<>]+/<br>[A-Z0-9-]+`)
+
+// joinCentre takes the province into the centre by an invitation, and sends up half of the records that wait.
+func (t today) joinCentre() {
+	at, _ := places.Find(commune.Code)
+	t.centre.do("POST province/invitations", `{"communes": [%q], "days": 1}`, at.Province.Code)
+	letter := t.centre.do("POST province/letters", `{"communes": []}`).HTML
+	code := strings.Replace(codeOnLetter.FindString(letter), "<br>", "", 1)
+	t.province.do("POST office/province", `{"code": %q}`, code)
+	t.centre.do("POST province/certify", `{"passphrase": %q}`, Passphrase)
+	offer := t.province.do("POST office/province", `{"code": %q}`, code).Offer
+	t.province.do("PUT office/province", `{"province": %s}`, offer)
+	marks := []string{}
+	for _, record := range t.province.do("GET province/centre", "").Waiting {
+		marks = append(marks, strconv.Quote(record.Mark))
+	}
+	t.province.do("POST province/centre", `{"marks": [%s]}`, strings.Join(marks[:len(marks)/2], ","))
+}

@@ -1,0 +1,102 @@
+package pdf
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+)
+
+// pageKeys are the entries of a page, or of a node above it, that decide what it shows.
+var pageKeys = []name{"Kids", "Contents", "Resources", "MediaBox", "CropBox", "Rotate", "UserUnit", "Annots"}
+
+// linkKeys are the entries of an annotation that lead elsewhere in the file, and show nothing.
+var linkKeys = []name{"P", "Parent", "Dest", "A"}
+
+// SamePagesAt reports whether the file had the same pages, with the same notes and stamps, when it was shorter. It
+// ignores signatures and their appearances. If the comparison exceeds the budgets, the pages count as different.
+func (f *File) SamePagesAt(length int) bool {
+	if length >= len(f.data) {
+		return true
+	}
+	earlier := newFile(f.data[:length])
+	now := f.pagesDigest()
+	earlier.scanned = f.scanned // All revisions share this budget.
+	same := earlier.read() == nil && earlier.pagesDigest() == now
+	f.scanned = earlier.scanned
+	return same && !earlier.exhausted() && !f.exhausted()
+}
+
+type digest = [sha256.Size]byte
+
+func (f *File) pagesDigest() digest { return f.digestOf(f.dict(f.root)["Pages"], true, 0) }
+
+// digestOf sums up a value with all that it refers to. isPage is set for a node of the tree of pages, and for a list of
+// those.
+func (f *File) digestOf(value any, isPage bool, depth int) digest {
+	if depth > maxDepth {
+		f.memory = maxMemory + 1
+		return digest{}
+	}
+	var parts []byte
+	add := func(part digest) { parts = append(parts, part[:]...) }
+	switch value := value.(type) {
+	case ref:
+		return f.digestOfObject(value, isPage, depth+1)
+	case []byte:
+		parts = value
+	case []any:
+		for _, item := range value {
+			add(f.digestOf(item, isPage, depth+1))
+		}
+	case dict:
+		for _, key := range slices.Sorted(maps.Keys(value)) {
+			if entry := f.shown(value, key, isPage); entry != nil {
+				add(sha256.Sum256([]byte(key)))
+				add(f.digestOf(entry, isPage && key == "Kids", depth+1))
+			}
+		}
+	default:
+		parts = fmt.Append(nil, value)
+		if n, err := strconv.ParseFloat(string(parts), 64); err == nil { // Programs write one number in different ways.
+			parts = strconv.AppendFloat(nil, n, 'f', 2, 64)
+		}
+	}
+	return sha256.Sum256(parts)
+}
+
+// digestOfObject reads each object once. A stream's content counts by its place, since revisions only append.
+func (f *File) digestOfObject(id ref, isPage bool, depth int) digest {
+	if _, known := f.digests[id]; !known {
+		f.digests[id] = digest{} // This ends a cycle.
+		f.memory += placeCost
+		p := f.parserOf(id)
+		value := p.value(0)
+		if p.skip("stream") {
+			value = []any{value, f.places[id].offset}
+		}
+		f.digests[id] = f.digestOf(value, isPage, depth)
+	}
+	return f.digests[id]
+}
+
+// shown returns an entry of a dictionary, or nil if it doesn't count.
+func (f *File) shown(entries dict, key name, isPage bool) any {
+	switch {
+	case isPage && key == "Annots":
+		all, _ := f.resolve(entries[key]).([]any)
+		if all = slices.DeleteFunc(slices.Clone(all), f.isSignature); len(all) > 0 {
+			return all
+		}
+		return nil
+	case isPage && !slices.Contains(pageKeys, key), entries["Rect"] != nil && slices.Contains(linkKeys, key):
+		return nil
+	}
+	return entries[key]
+}
+
+func (f *File) isSignature(annotation any) bool {
+	widget := f.dict(annotation)
+	return widget["FT"] == name("Sig") || f.dict(widget["Parent"])["FT"] == name("Sig")
+}

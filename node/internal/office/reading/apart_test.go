@@ -1,0 +1,49 @@
+package reading
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// onLaptop returns the same office as seen from a second machine, which has just synced.
+func (o *office) onLaptop() *office {
+	other := *o
+	other.box = o.Laptop("00001")
+	other.service, other.caller.Records = &Service{Engine: other.box.Engine, HasFile: o.service.HasFile}, other.box
+	o.Sync(o.box, other.box)
+	return &other
+}
+
+func TestDocumentStaysPendingIfTheLaterOfTwoReadingsIsIncomplete(t *testing.T) {
+	o := newOffice(t)
+	hashes := o.setFiles("a.pdf", "annex.pdf")
+	laptop := o.onLaptop()
+	testkit.Check(t, o.keep(hashes[0], letter))
+	testkit.Check(t, o.keep(hashes[1], "Okapi"))
+	o.Advance(time.Minute)
+	testkit.Check(t, laptop.keep(hashes[0], letter))
+	o.Sync(o.box, laptop.box)
+	testkit.Equal(t, "the unread files", o.unread().Files, hashes[1:])
+	testkit.Equal(t, "pending", o.pending(), 1)
+
+	testkit.Check(t, o.keep(hashes[1], "Okapi"))
+	testkit.Check(t, laptop.keep(hashes[1], "Okapi"))
+	o.Sync(o.box, laptop.box)
+	for _, machine := range []*office{o, laptop} {
+		testkit.Equal(t, "found by both files", o.found(machine.box, "quagga okapi"), 1)
+		testkit.Equal(t, "pending in the end", machine.pending(), 0)
+	}
+}
+
+func TestTextThatAnotherMachineHasKeptIsNotSentAgain(t *testing.T) {
+	o := newOffice(t)
+	laptop := o.onLaptop()
+	testkit.Check(t, o.keep(o.hash, letter))
+	testkit.Check(t, laptop.keep(o.hash, letter))
+	o.Sync(o.box, laptop.box)
+	before := o.box.Revision("documents")
+	testkit.Check(t, o.keep(o.hash, letter)) // Another page was reading it meanwhile.
+	testkit.Equal(t, "further saves", o.box.Revision("documents")-before, 0)
+}

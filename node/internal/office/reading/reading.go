@@ -1,0 +1,103 @@
+// Package reading supports the page in reading an incoming document from its PDF. The page parses the file. The node
+// recognises the words of a scan, keeps the document's words for searching, and finds a file that is registered
+// already.
+//
+// The words are a field of the record, so erasure and the rules on who may see a record cover them. They are saved in
+// the device's bulk log, which syncs after everything that officers save. A document that was dropped or delivered is
+// marked as pending, and any open page of the office then reads its PDFs in the background.
+package reading
+
+import (
+	"context"
+	"sync"
+
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/scan"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/search"
+)
+
+var documents = fields.Declare[struct {
+	fields.Collection
+	Words   fields.Text `field:"NoiDungTep"`
+	Main    fields.Text `field:"TepChinh"` // the hash of the first file, by which a duplicate is recognised
+	Read    fields.List `field:"TepDaDoc"` // the hashes of the files that were read to the end
+	Pending fields.Flag `field:"ChoDoc"`
+}]("documents", "")
+
+const filesField = fields.List("TepDinhKem")
+
+// Service answers from the records that the caller may see.
+type Service struct {
+	Engine  *engine.Engine
+	HasFile func(attach.Hash) (bool, error) // reports whether an attachment is on this machine
+
+	keeping sync.Mutex // held from reading a document's words until more are saved
+}
+
+// Part returns what the feature adds to a node.
+func (s *Service) Part() part.Part { return part.Part{Name: "reading", Routes: Routes(s)} }
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	words := route.Post("/reading/words", schema.Write, "recognise-words",
+		"The words of a scanned page, with their places. Nothing is saved.")
+	words.MaxBodyBytes, words.Slow = scan.MaxBytes*4/3+1024, true
+	return []route.Route{
+		route.New(words, s.words),
+		route.New(route.Get("/reading/files/{hash}", schema.Read, "registered-file",
+			"The incoming document that was read from a file, if there is one."), s.registered),
+		route.New(route.Get("/reading/documents", schema.Write, "unread-documents",
+			"Some incoming documents whose files wait to be read for searching."), s.pending),
+		route.New(route.Get("/reading/documents/{id}", schema.Read, "unread-files",
+			"The PDFs of an incoming document that can't be searched yet."), s.unread),
+		route.New(route.Put("/reading/documents/{id}", schema.Write, "keep-document-text",
+			"Make an incoming document searchable by the text of one of its files."), s.keep),
+	}
+}
+
+type pictureInput struct {
+	Body struct {
+		Picture []byte `json:"picture" doc:"A JPEG or PNG file of at most 12 MB and 13 megapixels."`
+	}
+}
+
+// ScannedWords are the words of a picture.
+type ScannedWords struct {
+	Words []scan.PlacedWord `json:"words" nullable:"false"`
+}
+
+func (s *Service) words(ctx context.Context, _ route.Caller, in *pictureInput) (ScannedWords, error) {
+	if err := infer.Extract.Require(s.Engine); err != nil {
+		return ScannedWords{}, err
+	}
+	page, err := scan.Read(ctx, in.Body.Picture)
+	if err != nil {
+		return ScannedWords{}, err
+	}
+	return ScannedWords{page.Words()}, nil
+}
+
+type fileInput struct {
+	Hash string `path:"hash" pattern:"^[0-9a-f]{64}$" doc:"SHA-256 of the file."`
+}
+
+// RegisteredFile names the document that was read from a file.
+type RegisteredFile struct {
+	ID string `json:"id" doc:"Empty if there is none."`
+}
+
+func (s *Service) registered(ctx context.Context, caller route.Caller, in *fileInput) (RegisteredFile, error) {
+	filter := search.Filter{Field: string(documents.Main), Op: search.Equal, Value: in.Hash}
+	query := engine.Query{Collection: documents.Name(), Filters: []search.Filter{filter}, Limit: 1}
+	page, err := caller.Records.Search(ctx, query)
+	if err != nil || len(page.Items) == 0 {
+		return RegisteredFile{}, err
+	}
+	return RegisteredFile{page.Items[0].ID.String()}, nil
+}

@@ -1,0 +1,62 @@
+package scores
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func (m *machine) wantForm(period string, wanted ...string) {
+	m.t.Helper()
+	form := testkit.Must(m.Form(m.t.Context(), m.as("lan"), path(period, "lan")))
+	docxtest.Keep(m.t, "score-"+period, form.Content)
+	text := strings.Join(strings.Fields(docxtest.Text(m.t, form.Content)), " ")
+	for _, want := range wanted {
+		if unwanted, isUnwanted := strings.CutPrefix(want, "!"); strings.Contains(text, unwanted) == isUnwanted {
+			m.t.Errorf("%s: want %q in %s", form.Name, want, text)
+		}
+	}
+}
+
+func TestOfficeFilesOfBothFormsHaveTheSheetsNumbers(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(20)
+	m.task("lan", "DC.01", 1, 5, 6)
+	m.wantForm(december, "Điểm tiêu chí chung: "+gap, "nhiệm vụ: 64,17", "công chức: "+gap)
+	request := m.submission(december, "lan")
+	request.Assessment.General = []float64{5, 4, 2.5, 2.5, 2.5, 2.5, 1.25, 2.5, 2.5, 2.5}
+	request.Assessment.Strengths = "Đúng giờ <&> {{HoTen}}"
+	m.take("lan", "lan", request)
+	m.wantForm(december, "Chưa được xác nhận", "!Vàng Thị Trưởng")
+	m.take("head", "lan", m.confirmation(december, "lan"))
+	m.wantForm(december, "tháng 12 năm 2026", "Họ và tên: Lò Thị Lan", "Chuyên viên", "Đơn vị công tác: Văn phòng",
+		"thực thi công vụ 10 9 1", "cơ quan, tổ chức, đơn vị 2,5 1,25", "Tổng cộng 30 27,75", "nhiệm vụ: 64,17",
+		"công chức: 91,92", "Đúng giờ <&> {{HoTen}}", "Vàng Thị Trưởng", "!Chưa được xác nhận", "!{{Dong")
+
+	m.wantForm("2026", "11 Chưa xác nhận 12 91,92", "cả năm 91,92", "!☒", "!{{")
+	own := ScoreRequest{Kind: submit, Assessment: &ScoreAssessment{Grade: "good"}}
+	testkit.Check(t, m.try("lan", "2026", "lan", own))
+	m.wantForm("2026", "☒ Hoàn thành tốt nhiệm vụ", "QUYỀN ☐ Hoàn thành xuất sắc nhiệm vụ ☐ Hoàn thành tốt")
+	decision := m.confirmation("2026", "lan")
+	decision.Reason, decision.Assessment.Comment = "Theo biên bản họp", "Cử đi học"
+	testkit.Check(t, m.try("head", "2026", "lan", decision))
+	m.wantForm("2026", "XỬ LÝ Cử đi học", "!Theo biên bản họp")
+}
+
+func TestOnlyAnotherOfficersFormNeedsTheRightToExport(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(20)
+	head := m.as("head")
+	head.Need = func(context.Context, schema.Right) error { return node.Errorf(node.Forbidden, "Không.", "no") }
+	_, err := m.Form(t.Context(), head, path(december, "head"))
+	testkit.Check(t, err)
+	_, err = m.Form(t.Context(), head, path(december, "lan"))
+	testkit.Refused(t, "another's", err, node.Forbidden)
+	_, err = m.Form(t.Context(), m.as("chair"), path(december, "chair"))
+	testkit.Refused(t, "of somebody who isn't scored", err, node.Invalid)
+}

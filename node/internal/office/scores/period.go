@@ -1,0 +1,62 @@
+package scores
+
+import (
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
+)
+
+// period is a month such as 202611, or a year such as 202600.
+type period int64
+
+func parsePeriod(text string) (period, error) {
+	if t, err := time.Parse("2006-01", text); err == nil {
+		return period(t.Year()*100 + int(t.Month())), nil
+	}
+	if t, err := time.Parse("2006", text); err == nil {
+		return period(t.Year() * 100), nil
+	}
+	return 0, invalid("Hãy chọn một tháng hoặc một năm.", "give a month as 2026-11, or a year as 2026")
+}
+
+func (p period) year() int    { return int(p / 100) }
+func (p period) month() int   { return int(p % 100) }
+func (p period) isYear() bool { return p.month() == 0 }
+
+// span returns the period's first and last millisecond.
+func (p period) span(zone *time.Location) formula.Month {
+	first, months := time.Date(p.year(), time.Month(max(1, p.month())), 1, 0, 0, 0, 0, zone), 1
+	if p.isYear() {
+		months = 12
+	}
+	return formula.Month{From: first.UnixMilli(), To: first.AddDate(0, months, 0).UnixMilli() - 1}
+}
+
+func dayOf(ms int64, zone *time.Location) string {
+	return time.UnixMilli(ms).In(zone).Format(time.DateOnly)
+}
+
+// rulesOn returns the formula that applies on a day, and its basis. Before the first one, that one is used.
+func (o *Office) rulesOn(day string) (rules formula.Rules, basis string, err error) {
+	c, _ := o.Pack().Collection(storedRules.Name())
+	own, err := storedRules.List(o.Engine)
+	rows := append([]map[string]any{}, c.Defaults...)
+	for _, record := range own {
+		rows = append(rows, record.Values)
+	}
+	row := rows[0]
+	for _, other := range rows {
+		if from := storedRules.From.Get(other); from <= day && from >= storedRules.From.Get(row) {
+			row = other
+		}
+	}
+	for number := range strings.FieldsSeq(storedRules.General.Get(row)) {
+		points, _ := strconv.ParseFloat(number, 64) // The pack checks them.
+		rules.General = append(rules.General, points)
+	}
+	rules.Fault, rules.Unmet = float64(storedRules.Fault.Get(row)), float64(storedRules.Unmet.Get(row))
+	rules.Pass = float64(storedRules.Pass.Get(row))
+	return rules, storedRules.Basis.Get(row), err
+}

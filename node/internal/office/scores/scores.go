@@ -1,0 +1,145 @@
+// Package scores fills in the score sheets of Decree 335/2025/NĐ-CP from an office's registers.
+//
+// Package formula has the arithmetic, and decides whose month a piece of work belongs to. This package reads the work
+// (work.go), weighs it by a catalogue (catalogue.go, setup.go), and keeps what people decide (steps.go).
+//
+// # Sheets
+//
+// A sheet is one officer's month or year. Only its steps are stored, each as a restricted record that is never changed:
+// a statement, the submission, a head's mark, the confirmation. Every machine replays them in the same order, so those
+// that were apart agree after syncing. Until a sheet is confirmed, its numbers follow the registers. The confirmation
+// carries a copy of them, which is shown from then on.
+//
+// # Who sees what
+//
+// A score must not depend on who looks at it, so work is read from the whole engine. A line names its record only if
+// the caller may see that record. A sheet is open to its officer, the heads above her, and the leaders.
+package scores
+
+import (
+	"context"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Engine is the node's engine, which hides nothing.
+type Engine interface {
+	fields.Records
+	fields.Saver
+	downlink.Getter
+	Search(context.Context, engine.Query) (engine.Page, error)
+	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
+}
+
+// Officer is someone who works, or has worked, at the office.
+type Officer struct {
+	ID, Name, Post string
+	Roles          []string
+	Left           string // the day from which she no longer works here, or ""
+}
+
+// ScoreMachine is another machine of the office.
+type ScoreMachine struct {
+	Name    string `json:"name"`
+	HeardMS int64  `json:"heard_ms" doc:"0: never."`
+}
+
+// Office keeps a commune's score sheets.
+type Office struct {
+	Engine   Engine
+	Pack     func() *schema.Pack
+	Now      func() time.Time
+	Officers func() ([]Officer, error)
+	Machines func() ([]ScoreMachine, error)
+	// LogRead adds a restricted record to the access log of a request.
+	LogRead func(ctx context.Context, collection string, id crdt.RecordID)
+	// Letterhead returns the office's name, the body above it and its place, as name, above and place.
+	Letterhead func() (map[string]string, error)
+}
+
+// Province sends a catalogue to its communes, and counts their sheets.
+type Province struct {
+	Engine   fields.Records
+	Pack     func() *schema.Pack
+	Communes []places.Commune // whether or not they have joined
+	SaveIn   downlink.SaveIn
+}
+
+// Part returns what the feature adds to an office's machine.
+func (o *Office) Part() part.Part { return part.Part{Name: "scores", Routes: Routes(o)} }
+
+// Part returns what the feature adds to a province's server.
+func (p *Province) Part() part.Part { return part.Part{Name: "scores", Routes: ProvinceRoutes(p)} }
+
+// PeriodPath names a month or a year.
+type PeriodPath struct {
+	Period string `path:"period" maxLength:"7" doc:"A month as 2026-11, or a year as 2026."`
+}
+
+// SheetPath names a sheet.
+type SheetPath struct {
+	PeriodPath
+	Officer string `path:"officer" maxLength:"64" doc:"Her sign-in name."`
+}
+
+type (
+	stepInput struct {
+		SheetPath
+		Body ScoreRequest
+	}
+	catalogueInput struct{ Body ScoreCatalogueFile }
+	choicesInput   struct{ Body ScoreChoices }
+)
+
+// maxWorkbookBody bounds a request with a catalogue's workbook in Base64.
+const maxWorkbookBody = 8 << 20
+
+// Routes returns an office's routes. o may be nil if they are only described.
+func Routes(o *Office) []route.Route {
+	const sheet = "/scores/{period}/{officer}"
+	upload := route.Post("/scoring/catalogue", schema.Manage, "import-score-catalogue",
+		"Import the office's catalogue of products from its workbook.")
+	upload.MaxBodyBytes = maxWorkbookBody
+	return []route.Route{
+		route.New(route.Get("/scores/{period}", schema.Read, "score-table",
+			"The work and scores of the officers whose sheets the caller may see."), o.Table),
+		route.New(route.Get(sheet, schema.Read, "score-sheet", "An officer's month or year."), o.Sheet),
+		route.New(route.Post(sheet+"/steps", schema.Write, "score-step", "Take a step with a sheet."),
+			func(ctx context.Context, caller route.Caller, in *stepInput) (ScoreSheet, error) {
+				return o.Take(ctx, caller, &in.SheetPath, in.Body)
+			}),
+		route.New(route.Post(sheet+"/form", schema.Read, "score-form",
+			"A month as form 01, or a year as form 02, in a Word file. It counts as an export."), o.Form),
+		route.New(route.Get("/scoring", schema.Manage, "score-setup",
+			"The newest catalogue, who is scored, and which product each kind of work counts as."), o.Setup),
+		route.New(route.Put("/scoring", schema.Manage, "choose-scoring", "Confirm who is scored, and the products."),
+			func(ctx context.Context, caller route.Caller, in *choicesInput) (ScoreSetup, error) {
+				return o.Choose(ctx, caller, in.Body)
+			}),
+		route.New(upload, func(ctx context.Context, caller route.Caller, in *catalogueInput) (ScoreSetup, error) {
+			return o.Import(ctx, caller, in.Body)
+		}),
+	}
+}
+
+// ProvinceRoutes returns a province's routes. p may be nil if they are only described.
+func ProvinceRoutes(p *Province) []route.Route {
+	upload := route.Post("/province/scoring/catalogue", schema.Manage, "send-score-catalogue",
+		"Send a catalogue of products to all communes.")
+	upload.MaxBodyBytes, upload.Slow = maxWorkbookBody, true
+	return []route.Route{
+		route.New(route.Get("/province/scores/{period}", schema.Figures, "score-counts",
+			"Each commune's confirmed sheets and yearly grades, without names."), p.Counts),
+		route.New(upload, func(ctx context.Context, caller route.Caller, in *catalogueInput) (ScoreCatalogue, error) {
+			return p.Send(ctx, caller, in.Body)
+		}),
+	}
+}

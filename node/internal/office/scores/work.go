@@ -1,0 +1,348 @@
+package scores
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/office/scores/formula"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// reception follows a register's id in the kind of work that receiving one of its records is.
+const reception = ":reception"
+
+var receptionLabel = node.Text{VI: "Tiếp nhận hồ sơ", EN: "Receiving a dossier"}
+
+// withoutResult has the statuses, besides a register's own kpi.dropped, in which work has ended without a product.
+var withoutResult = map[string]string{"tasks": "passed", "documents": "kept", "outgoing": "withdrawn"}
+
+// piece is one piece of work in a register.
+type piece struct {
+	formula.Work
+	key      string // short, because a confirmed sheet stores it for every line
+	register *schema.Collection
+	record   *engine.View
+	kinds    []string // the kinds of work that it is, the narrowest first
+	label    node.Text
+	tasks    []piece // those that were made from it, in any month
+}
+
+func keyOf(kind string, id crdt.RecordID) string {
+	return fmt.Sprintf("%.6x", sha256.Sum256([]byte(kind+"/"+id.String())))
+}
+
+// endField returns the field by which a register's finished records are found, or nil if they aren't officers' work.
+// An outgoing document has no deadline, and is finished on the day of its number.
+func endField(c *schema.Collection) *schema.Field {
+	var name string
+	if c.KPI != nil {
+		name = c.KPI.Resolved
+	} else if c.Numbering != nil {
+		name = c.Numbering.Date
+	}
+	if f, ok := c.Field(name); ok && f.Filter && c.AssignedField != "" && c.KeptBy == "" && !c.Confidential {
+		return f
+	}
+	return nil
+}
+
+func registersOf(p *schema.Pack) []*schema.Collection {
+	return slices.DeleteFunc(slices.Clone(p.Collections), func(c *schema.Collection) bool { return endField(c) == nil })
+}
+
+// pieces returns the work that was open at some time of a month, in the order of its receipt.
+func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all []piece, err error) {
+	parts, err := o.parts(s.pack.Zone())
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range registersOf(s.pack) {
+		found, err := o.recordsOf(ctx, c, month)
+		if err != nil {
+			return nil, err
+		}
+		for _, listed := range found {
+			v, err := o.Engine.Get(ctx, c.ID, listed.ID) // Only this has its cells.
+			if node.CodeOf(err) == node.NotFound {
+				continue // It has just been deleted.
+			} else if err != nil {
+				return nil, err
+			}
+			p, err := o.pieceOf(ctx, s, c, v)
+			if err != nil {
+				return nil, err
+			}
+			if p.tasks, err = o.tasksFrom(ctx, s, c, v.ID); err != nil {
+				return nil, err
+			}
+			p.Parts = parts[p.key]
+			all = append(all, p)
+			if received, ok := receptionOf(s, c, v); ok {
+				all = append(all, received)
+			}
+		}
+	}
+	order.Sort(all, func(a, b piece) int {
+		return cmp.Or(cmp.Compare(a.Holders[0].Since, b.Holders[0].Since), cmp.Compare(a.key, b.key))
+	})
+	return all, nil
+}
+
+// tasksFrom returns the tasks that were made from a document, a letter or a petition.
+func (o *Office) tasksFrom(ctx context.Context, s staff, from *schema.Collection, id crdt.RecordID) ([]piece, error) {
+	c, _ := s.pack.Collection(tasks.Name())
+	i := slices.IndexFunc(c.Fields, func(f *schema.Field) bool { return f.Link != nil && f.Link.To == from.ID })
+	if i < 0 || from == c {
+		return nil, nil
+	}
+	link := engine.Filter{Field: c.Fields[i].Name, Op: engine.Equal, Value: id.String()}
+	found, err := searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Filters: []engine.Filter{link}})
+	made := make([]piece, len(found))
+	for i, v := range found {
+		if made[i], err = o.pieceOf(ctx, s, c, v); err != nil {
+			return nil, err
+		}
+	}
+	return made, err
+}
+
+// recordsOf returns a register's records that were received by a month's end, and hadn't ended before it began.
+func (o *Office) recordsOf(ctx context.Context, c *schema.Collection, m formula.Month) ([]*engine.View, error) {
+	end := endField(c)
+	ended := engine.Filter{Field: end.Name, Op: engine.From, Value: m.From}
+	if end.Type == schema.Date {
+		ended.Value = dayOf(m.From, c.Zone())
+	}
+	found, err := searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Filters: []engine.Filter{ended}})
+	if err == nil && c.KPI != nil {
+		var open []*engine.View
+		open, err = searchAll(ctx, o.Engine, engine.Query{Collection: c.ID, Open: true})
+		found = append(found, open...)
+	}
+	seen := map[crdt.RecordID]bool{} // A record may be reopened between the two searches.
+	return slices.DeleteFunc(found, func(v *engine.View) bool {
+		twice := seen[v.ID]
+		seen[v.ID] = true
+		return twice || receivedAt(c, v) > m.To || c.IsPrepared(v.Values) ||
+			c.KPI == nil && c.ConsecutiveNumber(v.Values) == ""
+	}), err
+}
+
+func endedAt(c *schema.Collection, v *engine.View) int64 {
+	switch at := v.Values[endField(c).Name].(type) {
+	case int64:
+		return at
+	case string:
+		day, _ := time.ParseInLocation(time.DateOnly, at, c.Zone()) // The pack checks a date.
+		return day.UnixMilli()
+	}
+	return 0
+}
+
+// receivedAt returns when a record's work began. Without a date, that is when it was entered, or ended if earlier.
+func receivedAt(c *schema.Collection, v *engine.View) int64 {
+	received, _, _ := c.Fact(v.Values)
+	at := cmp.Or(orZero(received), v.CreatedMS)
+	return min(at, cmp.Or(endedAt(c, v), at))
+}
+
+func orZero(ms *int64) int64 {
+	if ms == nil {
+		return 0
+	}
+	return *ms
+}
+
+func (o *Office) pieceOf(ctx context.Context, s staff, c *schema.Collection, v *engine.View) (p piece, err error) {
+	p = piece{key: keyOf(c.ID, v.ID), register: c, record: v, kinds: []string{c.ID}, label: c.Label}
+	if c.Clock != nil {
+		p.kinds = []string{c.ID + "/" + fields.Text(c.Clock.Procedure).Get(v.Values), c.ID}
+	}
+	_, _, due := c.Fact(v.Values)
+	p.FirstDue, p.Due, p.Ended = orZero(c.FirstDeadline(v.Values)), orZero(due), endedAt(c, v)
+	p.Entered, p.Extended = v.CreatedMS, orZero(c.ExtendedAt(v.Values))
+	_, p.Dropped = c.Dropped(v.Values)
+	if status, ok := withoutResult[c.ID]; ok && v.Values[c.StatusField] == status {
+		p.Dropped = true
+	}
+	p.Unplanned = c.ID == tasks.Name() && tasks.Unplanned.Get(v.Values)
+	changes, err := o.changesOfHolder(ctx, s, c, v)
+	p.Holders = []formula.Holder{{Since: receivedAt(c, v)}}
+	for _, change := range changes {
+		last := &p.Holders[len(p.Holders)-1]
+		if last.Officer = cmp.Or(last.Officer, change.from); p.Ended != 0 && change.Since > p.Ended {
+			wasLate := p.FirstDue != 0 && p.Ended > p.FirstDue
+			if wasLate && last.Officer != "" && changes[len(changes)-1].by == last.Officer {
+				return p, err // She can't rid herself of a delay by naming a colleague afterwards.
+			}
+			break // It corrects who did the work.
+		}
+		// Who takes work that nobody has, answers for it from its receipt.
+		if change.Officer == last.Officer || last.Officer == "" && change.by == change.Officer {
+			last.Officer = change.Officer
+		} else {
+			p.Holders = append(p.Holders, change.Holder)
+		}
+	}
+	p.Holders[len(p.Holders)-1].Officer = holderOf(s, c, v)
+	return p, err
+}
+
+// holderOf returns who has a record now. One that was never assigned is the work of whoever finished it.
+func holderOf(s staff, c *schema.Collection, v *engine.View) (holder string) {
+	if name := v.Values[c.AssignedField]; name != nil {
+		return s.idOf(name)
+	}
+	if len(c.Moves) == 0 && c.StatusField == "" && !v.Imported { // An entry in a book is finished by entering it.
+		return s.idOf(enteredBy(v, endField(c).Name))
+	}
+	for _, step := range steplog.Standing(c, v) {
+		m, ok := c.Move(step.Move)
+		if ok && holder == "" && !m.Approves && !m.ForLeader() && slices.Contains(m.Sets, endField(c).Name) {
+			holder = s.idOf(step.Officer)
+		}
+	}
+	return holder
+}
+
+// change is a change of a record's holder.
+type change struct {
+	formula.Holder
+	from, by string
+}
+
+// changesOfHolder reads a record's changes of holder, oldest first. Its history has them all, including those made in
+// the form, until old entries are compacted. Its steps last, but say less.
+func (o *Office) changesOfHolder(
+	ctx context.Context, s staff, c *schema.Collection, v *engine.View,
+) (changes []change, err error) {
+	writes := v.Cells[c.AssignedField].Siblings
+	steps := slices.DeleteFunc(steplog.Standing(c, v), func(step steplog.Step) bool { return step.To == "" })
+	if len(writes) == 0 || len(steps) == 0 && len(writes[0].Replaced) == 0 && writes[0].AtMS <= v.CreatedMS {
+		return nil, nil
+	}
+	standing := steplog.Standing(c, v)
+	for cursor, more := "", true; more; {
+		history, err := o.Engine.History(ctx, c.ID, v.ID, cursor, engine.MaxPage)
+		if err != nil {
+			return nil, err
+		}
+		for _, save := range history.Saves {
+			i := slices.IndexFunc(save.Wrote, func(w engine.Wrote) bool { return w.Field == c.AssignedField })
+			step, logged := steplog.OfSave(c, save)
+			if i < 0 || logged && !slices.Contains(standing, step) || save.Wrote[i].Why != crdt.Visible {
+				continue
+			}
+			wrote := save.Wrote[i]
+			next := change{formula.Holder{Officer: s.idOf(wrote.Value), Since: save.AtMS}, "", s.idOf(save.Officer)}
+			if next.Handover = step.Handover != ""; len(wrote.Replaced) > 0 {
+				next.from = s.idOf(wrote.Replaced[0].Value)
+			} else if save.AtMS <= v.CreatedMS {
+				next.by = next.Officer // She has had it from its beginning.
+			}
+			changes = append(changes, next)
+			steps = slices.DeleteFunc(steps, func(other steplog.Step) bool { return other == step })
+		}
+		cursor, more = history.Next, history.Next != ""
+	}
+	slices.Reverse(changes)
+	for _, step := range steps {
+		holder := formula.Holder{Officer: s.idOf(step.To), Since: step.AtMS, Handover: step.Handover != ""}
+		changes = append(changes, change{holder, s.idOf(step.From), s.idOf(step.Officer)})
+	}
+	order.Stable(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
+	return changes, nil
+}
+
+// receptionOf returns the work of the officer who received a dossier. Importing one isn't that.
+func receptionOf(s staff, c *schema.Collection, v *engine.View) (piece, bool) {
+	if c.Clock == nil || c.KPI == nil || v.Imported || v.Values[c.KPI.Received] == nil {
+		return piece{}, false
+	}
+	by, at, kind := enteredBy(v, c.KPI.Received), receivedAt(c, v), c.ID+reception
+	if by == "" {
+		return piece{}, false
+	}
+	return piece{
+		Work: formula.Work{Holders: []formula.Holder{{Officer: s.idOf(by), Since: at}}, Ended: at},
+		key:  keyOf(kind, v.ID), register: c, record: v, kinds: []string{kind}, label: receptionLabel,
+	}, true
+}
+
+// enteredBy returns the name of the officer who entered a field. Correcting it doesn't make it one's own.
+func enteredBy(v *engine.View, field string) string {
+	writes := v.Cells[field].Siblings
+	switch {
+	case len(writes) == 0:
+		return ""
+	case len(writes[0].Replaced) > 0:
+		return writes[0].Replaced[0].Officer
+	}
+	return writes[0].Officer
+}
+
+// parts returns how heads have split work, by the key of the work.
+func (o *Office) parts(zone *time.Location) (map[string][]formula.Part, error) {
+	c, byWork := storedParts, map[string][]formula.Part{}
+	all, err := c.List(o.Engine)
+	for _, record := range all {
+		key := c.Work.Get(record.Values)
+		byWork[key] = append(byWork[key], formula.Part{
+			Officer: c.Officer.Get(record.Values), Percent: int(c.Percent.Get(record.Values)),
+			Month: period(c.Period.Get(record.Values)).span(zone).From,
+		})
+	}
+	return byWork, err
+}
+
+// product returns the code of the product that a piece counts as, and how many of it.
+func (p piece) product(s staff) (code string, quantity int64) {
+	quantity = 1
+	if p.register.ID == tasks.Name() {
+		code = tasks.Product.Get(p.record.Values)
+		quantity = min(max(1, tasks.Quantity.Get(p.record.Values)), maxQuantity) // The pack only flags any other.
+	}
+	for _, kind := range p.kinds {
+		if code == "" && s.choices[kind] != notScored {
+			code = s.choices[kind]
+		}
+	}
+	return code, quantity
+}
+
+// setBy returns the labels of the fields that bear on a piece's score, and whose value an officer has set herself. It
+// leaves out her ordinary work: registering a record other than a task, taking open work, and finishing it that day.
+func (p piece) setBy(s staff, officer string) (labels []node.Text) {
+	c, v := p.register, p.record
+	if c.KPI == nil || p.kinds[0] == c.ID+reception {
+		return nil
+	}
+	after := map[string]int64{c.KPI.Due: v.CreatedMS, c.FirstDueField(): v.CreatedMS} // earlier writes are ordinary
+	if c.ID == tasks.Name() {
+		for _, name := range []string{c.KPI.Due, tasks.Product.Name(), tasks.Quantity.Name(), tasks.Unplanned.Name()} {
+			after[name] = 0
+		}
+	}
+	if p.Ended != 0 {
+		after[c.KPI.Resolved] = max(v.CreatedMS, p.Ended+(24*time.Hour).Milliseconds())
+		after[c.AssignedField] = max(v.CreatedMS, p.Ended+time.Minute.Milliseconds())
+	}
+	for _, f := range c.Fields {
+		since, matters := after[f.Name]
+		isHers := func(w engine.Sibling) bool { return w.AtMS > since && s.idOf(w.Officer) == officer }
+		if matters && slices.ContainsFunc(v.Cells[f.Name].Siblings, isHers) {
+			labels = append(labels, f.Label)
+		}
+	}
+	return labels
+}

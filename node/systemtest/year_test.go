@@ -1,0 +1,225 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"context"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+var (
+	yearSeeds = flag.Int("years", 0, "how many seeds TestYear plays, from -seed on")
+	yearsFor  = flag.Duration("years-for", 0, "how long TestYear goes on to further seeds")
+)
+
+// TestYear plays a year in the life of a province with three communes. Each machine is a process with a clock of its
+// own. Officers work in all registers, and each of yearEvents happens at least once. yearchecks_test.go says what must
+// hold at the end.
+//
+// A seed fixes the events, their days and their machines. It doesn't fix keys, or what has synced at a given moment,
+// so a failure may need several runs to come back.
+func TestYear(t *testing.T) {
+	first, count := *seed, *yearSeeds
+	if count == 0 && *yearsFor == 0 {
+		first, count = 2, 1 // In this year a log forks, and numbers of every kind are given twice.
+	}
+	t.Setenv("GOGC", "400") // The nodes start often, and their memory isn't measured here.
+	t.Setenv("GOMEMLIMIT", "300MiB")
+	began := time.Now()
+	for i := 0; i < count || time.Since(began) < *yearsFor; i++ {
+		seed := first + uint64(i)
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			t.Logf("`make year SEED=%d SEEDS=1` plays this year again", seed)
+			y := newYear(t, seed)
+			y.play()
+			y.check()
+		})
+	}
+}
+
+const (
+	yearAdministrator = "Nông Thị Hoa"
+	yearHandle        = "nong-thi-hoa"
+	workingDays       = 16
+	daysApart         = 23
+)
+
+var vietnam = time.FixedZone("ICT", 7*60*60)
+
+type year struct {
+	*cluster
+	// plan chooses the events. The officers' choices depend on what has synced, so they have a generator of their own.
+	plan, choices *rand.Rand
+
+	today    time.Time
+	province *yearMachine
+	communes []*yearOffice
+	drive    string                 // for the province's daily backups
+	register definitions.Definition // the province's own
+	words    int                    // how many were made
+}
+
+// yearOffice is a commune's office, with what its officers were told.
+type yearOffice struct {
+	code       string
+	machines   []*yearMachine // the main one first
+	mergedInto *yearOffice
+
+	saves   []*acknowledgedSave
+	erased  map[string]bool // by the records' words
+	revoked []string        // the words that revoked laptops have saved
+}
+
+func (o *yearOffice) main() *yearMachine { return o.machines[0] }
+
+func oneOf[T any](rng *rand.Rand, all []T) T { return all[rng.IntN(len(all))] }
+
+func newYear(t *testing.T, seed uint64) *year {
+	y := &year{
+		cluster: &cluster{T: t}, plan: rand.New(rand.NewPCG(seed, 0)), choices: rand.New(rand.NewPCG(seed, 1)),
+		drive: otherDisk(t), register: housesAtRisk(),
+	}
+	y.today = time.Date(2027, time.February, 1+y.plan.IntN(300), 9, 0, 0, 0, vietnam)
+	p := y.newMachine("the province", nil)
+	y.province, p.password = p, hoasPassword
+	testkit.Must(daemon.FoundProvince(t.Context(), p.dir, daemon.ProvinceFounding{
+		Province: smallProvince, Officer: yearAdministrator, Password: p.password, Passphrase: passphrase,
+		HTTP: "127.0.0.1:0", Listen: p.host + ":18703",
+	}, p.clock.options()))
+	// The thin link times its packets by the monotonic clock, which never jumps on a real machine, but does here.
+	config := testkit.Must(daemon.ReadConfig(p.dir))
+	config.Thin = ""
+	y.must(config.Write(p.dir))
+	p.start()
+	p.do("POST", "province/certify", values{"passphrase": passphrase}, nil)
+	_, communes, _ := places.Members(smallProvince)
+	for _, commune := range communes[:3] {
+		y.foundOffice(commune.Code)
+	}
+	for _, o := range y.communes[:2] {
+		y.addLaptop(o)
+	}
+	y.register.Fields[0].Personal = true
+	y.register.Fields = append(y.register.Fields,
+		definitions.Field{ID: 3, Label: "Ghi chú", Type: "text", Personal: true})
+	y.sendRegister()
+	y.settle(y.communes...)
+	for _, m := range y.officeMachines() {
+		for _, register := range yearRegisters {
+			y.create(m, register)
+		}
+	}
+	y.beginDailyBackups()
+	for _, m := range y.machines() {
+		y.saveState(m)
+	}
+	return y
+}
+
+func (y *year) foundOffice(code string) {
+	o := &yearOffice{code: code, erased: map[string]bool{}}
+	m := y.newMachine("the main machine of "+code, o)
+	y.communes, o.machines, m.password = append(y.communes, o), []*yearMachine{m}, hoasPassword
+	founding := daemon.Founding{Commune: code, Officer: yearAdministrator, Password: m.password, HTTP: "127.0.0.1:0"}
+	testkit.Must(daemon.Found(y.Context(), m.dir, founding, m.clock.options()))
+	m.configure()
+	m.start()
+	m.do("PUT", "office/officers/"+yearHandle, values{
+		"name": yearAdministrator, "roles": []string{"quan-tri", "mot-cua", "lanh-dao"}, "sees_residents": true,
+	}, nil)
+	var letters any
+	y.province.do("POST", "province/invitations", values{"communes": []string{code}, "days": 3}, nil)
+	y.province.do("POST", "province/letters", values{"communes": []string{code}}, &letters)
+	letter := typed.FindStringSubmatch(fmt.Sprint(letters))
+	y.must(m.job("join", daemon.JoinOrder{Code: letter[1] + letter[2], Yes: true}, nil, &struct{}{}))
+	for _, series := range m.numbering().Series {
+		m.do("PUT", "numbering/series/"+series.ID+"/holder", values{"device": m.device()}, nil)
+	}
+}
+
+func (y *year) addLaptop(o *yearOffice) *yearMachine {
+	m := y.newMachine(fmt.Sprintf("laptop %d of %s", len(o.revoked)+1, o.code), o)
+	var invitation struct {
+		Code      string
+		Addresses []string
+	}
+	o.main().do("DELETE", "office/invitation", nil, nil)
+	o.main().do("POST", "office/invitation", nil, &invitation)
+	opts := m.clock.options()
+	opts.Network = m.host
+	request := daemon.EnterOrder{Code: invitation.Code, Address: invitation.Addresses[0], Machine: m.name}
+	agree := func(context.Context, daemon.Met) (bool, error) {
+		return true, o.main().try("PUT", "office/invitation/words", values{"same": true}, nil)
+	}
+	_, err := testkit.Must(daemon.NewNewcomer(m.dir, "127.0.0.1:0", opts)).Join(y.Context(), request, agree)
+	y.must(err)
+	m.configure()
+	m.start()
+	o.machines = append(o.machines, m)
+	return m
+}
+
+func (y *year) officeMachines() (all []*yearMachine) {
+	for _, o := range y.communes {
+		all = append(all, o.machines...)
+	}
+	return all
+}
+
+func (y *year) machines() []*yearMachine { return append(y.officeMachines(), y.province) }
+
+func (y *year) say(format string, args ...any) {
+	y.Helper()
+	y.Log(y.today.Format(time.DateOnly), fmt.Sprintf(format, args...))
+}
+
+func (y *year) setClocks(to time.Time) {
+	y.today = to
+	for _, m := range y.machines() {
+		m.clock.set(to.AddDate(m.yearsOff, 0, 0))
+	}
+}
+
+func (y *year) play() {
+	events := slices.Clone(yearEvents)
+	for len(events) < workingDays {
+		events = append(events, oneOf(y.plan, yearEvents))
+	}
+	y.plan.Shuffle(len(events), reflect.Swapper(events))
+	for _, event := range events {
+		next := y.today.AddDate(0, 0, daysApart)
+		if next.Year() != y.today.Year() {
+			y.turnYear()
+		}
+		y.setClocks(next)
+		y.maintain(oneOf(y.plan, y.machines()))
+		y.work(y.officeMachines()...)
+		event(y)
+	}
+}
+
+// maintain is a technician's visit, which ends a machine's troubles or backs it up.
+func (y *year) maintain(m *yearMachine) {
+	if y.plan.IntN(3) == 0 {
+		y.say("%s is backed up and copied", m.name)
+		y.saveState(m)
+		return
+	}
+	y.say("%s has its clock and its links put right", m.name)
+	m.yearsOff = 0
+	m.clock.set(y.today)
+	if m.office != nil {
+		m.mendLinks()
+	}
+}

@@ -1,0 +1,329 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/testkit/remains"
+)
+
+// check puts all clocks and links right, waits until all machines agree, and checks what they hold.
+func (y *year) check() {
+	y.say("the year is over")
+	for _, m := range y.machines() {
+		m.yearsOff = 0
+	}
+	y.setClocks(y.today.AddDate(0, 0, 1))
+	y.settle(y.communes...)
+	for _, o := range y.communes {
+		y.awaitNumbers(o.main())
+	}
+	y.settle(y.communes...)
+	y.awaitPurges()
+
+	bySuccessor := map[string]recount{}
+	for _, o := range y.communes {
+		y.checkSaves(o)
+		y.must(o.main().page.enter(values{"officer": yearHandle, "password": o.main().password}))
+		own, successor := recount{}, o
+		own.add(o.main())
+		for _, m := range o.machines {
+			y.checkNumbers(m)
+			y.checkFigures(m, "", own)
+		}
+		for successor.mergedInto != nil {
+			successor = successor.mergedInto
+		}
+		if bySuccessor[successor.code] == nil {
+			bySuccessor[successor.code] = recount{}
+		}
+		bySuccessor[successor.code].add(o.main())
+	}
+	for code, want := range bySuccessor {
+		y.checkFigures(y.province, code, want)
+	}
+	for _, m := range y.machines() {
+		finding := func(line json.RawMessage) error { return fmt.Errorf("verify at %s: %s", m.name, line) }
+		if err := m.job("verify", struct{}{}, finding, &daemon.Verified{}); err != nil {
+			y.Error(err)
+		}
+		m.shutDown()
+		y.checkErased(m)
+	}
+}
+
+// settle mends some offices' links, and waits until their machines and the province hold the same records.
+func (y *year) settle(offices ...*yearOffice) {
+	y.Helper()
+	for _, o := range offices {
+		eventually(y.T, "all machines of "+o.code+" agree", func() error {
+			for _, m := range o.machines {
+				m.mendLinks()
+			}
+			<-time.After(200 * time.Millisecond) // Comparing without a pause would take the processor from the nodes.
+			for _, m := range o.machines {
+				if s := m.status(); s.Unsent.Count > 0 {
+					return fmt.Errorf("%s has %d unsent saves; its links: %+v", m.name, s.Unsent.Count, s.Peers)
+				}
+			}
+			return y.agree(o)
+		})
+		for _, m := range o.machines {
+			y.awaitRegister(m)
+		}
+	}
+}
+
+func (y *year) agree(o *yearOffice) error {
+	want, err := o.main().stored(o)
+	if err != nil {
+		return err
+	}
+	for _, m := range append([]*yearMachine{y.province}, o.machines[1:]...) {
+		got, err := m.stored(o)
+		if err != nil {
+			return err
+		}
+		for _, id := range slices.AppendSeq(slices.Collect(maps.Keys(got)), maps.Keys(want)) {
+			if m == y.province && (yearRegister{id: filepath.Dir(id)}).collection().Confidential {
+				continue // A province shows nobody these records. checkErased finds them in its files.
+			}
+			if got[id] != want[id] {
+				return fmt.Errorf("%s is at %s\n%s\nand at the main machine\n%s", id, m.name, got[id], want[id])
+			}
+		}
+	}
+	return nil
+}
+
+// stored returns an office's records in all collections, with the author and the entry of every value. It leaves out
+// the audit events of exports, since it causes one itself.
+func (m *yearMachine) stored(o *yearOffice) (map[string]string, error) {
+	all := map[string]string{}
+	return all, m.job("dump", daemon.DumpOrder{}, func(line json.RawMessage) error {
+		var r struct{ Collection, ID, Scope string }
+		err := json.Unmarshal(line, &r)
+		if r.Scope == "c/"+o.code && (r.Collection != "acts" || !bytes.Contains(line, []byte(`"export"`))) {
+			all[r.Collection+"/"+r.ID] = string(line)
+		}
+		return err
+	}, &daemon.Dumped{})
+}
+
+func (y *year) awaitRegister(m *yearMachine) {
+	eventually(y.T, "the newest register at "+m.name, func() error {
+		if notes := m.noteFields(); len(notes) != len(y.register.Fields)-len(housesAtRisk().Fields) {
+			return fmt.Errorf("it has the fields %v", notes)
+		}
+		return nil
+	})
+}
+
+// awaitNumbers waits until every document has its number. Only one that arrived in another year may wait for a person.
+func (y *year) awaitNumbers(holder *yearMachine) {
+	holder.confirmSeries()
+	mayWait := map[string]bool{}
+	for _, r := range holder.records("documents") {
+		mayWait[r.ID] = !strings.HasPrefix(monthOf(r.Values["NgayDen"]), y.today.Format("2006"))
+	}
+	eventually(y.T, "a number for every document at "+holder.name, func() error {
+		for _, series := range holder.numbering().Series {
+			if slices.ContainsFunc(series.Waiting, func(id string) bool { return !mayWait[id] }) {
+				return fmt.Errorf("%+v", series)
+			}
+		}
+		return nil
+	})
+}
+
+// awaitPurges lets two days go by, which ends the rest between two purges, and waits for each machine's next pass.
+func (y *year) awaitPurges() {
+	y.setClocks(y.today.AddDate(0, 0, 2))
+	for _, m := range y.machines() {
+		eventually(y.T, "the purge at "+m.name, func() error {
+			var answer struct{ Loops []loopstatus.LoopStatus }
+			m.do("GET", "node/loops", nil, &answer)
+			for _, l := range answer.Loops {
+				if l.Name == "erasures.purge" && !l.Running && l.Failures == 0 && l.LastRunMS >= y.today.UnixMilli() {
+					return nil
+				}
+			}
+			return fmt.Errorf("its loops are %+v", answer.Loops)
+		})
+	}
+}
+
+// checkSaves wants every acknowledged save in its record, unless that was erased. A text that nobody has replaced must
+// still be in its field. The others, and the statuses and numbers, which the program changes too, are in the history.
+func (y *year) checkSaves(o *yearOffice) {
+	paths := map[string]string{}
+	for _, register := range yearRegisters {
+		for _, r := range o.main().records(register.id) {
+			word := yearWord.FindString(fmt.Sprint(r.Values[register.name]))
+			if word != "" && paths[word] != "" {
+				y.Errorf("%s has %s twice in %s", o.code, word, register.id)
+			}
+			if slices.Contains(o.revoked, word) {
+				y.Errorf("%s shows %s, which a revoked laptop has saved", o.code, word)
+			}
+			paths[word] = "collections/" + register.id + "/records/" + r.ID
+		}
+	}
+	for _, save := range o.saves {
+		if path := paths[save.record]; !o.erased[save.record] && (path == "" || !o.main().hasSave(path, save)) {
+			y.Errorf("an acknowledged save is lost: %+v (%s)", *save, path)
+		}
+	}
+	y.say("%s has %d acknowledged values and %d erased records", o.code, len(o.saves), len(o.erased))
+}
+
+func (m *yearMachine) hasSave(path string, save *acknowledgedSave) bool {
+	if !save.replaced && yearWord.MatchString(fmt.Sprint(save.value)) {
+		var r record
+		m.do("GET", path, nil, &r)
+		return r.holds(save.field, save.value)
+	}
+	var history struct{ Saves []struct{ Wrote []values } }
+	m.do("GET", path+"/history?limit=100", nil, &history)
+	for _, entry := range history.Saves {
+		for _, write := range entry.Wrote {
+			if write["field"] == save.field && write["value"] == save.value && write["hidden"] == nil {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// checkNumbers wants every record that shares its number in the inbox, or among the reported documents.
+func (y *year) checkNumbers(m *yearMachine) {
+	reported := map[string]bool{}
+	var inbox struct{ Items []struct{ Record string } }
+	m.do("GET", "inbox?kind=number&limit=100", nil, &inbox)
+	for _, item := range inbox.Items {
+		reported[item.Record] = true
+	}
+	for _, duplicate := range m.numbering().Duplicates {
+		for _, document := range duplicate.Documents {
+			reported[document.ID] = true
+		}
+	}
+	holders := map[string][]string{}
+	for _, register := range yearRegisters {
+		c := register.collection()
+		for _, r := range m.records(register.id) {
+			if c.Numbering != nil && slices.Contains(r.Conflicts, c.Numbering.Number) {
+				// It was numbered twice, which is reported as a conflict. Its date may belong to the other number.
+				y.say("%s reports two numbers for %s in %s", m.name, r.ID, c.ID)
+				continue
+			}
+			if n := c.Numbering; n != nil && r.Values[n.Number] != nil {
+				number := fmt.Sprintf("%v of %.4s in %s", r.Values[n.Number], monthOf(r.Values[n.Date]), c.ID)
+				holders[number] = append(holders[number], r.ID)
+			}
+			if r.Values[c.CodeField] != nil && (c.Numbering == nil || c.Numbering.Number != c.CodeField) {
+				number := fmt.Sprintf("%v in %s", r.Values[c.CodeField], c.ID)
+				holders[number] = append(holders[number], r.ID)
+			}
+		}
+	}
+	for number, ids := range holders {
+		if len(ids) > 1 && slices.ContainsFunc(ids, func(id string) bool { return !reported[id] }) {
+			y.Errorf("%s doesn't report that %v share the number %s", m.name, ids, number)
+		}
+	}
+	y.say("%s has %d numbers, and reports %d records that share one", m.name, len(holders), len(reported))
+}
+
+// monthOf returns the month of a date or a moment in Vietnam, or "" if there is none.
+func monthOf(value any) string {
+	text, _ := value.(string)
+	if moment, err := time.Parse(time.RFC3339, text); err == nil {
+		text = moment.In(vietnam).Format(time.DateOnly)
+	}
+	return fmt.Sprintf("%.7s", text)
+}
+
+// recount has figures by month and id, counted from the lists of records.
+type recount map[string]map[string]float64
+
+func (all recount) add(m *yearMachine) {
+	count := func(figure string, at, amount any) {
+		if month := monthOf(at); month != "" && amount != nil {
+			if all[month] == nil {
+				all[month] = map[string]float64{}
+			}
+			all[month][figure] += amount.(float64)
+		}
+	}
+	for _, id := range []string{"dossiers", "petitions", "tasks", "letters", "documents"} {
+		c := yearRegister{id: id}.collection()
+		for _, r := range m.records(id) {
+			count(id+".received", r.Values[c.KPI.Received], 1.0)
+			if slices.Contains(c.KPI.Closed, fmt.Sprint(r.Values[c.StatusField])) {
+				count(id+".resolved", r.Values[c.KPI.Resolved], 1.0)
+			}
+		}
+	}
+	for _, r := range m.records("copies") {
+		count("copies.made", r.Values["NgayChungThuc"], r.Values["SoBan"])
+		count("copies.fees", r.Values["NgayChungThuc"], r.Values["Phi"])
+	}
+}
+
+func (y *year) checkFigures(m *yearMachine, commune string, want recount) {
+	figures := map[string]float64{}
+	for _, ofMonth := range want {
+		maps.Copy(figures, ofMonth)
+	}
+	for month := range want {
+		if month > y.today.Format("2006-01") {
+			continue // A wrong clock has dated these records, and the future has no figures.
+		}
+		for id := range figures {
+			var figure struct {
+				Card struct{ Now struct{ Value float64 } }
+			}
+			m.do("GET", "figures/"+id+"?period="+month+"&commune="+commune, nil, &figure)
+			if got := figure.Card.Now.Value; got != want[month][id] {
+				y.Errorf("%s of %s is %v at %s %s; recounted: %v", id, month, got, m.name, commune, want[month][id])
+			}
+		}
+	}
+}
+
+// checkErased searches all that a stopped machine's key opens. It must find the other words, or it would prove nothing.
+func (y *year) checkErased(m *yearMachine) {
+	foundIn := map[string]string{}
+	search := func(place string, content []byte) {
+		for _, word := range yearWord.FindAll(content, -1) {
+			foundIn[string(word)] = place
+		}
+	}
+	remains.Walk(y.T, m.dir, search)
+	offices := []*yearOffice{m.office}
+	if m == y.province {
+		search("Raft's files", remains.Raft(y.T, m.dir))
+		offices = y.communes
+	}
+	for _, o := range offices {
+		for _, save := range o.saves {
+			switch place := foundIn[fmt.Sprint(save.value)]; {
+			case o.erased[save.record] && place != "":
+				y.Errorf("%s still has an erased word in %s: %+v", m.name, place, *save)
+			case !o.erased[save.record] && place == "" && yearWord.MatchString(fmt.Sprint(save.value)):
+				y.Errorf("the files of %s lack %+v", m.name, *save)
+			}
+		}
+	}
+}

@@ -1,0 +1,210 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"log/slog"
+	"net/http"
+	"os"
+	"os/signal"
+	"path/filepath"
+	"sync/atomic"
+	"syscall"
+	"testing"
+	"time"
+	"unsafe"
+
+	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+// sharedClock runs at the real pace, from wherever the test has set it. Its distance from the real time is in a mapped
+// file, so that a node's process sees a change at once.
+type sharedClock struct{ offset *atomic.Int64 }
+
+func openSharedClock(path string) (sharedClock, error) {
+	f, err := os.OpenFile(path, os.O_RDWR, 0)
+	if err != nil {
+		return sharedClock{}, err
+	}
+	defer f.Close()
+	memory, err := syscall.Mmap(int(f.Fd()), 0, 8, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_SHARED)
+	if err != nil {
+		return sharedClock{}, err
+	}
+	return sharedClock{(*atomic.Int64)(unsafe.Pointer(&memory[0]))}, nil
+}
+
+func (c sharedClock) now() time.Time   { return time.Now().Add(time.Duration(c.offset.Load())) }
+func (c sharedClock) set(to time.Time) { c.offset.Store(int64(time.Until(to))) }
+
+func (c sharedClock) options() daemon.Options {
+	opts := restOptions()
+	opts.Now = c.now
+	return opts
+}
+
+// runWithClock is `vungxa run` with a sharedClock. The program itself has no way to be given a clock.
+func runWithClock(args []string) error {
+	flags := flag.NewFlagSet("run", flag.ExitOnError)
+	dir, clockFile, host := flags.String("dir", "", ""), flags.String("clock", "", ""), flags.String("network", "", "")
+	if err := flags.Parse(args); err != nil {
+		return err
+	}
+	clock, err := openSharedClock(*clockFile)
+	if err != nil {
+		return err
+	}
+	opts := clock.options()
+	opts.Network, opts.Listen, opts.Log = *host, "127.0.0.1:0", slog.Default()
+	ctx, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
+	defer stop()
+	d, err := daemon.New(*dir, opts)
+	if err != nil {
+		return err
+	}
+	fmt.Println("{}") // It is ready.
+	return errors.Join(d.Run(ctx), d.Close())
+}
+
+// yearMachine is a node of the year's province.
+type yearMachine struct {
+	*place
+	t        *testing.T
+	office   *yearOffice // nil at the province
+	host     string
+	clock    sharedClock
+	yearsOff int
+	password string // the administrator's; a laptop has none
+
+	backup, image savedState
+	recoveryKey   string
+}
+
+// savedState is a backup or a copy of a machine's directory, with the password of that time.
+type savedState struct{ dir, password string }
+
+var yearHosts atomic.Int32
+
+func (y *year) newMachine(name string, office *yearOffice) *yearMachine {
+	dir := y.TempDir()
+	clockFile := filepath.Join(dir, "clock")
+	y.must(os.WriteFile(clockFile, make([]byte, 8), 0o600))
+	// With a loopback address of its own, nobody takes its port while it is down.
+	host := fmt.Sprintf("127.%d.%d.%d", 1+os.Getpid()>>8%250, os.Getpid()%256, 1+yearHosts.Add(1)%250)
+	m := &yearMachine{t: y.T, office: office, host: host, clock: testkit.Must(openSharedClock(clockFile))}
+	m.place = &place{
+		name: name, dir: filepath.Join(dir, "node"), program: testkit.Must(os.Executable()),
+		flags: []string{"--clock", clockFile, "--network", host},
+	}
+	m.clock.set(y.today)
+	y.tellsAtLast(m.place)
+	y.Cleanup(m.kill)
+	return m
+}
+
+// configure fixes an office machine's port, and lets its page cut its links, as in the demo.
+func (m *yearMachine) configure() {
+	config := testkit.Must(daemon.ReadConfig(m.dir))
+	config.Sync, config.Demo = m.host+":18703", true
+	testkit.Check(m.t, config.Write(m.dir))
+}
+
+func (m *yearMachine) start() {
+	m.process = testkit.Must(m.begin(append([]string{"run", "--dir", m.dir}, m.flags...)...))
+	testkit.Check(m.t, m.process.tell(&struct{}{}))
+	m.signIn()
+}
+
+func (m *yearMachine) shutDown() {
+	m.page.close()
+	testkit.Equal(m.t, "the exit code of "+m.name, m.process.stop(m.t, syscall.SIGTERM), 0)
+}
+
+// job asks the running node to do something, as a command does.
+func (m *yearMachine) job(name string, request any, line func(json.RawMessage) error, result any) error {
+	control, err := daemon.ReadControl(m.dir)
+	if err != nil || control == nil {
+		return errors.Join(fmt.Errorf("%s takes no commands", m.name), err, m.process.running())
+	}
+	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
+	return door.Do(m.t.Context(), name, request, line, result)
+}
+
+func (m *yearMachine) signIn() {
+	eventually(m.t, "signing in at "+m.name, func() (err error) {
+		var link daemon.SignInLink
+		if err := m.job("signin", daemon.SignInOrder{}, nil, &link); err != nil {
+			return err
+		}
+		if m.page != nil {
+			m.page.close()
+		}
+		m.page, err = signIn(link.URL)
+		return err
+	})
+}
+
+func refusedWith(err error, status int) bool {
+	var refusal *problem
+	return errors.As(err, &refusal) && refusal.Status == status
+}
+
+// try makes a request. The officer signs in again if her session has ended, as it does overnight and after a rollback.
+func (m *yearMachine) try(method, path string, body, answer any) error {
+	err := m.page.ask(method, path, body, answer)
+	for again := 0; refusedWith(err, http.StatusUnauthorized) && again < 2; again++ {
+		m.signIn()
+		err = m.page.ask(method, path, body, answer)
+	}
+	if err != nil {
+		return fmt.Errorf("%s: %s %s: %w", m.name, method, path, err)
+	}
+	return nil
+}
+
+// do makes a request that must succeed.
+func (m *yearMachine) do(method, path string, body, answer any) {
+	m.t.Helper()
+	testkit.Check(m.t, m.try(method, path, body, answer))
+}
+
+func (m *yearMachine) records(register string) (all []record) {
+	for query := (values{"limit": 200}); query["cursor"] != ""; {
+		var f found
+		m.do("POST", "collections/"+register+"/search", query, &f)
+		all, query["cursor"] = append(all, f.Items...), f.Next
+	}
+	return all
+}
+
+func (m *yearMachine) device() string { return testkit.Must(daemon.ReadDevice(m.dir)).String() }
+
+func (m *yearMachine) status() (s status) {
+	m.do("GET", "node", nil, &s)
+	return s
+}
+
+// cutLinks cuts the link to the province, and with all also those within the office.
+func (m *yearMachine) cutLinks(all bool) {
+	for _, p := range m.status().Peers {
+		if !p.Lost && (all || p.Role == "province") {
+			m.do("POST", "demo/lines/"+p.Device, values{"cut": true}, nil)
+		}
+	}
+}
+
+// mendLinks also has the machine call its peers at once.
+func (m *yearMachine) mendLinks() {
+	for _, p := range m.status().Peers {
+		if !p.Lost && (p.Cut || !p.Connected) {
+			m.do("POST", "demo/lines/"+p.Device, values{"cut": false}, nil)
+		}
+	}
+}
