@@ -2,9 +2,9 @@
 
 package frontend
 
-import _ "embed"
+import "embed"
 
 // kept is the committed copy of the built page.
 //
-//go:embed page.zip
-var kept string
+//go:embed prebuilt
+var kept embed.FS

@@ -2,5 +2,7 @@
 
 package frontend
 
+import "embed"
+
 // kept is empty, because the tag builtpage promises that dist/ holds the page.
-const kept = ""
+var kept embed.FS

@@ -33,7 +33,7 @@ export default defineConfig({
     chunkSizeWarningLimit: 800,
   },
   server: {
-    fs: { allow: ['.', '../../deploy/papers'] },
+    fs: { allow: ['.', '../../deploy/papers', '../../docs', '../../node/procedures/data'] },
     ...(node === undefined ? {} : { proxy: { '/api': { target: node, changeOrigin: true } } }),
   },
   test: {

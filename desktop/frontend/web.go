@@ -2,17 +2,15 @@
 //
 // The UI is one React application in src/, which Vite builds into dist/. The build output isn't committed, so in a
 // fresh clone dist/ holds only .gitkeep. If the UI wasn't built, as with `go install`, it is served from the committed
-// page.zip, which `make page` regenerates.
+// copy in prebuilt/, which `make page` regenerates.
 package frontend
 
 import (
-	"archive/zip"
 	"compress/gzip"
 	"embed"
 	"errors"
 	"io"
 	"io/fs"
-	"strings"
 )
 
 // IndexFile is the page that every address outside /api/ answers with when no
@@ -24,25 +22,22 @@ var dist embed.FS
 
 // Files returns the UI's build with dist/ as its root. Files under assets/
 // carry a content hash in their name and never change; every other file may.
-func Files() fs.FS {
-	built, err := fs.Sub(dist, "dist")
+func Files() fs.FS { return newest(folder(dist, "dist"), folder(kept, "prebuilt")) }
+
+func folder(files fs.FS, name string) fs.FS {
+	sub, err := fs.Sub(files, name)
 	if err != nil {
-		// fs.Sub refuses only a malformed path, and this one is a constant.
-		panic(err)
+		panic(err) // fs.Sub refuses only a malformed path, and ours are constants.
 	}
-	return newest(built, kept)
+	return sub
 }
 
-// newest is the build if there is one, else the archive.
-func newest(built fs.FS, archive string) fs.FS {
+// newest returns the build if there is one, and otherwise the committed copy.
+func newest(built, committed fs.FS) fs.FS {
 	if _, err := fs.Stat(built, IndexFile); err == nil {
 		return unpacked{built}
 	}
-	page, err := zip.NewReader(strings.NewReader(archive), int64(len(archive)))
-	if err != nil {
-		return built // which the server says is empty; a test opens the archive
-	}
-	return unpacked{page}
+	return unpacked{committed}
 }
 
 // unpacked shows a file NAME.gz as NAME. The build compresses scripts and style sheets, to keep the program small.

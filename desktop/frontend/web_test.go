@@ -8,10 +8,10 @@ import (
 )
 
 func TestAProgramHasItsPageWithoutABuild(t *testing.T) {
-	page := newest(fstest.MapFS{".gitkeep": {}}, kept)
+	page := newest(fstest.MapFS{".gitkeep": {}}, folder(kept, "prebuilt"))
 	index, err := fs.ReadFile(page, IndexFile)
 	if err != nil {
-		t.Fatal("page.zip has no page; run `make page`:", err)
+		t.Fatal("prebuilt/ has no page; run `make page`:", err)
 	}
 	assets := regexp.MustCompile(`assets/[^"]+`).FindAllString(string(index), -1)
 	if len(assets) < 2 {
@@ -24,8 +24,8 @@ func TestAProgramHasItsPageWithoutABuild(t *testing.T) {
 	}
 }
 
-func TestABuildGoesBeforeTheArchive(t *testing.T) {
-	page := newest(fstest.MapFS{IndexFile: {Data: []byte("today's")}}, kept)
+func TestABuildGoesBeforeTheCommittedCopy(t *testing.T) {
+	page := newest(fstest.MapFS{IndexFile: {Data: []byte("today's")}}, folder(kept, "prebuilt"))
 	if b, err := fs.ReadFile(page, IndexFile); err != nil || string(b) != "today's" {
 		t.Errorf("%s, %v", b, err)
 	}

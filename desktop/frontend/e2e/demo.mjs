@@ -21,8 +21,8 @@ export async function startDemo(binary, flags = [], withinMs = readyWithinMs) {
     await rm(dir, { recursive: true, force: true })
   }
   try {
-    const { nodes } = JSON.parse(await firstLine(child, said, withinMs))
-    return { nodes: Object.fromEntries(nodes.map((node) => [node.role, node])), stop, said }
+    const { nodes, tour } = JSON.parse(await firstLine(child, said, withinMs))
+    return { nodes: Object.fromEntries(nodes.map((node) => [node.role, node])), tour, stop, said }
   } catch (error) {
     await stop()
     throw error

@@ -309,3 +309,7 @@ export async function editField(office, label, text) {
   await page.locator('main form').waitFor({ state: 'detached' })
   await page.getByText('Đã lưu trên máy này.').waitFor()
 }
+
+/** Returns the date in so many days, as an officer types it. */
+export const dayFromNow = (days) =>
+  new Date(Date.now() + days * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })

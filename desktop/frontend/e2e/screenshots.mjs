@@ -1,45 +1,32 @@
-// Takes the manual's screenshots on the demo, in Vietnamese and in English. `make screenshots` runs it.
+// Takes the manual's screenshots on the demo and on a new machine, in both languages. `make screenshots` runs it.
 //
 //   VUNGXA=bin/vungxa node e2e/screenshots.mjs DIR
+import { spawn } from 'node:child_process'
+import { mkdtemp, rm } from 'node:fs/promises'
+import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { launch } from './browser.mjs'
-import { startDemo } from './demo.mjs'
-import * as as from './officer.mjs'
+import { end, firstLine, startDemo } from './demo.mjs'
 
 const folder = process.argv[2]
-const password = 'một câu dễ nhớ 2026'
 const applicant = { what: 'khai sinh', name: 'Nông Thị Thử', number: '004194000118', phone: '0912000118' }
 
-/** Saves NAME.vi.png and NAME.en.png, and leaves the page in Vietnamese. */
-async function shoot(office, name) {
-  const { page } = office
-  for (const [language, next] of [
-    ['vi', 'English'],
-    ['en', 'Tiếng Việt'],
-  ]) {
-    await page.getByRole('menu').waitFor({ state: 'detached' })
-    await page.locator('main').focus()
-    await page.mouse.move(0, 0)
-    await page.screenshot({ path: join(folder, `${name}.${language}.png`), animations: 'disabled' })
-    await as.speak(office, next)
-  }
+/** Saves NAME.LANGUAGE.png once an element is there, without the tour's bar. */
+async function shoot(page, name, ready) {
+  await page.locator(ready).first().waitFor()
+  await page
+    .getByText(/^(Đang tải|Loading)…/)
+    .first()
+    .waitFor({ state: 'hidden' })
+  await page
+    .locator('aside:has(a[href*="/tour"])')
+    .evaluateAll((bars) => bars.forEach((bar) => (bar.style.display = 'none')))
+  await page.mouse.move(0, 0)
+  const language = await page.locator('html').getAttribute('lang')
+  await page.screenshot({ path: join(folder, `${name}.${language}.png`), animations: 'disabled' })
 }
 
-/** Without a password, every page would show a reminder to set one. */
-async function setPassword({ page }) {
-  await page.getByRole('button', { name: 'Đặt mật khẩu' }).click()
-  const dialog = page.getByRole('dialog')
-  await dialog.locator('input:focus').waitFor() // the dialog moves the focus a moment after it opens
-  await dialog.getByLabel('Mật khẩu mới', { exact: true }).fill(password)
-  await dialog.getByLabel('Nhập lại mật khẩu mới').fill(password)
-  await dialog.getByRole('button', { name: 'Đặt mật khẩu' }).click()
-  await dialog.waitFor({ state: 'detached' })
-  await page.reload()
-}
-
-async function fillReception({ page }) {
-  await page.locator('main h1').focus()
-  await page.keyboard.press('n')
+async function fillReception(page) {
   await page.locator('input[name="procedure"]').fill(applicant.what)
   await page.locator('[role="option"][data-first]').first().waitFor()
   await page.keyboard.press('Enter')
@@ -48,31 +35,60 @@ async function fillReception({ page }) {
     await page.keyboard.type(text)
     await page.keyboard.press('Tab')
   }
-  await page.locator('[data-due]:not([data-due=""])').waitFor()
-  await page.getByText('Đang tải…').waitFor({ state: 'detached' }) // the fee
 }
 
-const demo = await startDemo(process.env.VUNGXA, ['--seed', '1'])
-let browser
+async function shootDemo(locale, tour) {
+  const page = await newPage(locale)
+  const open = (path) => page.goto(new URL(path, page.url()).href)
+  const become = async (role) => {
+    await page.goto(tour)
+    await page.locator(`button[data-role="${role}"]`).click()
+  }
+  await page.goto(tour)
+  if (locale === 'en-GB') await shoot(page, 'tour', '[data-stop="receive"]')
+
+  await become('chairman')
+  await shoot(page, 'morning', '[data-figure]')
+  await open('/kpi')
+  await shoot(page, 'overview', '[data-figure] [data-value]')
+
+  await become('province')
+  await shoot(page, 'communes', 'a[href^="/offices/"]')
+
+  await become('officer')
+  await shoot(page, 'today', 'main tbody tr')
+  await open('/households')
+  await shoot(page, 'households', 'main tbody tr')
+  await open('/c/dossiers/new')
+  await fillReception(page)
+  await shoot(page, 'reception', '[data-due]:not([data-due=""])')
+}
+
+async function shootFirstStart(page) {
+  const dir = await mkdtemp(join(tmpdir(), 'vungxa-screenshots-'))
+  const flags = ['--dir', join(dir, 'office'), '--listen', '127.0.0.1:0', '--json']
+  const child = spawn(process.env.VUNGXA, ['run', ...flags], { stdio: ['ignore', 'pipe', 'inherit'] })
+  try {
+    await page.goto(JSON.parse(await firstLine(child, [])).setup)
+    for (const language of ['English', 'Tiếng Việt']) {
+      await page.getByRole('button', { name: language }).click()
+      await shoot(page, 'setup', 'main input')
+    }
+  } finally {
+    await end(child)
+    await rm(dir, { recursive: true, force: true })
+  }
+}
+
+const browser = await launch()
+const newPage = (locale) => browser.newPage({ viewport: { width: 1366, height: 768 }, locale })
 try {
-  browser = await launch()
-  const box = await as.openOffice(browser, demo.nodes.box)
-  const { page } = box
-  await as.signInByLink(box)
-  await setPassword(box)
-  await page.getByText('Mọi việc đã tới tỉnh.').waitFor({ timeout: 300_000 })
-
-  await page.locator('main tbody tr').first().waitFor()
-  await shoot(box, 'today')
-
-  await as.toSection(box, 'Tổng quan')
-  await page.locator('[data-figure] [data-value]').first().waitFor()
-  await shoot(box, 'overview')
-
-  await as.toSection(box, 'Hồ sơ')
-  await fillReception(box)
-  await shoot(box, 'reception')
+  await shootFirstStart(await newPage('vi-VN'))
+  for (const locale of ['vi-VN', 'en-GB']) {
+    // Each language has its own demo, since the reception leaves a draft behind.
+    const demo = await startDemo(process.env.VUNGXA, ['--tour', '--seed', '1'])
+    await shootDemo(locale, demo.tour).finally(demo.stop)
+  }
 } finally {
-  await browser?.close()
-  await demo.stop()
+  await browser.close()
 }

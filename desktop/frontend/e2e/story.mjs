@@ -595,7 +595,7 @@ const story = [
       await page.keyboard.press('Escape')
       await page.locator('main tbody tr a:focus').waitFor()
       await page.keyboard.press('?')
-      await page.getByRole('dialog', { name: 'Phím tắt' }).waitFor()
+      await page.getByRole('dialog', { name: 'Hướng dẫn' }).waitFor()
       await page.keyboard.press('Escape')
       await page.getByRole('dialog').waitFor({ state: 'detached' })
       await page.locator('.skip').focus()

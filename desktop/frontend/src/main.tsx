@@ -2,15 +2,21 @@ import { createRoot } from 'react-dom/client'
 import { readSession, takeHome, takeSignInCode } from './base/api/session'
 import { App } from './app/App'
 import type { Phase } from './app/SessionGate'
-import { startI18n } from './base/i18n'
+import { takeVisit } from './app/tour/visit'
+import { createApi } from './base/api/client'
+import { currentLanguage, firstLanguage, startI18n } from './base/i18n'
 
+takeVisit(location, history)
 // Before anything is drawn: the code leaves the address bar at once.
 const code = takeSignInCode(location, history)
 takeHome(location, history)
 const session = readSession()
 const first: Phase = code === null && session !== null ? { kind: 'in', session } : { kind: 'out', reason: 'none' }
 
-await startI18n()
+const tour = location.pathname === '/tour'
+const { isDemo } = createApi({ language: currentLanguage, onSignedOut: () => {} })
+// If the node doesn't answer, the page says so once it is drawn.
+await startI18n(await firstLanguage(async () => tour || isDemo().catch(() => false)))
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no #root')
-createRoot(root).render(<App first={first} code={code} />)
+createRoot(root).render(<App first={first} code={code} tour={tour} />)

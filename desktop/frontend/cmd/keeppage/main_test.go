@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"os"
 	"path/filepath"
 	"testing"
@@ -9,19 +8,19 @@ import (
 )
 
 // TestThePageIsOfItsSources says when `go install` would give an old page. The page
-// changes more often than its archive should, so this is a notice and no failure.
+// changes more often than its committed copy should, so this is a notice and no failure.
 func TestThePageIsOfItsSources(t *testing.T) {
 	ui := filepath.Join("..", "..")
 	now, err := digest(os.DirFS(ui))
 	if err != nil {
 		t.Fatal(err)
 	}
-	kept, err := keptDigest(ui)
+	kept, err := os.ReadFile(filepath.Join(ui, keptFolder, digestFile))
 	if err != nil {
-		t.Fatalf("the repository has no page for `go install`: run `make page` and commit %s: %v", archive, err)
+		t.Fatalf("the repository has no page for `go install`: run `make page`: %v", err)
 	}
-	if kept != now {
-		t.Skipf("the page that `go install` gives is older than its sources: when they are done, run `make page` and commit %s", archive)
+	if string(kept) != now {
+		t.Skip("the page that `go install` gives is older than its sources: when they are done, run `make page`")
 	}
 }
 
@@ -40,40 +39,22 @@ func TestDigestIsOfWhatTheBuildReads(t *testing.T) {
 	}
 }
 
-func TestKeepRenewsOnlyWhatIsOld(t *testing.T) {
+func TestKeepReplacesTheCopyOnlyWithABuild(t *testing.T) {
 	ui := t.TempDir()
-	write := func(name, text string) {
-		t.Helper()
-		if err := os.MkdirAll(filepath.Dir(filepath.Join(ui, name)), 0o755); err != nil {
-			t.Fatal(err)
-		}
-		if err := os.WriteFile(filepath.Join(ui, name), []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
+	exists := func(name string) bool {
+		_, err := os.Stat(filepath.Join(ui, keptFolder, name))
+		return err == nil
 	}
-	kept := func() []byte {
-		t.Helper()
-		if _, err := keep(ui); err != nil {
-			t.Fatal(err)
-		}
-		b, err := os.ReadFile(filepath.Join(ui, archive))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return b
+	if err := os.CopyFS(ui, fstest.MapFS{keptFolder + "/old.js": {}}); err != nil {
+		t.Fatal(err)
 	}
-	write("src/main.tsx", "one")
-	if _, err := keep(ui); err == nil {
-		t.Error("a page that isn't built was kept")
+	if keep(ui) == nil || !exists("old.js") {
+		t.Error("the copy was replaced without a build")
 	}
-	write("dist/index.html", "one")
-	first := kept()
-	write("dist/index.html", "built by another compiler")
-	if !bytes.Equal(kept(), first) {
-		t.Error("the archive changed though the sources didn't")
+	if err := os.CopyFS(ui, fstest.MapFS{"dist/index.html": {}, "dist/assets/new.js": {}}); err != nil {
+		t.Fatal(err)
 	}
-	write("src/main.tsx", "two")
-	if bytes.Equal(kept(), first) {
-		t.Error("the archive is of the sources before")
+	if err := keep(ui); err != nil || exists("old.js") || !exists("assets/new.js") || !exists(digestFile) {
+		t.Errorf("the copy isn't the build: %v", err)
 	}
 }

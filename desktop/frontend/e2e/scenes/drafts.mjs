@@ -32,6 +32,7 @@ const unfinished = (page) => page.getByRole('region', { name: 'Đang làm dở' 
 const applicant = (page) => page.locator('input[name="person-name"]')
 
 async function toToday({ page, base }) {
+  await page.goto('about:blank') // The last page may still be asking for its drafts too.
   const listed = page.waitForResponse(
     (answer) => answer.url().endsWith('/drafts') && answer.request().method() === 'GET',
   )

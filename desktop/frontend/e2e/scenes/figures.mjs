@@ -4,8 +4,6 @@ import { execFileSync } from 'node:child_process'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
-const day = (ahead) =>
-  new Date(Date.now() + ahead * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
 const press = (within, name) => within.getByRole('button', { name, exact: true }).first().click()
 const panel = (page, name) => page.getByRole('region', { name })
 const value = async (page, id) =>
@@ -22,8 +20,9 @@ async function issue(page, text) {
   await press(page, 'Ra chỉ đạo')
   await page.getByLabel('Nội dung').fill(text)
   await page.getByLabel('Người chịu trách nhiệm').first().fill('Trưởng bộ phận một cửa')
-  await page.getByLabel('Ngày giao').fill(day(-31))
-  await page.getByText(new RegExp(`^Mốc .*${day(-32)}: \\d`)).waitFor()
+  const [given, dayBefore] = [-31, -32].map(as.dayFromNow)
+  await page.getByLabel('Ngày giao').fill(given)
+  await page.getByText(new RegExp(`^Mốc .*${dayBefore}: \\d`)).waitFor()
   await picture(page, 'issue')
   await press(page, 'Ban hành')
   return page.locator('[data-verdict]').innerText()

@@ -69,9 +69,7 @@ async function importList({ box }) {
   await page.getByText('Không đọc được ngày sinh “31/02/2020”').waitFor()
   await page.getByText('ở đó không ai bị ghi là không còn').waitFor()
   await page.getByLabel('Nguồn').fill('Trưởng thôn Đông')
-  await page
-    .getByLabel('Danh sách tính đến ngày')
-    .fill(new Date(Date.now() + 7 * 3600_000).toJSON().slice(0, 10).split('-').reverse().join('/'))
+  await page.getByLabel('Danh sách tính đến ngày').fill(as.dayFromNow(0))
   await page.getByRole('status').getByText('1 hộ, 2 người').waitFor()
   await page.getByLabel('Lưu cả dân tộc').check()
   await page.getByRole('status').getByText('1 hộ, 2 người').waitFor()

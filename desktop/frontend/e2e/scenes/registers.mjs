@@ -3,11 +3,11 @@ import assert from 'node:assert/strict'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
-const day = (ahead) =>
-  new Date(Date.now() + ahead * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
+const day = as.dayFromNow
+const firstDeadline = day(6) // Midnight may pass before the scenes that use it.
 const meeting = 'Họp chuẩn bị hội xuân'
 const conclusions = [
-  `Dựng sân khấu trước ngày ${day(6)}`,
+  `Dựng sân khấu trước ngày ${firstDeadline}`,
   'Mời nghệ nhân',
   'Dọn bãi đỗ xe',
   'Viết giấy mời',
@@ -93,12 +93,17 @@ export const scenes = [
     'two letters of one person and a late petition become tasks with their deadlines',
     async () => {
       for (const text of letters) {
-        await begin('Đơn thư', { NguoiGui: 'Sùng A Thử', Loai: ['Kiến nghị'], Han: day(9), NoiDung: text })
+        const due = day(9)
+        await begin('Đơn thư', { NguoiGui: 'Sùng A Thử', Loai: ['Kiến nghị'], Han: due, NoiDung: text })
         if (text !== letters[0]) await page.getByRole('link', { name: letters[0] }).waitFor()
         await picture('letter')
         await save(text)
         await step('Giao việc')
-        await page.locator('[data-links]').getByText('Còn 9 ngày').waitFor()
+        const left = await page
+          .locator('[data-links]')
+          .getByText(/Còn \d+ ngày/)
+          .textContent()
+        assert.match(left, day(9) === due ? /Còn 9 ngày/ : /Còn [89] ngày/)
       }
       await begin('Phản ánh', { NoiDung: petition, BoPhan: ['Văn phòng'] })
       await press('Thông tin khác')
@@ -166,7 +171,7 @@ export const scenes = [
       }
       await follow(conclusions[0])
       await step('Gia hạn', { Han: day(12), LyDo: 'Gỗ về chậm' })
-      await page.locator('[data-field="HanDau"]').getByText(day(6)).first().waitFor()
+      await page.locator('[data-field="HanDau"]').getByText(firstDeadline).first().waitFor()
       await picture('task')
       await step('Duyệt hoàn thành')
       await follow(meeting, origins)

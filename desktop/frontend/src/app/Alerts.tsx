@@ -17,6 +17,7 @@ import { useSession } from '../base/ui/session'
 import noteCss from '../base/ui/note.module.css'
 import { useHasToday } from './menu'
 import css from './shell.module.css'
+import { readVisit } from './tour/visit'
 
 export type Indicator = { count: number; open: () => void }
 
@@ -95,7 +96,7 @@ function OfThisMachine({ live }: { live: boolean }) {
           </p>
         </Alert>
       )}
-      {session.byCode && (
+      {session.byCode && (readVisit() === null || node?.demo === false) && (
         <Alert tone="plain" urgency="password">
           <p>
             {t('password.byCode')}{' '}

@@ -11,8 +11,9 @@ import { theme } from '../base/styles/theme'
 import { Notices } from '../base/ui/notices'
 import { SessionGate, type Phase } from './SessionGate'
 import { Shell } from './Shell'
+import { TourPage } from './tour/TourPage'
 
-export function App({ first, code }: { first: Phase; code: string | null }) {
+export function App({ first, code, tour = false }: { first: Phase; code: string | null; tour?: boolean }) {
   const [{ api, client, onSignedOut }] = useState(wire)
   const translated = useTranslatedTheme()
   return (
@@ -21,13 +22,17 @@ export function App({ first, code }: { first: Phase; code: string | null }) {
         <QueryClientProvider client={client}>
           <ApiProvider value={api}>
             <Notices>
-              <SessionGate api={api} first={first} code={code} onSignedOut={onSignedOut}>
-                <ListMemory>
-                  <SignAgainQuestion>
-                    <Shell />
-                  </SignAgainQuestion>
-                </ListMemory>
-              </SessionGate>
+              {tour ? (
+                <TourPage />
+              ) : (
+                <SessionGate api={api} first={first} code={code} onSignedOut={onSignedOut}>
+                  <ListMemory>
+                    <SignAgainQuestion>
+                      <Shell />
+                    </SignAgainQuestion>
+                  </ListMemory>
+                </SessionGate>
+              )}
             </Notices>
           </ApiProvider>
         </QueryClientProvider>

@@ -1,8 +1,15 @@
-// The shortcuts and what the ticks mean.
+// The manual at the part about the open page, the shortcuts, and what the delivery statuses mean.
+import { useState } from 'react'
+import { useSeat } from '../base/api/seat'
 import { useWords } from '../base/i18n'
+import { Manual } from '../base/manual/Manual'
 import { Dialog } from '../base/ui/Dialog'
+import { useRoute } from '../base/ui/router'
 import { TickMark, useTickHint, useTicks } from '../base/ui/Tick'
+import { Switch } from '../feature/list/ViewBar'
+import { useAtCentre } from '../feature/network/level'
 import css from './shell.module.css'
+import { topicOf } from './topics'
 
 const keys = [
   ['/', 'search'],
@@ -25,12 +32,32 @@ const keys = [
   ['?', 'help'],
 ] as const
 
-export function HelpDialog({ opened, close }: { opened: boolean; close: () => void }) {
+export function HelpDialog({ close }: { close: () => void }) {
+  const { t } = useWords()
+  const topic = topicOf(useRoute(), useSeat(), useAtCentre())
+  const [showsKeys, setShowsKeys] = useState(false)
+  return (
+    <Dialog onClose={close} title={t('app.help')} size="xl">
+      <div>
+        <Switch
+          name={t('app.help')}
+          options={[false, true]}
+          chosen={showsKeys}
+          words={(isKeys) => t(isKeys ? 'help.title' : 'help.thisPage')}
+          choose={setShowsKeys}
+        />
+      </div>
+      {showsKeys ? <Shortcuts /> : <Manual topic={topic} />}
+    </Dialog>
+  )
+}
+
+function Shortcuts() {
   const { t } = useWords()
   const hint = useTickHint()
   const ticks = useTicks()
   return (
-    <Dialog opened={opened} onClose={close} title={t('help.title')} size="lg">
+    <>
       <dl className={css.help}>
         {keys.map(([key, name]) => (
           <div key={name}>
@@ -55,6 +82,6 @@ export function HelpDialog({ opened, close }: { opened: boolean; close: () => vo
           </div>
         ))}
       </dl>
-    </Dialog>
+    </>
   )
 }

@@ -77,6 +77,9 @@ function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boole
   const inOffice = useInOffice()
   return (
     <div className={css.foot}>
+      <button type="button" className={css.settings} aria-keyshortcuts="?" onClick={onHelp}>
+        <Icon name="book" /> {t('app.help')} <kbd>?</kbd>
+      </button>
       {inOffice && <AskHelp key={session.officer.id} />}
       {may('read') && may('manage') && (
         <Link to={paths.settings} className={css.settings} aria-current={inSettings ? 'page' : undefined}>
@@ -98,9 +101,6 @@ function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boole
           )}
           <Menu.Item onClick={askPassword}>
             {session.passwordSet ? t('header.changePassword') : t('header.setPassword')}
-          </Menu.Item>
-          <Menu.Item onClick={onHelp} rightSection={<kbd>?</kbd>}>
-            {t('app.help')}
           </Menu.Item>
           <Menu.Item onClick={signOut}>{t('header.signOut')}</Menu.Item>
           <Menu.Divider />

@@ -124,3 +124,10 @@ it('hides the pages at once on signing out, even when the node can not be told',
   expect(await screen.findByText('Đã đăng xuất.')).toBeDefined()
   expect(screen.queryByLabelText('draft')).toBeNull()
 })
+
+it('leaves the settings when the officer signs out', async () => {
+  history.replaceState(null, '', '/settings/officers')
+  await gate({ kind: 'in', session })
+  await userEvent.click(screen.getByText('out'))
+  expect(location.pathname).toBe('/')
+})

@@ -103,6 +103,8 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       end()
       client.clear()
       setPhase({ kind: 'out', reason: 'signedOut' })
+      // The next officer may have no right to the settings.
+      if (location.pathname.startsWith(paths.settings)) navigate(paths.home, { replace: true, unguarded: true })
     })
   }, [end, client])
   const lockThisTab = useCallback(() => {

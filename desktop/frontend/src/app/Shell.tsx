@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { usePathname } from 'wouter/use-browser-location'
 import { AccentKey } from '../office/ai/AccentKey'
+import { BackgroundReader } from '../office/reading/SearchableText'
 import { useCentreWords } from '../feature/network/level'
 import { useWords } from '../base/i18n'
 import { useAlerts } from './Alerts'
@@ -15,6 +16,7 @@ import { useMatchedRoute } from './routes'
 import css from './shell.module.css'
 import { useShortcuts } from '../base/ui/shortcuts'
 import { useSeat } from '../base/api/seat'
+import { TourBar } from './tour/TourBar'
 
 export function Shell() {
   const { t } = useWords()
@@ -42,13 +44,15 @@ export function Shell() {
         </a>
         <Nav route={route} alerts={alerts.indicator} onHelp={() => setHelp(true)} />
         <div className={css.content}>
+          <TourBar />
           {alerts.above}
           <main id="main" tabIndex={-1} className={css.main}>
             <AllPlaces route={route}>{page}</AllPlaces>
           </main>
         </div>
         <AccentKey />
-        <HelpDialog opened={help} close={() => setHelp(false)} />
+        <BackgroundReader paused={route.page === 'new'} />
+        {help && <HelpDialog close={() => setHelp(false)} />}
       </div>
     </RouteContext>
   )

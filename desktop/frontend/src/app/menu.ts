@@ -19,6 +19,7 @@ import { usePensionCounts } from '../people/households/findings'
 import { useKeepsHouseholds, useSeesResidents } from '../people/households/rights'
 import { countText, total } from '../feature/inbox/counts'
 import { useWords } from '../base/i18n'
+import { provinceDocuments } from '../office/dispatch/queries'
 import { documentRegisters } from '../office/outgoing/proposals'
 import { useLeaderRows } from '../office/kpi/queries'
 import { needsHand } from '../server/offices/search'
@@ -89,6 +90,7 @@ function useRows(route: Route): Row[] {
     // Poverty reviews name nobody, and are shown on their households' pages.
     (c) => c.place === undefined && c.kept_by === undefined && c.id !== 'poverty_reviews',
   )
+  const keepsScores = useSchema().data?.collections.some(({ id }) => id === 'score_rules') === true
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
@@ -230,6 +232,14 @@ function useRows(route: Route): Row[] {
       ...counted(seat === 'province' ? 0 : owed),
     },
     {
+      id: 'scores',
+      shown: keepsScores && (seat === 'province' ? inProvince && may('figures') : may('read') || may('manage')),
+      to: paths.scores(),
+      label: t('scores.title'),
+      hint: t('scores.menuHint'),
+      current: at('scores'),
+    },
+    {
       id: 'duplicates',
       shown: hasToday && registers.some((c) => Boolean(c.person)),
       to: paths.duplicates,
@@ -253,6 +263,14 @@ function useRows(route: Route): Row[] {
       label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'),
       hint: t('rules.menuHint'),
       current: at('rules'),
+    },
+    {
+      id: 'provinceDocuments',
+      shown: seat === 'province' && inProvince && may('read'),
+      to: paths.list(provinceDocuments),
+      label: t('dispatch.menu'),
+      hint: t('dispatch.menuHint'),
+      current: open === provinceDocuments,
     },
     {
       id: 'registers',

@@ -37,6 +37,8 @@ import { CopyPage } from '../office/portal/CopyPage'
 import { OfficialListPage } from '../office/portal/OfficialListPage'
 import { CommunesPage } from '../joining/province/CommunesPage'
 import { NoticesPage } from '../office/hamlets/NoticesPage'
+import { ScoresPage } from '../office/scores/ScoresPage'
+import { SetupPage as ScoringPage } from '../office/scores/SetupPage'
 import { CashPage } from '../office/reception/CashPage'
 import { NewPage, RecordPage } from './record/RecordPage'
 import { ReportsPage } from '../office/reports/ReportsPage'
@@ -89,6 +91,10 @@ const routes = [
 
   route('kpi', '/kpi', () => <KpiPage />),
   route('figure', '/figures/:id', ({ id }) => <FigurePage key={id} id={id} />),
+  route('scores', '/scores/setup', () => <ScoringPage />),
+  route('scores', '/scores/:period?/:officer?/:show?', ({ period, officer, show }) => (
+    <ScoresPage period={period} officer={officer} show={show} />
+  )),
   route('directives', '/directives', () => <DirectivesPage />),
   route('reports', '/reports/:id?', ({ id }) => <ReportsPage id={id} />),
 

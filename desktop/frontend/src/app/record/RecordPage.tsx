@@ -14,6 +14,9 @@ import { hasProvince } from '../../base/api/hasProvince'
 import { NewDocumentPage } from '../../office/outgoing/NewDocumentPage'
 import { OutgoingPage } from '../../office/outgoing/OutgoingPage'
 import { outgoing } from '../../office/outgoing/proposals'
+import { incoming } from '../../office/numbering/doubts'
+import { DropInvitation, useDroppedFiles } from '../../office/reading/dropped'
+import { ReadingPage } from '../../office/reading/ReadingPage'
 import { ReceptionPage } from '../../office/reception/ReceptionPage'
 import { receives } from '../../office/reception/state'
 import { shownCode } from '../../base/schema/fields'
@@ -55,6 +58,7 @@ export function NewPage({ schema, collection }: CollectionProps) {
   }
   const [whole, setWhole] = useState<Values | null>(null)
   const holding = useWhatHolds(collection)
+  const dropped = useDroppedFiles(collection.id)
   // These registers have a page of their own, so the address says when a reload or a draft needs the whole form.
   const hasOwnPage = receives(collection) || collection.id === outgoing
   const begun = prefill !== null || whole !== null
@@ -66,10 +70,13 @@ export function NewPage({ schema, collection }: CollectionProps) {
     return <ReceptionPage collection={collection} openWhole={setWhole} />
   if (!begun && !asksForWhole && collection.id === outgoing)
     return <NewDocumentPage schema={schema} collection={collection} />
+  if (dropped.files.length > 0)
+    return <ReadingPage schema={schema} collection={collection} {...dropped} onSaved={saved} />
   if (holding === null) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
       {collection.retired === true && <Note tone="wait">{t('definitions.retiredNote')}</Note>}
+      {collection.id === incoming && <DropInvitation add={dropped.add} />}
       <RecordForm
         schema={schema}
         collection={collection}
@@ -152,7 +159,7 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
     <Frame
       key="view" // so that its title takes the focus after loading, and after an edit
       collection={collection}
-      title={record.data.title}
+      title={record.data.title || label(collection.label)}
       about={aboutOf(collection, record.data)}
       action={
         <>

@@ -11,6 +11,11 @@ import { HouseholdPanel, showsHousehold } from '../../people/households/Househol
 import { textOf } from '../../office/dossier/dossier'
 import { SourceLine } from '../../people/households/SourceLine'
 import { useWords } from '../../base/i18n'
+import { incoming } from '../../office/numbering/doubts'
+import { SearchableText } from '../../office/reading/SearchableText'
+import { OriginNote } from '../../office/dispatch/Arrivals'
+import { ProvinceCard } from '../../office/dispatch/ProvinceCard'
+import { provinceDocuments } from '../../office/dispatch/queries'
 import { NumberNote } from '../../office/numbering/Notes'
 import { DossierAnswers } from '../../office/reception/DossierAnswers'
 import { RestrictedNote } from '../../personal/restricted/RestrictedNote'
@@ -73,6 +78,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           record.moves?.some(({ id }) => id === petitions.move) === true && (
             <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />
           )}
+        {!deleted && collection.id === incoming && <OriginNote id={record.id} />}
+        {collection.id === provinceDocuments && <ProvinceCard record={record} />}
         {!deleted && collection.consecutive !== undefined && (
           <NumberNote collection={collection} record={record} readOnly={readOnly || locked} />
         )}
@@ -80,6 +87,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         <SourceLine collection={collection.id} hamlet={textOf(record, 'Thon')} />
         {!deleted && !locked && <Related schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
+        {!deleted && !readOnly && collection.id === incoming && <SearchableText record={record} />}
         {sections.map((section, i) => (
           <section
             key={i}
@@ -118,7 +126,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         )}
         {!deleted && <SlipsCard record={record} />}
         {!deleted && <WordingButton schema={schema} collection={collection} record={record} />}
-        <Ticks record={record} />
+        {collection.id !== provinceDocuments && <Ticks record={record} />}
         <Flags flags={flagsAt(undefined)} />
         <About record={record} />
       </aside>

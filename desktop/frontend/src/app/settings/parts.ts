@@ -93,7 +93,7 @@ export const groups = {
     ['calendar', 'hours'],
   ],
   work: [
-    ['own_procedures', 'terms', 'pension_rules', 'suggestions', 'import_words', '*'],
+    ['own_procedures', 'terms', 'pension_rules', 'score_rules', 'suggestions', 'import_words', '*'],
     ['copy_fees', 'attestation_fees', 'attestation_wordings'],
     ['numbering', 'templates', 'slip_forms'],
   ],

@@ -19,6 +19,7 @@ import { residentCalls } from './residents'
 import { programCalls } from './programs'
 import { handbackCalls } from './handback'
 import { mergerCalls } from './mergers'
+import { scoreCalls } from './scores'
 import { openDataCalls } from './opendata'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
 import { reportCalls } from './reports'
@@ -30,6 +31,7 @@ import { safetyCalls } from './safety'
 import { sheetCalls } from './sheets'
 import { signInCalls, stepCalls } from './signin'
 import { atSetup, wizardCalls } from './wizard'
+import { readingCalls } from './reading'
 import { suggestionCalls } from './suggestions'
 import type {
   Comparison,
@@ -59,7 +61,9 @@ import type {
 } from './types'
 import { submissionCalls } from './submissions'
 import { blockingCalls } from './blocking'
+import { dispatchCalls } from './dispatch'
 import { numberingCalls } from './numbering'
+import { signatureCalls } from './signatures'
 import { restrictedCalls } from './restricted'
 import { diagnosisCalls } from './diagnosis'
 import { firewallCalls } from './firewall'
@@ -110,6 +114,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
   const knock: Run = <T>(call: Promise<Answer>) => settle<T>(call, () => undefined)
   return {
     /** Whether no office has been founded on this machine yet. */
+    isDemo: async () => (await knock(anonymous.GET('/api/v0/setup'))).demo === true,
     setupNeeded: async () => (await knock(anonymous.GET('/api/v0/setup'))).needed,
     communes: (secret: string, q: string, signal?: AbortSignal) =>
       knock(
@@ -192,6 +197,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...handbackCalls(client, run),
     ...batchCalls(client, run),
     ...mergerCalls(client, run),
+    ...scoreCalls(client, run),
     ...duplicateCalls(client, run),
     ...openDataCalls(client, run),
     ...wordCalls(client, run),
@@ -208,6 +214,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...residentCalls(client, run),
     ...restrictedCalls(client, run),
     ...numberingCalls(client, run),
+    ...signatureCalls(client, run),
+    ...dispatchCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run(client.GET('/api/v0/province/offices')),
@@ -298,6 +306,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     procedures: (q: string, signal?: AbortSignal) =>
       run(client.POST('/api/v0/procedures/search', { body: { q }, ...until(signal) })),
     ...suggestionCalls(client, run),
+    ...readingCalls(client, run),
     accents: (text: string, name: boolean) => run(client.POST('/api/v0/suggestions/accents', { body: { text, name } })),
     procedure: (code: string) => run(client.GET('/api/v0/procedures/{code}', at({ code }))),
     due: (body: { procedure: string; received_ms: number; term?: number }) => run(client.POST('/api/v0/due', { body })),

@@ -292,6 +292,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/certificates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The certificates that confirm the signers of PDF files.
+         * @description Needs the right manage.
+         */
+        get: operations["certificates"];
+        put?: never;
+        /**
+         * Trust the certificates in a file. A province's go to all its communes.
+         * @description Needs the right manage.
+         */
+        post: operations["add-certificates"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/certificates/{fingerprint}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Stop trusting a certificate. A province's is withdrawn from all its communes.
+         * @description Needs the right manage.
+         */
+        delete: operations["remove-certificate"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/changes": {
         parameters: {
             query?: never;
@@ -539,6 +583,26 @@ export interface paths {
          * @description Needs the right write.
          */
         delete: operations["detach"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/files/{hash}/signatures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Check the digital signatures of a record's PDF file. Revocation and time stamps aren't checked.
+         * @description Needs the right read.
+         */
+        get: operations["file-signatures"];
+        put?: never;
+        post?: never;
+        delete?: never;
         options?: never;
         head?: never;
         patch?: never;
@@ -1250,6 +1314,70 @@ export interface paths {
          * @description Needs the right write.
          */
         patch: operations["step-directive"];
+        trace?: never;
+    };
+    "/api/v0/dispatch/incoming": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The documents from other offices that wait to be registered.
+         * @description Needs the right read.
+         */
+        get: operations["dispatch-arrivals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/dispatch/incoming/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Which office has sent an incoming document.
+         * @description Needs the right read.
+         */
+        get: operations["dispatch-origin"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/dispatch/outgoing/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where an outgoing document was sent, and what has become of it there.
+         * @description Needs the right read.
+         */
+        get: operations["dispatch-status"];
+        put?: never;
+        /**
+         * Send an issued document to other communes of the province, or as a reply to the province.
+         * @description Needs the right write.
+         */
+        post: operations["dispatch"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/api/v0/drafts": {
@@ -3657,6 +3785,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/documents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Put a document into the incoming registers of communes. Repeating it reaches only those that lack it.
+         * @description Needs the right write.
+         */
+        post: operations["send-province-document"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/documents/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What has become of a province's document at each commune, with their replies.
+         * @description Needs the right read.
+         */
+        get: operations["province-document-status"];
+        put?: never;
+        post?: never;
+        /**
+         * Tell the communes that a province's document is withdrawn. Their records stay.
+         * @description Needs the right write.
+         */
+        delete: operations["withdraw-province-document"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/documents/{id}/erasure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Erase the subject and files of a province's document for good, and tell the communes.
+         * @description Needs the right manage.
+         */
+        post: operations["erase-province-document"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/handed-back": {
         parameters: {
             query?: never;
@@ -4150,6 +4342,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/scores/{period}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Each commune's confirmed sheets and yearly grades, without names.
+         * @description Needs the right figures.
+         */
+        get: operations["score-counts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/scoring/catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a catalogue of products to all communes.
+         * @description Needs the right manage.
+         */
+        post: operations["send-score-catalogue"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/sites": {
         parameters: {
             query?: never;
@@ -4252,6 +4484,90 @@ export interface paths {
          * @description Needs the right manage.
          */
         patch: operations["change-web-settings"];
+        trace?: never;
+    };
+    "/api/v0/reading/documents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Some incoming documents whose files wait to be read for searching.
+         * @description Needs the right write.
+         */
+        get: operations["unread-documents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reading/documents/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The PDFs of an incoming document that can't be searched yet.
+         * @description Needs the right read.
+         */
+        get: operations["unread-files"];
+        /**
+         * Make an incoming document searchable by the text of one of its files.
+         * @description Needs the right write.
+         */
+        put: operations["keep-document-text"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reading/files/{hash}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The incoming document that was read from a file, if there is one.
+         * @description Needs the right read.
+         */
+        get: operations["registered-file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reading/words": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The words of a scanned page, with their places. Nothing is saved.
+         * @description Needs the right write.
+         */
+        post: operations["recognise-words"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
         trace?: never;
     };
     "/api/v0/recovery": {
@@ -4715,6 +5031,130 @@ export interface paths {
         get: operations["schema"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scores/{period}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The work and scores of the officers whose sheets the caller may see.
+         * @description Needs the right read.
+         */
+        get: operations["score-table"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scores/{period}/{officer}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * An officer's month or year.
+         * @description Needs the right read.
+         */
+        get: operations["score-sheet"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scores/{period}/{officer}/form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A month as form 01, or a year as form 02, in a Word file. It counts as an export.
+         * @description Needs the right read.
+         */
+        post: operations["score-form"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scores/{period}/{officer}/steps": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take a step with a sheet.
+         * @description Needs the right write.
+         */
+        post: operations["score-step"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scoring": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The newest catalogue, who is scored, and which product each kind of work counts as.
+         * @description Needs the right manage.
+         */
+        get: operations["score-setup"];
+        /**
+         * Confirm who is scored, and the products.
+         * @description Needs the right manage.
+         */
+        put: operations["choose-scoring"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/scoring/catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import the office's catalogue of products from its workbook.
+         * @description Needs the right manage.
+         */
+        post: operations["import-score-catalogue"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5872,6 +6312,12 @@ export interface components {
             fields: components["schemas"]["Text"][];
             label: components["schemas"]["Text"];
         };
+        CertificateUpload: {
+            /** @description One certificate in DER, or several in PEM. */
+            content: string;
+            /** @description Only describe them, so that their fingerprints can be compared. */
+            preview?: boolean;
+        };
         CertifyOrder: {
             /** @description Certifies all who wait. Without an admission key, it opens the province's key for an hour. Absent: only sticks are read. */
             passphrase?: string;
@@ -6257,7 +6703,7 @@ export interface components {
             next: number;
         };
         Coverage: {
-            /** @description Every device that writes, and wasn't cut off, is connected now. */
+            /** @description Every device that may write is connected; no rollback is open. */
             complete: boolean;
             devices: components["schemas"]["CoveredDevice"][];
         };
@@ -6560,6 +7006,57 @@ export interface components {
             register: components["schemas"]["Text"];
             /** @description Fields left out, which may be about other people. */
             withheld: components["schemas"]["Text"][];
+        };
+        DispatchAddressee: {
+            code: string;
+            name: string;
+            /** @description In the addressee's incoming register. */
+            number?: string;
+            /** @description Why it was returned. */
+            reason?: string;
+            replies: components["schemas"]["DispatchRecord"][];
+            /** @enum {string} */
+            state: "queued" | "unjoined" | "arrived" | "registered" | "returned" | "refused" | "unsent";
+        };
+        DispatchArrivals: {
+            /** @description The five that have waited longest. */
+            first: components["schemas"]["DispatchRecord"][];
+            /** Format: int64 */
+            total: number;
+        };
+        DispatchFile: {
+            content: string;
+            name: string;
+        };
+        DispatchOffice: {
+            code: string;
+            name: string;
+        };
+        DispatchOrigin: {
+            /** @description The outgoing document that it replies to. */
+            answers?: components["schemas"]["DispatchRecord"];
+            /** @description By the sender. */
+            recalls: ("erased" | "restricted" | "withdrawn")[];
+            sender?: components["schemas"]["DispatchOffice"];
+        };
+        DispatchRecord: {
+            collection: string;
+            id: string;
+            number: string;
+            subject: string;
+        };
+        DispatchRequest: {
+            /** @description The hashes of at least one of its files. */
+            files: string[];
+            /** @description Codes of communes, or the province's. */
+            to: string[];
+        };
+        DispatchStatus: {
+            addressees: components["schemas"]["DispatchAddressee"][];
+            /** @description The code of the office whose document it answers. */
+            answers?: string;
+            /** @description Empty if it can't be sent from here. */
+            choices: components["schemas"]["DispatchOffice"][];
         };
         Distribution: {
             communes: components["schemas"]["CommuneShare"][];
@@ -9055,6 +9552,52 @@ export interface components {
             key: string;
             label: components["schemas"]["Text"];
         };
+        PDFCheck: {
+            /**
+             * Format: int64
+             * @description The notes, stamps and form fields among that.
+             */
+            added_annotations: number;
+            /**
+             * Format: int64
+             * @description What follows the last valid signature, and is signed by nobody.
+             */
+            added_bytes: number;
+            /** @description In the order in which they were made. */
+            signatures: components["schemas"]["PDFSignature"][];
+            /** @enum {string} */
+            unread?: "broken" | "encrypted" | "too_large" | "complex";
+        };
+        PDFSignature: {
+            /** @description The signer's organisation and its units. */
+            body: string;
+            /** @description The certificate's term has ended by now. */
+            expired?: boolean;
+            /** @description Of the signer's certificate. */
+            issuer: string;
+            /** @description Pages or notes have changed since, or can't be compared. */
+            pages_differ?: boolean;
+            /**
+             * Format: int64
+             * @description The length that the file had when it was signed; 0 if unknown.
+             */
+            signed_bytes: number;
+            /**
+             * Format: int64
+             * @description As the signer claims. Time stamps aren't checked.
+             */
+            signed_ms?: number;
+            signer: string;
+            /** @enum {string} */
+            state: "valid" | "changed" | "damaged" | "unsupported";
+            /**
+             * @description Revocation isn't checked.
+             * @enum {string}
+             */
+            trust: "confirmed" | "unconfirmed" | "out_of_term";
+            /** @description It uses SHA-1, or an RSA key of fewer than 2048 bits. */
+            weak?: boolean;
+        };
         Pack: {
             id: string;
             label: components["schemas"]["Label"];
@@ -9302,12 +9845,27 @@ export interface components {
             label: components["schemas"]["Text"];
             measure?: string;
         };
+        PictureInputBody: {
+            /** @description A JPEG or PNG file of at most 12 MB and 13 megapixels. */
+            picture: string;
+        };
         Piece: {
             data?: string;
             /** Format: int64 */
             done?: number;
             /** Format: int64 */
             total?: number;
+        };
+        PlacedWord: {
+            /** Format: double */
+            bottom: number;
+            /** Format: double */
+            left: number;
+            /** Format: double */
+            right: number;
+            text: string;
+            /** Format: double */
+            top: number;
         };
         PlannedRecord: {
             /**
@@ -9704,6 +10262,27 @@ export interface components {
              * @description Files on the sticks that are plugged in, by which offices ask to join.
              */
             requests: number;
+        };
+        ProvinceDocument: {
+            /** @description Absent: all that have joined. */
+            communes?: string[] | null;
+            /** @description Such as 2026-11-23. */
+            date: string;
+            /** @description At most 24 MiB together. */
+            files: components["schemas"]["DispatchFile"][];
+            issuer: string;
+            kind?: string;
+            number: string;
+            subject: string;
+        };
+        ProvinceDocumentSent: {
+            id: string;
+        };
+        ProvinceErasure: {
+            /** @description Of the administrator who is signed in. */
+            password: string;
+            /** @description For the audit log; no personal data. */
+            reason: string;
         };
         ProvinceFounding: {
             /** @description The first administrator. */
@@ -10381,6 +10960,10 @@ export interface components {
             /** Format: int64 */
             version: number;
         };
+        RegisteredFile: {
+            /** @description Empty if there is none. */
+            id: string;
+        };
         Reminder: {
             /** Format: int64 */
             due_ms: number | null;
@@ -11025,6 +11608,9 @@ export interface components {
             witnessed: boolean;
             wrote: components["schemas"]["Wrote"][];
         };
+        ScannedWords: {
+            words: components["schemas"]["PlacedWord"][];
+        };
         Schema: {
             code_lists: {
                 [key: string]: components["schemas"]["CodeList"];
@@ -11049,6 +11635,334 @@ export interface components {
             rights: ("read" | "write" | "figures")[];
             /** @description Rights that it lacks. */
             withheld?: ("delete" | "deleted" | "fee")[];
+        };
+        Score: {
+            /**
+             * Format: double
+             * @description The weight against which the shares are measured.
+             */
+            assigned: number;
+            /**
+             * Format: double
+             * @description The weight of finished work beyond that.
+             */
+            extra: number;
+            /** Format: double */
+            general: number;
+            /** Format: double */
+            quality: number;
+            /**
+             * Format: double
+             * @description In percent.
+             */
+            quantity: number;
+            /**
+             * Format: double
+             * @description The points for results; null in a month without work.
+             */
+            result: number | null;
+            /** Format: double */
+            timeliness: number;
+            /** Format: double */
+            total: number | null;
+        };
+        ScoreAssessment: {
+            /** @description The head's; of a year, what she proposes. */
+            comment?: string;
+            /** @description Of a month, by criterion. */
+            general?: number[];
+            /**
+             * @description Of a year.
+             * @enum {string}
+             */
+            grade?: "excellent" | "good" | "complete" | "failed";
+            /** @description Of a head's month: d, đ and e. */
+            met?: boolean[];
+            strengths?: string;
+            weaknesses?: string;
+        };
+        ScoreCatalogue: {
+            basis: string;
+            /** @description Empty if there is no catalogue. */
+            from: string;
+            products: components["schemas"]["ScoreProduct"][];
+            province: boolean;
+        };
+        ScoreCatalogueFile: {
+            /** @description The number, date and issuer of the decision. */
+            basis: string;
+            /** @description The workbook. */
+            content: string;
+            /** @description Its first day. It replaces a catalogue with the same one. */
+            from: string;
+        };
+        ScoreChoice: {
+            /** @description Empty until it is confirmed. */
+            chosen: string;
+            key: string;
+            label: components["schemas"]["Text"];
+            proposed: string;
+        };
+        ScoreChoices: {
+            choices: {
+                [key: string]: string;
+            };
+        };
+        ScoreCount: {
+            commune: string;
+            /** Format: int64 */
+            confirmed: number;
+            /** @description Of a year, by grade. */
+            grades: {
+                [key: string]: number;
+            };
+            name: string;
+            /**
+             * Format: int64
+             * @description Those that wait for a confirmation.
+             */
+            submitted: number;
+        };
+        ScoreCounts: {
+            /** @description Those from which a step has arrived. */
+            communes: components["schemas"]["ScoreCount"][];
+        };
+        ScoreCriterion: {
+            code: string;
+            label: components["schemas"]["Text"];
+            /** Format: double */
+            max: number;
+        };
+        ScoreEvent: {
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            /** @enum {string} */
+            kind: "state" | "retract" | "submit" | "mark" | "split" | "confirm" | "reopen" | "object";
+            line?: string;
+            reason?: string;
+        };
+        ScoreForm: {
+            content: string;
+            /** @description A name for the file. It has no personal data. */
+            name: string;
+        };
+        ScoreLine: {
+            /** @description Her task that was made from it counts instead. */
+            as_task?: boolean;
+            collection?: string;
+            /** @description It is part of the score. */
+            counts: boolean;
+            /** Format: int64 */
+            delays?: number;
+            delays_excused?: boolean;
+            /**
+             * Format: int64
+             * @description How often it had a major error.
+             */
+            errors?: number;
+            /** @description They had an outside cause. */
+            errors_excused?: boolean;
+            extra?: boolean;
+            key: string;
+            /** @description Absent for a statement, and if its record has left the month. */
+            kind?: components["schemas"]["Text"];
+            /** @description It doesn't count for this officer. */
+            omitted?: boolean;
+            /** @enum {string} */
+            outcome: "finished" | "overdue" | "given_back" | "running" | "handed_over" | "dropped";
+            /**
+             * Format: int64
+             * @description Her part of the work.
+             */
+            percent: number;
+            /** @description Absent: it has no weight, and isn't scored. */
+            product?: string;
+            /** @description She got it in this month. */
+            received?: boolean;
+            /** @description Absent if the caller may not see it. */
+            record?: string;
+            /** @description Scored fields that she set herself. */
+            self_set?: components["schemas"]["Text"][];
+            /** @description It is her own statement. */
+            stated?: boolean;
+            /** @description The record's number, or the statement. */
+            title?: string;
+            /** Format: double */
+            weight: number;
+        };
+        ScoreMachine: {
+            /**
+             * Format: int64
+             * @description 0: never.
+             */
+            heard_ms: number;
+            name: string;
+        };
+        ScoreMark: {
+            delays_excused?: boolean;
+            /**
+             * Format: int64
+             * @description How often it had a major error.
+             */
+            errors?: number;
+            /** @description They had an outside cause. */
+            errors_excused?: boolean;
+            /** @description It doesn't count for this officer. */
+            omitted?: boolean;
+        };
+        ScoreProduct: {
+            code: string;
+            /**
+             * Format: double
+             * @description How many standard products one of it counts as.
+             */
+            factor: number;
+            name: string;
+        };
+        ScoreRequest: {
+            /** @description For submit and confirm. */
+            assessment?: components["schemas"]["ScoreAssessment"];
+            /** @enum {string} */
+            kind: "state" | "retract" | "submit" | "mark" | "split" | "confirm" | "reopen" | "object";
+            /** @description For retract, mark and split: its key. */
+            line?: string;
+            mark?: components["schemas"]["ScoreMark"];
+            /**
+             * Format: int64
+             * @description For split; 0 undoes it.
+             */
+            percent?: number;
+            /** @description Or the text of an objection. */
+            reason?: string;
+            statement?: components["schemas"]["ScoreStatement"];
+            /** @description For split: who gets a part in this month. */
+            to?: string;
+            /** @description For confirm: the sheet's, as seen. */
+            version?: string;
+        };
+        ScoreRow: {
+            department: string;
+            /** Format: int64 */
+            finished: number;
+            /** @enum {string} */
+            grade?: "excellent" | "good" | "complete" | "failed";
+            /**
+             * Format: int64
+             * @description Work of the month, finished or not, whose deadline passed while she had it.
+             */
+            late: number;
+            /** @description Its scores are encrypted, and this machine can't read them. */
+            locked?: boolean;
+            /** @description Of a year: the confirmed totals, or null. */
+            months?: (number | null)[];
+            name: string;
+            /** @description She has objected since it was confirmed. */
+            objected?: boolean;
+            /** @description Her sign-in name. */
+            officer: string;
+            /**
+             * Format: int64
+             * @description At the month's end.
+             */
+            open: number;
+            /** @description It is confirmed, and the records have changed since. */
+            outdated?: boolean;
+            post: string;
+            quarters?: (number | null)[];
+            /** Format: int64 */
+            received: number;
+            /** @description Absent if she isn't scored. A year has only its total. */
+            score?: components["schemas"]["Score"];
+            /** @enum {string} */
+            scored_as: "none" | "officer" | "head" | "head_outside";
+            /** @enum {string} */
+            status: "open" | "submitted" | "confirmed";
+        };
+        ScoreSetup: {
+            /** @description The newest. */
+            catalogue: components["schemas"]["ScoreCatalogue"];
+            /** @description none, officer, head or head_outside. */
+            officers: components["schemas"]["ScoreChoice"][];
+            /** @description A product's code, or none. */
+            ties: components["schemas"]["ScoreChoice"][];
+        };
+        ScoreSheet: {
+            /** @description Of the formula. */
+            basis: string;
+            /** @description Its basis; empty if the month has none. */
+            catalogue: string;
+            criteria: components["schemas"]["ScoreCriterion"][];
+            /** @description What was confirmed. */
+            decided?: components["schemas"]["ScoreAssessment"];
+            department: string;
+            events: components["schemas"]["ScoreEvent"][];
+            /**
+             * Format: double
+             * @description The percentage that a delay or a major error takes.
+             */
+            fault: number;
+            /** Format: int64 */
+            finished: number;
+            /** @enum {string} */
+            grade?: "excellent" | "good" | "complete" | "failed";
+            /**
+             * Format: int64
+             * @description Work of the month, finished or not, whose deadline passed while she had it.
+             */
+            late: number;
+            /** @description Lines that differ from the confirmed, as of now. */
+            later: components["schemas"]["ScoreLine"][];
+            lines: components["schemas"]["ScoreLine"][];
+            /** @description Its scores are encrypted, and this machine can't read them. */
+            locked?: boolean;
+            /** @description The kinds of step that the caller may take now. */
+            may: string[];
+            /** @description Of a year: the confirmed totals, or null. */
+            months?: (number | null)[];
+            name: string;
+            /** @description She has objected since it was confirmed. */
+            objected?: boolean;
+            /** @description Her sign-in name. */
+            officer: string;
+            /**
+             * Format: int64
+             * @description At the month's end.
+             */
+            open: number;
+            /** @description It is confirmed, and the records have changed since. */
+            outdated?: boolean;
+            /** @description What she submitted last, or else full marks. */
+            own: components["schemas"]["ScoreAssessment"];
+            post: string;
+            products: components["schemas"]["ScoreProduct"][];
+            quarters?: (number | null)[];
+            /** Format: int64 */
+            received: number;
+            /** @description Absent if she isn't scored. A year has only its total. */
+            score?: components["schemas"]["Score"];
+            /** @enum {string} */
+            scored_as: "none" | "officer" | "head" | "head_outside";
+            /** @enum {string} */
+            status: "open" | "submitted" | "confirmed";
+            /** @description Machines whose records may be missing. */
+            unheard: components["schemas"]["ScoreMachine"][];
+            /** @description It changes with the sheet's steps and numbers. */
+            version: string;
+        };
+        ScoreStatement: {
+            late?: boolean;
+            product: string;
+            /** Format: int64 */
+            quantity: number;
+            text: string;
+            undone?: boolean;
+            unplanned?: boolean;
+        };
+        ScoreTable: {
+            /** @description Its basis; empty if the period has none. */
+            catalogue: string;
+            rows: components["schemas"]["ScoreRow"][];
         };
         SearchBody: {
             /** @description At a province: only the records of the commune with this code. */
@@ -11168,6 +12082,8 @@ export interface components {
         Setup: {
             /** @description The machine has joined an office, and its records are coming. */
             arriving?: components["schemas"]["Arriving"];
+            /** @description The node is a demo's, so its page follows the browser's language. */
+            demo?: boolean;
             /** @description The machine is protected, and waits for /unlock. */
             locked?: boolean;
             /** @description Whose page this is: it may be seen from another machine. */
@@ -11822,6 +12738,12 @@ export interface components {
             en: string;
             vi: string;
         };
+        TextInputBody: {
+            /** @description SHA-256 of one of its files. Empty only removes stale words. */
+            file: string;
+            /** @description All of the file's text. If it is absent, the file is read later. */
+            text?: string;
+        };
         Tie: {
             /** @description A person has seen it. Nothing else fills a cell. */
             confirmed?: boolean;
@@ -11948,6 +12870,24 @@ export interface components {
             collections: components["schemas"]["TokenCollection"][];
             tokens: components["schemas"]["Token"][];
         };
+        TrustedCertificate: {
+            /**
+             * Format: int64
+             * @description At a province: how many communes have it.
+             */
+            arrived: number;
+            /** @description SHA-256, in hexadecimal capitals. */
+            fingerprint: string;
+            issuer: string;
+            name: string;
+            /** @description It was added here, and can be removed here. Otherwise it is the province's. */
+            own: boolean;
+            /** Format: int64 */
+            until_ms: number;
+        };
+        TrustedCertificates: {
+            items: components["schemas"]["TrustedCertificate"][];
+        };
         TryRuleInputBody: {
             example?: components["schemas"]["RuleExample"];
             rule: components["schemas"]["RuleDraft"];
@@ -11959,6 +12899,15 @@ export interface components {
             officer?: string;
             /** @description An officer's password, or */
             password?: string;
+        };
+        UnreadDocuments: {
+            ids: string[];
+        };
+        UnreadFiles: {
+            /** @description The hashes of the PDFs on this machine that are yet to be read. */
+            files: string[];
+            /** @description It has words of a file that was taken off. Saving any text removes them. */
+            stale: boolean;
         };
         UnreadNotice: {
             /** Format: int64 */
@@ -12756,6 +13705,99 @@ export interface operations {
             };
         };
     };
+    certificates: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrustedCertificates"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "add-certificates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CertificateUpload"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrustedCertificates"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "remove-certificate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                fingerprint: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TrustedCertificates"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     changes: {
         parameters: {
             query?: {
@@ -13298,6 +14340,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Record"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "file-signatures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+                hash: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PDFCheck"];
                 };
             };
             /** @description A problem */
@@ -14553,6 +15628,132 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DirectivesDirective"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "dispatch-arrivals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchArrivals"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "dispatch-origin": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchOrigin"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "dispatch-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    dispatch: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DispatchRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchStatus"];
                 };
             };
             /** @description A problem */
@@ -19255,6 +20456,136 @@ export interface operations {
             };
         };
     };
+    "send-province-document": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProvinceDocument"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProvinceDocumentSent"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "province-document-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-province-document": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "erase-province-document": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProvinceErasure"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DispatchStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "handed-back": {
         parameters: {
             query?: never;
@@ -20137,6 +21468,71 @@ export interface operations {
             };
         };
     };
+    "score-counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A month as 2026-11, or a year as 2026. */
+                period: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreCounts"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "send-score-catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreCatalogueFile"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreCatalogue"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "import-sites": {
         parameters: {
             query?: never;
@@ -20316,6 +21712,166 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WebSettings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "unread-documents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnreadDocuments"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "unread-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnreadFiles"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "keep-document-text": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TextInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnreadFiles"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "registered-file": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description SHA-256 of the file. */
+                hash: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisteredFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "recognise-words": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PictureInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScannedWords"];
                 };
             };
             /** @description A problem */
@@ -21161,6 +22717,239 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Schema"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "score-table": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A month as 2026-11, or a year as 2026. */
+                period: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreTable"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "score-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A month as 2026-11, or a year as 2026. */
+                period: string;
+                /** @description Her sign-in name. */
+                officer: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreSheet"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "score-form": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A month as 2026-11, or a year as 2026. */
+                period: string;
+                /** @description Her sign-in name. */
+                officer: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreForm"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "score-step": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description A month as 2026-11, or a year as 2026. */
+                period: string;
+                /** @description Her sign-in name. */
+                officer: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreSheet"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "score-setup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreSetup"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "choose-scoring": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreChoices"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreSetup"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "import-score-catalogue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ScoreCatalogueFile"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoreSetup"];
                 };
             };
             /** @description A problem */

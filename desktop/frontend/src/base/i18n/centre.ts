@@ -79,9 +79,9 @@ export const centreEn: typeof centreVi = {
   sent: 'Records released: {{n}}.',
   stayed: 'Changed meanwhile and not sent: {{n}}. Look at them again.',
   cover: {
-    all: 'Provinces that have sent figures: {{provinces}}, covering {{n}} of {{all}} communes; the oldest are as of {{at}}.',
+    all: 'Provinces that have sent figures: {{provinces}}, covering {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}; the oldest are as of {{at}}.',
     none: 'No province has sent figures yet.',
-    one: '{{n}} of {{all}} communes, as of {{at}}',
+    one: '{{n}} of {{all}} {{all, plural(one: commune; other: communes)}}, as of {{at}}',
     nothing: 'no figures yet',
     silent: 'the province is out of touch',
     silentOnes: 'Out of touch: {{names}}',

@@ -120,7 +120,8 @@ export const communeListsEn: typeof communeListsVi = {
     nobody: 'The list has nobody.',
   },
   nextSteps: {
-    title: 'Roll-out: {{done}} of {{all}} communes are done',
+    title:
+      'Roll-out: {{done}} of {{all}} {{all, plural(one: commune; other: communes)}} {{done, plural(one: is; other: are)}} done',
     list: 'What is left to set up in the communes',
     what: 'Next step',
     machines: 'Machines',

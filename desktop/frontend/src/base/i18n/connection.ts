@@ -89,7 +89,7 @@ export const connectionEn: typeof connectionVi = {
     useName: 'A DNS name is better than an IP address: moving the server then takes one change in DNS.',
     unset: 'Nobody has set this address yet. Check that it can be reached from outside.',
     since:
-      'Announced at {{at}}: {{learned}} of {{all}} communes have learned it, and {{reached}} have connected to it.',
+      'Announced at {{at}}: {{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: has; other: have)}} learned it, and {{reached}} have connected to it.',
     behind:
       'Keep the old address until all communes have learned the new one. If it is gone, send them a USB drive as usual, or ask them to enter the new address under Settings › Join the province.',
     communes: 'Which communes have learned the address',

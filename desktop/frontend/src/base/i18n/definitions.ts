@@ -89,7 +89,8 @@ export const definitionsEn: typeof definitionsVi = {
   changed: 'has unsent changes',
   changedNote: "This register has unsent changes. The communes don't see them yet.",
   neverSent: "A draft. The communes don't see it yet.",
-  standing: 'Version {{version}} · used by {{current}} of the {{all}} communes that have joined',
+  standing:
+    'Version {{version}} · used by {{current}} of the {{all}} joined {{all, plural(one: commune; other: communes)}}',
   open: 'Open the register',
   edit: 'Edit',
   whoHas: 'Who has which version',

@@ -199,7 +199,7 @@ export const editorEn: typeof editorVi = {
     sent: 'Version {{version}}, sent',
   },
   kept: 'your changes are kept on this machine',
-  from: 'From “{{name}}”: {{rows}} rows, {{fields}} columns',
+  from: 'From “{{name}}”: {{rows}} {{rows, plural(one: row; other: rows)}}, {{fields}} {{fields, plural(one: column; other: columns)}}',
   droppedColumns: 'left out: {{names}}',
   skippedRows_one: '{{count}} total or subheading skipped',
   skippedRows_other: '{{count}} totals or subheadings skipped',

@@ -8,16 +8,19 @@ import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
 import { replaceEn } from './replace'
 import { privacyEn } from './privacy'
+import { dispatchEn } from './dispatch'
 import { numberingEn, outgoingEn } from './outgoing'
 import { restrictedEn } from './restricted'
 import { definitionsEn } from './definitions'
 import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { communeListsEn } from './communeLists'
+import { tourEn } from './tour'
 import { handbackEn } from './handback'
 import { batchEn } from './batch'
 import { draftsEn } from './drafts'
 import { mergersEn } from './mergers'
+import { scoresEn } from './scores'
 import { openDataEn, postersEn } from './opendata'
 import { rollbackEn } from './rollback'
 import { officeSheetEn } from './officeSheet'
@@ -27,12 +30,14 @@ import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { wordEn } from './word'
 import { filesEn } from './files'
+import { signaturesEn } from './signatures'
 import { hamletsEn } from './hamlets'
 import { pickerEn } from './picker'
 import { asksEn } from './asks'
 import { roadmapEn } from './roadmap'
 import { rulesEn } from './rules'
 import { inboxEn } from './inbox'
+import { readingEn } from './reading'
 import { receptionEn } from './reception'
 import { membersEn } from './members'
 import { menuEn } from './menu'
@@ -67,7 +72,7 @@ export const en: typeof vi = {
     unfold: 'More',
     kpi: 'Overview',
     other: 'Other registers',
-    help: 'Help and shortcuts',
+    help: 'Manual',
     language: 'Language',
     close: 'Close',
     notFound: 'There is no such page',
@@ -421,10 +426,12 @@ export const en: typeof vi = {
   ...replaceEn,
   update: updateEn,
   editor: editorEn,
+  tour: tourEn,
   handback: handbackEn,
   batch: batchEn,
   drafts: draftsEn,
   mergers: mergersEn,
+  scores: scoresEn,
   ...communeListsEn,
   duplicates: duplicatesEn,
   openData: openDataEn,
@@ -438,6 +445,7 @@ export const en: typeof vi = {
   restricted: restrictedEn,
   outgoing: outgoingEn,
   numbering: numberingEn,
+  dispatch: dispatchEn,
   daily: dailyEn,
   limits: limitsEn,
   ...membersEn,
@@ -451,6 +459,8 @@ export const en: typeof vi = {
   firstSteps: firstStepsEn,
   reception: receptionEn,
   files: filesEn,
+  signatures: signaturesEn,
+  reading: readingEn,
   word: wordEn,
   reports: reportsEn,
   hamlets: hamletsEn,
@@ -464,6 +474,10 @@ export const en: typeof vi = {
   submit: submitEn,
   help: {
     title: 'Shortcuts',
+    thisPage: 'About this page',
+    contents: 'Contents',
+    back: 'Back',
+    inSource: 'This comes with the source code, and isn’t in the program.',
     notTyping: 'Letter keys work only while you are not typing in a field.',
     search: 'go to the search field',
     new: 'add a new record',
@@ -482,7 +496,7 @@ export const en: typeof vi = {
     papers: 'tick all required papers at reception',
     capitals: 'give capitals to the name in a field',
     accents: 'add accents to the text in a field',
-    help: 'open this table',
+    help: 'open the manual',
     ticks: 'Delivery statuses',
   },
 }

@@ -17,15 +17,21 @@ declare module 'i18next' {
 
 const storageKey = 'vungxa.language'
 
-function rememberedLanguage(): Language {
-  return localStorage.getItem(storageKey) === 'en' ? 'en' : 'vi'
+export const chosenLanguage = () => languages.find((known) => known === localStorage.getItem(storageKey)) ?? null
+
+export const rememberLanguage = (language: Language) => localStorage.setItem(storageKey, language)
+
+/** Until somebody chooses, an office opens in Vietnamese, and a demo in English unless the browser prefers Vietnamese. */
+export async function firstLanguage(isDemo: () => Promise<boolean>): Promise<Language> {
+  const prefersVietnamese = navigator.languages.find((tag) => /^(vi|en)\b/.test(tag))?.startsWith('vi') === true
+  return chosenLanguage() ?? (!prefersVietnamese && (await isDemo()) ? 'en' : 'vi')
 }
 
 export function currentLanguage(): Language {
   return i18next.language === 'en' ? 'en' : 'vi'
 }
 
-export async function startI18n(language: Language = rememberedLanguage()): Promise<void> {
+export async function startI18n(language: Language = chosenLanguage() ?? 'vi'): Promise<void> {
   await i18next.use(initReactI18next).init({
     lng: language,
     resources: { vi: { translation: vi }, en: { translation: en } },
@@ -41,7 +47,7 @@ export async function startI18n(language: Language = rememberedLanguage()): Prom
 }
 
 export async function setLanguage(language: Language): Promise<void> {
-  localStorage.setItem(storageKey, language)
+  rememberLanguage(language)
   document.documentElement.lang = language
   await i18next.changeLanguage(language)
 }

@@ -70,7 +70,7 @@ export const openDataEn: typeof openDataVi = {
   previewTitle: 'This is exactly what will go out',
   size: '{{files}} files, {{size}} KB compressed.',
   coverage:
-    'Of {{communes}} communes: {{complete}} complete, {{partial}} with missing months, {{none}} without figures.',
+    'Of {{communes}} {{communes, plural(one: commune; other: communes)}}: {{complete}} complete, {{partial}} with missing months, {{none}} without figures.',
   file: 'File',
   moreLines: 'Further lines: {{n}}. Download the ZIP file to see them all.',
   irrevocable: "Once it is published, anybody can copy it. Withdrawing it doesn't take those copies back.",

@@ -10,7 +10,7 @@ export const pickerVi = {
 export const pickerEn: typeof pickerVi = {
   label: 'Send to',
   all: 'All communes ({{n}}), unless you choose some',
-  some: '{{n}} of {{of}} communes',
+  some: '{{n}} of {{of}} {{of, plural(one: commune; other: communes)}}',
   type: "Type a commune's name",
   nothing: 'No commune of that name has joined',
 }

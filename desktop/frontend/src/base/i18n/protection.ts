@@ -193,13 +193,14 @@ export const protectionEn: typeof protectionVi = {
   },
   province: {
     title: 'Protection in the communes',
-    count: '{{n}} of {{all}} communes have protected all their machines.',
+    count:
+      '{{n}} of {{all}} {{all, plural(one: commune; other: communes)}} {{n, plural(one: has; other: have)}} protected every machine.',
     required:
       'The province requires protection. An unprotected machine reminds everyone who signs in, but keeps working.',
     notRequired: 'The province doesn’t require protection of its communes.',
     require: 'Require protection of all communes',
     withdraw: 'Withdraw the requirement',
-    some: '{{n}} of {{all}} machines',
+    some: '{{n}} of {{all}} {{all, plural(one: machine; other: machines)}}',
     machine: 'protected',
     machineNot: 'not protected',
   },

@@ -59,8 +59,10 @@ export const publicSideEn: typeof publicSideVi = {
     fieldHint: 'Keep it short, and try it on a phone before you send it. If it is empty, slips have no look-up code.',
     keepOld: 'Slips that were handed out name {{address}}. Keep that working until their dossiers are finished.',
     open: 'Open the look-up page',
-    learned: '{{learned}} of {{all}} communes print this address',
-    ended: '{{learned}} of {{all}} communes have stopped printing look-up codes',
+    learned:
+      '{{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: prints; other: print)}} this address',
+    ended:
+      '{{learned}} of {{all}} {{all, plural(one: commune; other: communes)}} {{learned, plural(one: has; other: have)}} stopped printing look-up codes',
     behind: 'The others get it at their next contact, or by USB drive.',
     older: 'If it doesn’t confirm soon, its program needs an update.',
     communes: 'Communes and the look-up address',

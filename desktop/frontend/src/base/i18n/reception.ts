@@ -117,7 +117,7 @@ export const receptionEn = {
   laterSaveOnly: 'Later; only save',
   laterHint: 'What isn’t known can wait: the dossier will say what is still to be asked.',
   stillOpen: 'Still to be asked',
-  answer: 'Save the answers',
+  answer: 'Enter the answers',
   procedure: 'Procedure',
   held: 'received',
   otherPapers: 'Other papers',

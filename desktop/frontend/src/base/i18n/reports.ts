@@ -196,9 +196,11 @@ export const reportsEn: typeof reportsVi = {
   sentAt: 'sent at {{at}}',
   closed: 'closed',
   urgent: 'goes before all other data',
-  answered: '{{n}} of {{of}} communes have answered',
-  filled: '{{n}} of {{of}} cells were filled from the registers',
-  willFill: '{{n}} of {{of}} cells will be filled from the registers',
+  answered:
+    '{{n}} of {{of}} {{of, plural(one: commune; other: communes)}} {{n, plural(one: has; other: have)}} answered',
+  filled:
+    '{{n}} of {{of}} {{of, plural(one: cell; other: cells)}} {{n, plural(one: was; other: were)}} filled from the registers',
+  willFill: '{{n}} of {{of}} {{of, plural(one: cell; other: cells)}} will be filled from the registers',
   keyRegister: 'from a register; choose it to see the records',
   keyHand: 'for a person to fill in',
   keyLast: 'for a person to fill in; shows the last value',

@@ -15,7 +15,9 @@ export const restrictedVi = {
   markTitle: 'Đánh dấu {{name}}',
   markSubmit: 'Đánh dấu máy này',
   markEffect:
-    'Ai giữ máy này sẽ đọc được mọi hồ sơ hạn chế người xem, cả hồ sơ cũ. Chỉ chọn máy của lãnh đạo hoặc máy đặt trong phòng có khóa. Lãnh đạo sẽ được báo.',
+    'Ai giữ máy này sẽ đọc được mọi hồ sơ hạn chế người xem, cả hồ sơ cũ. ' +
+    'Ai mở được một bản sao lưu trước đây của máy cũng vậy. ' +
+    'Chỉ chọn máy của lãnh đạo hoặc máy đặt trong phòng có khóa. Lãnh đạo sẽ được báo.',
   markFirst:
     'Từ đó các máy khác không đọc được những hồ sơ này nữa, và không tìm được chúng theo tên hay nội dung. Việc mã hóa không tắt lại được.',
   markProvince: 'Máy này sẽ nhận khóa của mọi hồ sơ hạn chế của xã. Hãy gọi cho lãnh đạo xã để xác nhận trước.',
@@ -65,7 +67,9 @@ export const restrictedEn: typeof restrictedVi = {
   markTitle: 'Mark {{name}}',
   markSubmit: 'Mark this machine',
   markEffect:
-    'Whoever holds this machine will be able to read all restricted records, older ones too. Choose only a leader’s machine, or one in a locked room. The leaders will be told.',
+    'Whoever holds this machine will be able to read all restricted records, older ones too. ' +
+    'So will whoever can open an earlier backup of it. ' +
+    'Choose only a leader’s machine, or one in a locked room. The leaders will be told.',
   markFirst:
     'From then on the other machines can’t read these records, and nobody can search them by name or text. Encryption can’t be turned off again.',
   markProvince: 'This machine will get the keys to all restricted records of its commune. Call its leader first.',

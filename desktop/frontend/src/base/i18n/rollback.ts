@@ -27,8 +27,8 @@ export const rollbackEn: typeof rollbackVi = {
   checked: 'All is checked',
   onlyMoved: 'It was only moved, and nothing is lost',
   incomplete: 'Possibly incomplete: the data have gone back in time.',
-  communes: 'Recent figures from {{n}} of {{all}} communes',
-  machines: 'As of {{at}}, from {{n}} of {{all}} machines.',
+  communes: 'Recent figures from {{n}} of {{all}} {{all, plural(one: commune; other: communes)}}',
+  machines: 'As of {{at}}, from {{n}} of {{all}} {{all, plural(one: machine; other: machines)}}.',
   openData:
     'The data have gone back in time, so any commune’s figures may be missing. Finish the check before you publish.',
 }

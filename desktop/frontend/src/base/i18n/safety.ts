@@ -39,7 +39,7 @@ export const accessEn: typeof accessVi = {
   about: 'Register, record',
   record: 'Internal number',
   unknown: 'Unknown',
-  times: '{{n}} times',
+  times: '{{n}} {{n, plural(one: time; other: times)}}',
   restricted: 'Restricted',
   where: 'Whose log',
   here: 'This machine',

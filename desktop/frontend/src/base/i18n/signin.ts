@@ -238,7 +238,7 @@ export const signInEn: typeof signInVi = {
   },
   notices: { title: 'Unread notices', read_one: 'Mark as read', read_other: 'Mark {{count}} as read' },
   signInRules: {
-    state: 'Locks after {{minutes}} minutes',
+    state: 'Locks after {{minutes}} {{minutes, plural(one: minute; other: minutes)}}',
     stateOff: 'Passwords aren’t required yet',
     off: 'This machine isn’t protected, so the rules below don’t apply to it yet. See the page about its keys.',
     idleTitle: 'Locking the screen',

@@ -8,16 +8,19 @@ import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
 import { replaceVi } from './replace'
 import { privacyVi } from './privacy'
+import { dispatchVi } from './dispatch'
 import { numberingVi, outgoingVi } from './outgoing'
 import { restrictedVi } from './restricted'
 import { definitionsVi } from './definitions'
 import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { communeListsVi } from './communeLists'
+import { tourVi } from './tour'
 import { handbackVi } from './handback'
 import { batchVi } from './batch'
 import { draftsVi } from './drafts'
 import { mergersVi } from './mergers'
+import { scoresVi } from './scores'
 import { openDataVi, postersVi } from './opendata'
 import { rollbackVi } from './rollback'
 import { officeSheetVi } from './officeSheet'
@@ -27,12 +30,14 @@ import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { wordVi } from './word'
 import { filesVi } from './files'
+import { signaturesVi } from './signatures'
 import { hamletsVi } from './hamlets'
 import { pickerVi } from './picker'
 import { asksVi } from './asks'
 import { roadmapVi } from './roadmap'
 import { rulesVi } from './rules'
 import { inboxVi } from './inbox'
+import { readingVi } from './reading'
 import { receptionVi } from './reception'
 import { membersVi } from './members'
 import { menuVi } from './menu'
@@ -65,7 +70,7 @@ export const vi = {
     unfold: 'Mục khác',
     kpi: 'Tổng quan',
     other: 'Sổ khác',
-    help: 'Trợ giúp và phím tắt',
+    help: 'Hướng dẫn',
     language: 'Ngôn ngữ',
     close: 'Đóng',
     notFound: 'Không có trang này',
@@ -410,10 +415,12 @@ export const vi = {
   ...replaceVi,
   update: updateVi,
   editor: editorVi,
+  tour: tourVi,
   handback: handbackVi,
   batch: batchVi,
   drafts: draftsVi,
   mergers: mergersVi,
+  scores: scoresVi,
   ...communeListsVi,
   duplicates: duplicatesVi,
   openData: openDataVi,
@@ -427,6 +434,7 @@ export const vi = {
   restricted: restrictedVi,
   outgoing: outgoingVi,
   numbering: numberingVi,
+  dispatch: dispatchVi,
   daily: dailyVi,
   limits: limitsVi,
   ...membersVi,
@@ -440,6 +448,8 @@ export const vi = {
   firstSteps: firstStepsVi,
   reception: receptionVi,
   files: filesVi,
+  signatures: signaturesVi,
+  reading: readingVi,
   word: wordVi,
   reports: reportsVi,
   hamlets: hamletsVi,
@@ -453,6 +463,10 @@ export const vi = {
   submit: submitVi,
   help: {
     title: 'Phím tắt',
+    thisPage: 'Về trang này',
+    contents: 'Mục lục',
+    back: 'Quay lại',
+    inSource: 'Tài liệu này đi kèm mã nguồn, không có trong chương trình.',
     notTyping: 'Phím chữ chỉ có tác dụng khi không gõ trong ô nhập.',
     search: 'tới ô tìm kiếm',
     new: 'thêm mới vào sổ đang xem',
@@ -471,7 +485,7 @@ export const vi = {
     papers: 'đánh dấu đủ giấy tờ bắt buộc khi tiếp nhận',
     capitals: 'viết hoa họ tên trong ô đang gõ',
     accents: 'thêm dấu cho chữ trong ô đang gõ',
-    help: 'mở bảng này',
+    help: 'mở hướng dẫn',
     ticks: 'Các tình trạng gửi',
   },
 }

@@ -175,7 +175,7 @@ export const wordEn: typeof wordVi = {
   sent: 'It was sent to {{n}} {{n, plural(one: commune; other: communes)}}.',
   sentAlready: 'This version has been sent to those communes already.',
   holders: 'Communes',
-  have: '{{n}} of {{of}} communes have it',
+  have: '{{n}} of {{of}} {{of, plural(one: commune; other: communes)}} {{n, plural(one: has; other: have)}} it',
   olderCount: '{{n}} {{n, plural(one: has; other: have)}} an older version; send it again',
   commune: 'Commune',
   status: 'State',

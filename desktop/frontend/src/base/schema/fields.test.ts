@@ -10,6 +10,7 @@ import {
   nextStatuses,
   shownCode,
   toTyped,
+  worthAsking,
 } from './fields'
 
 function of(name: string) {
@@ -106,4 +107,18 @@ it('shows the code that an import brought in place of a temporary one', () => {
   expect(shownCode(register, boat({ So: 'TẠM-AAAA', MaCong: 'G09.20-1' }))).toBe('G09.20-1')
   expect(shownCode(register, boat({ So: '261123-1001', MaCong: 'G09.20-1' }))).toBe('261123-1001')
   expect(shownCode(register, boat({ So: 'TẠM-AAAA' }))).toBeNull()
+})
+
+it("asks for a task's product and quantity only once the office has a catalogue", () => {
+  const tasks = { ...boats, id: 'tasks' }
+  const names = ['NoiDung', 'MaSanPham', 'SoSanPham']
+  const list = Object.values(schema.code_lists).find(({ items }) => items.length > 0)
+  if (list === undefined) throw new Error('the test pack has no list')
+  const withProducts = (items: typeof list.items) => ({
+    ...schema,
+    code_lists: { SanPhamCongViec: { ...list, items } },
+  })
+  expect(worthAsking(withProducts(list.items), tasks, names)).toEqual(names)
+  expect(worthAsking(withProducts([]), tasks, names)).toEqual(['NoiDung'])
+  expect(worthAsking(withProducts([]), boats, names)).toEqual(names)
 })

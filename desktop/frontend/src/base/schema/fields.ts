@@ -176,3 +176,9 @@ export function textIn(values: Values | undefined, name: string): string {
 
 export const isEmpty = (value: Value | undefined) =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
+
+/** What a short form asks for. It leaves out a task's product and quantity until the office has a catalogue. */
+export function worthAsking(schema: Schema, collection: Collection, names: string[]): string[] {
+  if (collection.id !== 'tasks' || schema.code_lists.SanPhamCongViec?.items.length) return names
+  return names.filter((name) => name !== 'MaSanPham' && name !== 'SoSanPham')
+}

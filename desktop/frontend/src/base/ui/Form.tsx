@@ -38,7 +38,7 @@ type Props = Omit<ComponentProps<'form'>, 'onSubmit' | 'title'> & {
   disabled?: boolean
   /** Adds the button "Hủy". */
   onCancel?: (() => void) | undefined
-  cancelLabel?: string
+  cancelLabel?: string | undefined
   /** Further buttons, or a remark, after the form's own. */
   actions?: ReactNode
   /** From `useKeptDraft`. The form says when it continues a draft, and "Hủy" discards it. Closing a dialog keeps it. */
@@ -170,7 +170,11 @@ export function FormDialog({ title, onClose, opened = true, size = 'md', ...form
   )
 }
 
-/** Fields side by side, in as many columns as fit. */
-export function FieldGrid({ children }: { children: ReactNode }) {
-  return <div className={css.grid}>{children}</div>
+/** Fields side by side, in as many columns as fit. `wide` is for long values. */
+export function FieldGrid({ children, wide }: { children: ReactNode; wide?: true }) {
+  return (
+    <div className={css.grid} data-wide={wide}>
+      {children}
+    </div>
+  )
 }

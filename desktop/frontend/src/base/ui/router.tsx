@@ -24,6 +24,7 @@ export const paths = {
   /** Whom one of their records names. */
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   cash: '/cash',
+  scores: (...parts: string[]) => ['/scores', ...parts.map(encodeURIComponent)].join('/'),
   hamletNotices: '/hamlet-notices',
   duplicates: '/duplicates',
   /** Copying to the official system: the next dossier that waits, or one. */

@@ -44,8 +44,15 @@ function isTyping(target: EventTarget | null): boolean {
   return target.isContentEditable || ['INPUT', 'TEXTAREA', 'SELECT'].includes(target.tagName)
 }
 
+/** Some pages open with the focus in their search box. No search begins with "?", so there it still asks for help. */
+function asksForHelp({ key, target }: KeyboardEvent): boolean {
+  const isEmpty = target instanceof HTMLInputElement && target.value === ''
+  return key === '?' && isEmpty && target.matches('[aria-keyshortcuts="/"]')
+}
+
 export function shortcutFor(event: KeyboardEvent, shortcuts: Shortcuts): (() => void) | undefined {
   if (event.defaultPrevented || event.isComposing || event.ctrlKey || event.altKey || event.metaKey) return undefined
+  if (asksForHelp(event) && !isKeyTaken()) return shortcuts[event.key]
   if (isTyping(event.target) || isEscapeTaken()) return undefined
   return shortcuts[event.key] ?? shortcuts[event.key.toLowerCase()]
 }

@@ -5,6 +5,7 @@ import { useState, type ReactNode } from 'react'
 import type { FigureChoice, PosterOffer } from '../../base/api/opendata'
 import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { Finder } from '../../base/ui/Finder'
 import { Note } from '../../base/ui/Note'
 import { Card, Loaded, Page } from '../../base/ui/Page'
@@ -90,7 +91,7 @@ function Procedures({ data, shown }: Props) {
           <Checkbox.Group label={t('posters.chosen', { n: printed.length })} value={chosen} onChange={setChosen}>
             <div className={css.choices} data-long>
               {all.map(({ code, name }) => (
-                <Checkbox key={code} value={code} label={name} />
+                <Checkbox key={code} value={code} label={procedureText(name)} />
               ))}
             </div>
           </Checkbox.Group>

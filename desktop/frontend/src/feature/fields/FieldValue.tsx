@@ -4,6 +4,7 @@ import type { CodeList, Field, Rec, Schema, Value } from '../../base/api/types'
 import { showDate } from '../../base/format/time'
 import { showDecimal } from '../../base/format/number'
 import { pick, useWords, type Language, type Translate } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { isTemporary, listOf, showMomentOf } from '../../base/schema/fields'
 import { unitOf } from '../../base/schema/numbers'
 import css from './fields.module.css'
@@ -24,13 +25,14 @@ export function valueText(
 ): string | null {
   if (value === null || value === undefined || value === '') return null
   const list = listOf(schema, field)
-  if (Array.isArray(value)) return value.length === 0 ? null : value.map((v) => codeText(list, v, language)).join('; ')
+  if (Array.isArray(value))
+    return value.length === 0 ? null : value.map((v) => procedureText(codeText(list, v, language), language)).join('; ')
   if (typeof value === 'boolean') return value ? t('record.yes') : t('record.no')
   if (typeof value === 'number')
     return isYear(schema, field) ? String(value) : `${showDecimal(value, language)} ${unitOf(field)}`.trim()
   if (field.type === 'date') return showDate(value)
   if (field.type === 'datetime') return showMomentOf(field, value)
-  return codeText(list, value, language)
+  return field.label_of ? procedureText(value, language) : codeText(list, value, language)
 }
 
 /** A record's value for a column. Where only the year of a date is known, that stands for the date. */

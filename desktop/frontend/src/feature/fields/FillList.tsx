@@ -60,7 +60,8 @@ export function EmptyListOffer({ list }: { list: string | null }) {
 
 function Offer({ list }: { list: FillableList }) {
   const { t } = useWords()
-  const empty = useSchema().data?.code_lists[list]?.items.length === 0
+  const atProvince = useNode().data?.role === 'province' // It shows its communes' lists, and has none of its own.
+  const empty = useSchema().data?.code_lists[list]?.items.length === 0 && !atProvince
   const [opened, setOpened] = useState(false)
   // The dialog outlives the offer, because the list stops being empty with its first saved name.
   return (

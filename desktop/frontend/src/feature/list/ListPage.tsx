@@ -12,6 +12,11 @@ import { SourceLine } from '../../people/households/SourceLine'
 import { useWords } from '../../base/i18n'
 import { HamletsNote } from '../../office/mergers/HamletsNote'
 import { StalledSeries } from '../../office/numbering/Notes'
+import { incoming } from '../../office/numbering/doubts'
+import { DropOnList } from '../../office/reading/dropped'
+import { Arrivals } from '../../office/dispatch/Arrivals'
+import { IssueButton } from '../../office/dispatch/IssueButton'
+import { provinceDocuments } from '../../office/dispatch/queries'
 import { DirectionSwitch } from '../../office/outgoing/DirectionSwitch'
 import { findField, linksTo } from '../../base/schema/fields'
 import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../../base/schema/search'
@@ -95,6 +100,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
         <>
           <DirectionSwitch {...pack} />
           {state.deleted ? <ExportDeleted {...pack} /> : selected.length === 0 && <ListMenu {...pack} state={state} />}
+          {collection.id === provinceDocuments && <IssueButton {...pack} />}
           {mayCreate && (
             <Button onClick={create} aria-keyshortcuts="n">
               {t('list.new')}
@@ -103,10 +109,12 @@ export function ListPage({ schema, collection }: CollectionProps) {
         </>
       }
     >
+      {collection.id === incoming && mayCreate && <DropOnList />}
       <SourceLine collection={collection.id} />
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
       {collection.consecutive !== undefined && <StalledSeries collection={collection} />}
+      {collection.id === incoming && <Arrivals />}
       {collection.id.startsWith('tinh_') && <CommunesBehind register={collection.id} />}
       {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />

@@ -10,6 +10,7 @@ import { showStoredSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { receives } from '../../office/reception/state'
+import { sentRecords } from '../network/level'
 import { useTakeStep } from '../record/NextSteps'
 import { findField, shownCode } from '../../base/schema/fields'
 import { isNumber } from '../../base/schema/numbers'
@@ -118,7 +119,8 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
     cell: (record) => <ProgressChip progress={record.progress} />,
   }
   const filled = [
-    ...(records.some((record) => record.commune !== undefined) ? [commune] : []),
+    // What provinces have sent names its commune and its province in fields of its own.
+    ...(collection.id !== sentRecords && records.some((record) => record.commune !== undefined) ? [commune] : []),
     ...(records.some((record) => record.progress !== undefined) ? [progress] : []),
   ]
 

@@ -15,7 +15,7 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { invitation, outgoing } from '../../office/outgoing/proposals'
 import { completeDraft, readChanges, typeIn, type Draft } from '../../base/schema/draft'
-import { findField, listOf, splitLines, type linksTo } from '../../base/schema/fields'
+import { findField, listOf, splitLines, worthAsking, type linksTo } from '../../base/schema/fields'
 import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
@@ -97,7 +97,7 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
     },
   )
   const draft = { ...proposed, ...typed }
-  const fields = link.asks.flatMap((asked) => findField(collection, asked) ?? [])
+  const fields = worthAsking(schema, collection, link.asks).flatMap((asked) => findField(collection, asked) ?? [])
   const create = async (values: Values, key: string) =>
     accept(await api.create(collection.id, { ...values, [name]: origin }, key))
   const createAll = async (values: Values, key: string) => {

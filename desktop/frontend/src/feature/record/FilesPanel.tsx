@@ -12,6 +12,7 @@ import { Note } from '../../base/ui/Note'
 import { Dialog } from '../../base/ui/Dialog'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { saveFile } from '../../base/ui/saveFile'
+import { SignatureMark, Signatures } from '../../office/signatures/Signatures'
 import { AttachedWord } from '../../office/word/AttachedWord'
 import css from './files.module.css'
 import page from './record.module.css'
@@ -72,6 +73,7 @@ export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; r
               {file.picture && file.here ? <Picture record={record} file={file} /> : <Sheet name={file.name} />}
               <span className={css.name}>{file.name}</span>
               <small>{t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}</small>
+              <SignatureMark record={record} file={file} />
             </button>
           </li>
         ))}
@@ -155,6 +157,7 @@ function Opened({
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
       {file.picture && content.data !== undefined && <Shown blob={content.data} name={file.name} />}
       <AttachedWord record={record} file={file} />
+      <Signatures record={record} file={file} />
       <p className={css.none}>
         {showBytes(file.size, language)} ·{' '}
         {t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}

@@ -7,6 +7,7 @@ import { useShortcuts } from '../../base/ui/shortcuts'
 import { showCount } from '../../base/format/number'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { states } from '../../office/submit/state'
 import { Pager } from '../list/Pager'
 import { findField } from '../../base/schema/fields'
@@ -110,6 +111,9 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
         <TickMark tick={save.tick} />
       </div>
       {save.step !== undefined && <p data-taken={save.step.move}>{stepSentence(save.step, t, language)}</p>}
+      {save.wrote.some(({ field = '' }) => ['TepChinh', 'TepDaDoc', 'ChoDoc'].includes(field)) && (
+        <p>{t('reading.inHistory')}</p>
+      )}
       <TimeRemark save={save} />
       <ul className={css.wrote}>
         {shown.map((wrote, i) => (
@@ -161,7 +165,7 @@ function WroteItem({ schema, collection, wrote }: CollectionProps & { wrote: Wro
   if (wrote.what === 'printed')
     return (
       <li data-what="printed">
-        <b>{t('history.printed')}</b> {typeof wrote.value === 'string' && wrote.value}
+        <b>{t('history.printed')}</b> {typeof wrote.value === 'string' && procedureText(wrote.value)}
       </li>
     )
   return (

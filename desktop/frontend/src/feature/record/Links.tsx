@@ -3,6 +3,7 @@ import { useLinks } from '../../base/api/queries'
 import type { CollectionProps, LinkGroup, Links as Linked, Rec, Schema } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { linksTo } from '../../base/schema/fields'
 import { Chip, ProgressChip } from '../../base/ui/Chip'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -65,7 +66,7 @@ function Origins({ origins }: Pick<Linked, 'origins'>) {
               t('links.gone')
             ) : (
               <Link to={paths.record(record.collection, record.id)}>
-                {dotted(record.code, record.who, record.about)}
+                {dotted(record.code, record.who, procedureText(record.about))}
               </Link>
             )}
           </li>

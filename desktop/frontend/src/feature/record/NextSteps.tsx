@@ -11,13 +11,14 @@ import { useNotice } from '../../base/ui/notices'
 import { StepCaution, useCaution } from '../../office/dossier/StepCaution'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { lacksText, outgoing } from '../../office/outgoing/proposals'
 import { answerField, useWrittenAnswer } from '../../office/outgoing/useWrittenAnswer'
 import { printHtml } from '../../base/ui/print'
 import { fields as known, receives } from '../../office/reception/state'
 import { completeDraft, typeIn, type Draft } from '../../base/schema/draft'
-import { findField, fromTyped, isTemporary, listOf, toTyped } from '../../base/schema/fields'
+import { findField, fromTyped, isTemporary, listOf, toTyped, worthAsking } from '../../base/schema/fields'
 import { FormDialog } from '../../base/ui/Form'
 import { MoreMenu } from '../../base/ui/MoreMenu'
 import { Note } from '../../base/ui/Note'
@@ -165,7 +166,7 @@ type DialogProps = Props & {
 function StepDialog({ schema, collection, record, move, task, error, saving, go, close }: DialogProps) {
   const { t, label } = useWords()
   const now = useNow()
-  const fields = [...move.asks, ...move.offers]
+  const fields = [...move.asks, ...worthAsking(schema, collection, move.offers)]
     .map((name) => findField(collection, name))
     .filter((field) => field !== undefined)
     // An officer is chosen from the list, because a mistyped name would give the work to nobody.
@@ -224,7 +225,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       busyLabel={saving ? t('record.saving') : label(move.label)}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >
-      {task !== undefined && task.about !== '' && <p>{task.about}</p>}
+      {task !== undefined && task.about !== '' && <p>{procedureText(task.about)}</p>}
       <StepCaution {...caution} />
       {submitsDraft(record, move) && <Note tone="wait">{t('outgoing.empty')}</Note>}
       {fields.map((field) => {

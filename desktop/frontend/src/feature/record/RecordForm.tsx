@@ -13,7 +13,7 @@ import { questionsOf } from '../../office/reception/answers'
 import { AnswerFields } from '../../office/reception/AnswerFields'
 import { fields, receives } from '../../office/reception/state'
 import { openDraft } from '../../base/schema/draft'
-import { findField, layout, splitLines } from '../../base/schema/fields'
+import { findField, layout, splitLines, worthAsking } from '../../base/schema/fields'
 import { whenUncovered } from '../../base/ui/focus'
 import { Form } from '../../base/ui/Form'
 import { Icon } from '../../base/ui/icons'
@@ -38,14 +38,17 @@ type Props = {
   again?: string[] | undefined
   /** `initial` is unsaved typing from elsewhere, which no earlier draft replaces. */
   begun?: boolean
+  /** `initial` was read from a file. No earlier draft replaces that either. */
+  filled?: boolean
   onSaved: (record: Rec) => void
   onCancel: () => void
+  cancelLabel?: string
 }
 
-export function RecordForm({ schema, collection, record, initial, again, begun, onSaved, onCancel }: Props) {
+export function RecordForm({ schema, collection, record, onSaved, onCancel, cancelLabel, ...beginning }: Props) {
   const { t } = useWords()
   const [openedOn] = useState(record)
-  const form = useRecordForm(schema, collection, openedOn, onSaved, { initial, again, begun })
+  const form = useRecordForm(schema, collection, openedOn, onSaved, beginning)
   useSaveKeys(form.submit)
   const ref = useFocusOnOpen()
   useKey(
@@ -59,6 +62,7 @@ export function RecordForm({ schema, collection, record, initial, again, begun, 
       onCancel={onCancel}
       busy={form.saving}
       draft={form.draft}
+      cancelLabel={cancelLabel}
       confirmCancel
       enterSubmits={false}
       submitProps={{ size: 'sm' }}
@@ -91,7 +95,7 @@ export function RecordForm({ schema, collection, record, initial, again, begun, 
         collection={collection}
         record={openedOn}
         form={form}
-        filled={Object.keys(initial ?? {})}
+        filled={Object.keys(beginning.initial ?? {})}
       />
       <SecondLook doubts={form.doubts} again={t('reception.lookAgain')} />
     </Form>
@@ -155,7 +159,9 @@ export function RecordFields({ filled, ...props }: FieldsProps & { filled: strin
   }
 
   const needed = collection.fields.filter((field) => field.required || filled.includes(field.name))
-  const first = [...new Set([...collection.asks, ...needed.map(({ name }) => name)])]
+  const first = [
+    ...new Set([...worthAsking(props.schema, collection, collection.asks), ...needed.map(({ name }) => name)]),
+  ]
   const asked = first.flatMap((name) => findField(collection, name) ?? []).filter(editable)
   const rest = sections(({ name }) => !first.includes(name))
   const folded = rest.flatMap(({ fields }) => fields)

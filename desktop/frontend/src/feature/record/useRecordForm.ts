@@ -54,6 +54,8 @@ type Beginning = {
   again?: string[] | undefined
   /** `initial` is the officer's own unsaved typing, so it is a draft from the start. */
   begun?: boolean | undefined
+  /** `initial` was read from a file. No earlier draft replaces it, and only her corrections make it a draft. */
+  filled?: boolean | undefined
 }
 
 /** `record` is what the form was opened on (null for a new one); later versions don't touch it. */
@@ -62,7 +64,7 @@ export function useRecordForm(
   collection: Collection,
   record: Rec | null,
   onSaved: (record: Rec) => void,
-  { initial = {}, again = [], begun = false }: Beginning = {},
+  { initial = {}, again = [], begun = false, filled = false }: Beginning = {},
 ): FormState & { draft: FormDraft; version: Rec['version'] | null } {
   const { t, label } = useWords()
   const api = useApi()
@@ -84,7 +86,7 @@ export function useRecordForm(
     title: ({ edits }) => dotted(label(collection.label), record?.title ?? edits[collection.title]),
     worthKeeping: ({ edits }) =>
       begun || changedFields(first.edits, edits).length + changedFields(edits, first.edits).length > 0,
-    begun,
+    begun: begun || filled,
   })
   const draft = { ...opened.draft, ...typing.edits }
   const setDraft = (next: (last: Draft) => Draft) =>

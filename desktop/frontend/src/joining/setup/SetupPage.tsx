@@ -23,7 +23,7 @@ export function SetupPage({ secret, ...props }: Props<string | null>) {
   const { t } = useWords()
   if (secret === null)
     return (
-      <Entrance title={t('setup.title')} wide>
+      <Entrance title={t('setup.title')} topic="office/README" wide>
         <Note tone="wait">{t('setup.byLink')}</Note>
       </Entrance>
     )
@@ -46,14 +46,14 @@ function Wizard({ api, secret, onFounded, onJoined }: Props<string>) {
     )
   if (way === 'enter' || way === 'foundProvince')
     return (
-      <Entrance title={t(`${way}.title`)} wide>
+      <Entrance title={t(`${way}.title`)} topic={way === 'enter' ? 'office/machines' : 'province/README'} wide>
         {way === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
         {way === 'foundProvince' && <ProvinceSetup api={api} secret={secret} onFounded={onFounded} />}
         {link('', t(back[way]))}
       </Entrance>
     )
   return (
-    <Entrance title={t('setup.title')} wide>
+    <Entrance title={t('setup.title')} topic="office/README" wide>
       <div className={css.ways} data-both={step === '' ? '' : undefined}>
         <section className={css.form}>
           {step === '' && <h2>{t('setup.first')}</h2>}

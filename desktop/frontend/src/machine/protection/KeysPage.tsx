@@ -18,6 +18,7 @@ import { Card, Loaded } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'
 import { Form } from '../../base/ui/Form'
 import { Link, paths } from '../../base/ui/router'
+import { Certificates } from '../../office/signatures/Certificates'
 import { useProtection } from './notices'
 import { OwnPassword, SheetAtMain, SheetAtPC } from './OfficeSheet'
 import { ProvinceCards } from './ProvinceCards'
@@ -92,6 +93,7 @@ export function KeysPage() {
                 <SheetAtPC office={office} day={office.day} />
               )}
               <OtherSlots numbers={keys.others} />
+              {node !== undefined && !atCentre && <Certificates atProvince={!inOffice} />}
               {node?.role === 'province' && !atCentre && <ProvinceCards required={keys.required} />}
             </>
           )}

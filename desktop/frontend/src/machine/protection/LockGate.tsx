@@ -177,7 +177,7 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
   const mayReset = own || (office !== undefined && request !== '')
   if (!locked && !mayReset)
     return (
-      <Entrance title={t('officeSheet.recovery.open')} wide>
+      <Entrance title={t('officeSheet.recovery.open')} topic="office/protection#unlock-another-machine" wide>
         <Whose api={api} />
         <p>{t(office === undefined ? 'officeSheet.visited' : 'officeSheet.recovery.unlocked')}</p>
         <button type="button" className={entrance.other} onClick={onClose} autoFocus>
@@ -186,7 +186,7 @@ function Recovery({ api, onEnter, ways, locked, proxied, onClose }: RecoveryProp
       </Entrance>
     )
   return (
-    <Entrance title={t('protect.recovery.title')} wide>
+    <Entrance title={t('protect.recovery.title')} topic="office/signing-in#if-a-password-is-forgotten" wide>
       <Whose api={api} />
       {office === undefined ? (
         <p>{t(locked ? 'protect.recovery.colleague' : 'protect.recovery.administrator')}</p>

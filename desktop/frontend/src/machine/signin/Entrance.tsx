@@ -1,7 +1,11 @@
 // The frame of the pages that come before a session: signing in, and the first start.
+import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 import type { Api } from '../../base/api/client'
+import { useWords } from '../../base/i18n'
+import { Manual } from '../../base/manual/Manual'
+import { Dialog } from '../../base/ui/Dialog'
 import { shortcutsOff } from '../../base/ui/shortcuts'
 import { Heading } from '../../base/ui/Heading'
 import { LanguageSwitch } from '../../base/ui/LanguageSwitch'
@@ -10,9 +14,11 @@ import css from './signin.module.css'
 /** The props of these pages' submit buttons. */
 export const wideButton = { size: 'sm', fullWidth: true }
 
-type Props = { title: string; tabTitle?: string; wide?: boolean; children: ReactNode }
+type Props = { title: string; tabTitle?: string; wide?: boolean; topic?: string; children: ReactNode }
 
-export function Entrance({ title, tabTitle = title, wide = false, children }: Props) {
+export function Entrance({ title, tabTitle = title, wide = false, topic = 'officer/README#sign-in', children }: Props) {
+  const { t } = useWords()
+  const [help, setHelp] = useState(false)
   return (
     <div className={css.page} {...shortcutsOff}>
       <main className={css.box} data-wide={wide || undefined}>
@@ -24,7 +30,21 @@ export function Entrance({ title, tabTitle = title, wide = false, children }: Pr
           <LanguageSwitch />
         </div>
         {children}
+        <Button variant="subtle" onClick={() => setHelp(true)}>
+          {t('app.help')}
+        </Button>
       </main>
+      {/* A locked screen hides all portals. */}
+      <Dialog
+        withinPortal={false}
+        styles={{ inner: { left: 0 } }}
+        opened={help}
+        onClose={() => setHelp(false)}
+        title={t('app.help')}
+        size="xl"
+      >
+        <Manual topic={topic} />
+      </Dialog>
     </div>
   )
 }

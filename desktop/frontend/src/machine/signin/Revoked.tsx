@@ -23,7 +23,7 @@ export function useRevoked(api: Api): Reason | null {
 export function RevokedPage({ why }: { why: Reason }) {
   const { t, language } = useWords()
   return (
-    <Entrance wide title={t('app.name')} tabTitle={t('block.revoked')}>
+    <Entrance wide topic="office/lost-machine" title={t('app.name')} tabTitle={t('block.revoked')}>
       <Note tone="bad" title={t('block.revoked')} alert>
         {pick(why, language)}
       </Note>

@@ -35,7 +35,7 @@ export function Steps({ pending, reloaded, onStep, onCancel }: Props) {
     if (reloaded) askForStep()
   }, [reloaded, askForStep])
   return (
-    <Entrance title={t(`steps.${step}`)} wide={step === 'enrol'}>
+    <Entrance topic="office/signing-in" title={t(`steps.${step}`)} wide={step === 'enrol'}>
       <b>{pending.officer.name}</b>
       {step === 'second_factor' && <SecondFactorForm secret={secret} onDone={done} onCancel={onCancel} />}
       {step === 'password' && (

@@ -3,6 +3,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../../base/api/queries'
 import type { Sureness } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { feeText } from '../reception/fees'
 import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
@@ -17,7 +18,7 @@ export function ProcedureFacts({ code, suggested }: { code: string; suggested: S
     queryFn: () => api.procedure(code),
     staleTime: freshMs,
   })
-  const papers = data?.cases[0]?.papers.map(({ name }) => name) ?? []
+  const papers = data?.cases[0]?.papers.map(({ name }) => procedureText(name)) ?? []
   if (data?.papers_incomplete === true) papers.unshift(t('ai.incomplete'))
   const unknown = t('ai.unknown')
   return (

@@ -171,7 +171,8 @@ function Copies({ directive, open }: Props & { open: string }) {
     {
       id: 'tasks',
       header: t('directives.assigned'),
-      value: (copy) => t('directives.tasks', { n: copy.tasks, done: copy.done }),
+      value: (copy) =>
+        copy.tasks === 0 ? t('directives.noTasks') : t('directives.tasks', { n: copy.tasks, done: copy.done }),
     },
   ]
   const several = directive.copies.length > 1

@@ -7,6 +7,7 @@ import { useShortcuts } from '../../base/ui/shortcuts'
 import { valueText } from '../../feature/fields/FieldValue'
 import { LifeEvents } from '../../people/households/LifeEvents'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { DossierAnswers } from '../reception/DossierAnswers'
 import { DossierFee } from '../reception/DossierFee'
 import { declinedField } from '../reception/state'
@@ -48,7 +49,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
   return (
     <Page
       title={record.title}
-      subtitle={procedure ?? ''}
+      subtitle={procedureText(procedure ?? '')}
       tabTitle={back.label}
       lead={<Lead collection={collection} record={record} />}
       back={back}

@@ -4,6 +4,7 @@ import { useSaveValues } from '../../base/api/queries'
 import type { Move, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { singleClick } from '../../feature/record/NextSteps'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -36,11 +37,11 @@ export function MissingCard({ record, take }: { record: Rec; take: ((move: Move)
       <ul className={css.papers}>
         {missing.map((paper) => (
           <li key={paper}>
-            {paper}
+            {procedureText(paper)}
             {take !== null && (
               <Button
                 variant="default"
-                aria-label={t('dossier.cameNamed', { paper })}
+                aria-label={t('dossier.cameNamed', { paper: procedureText(paper) })}
                 onClick={singleClick(() => came(paper))}
               >
                 {t('dossier.came')}
@@ -70,7 +71,7 @@ export function ReceivedCard({ record }: { record: Rec }) {
       <Card title={t('dossier.papers')}>
         <ul className={css.papers}>
           {received.map((paper) => (
-            <li key={paper}>{paper}</li>
+            <li key={paper}>{procedureText(paper)}</li>
           ))}
         </ul>
       </Card>

@@ -3,6 +3,7 @@ import type { CollectionProps, Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { lowerFirst } from '../../base/format/text'
 import { pick, type Language, type Translate } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { saidText, stepSentence } from '../../feature/record/said'
 import { findField } from '../../base/schema/fields'
 import { states } from '../submit/state'
@@ -46,12 +47,16 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
   for (const what of ['printed', 'attached', 'detached'] as const) {
     const name = String(did(what)?.value ?? '')
-    if (did(what)) return t(`dossier.story.${what}`, { what: what === 'printed' ? lowerFirst(name) : name })
+    if (did(what))
+      return t(`dossier.story.${what}`, { what: what === 'printed' ? lowerFirst(procedureText(name, language)) : name })
   }
   const state = states.find((one) => one === did('submitted')?.value)
   if (state !== undefined) return t('dossier.story.submitted', { what: lowerFirst(t(`submit.state.${state}`)) })
   const came = added(to(fields.papers))
-  if (came.length > 0) return t('dossier.story.papers', { what: came.map(lowerFirst).join('; ') })
+  if (came.length > 0)
+    return t('dossier.story.papers', {
+      what: came.map((paper) => lowerFirst(procedureText(paper, language))).join('; '),
+    })
   return edits(context, wrote)
 }
 

@@ -2,6 +2,7 @@
 import type { Cover } from '../../base/api/centre'
 import type { Reach } from '../../base/api/figures'
 import { showCount } from '../../base/format/number'
+import { capital } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useRollbackDoubt } from '../../machine/node/Rollback'
@@ -60,7 +61,7 @@ export function CoverLine({ reach, cover, children }: { reach: Reach; cover: Cov
             ...communes(cover),
             at: showMoment(cover.as_of_ms),
           })}{' '}
-      {children} {open.length > 0 && <b className={css.doubt}>{open.join('; ')}.</b>}
+      {children} {open.length > 0 && <b className={css.doubt}>{capital(open.join('; '))}.</b>}
       {doubt && <b className={css.doubt}> {doubt}</b>}
     </p>
   )

@@ -7,6 +7,7 @@ import { Link, paths } from '../../base/ui/router'
 import { officeDay, showDate } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
 import { Chip } from '../../base/ui/Chip'
 import css from './kpi.module.css'
@@ -45,7 +46,7 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
       )}
       <div className={css.what}>
         <Link to={paths.record(task.collection, task.id)}>
-          {[task.about, task.who].filter(Boolean).join(', ') || task.code || task.id}
+          {[procedureText(task.about), task.who].filter(Boolean).join(', ') || task.code || task.id}
         </Link>
         <small>
           {dotted(row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label))}

@@ -94,7 +94,9 @@ export function NumberNote({ collection, record, readOnly }: Props) {
       </Note>
     )
   const unnumbered = collection.frozen === undefined && record.values[collection.consecutive ?? ''] === null
-  if (!unnumbered || readOnly || main === undefined || main.holder === '') return null
+  // A delivered document gets its number when it is registered, and none if it is returned.
+  const delivered = record.moves?.some(({ id }) => id === 'register') === true || record.values.TrangThai === 'returned'
+  if (!unnumbered || delivered || readOnly || main === undefined || main.holder === '') return null
   return (
     <Note tone="plain">
       <Group gap="xs">

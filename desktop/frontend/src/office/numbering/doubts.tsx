@@ -41,7 +41,7 @@ export function isSameDocument(a: Values, b: Values): boolean {
 }
 
 /** Its date finds an earlier entry however the number was typed, and its number finds one without a date. */
-async function earlierEntry(api: Api, values: Values, except: Rec | null): Promise<Rec | undefined> {
+export async function earlierEntry(api: Api, values: Values, except: Rec | null): Promise<Rec | undefined> {
   if (numberKey(values) === '') return undefined
   const dated = textIn(values, 'NgayVanBan')
   const searches: Search[] = [{ text: textIn(values, 'SoVanBan') }]

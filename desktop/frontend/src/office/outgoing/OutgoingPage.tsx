@@ -5,6 +5,7 @@ import { ReadersPanel } from '../../machine/access/ReadersPanel'
 import { useLinks, useSearchPage } from '../../base/api/queries'
 import type { CollectionProps, Move, Rec, Values } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
+import { DispatchCard } from '../dispatch/DispatchCard'
 import dossier from '../dossier/dossier.module.css'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -88,6 +89,7 @@ export function OutgoingPage(props: Props) {
         <Beside record={record} values={{}} hidden={erased}>
           {above}
           <Steps {...props} />
+          {record.values.SoDi !== null && <DispatchCard record={record} readOnly={readOnly} />}
           <Facts {...props} />
           {below}
         </Beside>

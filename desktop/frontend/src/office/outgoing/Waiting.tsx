@@ -7,13 +7,20 @@ import { useWords } from '../../base/i18n'
 import css from '../today/today.module.css'
 import { textIn } from '../../base/schema/fields'
 import { Chip } from '../../base/ui/Chip'
+import { Arrivals } from '../dispatch/Arrivals'
 import { outgoing } from './proposals'
 
 const limit = 5
 
 export function WaitingDocuments({ schema }: { schema: Schema }) {
   const { may } = useRights()
-  return may('write') && schema.collections.some(({ id }) => id === outgoing) && <Waiting />
+  if (!may('write') || !schema.collections.some(({ id }) => id === outgoing)) return null
+  return (
+    <>
+      <Arrivals />
+      <Waiting />
+    </>
+  )
 }
 
 const equal = (values: Record<string, string>): Search => ({

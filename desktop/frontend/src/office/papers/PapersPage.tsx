@@ -8,7 +8,8 @@ import { useWords } from '../../base/i18n'
 import { Switch } from '../../feature/list/ViewBar'
 import { Page } from '../../base/ui/Page'
 import { OnPaper } from '../../base/ui/Paper'
-import { Marked } from './Marked'
+import { parseBlocks } from '../../base/manual/blocks'
+import { Markdown } from '../../base/manual/Markdown'
 import css from './papers.module.css'
 import { useSeat } from '../../base/api/seat'
 
@@ -22,7 +23,7 @@ export function PapersPage() {
   const reader = chosen ?? (seat === 'province' ? 'province' : 'officer')
   const paper = (
     <article lang="vi" className={css.paper}>
-      <Marked text={papers[reader]} />
+      <Markdown blocks={parseBlocks(papers[reader])} />
     </article>
   )
   const actions = (

@@ -7,6 +7,7 @@ import type { Schema, Task } from '../../base/api/types'
 import { Link, paths } from '../../base/ui/router'
 import { isDropped } from '../dossier/dossier'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { openAnswers } from '../reception/answers'
 import { underWay } from '../submit/state'
 import { Note } from '../../base/ui/Note'
@@ -98,7 +99,7 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
       <div className={css.who} data-record={record.id}>
         <div>
           <Link to={paths.record(record.collection, record.id)}>{record.title}</Link>
-          <small>{[says(asked), says(collection.code)].filter((part) => part !== '').join(' · ')}</small>
+          <small>{[procedureText(says(asked)), says(collection.code)].filter((part) => part !== '').join(' · ')}</small>
         </div>
         {more && (
           <Button variant="default" onClick={pass}>

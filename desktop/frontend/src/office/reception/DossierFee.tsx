@@ -11,6 +11,7 @@ import { showDateTime } from '../../base/format/time'
 import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
 import { Card } from '../../base/ui/Page'
@@ -55,7 +56,9 @@ export function DossierFee({ collection, record, readOnly }: Props) {
           .map((part) => ` · ${String(part)}`)}
       </p>
       {quoted !== null && quoted !== amount && text(fields.exemption) === '' && (
-        <p className={css.small}>{t('fee.quoted', { amount: money(quoted), basis: preview?.fee_basis })}</p>
+        <p className={css.small}>
+          {t('fee.quoted', { amount: money(quoted), basis: procedureText(preview?.fee_basis ?? '') })}
+        </p>
       )}
       {editing && (
         <FeeDialog

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import type { DueAnswer, Procedure } from '../../base/api/types'
 import { dayMs, showDay, showMoment, showSince } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { DateField } from '../../base/ui/DateField'
 import { Card } from '../../base/ui/Page'
@@ -42,7 +43,7 @@ export function DueCard({ procedure, draft, set, due, loading }: Props) {
         </p>
       )}
       {due?.provisional === true && <p className={css.small}>{t('reception.provisional')}</p>}
-      {procedure?.term_note !== undefined && <p className={css.small}>{procedure.term_note}</p>}
+      {procedure?.term_note !== undefined && <p className={css.small}>{procedureText(procedure.term_note)}</p>}
       {why && (
         <ol className={css.steps}>
           {due?.steps.map((step, i) => (
@@ -56,7 +57,7 @@ export function DueCard({ procedure, draft, set, due, loading }: Props) {
           aria-label={t('reception.term')}
           data={[
             { value: '', label: t('reception.usualTerm') },
-            ...terms.map((term, i) => ({ value: String(i), label: term.when })),
+            ...terms.map((term, i) => ({ value: String(i), label: procedureText(term.when) })),
           ]}
           value={draft.term === null ? '' : String(draft.term)}
           allowDeselect={false}

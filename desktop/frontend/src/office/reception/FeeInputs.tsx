@@ -5,6 +5,7 @@ import { useSchema, useWithheld } from '../../base/api/queries'
 import type { Collection, Preview } from '../../base/api/types'
 import { useMoney } from '../copies/money'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { findField } from '../../base/schema/fields'
 import { Card } from '../../base/ui/Page'
 import { amountOf, lacksAmount, type FeeDraft } from './payment'
@@ -88,7 +89,8 @@ export function FeeCard({ rules, loading, ...inputs }: Props & { rules: string; 
   const amount = amountOf(draft, preview?.fee ?? null)
   const typed = draft.amount !== '' || draft.exemption !== '' || draft.paid
   const shown = unfolded || typed || (amount ?? 0) > 0
-  const basis = draft.exemption || (preview === undefined || preview.fee === null ? rules : preview.fee_basis)
+  const basis =
+    draft.exemption || (preview === undefined || preview.fee === null ? rules : procedureText(preview.fee_basis))
   const waits = loading && draft.amount === '' && draft.exemption === ''
   const unfold = !shown && (
     <button type="button" className={css.why} onClick={() => setUnfolded(true)}>

@@ -2,6 +2,7 @@
 import { Button, Checkbox, Select } from '@mantine/core'
 import type { Procedure } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { Card } from '../../base/ui/Page'
 import css from './reception.module.css'
 import { isTicked, missingPapers, papersOf, withRequiredPapers, type Draft } from './state'
@@ -20,7 +21,11 @@ export function PapersCard({ procedure, draft, set }: Props) {
   const toggle = (name: string) =>
     set({ here: here.includes(name) ? here.filter((other) => other !== name) : [...here, name] })
   const remark = ({ kind, note, optional }: (typeof papers)[number]) =>
-    dotted(optional === true && t('reception.optional'), kind === 'show' && t('reception.onlyShown'), note)
+    dotted(
+      optional === true && t('reception.optional'),
+      kind === 'show' && t('reception.onlyShown'),
+      procedureText(note),
+    )
   return (
     <Card
       title={t('reception.papers')}
@@ -30,7 +35,7 @@ export function PapersCard({ procedure, draft, set }: Props) {
       {papers.filter(isTicked).map((paper) => (
         <Checkbox
           key={paper.name}
-          label={paper.name}
+          label={procedureText(paper.name)}
           description={remark(paper) || undefined}
           checked={here.includes(paper.name)}
           onChange={() => toggle(paper.name)}
@@ -74,7 +79,7 @@ export function CaseSelect({ procedure: { cases }, value, onChange }: CaseProps)
     <Select
       size="xs"
       aria-label={t('reception.case')}
-      data={cases.map(({ name }, i) => ({ value: String(i), label: name || t('reception.usualCase') }))}
+      data={cases.map(({ name }, i) => ({ value: String(i), label: procedureText(name) || t('reception.usualCase') }))}
       value={String(value)}
       allowDeselect={false}
       onChange={(chosen) => onChange(Number(chosen ?? 0))}

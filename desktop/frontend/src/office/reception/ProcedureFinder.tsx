@@ -5,6 +5,7 @@ import { ProcedureFacts } from '../ai/ProcedureFacts'
 import { useApi } from '../../base/api/queries'
 import type { ProcedureFound } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { Finder } from '../../base/ui/Finder'
 
 export type Choice = ProcedureFound | { code: ''; name: string }
@@ -44,7 +45,8 @@ export function ProcedureFinder(props: Props) {
           <small>{t('reception.asWritten', { text: choice.name })}</small>
         ) : (
           <>
-            {choice.name} <small>{`${choice.code} · ${'field' in choice ? choice.field : ''}`}</small>
+            {procedureText(choice.name)}{' '}
+            <small>{`${choice.code} · ${'field' in choice ? procedureText(choice.field) : ''}`}</small>
             {'replaces' in choice && <small>{t('reception.replaces', { code: choice.replaces ?? '' })}</small>}
             {'field' in choice && (index === 0 || choice.suggested !== undefined) && (
               <ProcedureFacts code={choice.code} suggested={choice.suggested} />

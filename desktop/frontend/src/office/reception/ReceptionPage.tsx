@@ -16,6 +16,7 @@ import { useKey, useSaveKeys } from '../../base/ui/useSaveKeys'
 import { showMoment } from '../../base/format/time'
 import { asApplicant } from '../../people/households/residents'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { useNow } from '../../base/api/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../../people/households/SharedNumber'
 import { findField } from '../../base/schema/fields'
@@ -69,7 +70,7 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
   const [draft, setDraft, kept] = useKeptDraft(emptyDraft, {
     name,
     register: collection.id,
-    title: ({ person, what }) => dotted(person.name.trim() || title, what),
+    title: ({ person, what }) => dotted(person.name.trim() || title, procedureText(what)),
     worthKeeping: isTyped,
   })
   const set = useCallback((change: Partial<Draft>) => setDraft((last) => ({ ...last, ...change })), [setDraft])
@@ -211,7 +212,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
     </p>
   )
   const title = t('reception.title')
-  const heading = draft.what === '' ? title : `${title}: ${procedure?.short || draft.what}`
+  const heading = draft.what === '' ? title : `${title}: ${procedureText(procedure?.short || draft.what)}`
   return (
     <Page title={heading} tabTitle={title} actions={remarks} focus={false}>
       {saving.isError && (
@@ -259,7 +260,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
               text={draft.asked}
               onText={(text) => set({ ...chosen, asked: text, code: '', what: '' })}
               onPick={({ code, name }) => {
-                set({ ...chosen, asked: name, code, what: name })
+                set({ ...chosen, asked: procedureText(name), code, what: name })
                 toPerson()
               }}
               error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
@@ -351,7 +352,7 @@ function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: (
   useEffect(() => {
     if (found === undefined || begun.current) return
     begun.current = true
-    if (draft.what === '') set({ ...chosen, asked: found.name, code: found.code, what: found.name })
+    if (draft.what === '') set({ ...chosen, asked: procedureText(found.name), code: found.code, what: found.name })
     toPerson()
   }, [found, draft.what, set, toPerson])
 }

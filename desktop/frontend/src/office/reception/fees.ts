@@ -1,6 +1,7 @@
 // A procedure's fees in words.
 import type { Procedure } from '../../base/api/types'
 import type { Translate } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 
 export function feeText(procedure: Procedure | undefined, t: Translate): string {
   const fees = procedure?.fees ?? []
@@ -14,6 +15,7 @@ export function feeText(procedure: Procedure | undefined, t: Translate): string 
           ? t('reception.free').replace('.', '')
           : `${amount.toLocaleString('vi')} đ`
   return fees
+    .map((fee) => ({ ...fee, when: procedureText(fee.when) }))
     .map(({ when, amount, text }) =>
       when === '' || when.endsWith(much(amount, text)) ? when || much(amount, text) : `${when}: ${much(amount, text)}`,
     )

@@ -6,6 +6,7 @@ import { Link, paths } from '../../base/ui/router'
 import { showDay, showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { TickMark } from '../../base/ui/Tick'
 import css from './reports.module.css'
@@ -61,7 +62,9 @@ function Rows({ id, cell }: { id: string; cell: string }) {
         .flatMap(({ rows }) => rows)
         .map(({ task, received_ms: received, resolved_ms: resolved }) => (
           <li key={task.id}>
-            <Link to={paths.record(task.collection, task.id)}>{dotted(task.who, task.about) || task.code}</Link>
+            <Link to={paths.record(task.collection, task.id)}>
+              {dotted(task.who, procedureText(task.about)) || task.code}
+            </Link>
             <small>
               {[
                 received !== null && t('reports.received', { day: showDay(received) }),

@@ -7,6 +7,7 @@ import type { Promised, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
@@ -37,7 +38,7 @@ export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' |
   if (all.length === 0) return name === undefined && <p className={css.gone}>{t('care.nonePromised')}</p>
   const columns: Column<Promised>[] = [
     { id: 'who', header: t('today.table.who'), value: (one) => one.who || one.code, detail: (one) => one.phone },
-    { id: 'what', header: t('today.table.what'), value: (one) => one.about },
+    { id: 'what', header: t('today.table.what'), value: (one) => procedureText(one.about) },
     { id: 'was', header: t('care.promisedFor'), kind: 'moment', value: (one) => one.was_ms },
     { id: 'due', header: t('care.promisedNew'), kind: 'moment', value: (one) => one.due_ms },
   ]

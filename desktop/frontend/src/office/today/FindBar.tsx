@@ -11,6 +11,7 @@ import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { showCount } from '../../base/format/number'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { useListMemory } from '../../feature/list/memory'
 import { firstState } from '../../base/schema/search'
 import { whenUncovered } from '../../base/ui/focus'
@@ -177,8 +178,13 @@ function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; fi
           ) : (
             <>
               <span className={css.words}>
-                <b>{item.title}</b>
-                <small>{item.detail}</small>
+                <b>{procedureText(item.title)}</b>
+                <small>
+                  {item.detail
+                    .split(' · ')
+                    .map((part) => procedureText(part))
+                    .join(' · ')}
+                </small>
                 {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && (
                   <ProcedureFacts code={item.id} suggested={item.suggested} />
                 )}

@@ -8,6 +8,7 @@ import { useSession } from '../../base/ui/session'
 import { showDay, showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { Switch } from '../../feature/list/ViewBar'
 import { ExportTasks } from '../../feature/sheets/ExportTasks'
 import { Card, Page } from '../../base/ui/Page'
@@ -129,7 +130,7 @@ function MorningSheet({
         {discreet && record.secret === true ? (
           t('links.secret')
         ) : (
-          <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, record.about)}</Link>
+          <Link to={paths.record(record.collection, record.id)}>{dotted(record.who, procedureText(record.about))}</Link>
         )}
       </td>
       <td>{dotted(holderText(record, t), record.department)}</td>

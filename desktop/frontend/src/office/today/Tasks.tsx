@@ -7,6 +7,7 @@ import type { Collection, Schema, Task } from '../../base/api/types'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
 import { useWords } from '../../base/i18n'
+import { procedureText } from '../../base/i18n/procedures'
 import { singleClick, useTakeStep } from '../../feature/record/NextSteps'
 import { findField, isTemporary } from '../../base/schema/fields'
 import { StateChip } from '../submit/state'
@@ -136,7 +137,10 @@ function About({ task, register, delay }: { task: Task; register: string | undef
   const { missing, phone, status, submission } = task
   const state =
     missing.length > 0
-      ? [phone && t('today.call', { phone }), t('today.missing', { papers: missing.join(', ') })]
+      ? [
+          phone && t('today.call', { phone }),
+          t('today.missing', { papers: missing.map((paper) => procedureText(paper)).join(', ') }),
+        ]
       : [status && label(status)]
   const details = [
     ...state,
@@ -149,7 +153,7 @@ function About({ task, register, delay }: { task: Task; register: string | undef
       <div className={css.about}>
         {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>}{' '}
         {register !== undefined && <b>{register}: </b>}
-        {task.about}{' '}
+        {procedureText(task.about)}{' '}
         {submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />}
       </div>
       <small>{dotted(...details)}</small>

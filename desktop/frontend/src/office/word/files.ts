@@ -9,7 +9,7 @@ import { saveFile } from '../../base/ui/saveFile'
 
 const mediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
 
-export const saveWordFile = ({ content, name }: WordFile) =>
+export const saveWordFile = ({ content, name }: Pick<WordFile, 'content' | 'name'>) =>
   saveFile(new Blob([bytesOf(content)], { type: mediaType }), name)
 
 /** Makes a Word file, and gives it to the browser's downloads. `hint` follows the notice. */

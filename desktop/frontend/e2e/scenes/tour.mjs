@@ -1,0 +1,152 @@
+// A visitor who has only the link of `make run` takes the tour, in each language, and types what it tells her to.
+import { deepEqual, equal, ok } from 'node:assert/strict'
+import { join } from 'node:path'
+import { accessible } from '../accessible.mjs'
+import { startDemo } from '../demo.mjs'
+
+const words = {
+  en: { birth: 'Birth registration', later: /^Later/, sendBack: 'Send back', next: 'Next', data: /figures/ },
+  vi: { birth: 'đăng ký khai sinh', later: /^Để sau/, sendBack: /^Trả lại/, next: 'Tiếp', data: /Số liệu/ },
+}
+
+async function fillAndSave({ page, text }, input) {
+  await input.fill(text)
+  await page.keyboard.press('Control+Enter')
+  await page.getByRole('heading', { level: 1, name: text }).waitFor()
+}
+
+async function rename(visit) {
+  const input = visit.page.locator('#field-ChuHoSo')
+  ok(!visit.names.includes(await input.inputValue()), "the other machine's edit has arrived without a connection")
+  await fillAndSave(visit, input)
+  visit.names.push(visit.text)
+}
+
+const stops = {
+  async receive({ page, text, say }) {
+    await page.locator('input[name="find"]').fill(text)
+    await page.getByRole('option', { name: say.birth }).filter({ hasText: '1.001193' }).click()
+    await page.locator('[data-due]:not([data-due=""])').waitFor()
+    await page.locator('input[name="person-name"]').fill(`Lan ${say.next}`)
+    await page.keyboard.press('F4')
+    await page.keyboard.press('Control+Enter')
+    await page.getByRole('button', { name: say.later }).click()
+    await page.getByRole('heading', { level: 1, name: `Lan ${say.next}` }).waitFor()
+  },
+  laptop: rename,
+  box: rename,
+  async merge({ page, names }) {
+    const row = (name) => page.locator('[data-conflict-of="ChuHoSo"] tbody tr', { hasText: name })
+    await row(names[1]).waitFor()
+    await row(names[0]).getByRole('button').click()
+    await row(names[0]).waitFor({ state: 'detached' })
+    await page.getByRole('heading', { level: 1, name: names[0] }).waitFor()
+  },
+  async people({ page, text }) {
+    await page.locator('main tbody tr').first().waitFor()
+    await page.keyboard.press('/')
+    await page.locator('input[name="find"]').fill(text)
+    await page
+      .getByRole('option', { name: /Văn Sơn/ })
+      .first()
+      .waitFor()
+  },
+  async morning({ page, text, say }) {
+    await page.getByRole('link', { name: 'Trả kết quả hồ sơ đúng hẹn' }).waitFor()
+    await page.getByRole('button', { name: say.sendBack }).first().click()
+    const dialog = page.getByRole('dialog')
+    await dialog.getByRole('textbox').first().fill(text)
+    await dialog.locator('button[type="submit"]').click()
+    await dialog.waitFor({ state: 'detached' })
+  },
+  async communes({ page, text }) {
+    await page.locator('main input').first().fill(text)
+    await page.locator('main a[href="/offices/01290"]').first().click()
+    await page.getByText('Hộp văn phòng xã').first().waitFor()
+  },
+  register: (visit) => fillAndSave(visit, visit.page.getByRole('textbox', { name: 'Chủ hộ' })),
+  async centre({ page, text }) {
+    await page.getByRole('searchbox').fill(text)
+    await page.keyboard.press('Enter')
+    await page.locator('main tbody tr').first().getByText(/Rác/).first().waitFor()
+  },
+}
+
+async function look(page, language, name) {
+  equal(await page.locator('html').getAttribute('lang'), language, name)
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `tour-${language}-${name}.png`) })
+}
+
+async function takeTour(page, language) {
+  const [say, names] = [words[language], []]
+  await page.reload()
+  await page.locator('[data-stop="receive"]').waitFor()
+  await look(page, language, 'start')
+  await accessible(page, "the tour's page")
+  await page.locator('[data-stop="receive"] button').click()
+  for (const [id, act] of Object.entries(stops)) {
+    const bar = page.locator(`aside[data-stop="${id}"]`)
+    await bar.waitFor()
+    const [text] = await bar.locator('samp').allInnerTexts()
+    await act({ page, text, say, names }).finally(() => look(page, language, id))
+    await bar.getByRole('link', { name: say.next, exact: true }).click()
+  }
+  const last = page.locator('[data-stop="citizen"][aria-current]')
+  const code = await last.locator('samp').innerText()
+  await last.getByRole('button').click()
+  await page.getByRole('link', { name: say.data }).waitFor()
+  await page.getByRole('textbox').fill(code)
+  await page.keyboard.press('Enter')
+  await page.getByText('Xã Bảo Lâm').first().waitFor()
+  await look(page, language, 'citizen')
+}
+
+/** A language that she chooses goes with her to every node, whatever her browser prefers. */
+async function tryRoles(page) {
+  await page.getByRole('button', { name: 'English' }).click()
+  const firstPages = {
+    officer: 'input[name="find"]',
+    chairman: '[data-figure]',
+    province: 'a[href^="/offices/"]',
+    centre: 'tr[data-commune="04"]',
+  }
+  for (const [role, content] of Object.entries(firstPages)) {
+    await page.locator(`button[data-role="${role}"]`).click()
+    await page.locator(content).first().waitFor()
+    await look(page, 'en', `as-${role}`)
+    await page.getByRole('link', { name: 'Roles and steps' }).click()
+  }
+  await page.locator('button[data-role="citizen"]').click()
+  await page.getByText('It is being worked on.').waitFor()
+}
+
+async function visit(browser, link, locale, play) {
+  const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale })
+  try {
+    context.setDefaultTimeout(60_000)
+    await context.addInitScript(() => (globalThis.print = () => undefined))
+    const page = await context.newPage()
+    const faults = []
+    page.on('pageerror', (error) => faults.push(error.message))
+    await page.goto(link)
+    await play(page)
+    deepEqual(faults, [])
+  } finally {
+    await context.close()
+  }
+}
+
+async function visitDemo({ box }) {
+  const browser = box.page.context().browser()
+  const { tour, stop } = await startDemo(process.env.VUNGXA, ['--tour'])
+  try {
+    await visit(browser, tour, 'en-GB', (page) => takeTour(page, 'en'))
+    await visit(browser, tour, 'vi-VN', (page) => takeTour(page, 'vi'))
+    await visit(browser, tour, 'vi-VN', tryRoles)
+    await visit(browser, tour.slice(0, -1), 'fr-FR', (page) => page.getByText('open the whole link').waitFor())
+  } finally {
+    await stop()
+  }
+}
+
+export const scenes = [['a visitor takes the tour in both languages, and tries each role', visitDemo]]

@@ -1,0 +1,18 @@
+// What to do at one of the tour's stops.
+import { useWords } from '../../base/i18n'
+import type { Stop } from './stops'
+import css from './tour.module.css'
+
+export function Instruction({ stop: { id }, code = '' }: { stop: Stop; code?: string }) {
+  const { t } = useWords()
+  return (
+    <p>
+      {t(`tour.stops.${id}.text`)}{' '}
+      {id !== 'merge' && (
+        <span className={css.type}>
+          {t('tour.type')} <samp>{t(`tour.stops.${id}.type`, { code })}</samp>
+        </span>
+      )}
+    </p>
+  )
+}

@@ -1,0 +1,42 @@
+// Stands above a demo's pages for a visitor who came from the tour's page: what to do here, and the way on.
+import { Button } from '@mantine/core'
+import { useNode } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { Instruction } from './Instruction'
+import { steps, stops } from './stops'
+import css from './tour.module.css'
+import { readVisit, withLanguage } from './visit'
+
+export function TourBar() {
+  const { t } = useWords()
+  const visit = readVisit()
+  if (useNode().data?.demo !== true || visit === null) return null
+  const index = stops.findIndex(({ id }) => id === visit.stop)
+  const [stop, next] = [stops[index], stops[index + 1]]
+  return (
+    <aside className={css.bar} aria-label={t('tour.name')} data-stop={stop?.id}>
+      <div>
+        {stop === undefined ? (
+          t('tour.title')
+        ) : (
+          <>
+            <b>
+              {t('tour.position', {
+                n: steps.indexOf(stop.step) + 1,
+                of: steps.length,
+                title: t(`tour.steps.${stop.step}`),
+              })}
+            </b>
+            <Instruction stop={stop} />
+          </>
+        )}
+      </div>
+      <a href={`${visit.link}&${withLanguage({})}`}>{t('tour.overview')}</a>
+      {stop !== undefined && next !== undefined && (
+        <Button component="a" href={`${visit.link}&${withLanguage({ next: next.id })}`}>
+          {t('tour.next')}
+        </Button>
+      )}
+    </aside>
+  )
+}

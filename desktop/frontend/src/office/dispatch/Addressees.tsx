@@ -1,0 +1,49 @@
+// What has become of a document at each of its addressees, with their replies.
+import type { Addressee } from '../../base/api/dispatch'
+import { useWords } from '../../base/i18n'
+import { Chip } from '../../base/ui/Chip'
+import { Link, paths } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+
+const tones = {
+  queued: 'plain',
+  unjoined: 'wait',
+  arrived: 'plain',
+  registered: 'ok',
+  returned: 'bad',
+  refused: 'bad',
+  unsent: 'bad',
+} as const
+
+export function Addressees({ addressees }: { addressees: Addressee[] }) {
+  const { t } = useWords()
+  const explain = ({ state, number, reason }: Addressee) => {
+    if (state === 'queued' || state === 'arrived') return undefined
+    if (state === 'registered') return number === undefined ? undefined : t('dispatch.number', { number })
+    return reason ?? t(`dispatch.why.${state}`)
+  }
+  const columns: Column<Addressee>[] = [
+    { id: 'name', header: t('dispatch.to'), value: ({ name }) => name, sortable: 'asc' },
+    {
+      id: 'state',
+      header: t('dispatch.status'),
+      value: ({ state }) => t(`dispatch.state.${state}`),
+      cell: ({ state }) => <Chip tone={tones[state]}>{t(`dispatch.state.${state}`)}</Chip>,
+      detail: explain,
+      sortable: 'asc',
+    },
+    {
+      id: 'replies',
+      header: t('dispatch.replies'),
+      value: ({ replies }) => replies.map(({ number }) => number).join(', '),
+      cell: ({ replies }) =>
+        replies.map(({ collection, id, number, subject }) => (
+          <div key={id}>
+            <Link to={paths.record(collection, id)}>{number || t('dispatch.replies')}</Link> {subject}
+          </div>
+        )),
+      sortable: 'asc',
+    },
+  ]
+  return <Table plain label={t('dispatch.to')} columns={columns} rows={addressees} rowKey={({ code }) => code} />
+}

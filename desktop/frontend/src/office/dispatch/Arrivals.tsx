@@ -1,0 +1,51 @@
+// The documents that other offices have sent: those that wait for the clerk, and where one came from.
+import { useQuery } from '@tanstack/react-query'
+import { useApi } from '../../base/api/queries'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { Link, paths } from '../../base/ui/router'
+import { dispatchKey } from './queries'
+
+const shorten = (text: string) => (text.length > 90 ? `${text.slice(0, 89)}…` : text)
+
+/** They belong to nobody and have no deadline yet, so no list of work has them. */
+export function Arrivals() {
+  const { t } = useWords()
+  const { data } = useQuery({ queryKey: [...dispatchKey, 'arrivals'], queryFn: useApi().arrivals })
+  if (data === undefined || data.total === 0) return null
+  return (
+    <Note tone="wait" title={t('dispatch.waiting')}>
+      {data.first.map(({ collection, id, number, subject }) => (
+        <div key={id}>
+          <Link to={paths.record(collection, id)}>{shorten(`${number} ${subject}`)}</Link>
+        </div>
+      ))}
+      {data.total > data.first.length && (
+        <Link to={paths.list('documents')}>{t('dispatch.more', { n: data.total - data.first.length })}</Link>
+      )}
+    </Note>
+  )
+}
+
+/** On an incoming document's page. Unlike the issuer, which anybody can type, the sender is the province's word. */
+export function OriginNote({ id }: { id: string }) {
+  const { t } = useWords()
+  const api = useApi()
+  const { data } = useQuery({ queryKey: [...dispatchKey, 'origin', id], queryFn: () => api.dispatchOrigin(id) })
+  if (data?.sender === undefined) return null
+  const { sender, answers, recalls } = data
+  return (
+    <Note tone={recalls.length > 0 ? 'bad' : 'plain'}>
+      <div>{t('dispatch.from', { name: sender.name })}</div>
+      {answers !== undefined && (
+        <div>
+          {t('dispatch.answers')} <Link to={paths.record(answers.collection, answers.id)}>{answers.number}</Link>{' '}
+          {answers.subject}
+        </div>
+      )}
+      {recalls.map((recall) => (
+        <strong key={recall}>{t(`dispatch.recall.${recall}`)}</strong>
+      ))}
+    </Note>
+  )
+}

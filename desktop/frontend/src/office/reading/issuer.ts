@@ -1,0 +1,41 @@
+// Turns the capitals at a document's top left into the issuer's name, as a clerk writes it in the register.
+import { folded } from '../../base/format/fold'
+
+/** The words with which a body's name begins. Any other line continues the one above it. */
+const body =
+  /^(ubnd|hdnd|uy ban|so|phong|ban|van phong|(tong |chi )?cuc|vu|vien|trung tam|truong|tram|doan|hoi|to|cong (an|ty)|dang uy|chi bo|benh vien|thanh tra|bo chi huy) /
+const unit = /(?<=^| )(tỉnh|thành phố|huyện|quận|thị xã|thị trấn|xã(?! hội)|phường|đặc khu) (.+)$/
+const abbreviation = /(?<![\p{L}])([b-df-hj-np-tv-xđ]{2,}|ub\p{L}+|pvhcc)(?![\p{L}])/gu
+
+const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+
+/** The name is spelled as in the document's own sentences, if it is there. */
+function spelled(capitals: string, text: string): string {
+  const name = capitals
+    .toLowerCase()
+    .replace(/^\Sy ban nh.n d.n|^uỷ ban nhân dân/, 'ubnd')
+    .replace(/^ubnd t.nh/, 'ubnd tỉnh')
+  const quoted = new RegExp(folded(name).replace(/[^a-z\d ]/g, '.'), 'g')
+  const written = [...folded(text).matchAll(quoted)]
+    .map(({ index }) => text.slice(index, index + name.length))
+    .find((match) => /\p{Ll}/u.test(match) && folded(match) === folded(name))
+  const guessed = name
+    .replace(unit, (_, kind: string, place: string) => `${kind} ${place.split(' ').map(capitalised).join(' ')}`)
+    .replace(/(?<=^(bộ|sở|phòng|cục|ban) )./, capitalised)
+    .replace(abbreviation, (letters) => letters.toUpperCase())
+  return capitalised(written ?? guessed)
+}
+
+/** The issuer comes first, and then the body above it: "Sở Nội vụ, UBND tỉnh Sơn Mây". */
+export function issuerOf(lines: { text: string }[], text: string): string {
+  const names: string[] = []
+  for (const line of lines) {
+    const words = line.text.replace(/^\P{L}+|[^\p{L}\d)]+$/gu, '')
+    names.push(body.test(`${folded(words)} `) ? words : `${names.pop() ?? ''} ${words}`.trim())
+  }
+  const running = text.replaceAll('\n', ' ')
+  return names
+    .map((name) => spelled(name, running))
+    .toReversed()
+    .join(', ')
+}

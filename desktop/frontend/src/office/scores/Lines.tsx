@@ -1,0 +1,125 @@
+// The pieces of work on a sheet, and which of them stand behind each number.
+import { Button, NativeSelect } from '@mantine/core'
+import type { ScoreLine, ScoreSheet } from '../../base/api/scores'
+import { useWords } from '../../base/i18n'
+import { Card } from '../../base/ui/Page'
+import { navigate, paths } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+import { usePoints } from './periods'
+import type { Step } from './StepDialog'
+
+const isFinished = (line: ScoreLine) => line.outcome === 'finished'
+const isScored = (line: ScoreLine) => line.counts && (!line.extra || isFinished(line))
+
+/** The table's counts are of the registers only. A share opens all work that it is worked out from. */
+const filters = {
+  all: () => true,
+  received: (line) => line.received === true,
+  finished: (line) => !line.stated && isFinished(line),
+  late: (line) => !line.stated && line.delays !== undefined,
+  open: (line) => !line.stated && (line.outcome === 'overdue' || line.outcome === 'running'),
+  assigned: (line) => line.counts && !line.extra,
+  extra: (line) => isScored(line) && line.extra === true,
+  quantity: isScored,
+  quality: isScored,
+  timeliness: isScored,
+} satisfies Record<string, (line: ScoreLine) => boolean>
+
+type Filter = keyof typeof filters
+
+const filterNames = Object.keys(filters) as Filter[]
+
+export const filterOf = (name: string | undefined) => filterNames.find((known) => known === name) ?? 'all'
+
+export function lineName({ kind, title, stated, record }: ScoreLine, { t, label }: ReturnType<typeof useWords>) {
+  if (stated) return `${t('scores.stated')}: ${title ?? ''}`
+  if (kind === undefined) return t('scores.gone')
+  return record === undefined ? t('scores.hidden') : `${label(kind)} ${title ?? ''}`.trim()
+}
+
+type WorkProps = { period: string; sheet: ScoreSheet; filter: Filter; onStep: (step: Step) => void }
+
+export function Work({ period, sheet, filter, onStep }: WorkProps) {
+  const { t } = useWords()
+  const offered = sheet.score === undefined ? filterNames.slice(0, filterNames.indexOf('assigned')) : filterNames
+  const choice = (
+    <NativeSelect
+      aria-label={t('scores.work')}
+      value={filter}
+      data={offered.map((value) => ({ value, label: t(`scores.show.${value}`) }))}
+      onChange={(event) => navigate(paths.scores(period, sheet.officer, event.currentTarget.value), { replace: true })}
+    />
+  )
+  return (
+    <Card title={t('scores.work')} aside={choice} flush>
+      <Lines label={t('scores.work')} sheet={sheet} lines={sheet.lines.filter(filters[filter])} onStep={onStep} />
+    </Card>
+  )
+}
+
+type LinesProps = { label: string; sheet: ScoreSheet; lines: ScoreLine[]; onStep?: (step: Step) => void }
+
+export function Lines({ label, sheet, lines, onStep }: LinesProps) {
+  const words = useWords()
+  const { t } = words
+  const points = usePoints()
+  const fault = (text: string, excused: boolean | undefined) => (excused ? t('scores.excused', { fault: text }) : text)
+  const remarks = (line: ScoreLine) => [
+    line.extra && t('scores.extra'),
+    line.percent !== 100 && t('scores.part', { n: line.percent }),
+    line.delays && fault(t('scores.delays', { n: line.delays }), line.delays_excused),
+    line.errors && fault(t('scores.errors', { n: line.errors }), line.errors_excused),
+    line.as_task && t('scores.asTask'),
+    line.self_set && t('scores.selfSet', { fields: line.self_set.map((field) => words.label(field)).join(', ') }),
+    line.omitted && t('scores.omitted'),
+  ]
+  const stepsOf = (line: ScoreLine) =>
+    (['mark', line.stated ? 'retract' : 'split'] as const).filter((kind) => sheet.may.includes(kind))
+  const weighed: Column<ScoreLine>[] = [
+    {
+      id: 'product',
+      header: t('scores.product'),
+      value: ({ product }) => product,
+      detail: ({ product }) => sheet.products.find(({ code }) => code === product)?.name,
+    },
+    {
+      id: 'weight',
+      header: t('scores.weight'),
+      kind: 'number',
+      cell: (line) => points(line.product ? line.weight : null),
+    },
+  ]
+  const columns: Column<ScoreLine>[] = [
+    { id: 'work', header: t('scores.work'), value: (line) => lineName(line, words) },
+    ...(sheet.score === undefined ? [] : weighed),
+    {
+      id: 'outcome',
+      header: t('scores.outcomeOf'),
+      sortable: 'asc',
+      value: ({ outcome }) => t(`scores.outcome.${outcome}`),
+      detail: (line) => remarks(line).filter(Boolean).join(' · '),
+    },
+    {
+      id: 'steps',
+      header: '',
+      kind: 'actions',
+      cell: (line) =>
+        stepsOf(line).map((kind) => (
+          <Button key={kind} variant="subtle" size="compact-sm" onClick={() => onStep?.({ kind, line })}>
+            {t(`scores.steps.${kind}`)}
+          </Button>
+        )),
+    },
+  ]
+  return (
+    <Table
+      label={label}
+      columns={columns}
+      rows={lines}
+      rowKey={({ key }) => key}
+      href={({ collection, record }) => collection && record && paths.record(collection, record)}
+      empty={t('scores.noWork')}
+      plain
+    />
+  )
+}

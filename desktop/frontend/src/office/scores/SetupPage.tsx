@@ -1,0 +1,120 @@
+// What an administrator does once: import the catalogue, say who is scored, and confirm the proposed products.
+import { Button, NativeSelect, Select } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi, useRights, useWrite } from '../../base/api/queries'
+import type { ScoreChoice, ScoreSetup } from '../../base/api/scores'
+import { showDate } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { FieldGrid, Form } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { useNotice } from '../../base/ui/notices'
+import { Card, Page } from '../../base/ui/Page'
+import { paths } from '../../base/ui/router'
+import { CatalogueDialog } from './CatalogueDialog'
+import { productOptions } from './StepDialog'
+
+export function SetupPage() {
+  const { t } = useWords()
+  const api = useApi()
+  const [importing, setImporting] = useState(false)
+  const setup = useQuery({ queryKey: ['records', 'scores', 'setup'], queryFn: api.scoreSetup })
+  return (
+    <Page
+      title={t('scores.setup')}
+      back={useRights().may('read') ? { to: paths.scores(), label: t('scores.title') } : undefined}
+      actions={
+        <Button variant="default" onClick={() => setImporting(true)}>
+          {t('scores.import')}
+        </Button>
+      }
+      query={setup}
+    >
+      {(data) => (
+        <>
+          {data.catalogue.from === '' ? <Note tone="plain">{t('scores.importFirst')}</Note> : <Choices setup={data} />}
+          {importing && (
+            <CatalogueDialog
+              title={t('scores.import')}
+              send={api.importCatalogue}
+              onClose={() => setImporting(false)}
+            />
+          )}
+        </>
+      )}
+    </Page>
+  )
+}
+
+function Choices({ setup: { catalogue, officers, ties } }: { setup: ScoreSetup }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  const [changed, setChanged] = useState<Record<string, string>>({})
+  const valueOf = ({ key, chosen, proposed }: ScoreChoice) => changed[key] ?? (chosen || proposed)
+  const save = useWrite(
+    ['records', 'scores'],
+    () => api.chooseScoring(Object.fromEntries([...officers, ...ties].map((choice) => [choice.key, valueOf(choice)]))),
+    {
+      onSuccess: () => {
+        setChanged({})
+        notice(t('scores.chosen'))
+      },
+    },
+  )
+  const field = (choice: ScoreChoice) => ({
+    label: label(choice.label),
+    description: choice.chosen === '' && t('scores.proposed'),
+    value: valueOf(choice),
+  })
+  const products = [{ value: 'none', label: t('scores.noProduct') }, ...productOptions(catalogue.products)]
+  const ways = (['none', 'officer', 'head', 'head_outside'] as const).map((value) => ({
+    value,
+    label: t(`scores.as.${value}`),
+  }))
+  return (
+    <Form
+      mutation={save}
+      onSubmit={() => save.mutate()}
+      submitLabel={t('scores.confirmChoices')}
+      dirty={Object.keys(changed).length > 0}
+      enterSubmits={false}
+    >
+      <p>
+        {t('scores.catalogue', {
+          basis: catalogue.basis,
+          from: showDate(catalogue.from),
+          n: catalogue.products.length,
+        })}
+      </p>
+      <Card title={t('scores.whoIsScored')}>
+        <p>{t('scores.whoHint')}</p>
+        <FieldGrid>
+          {officers.map((choice) => (
+            <NativeSelect
+              key={choice.key}
+              {...field(choice)}
+              data={ways}
+              onChange={(event) => setChanged({ ...changed, [choice.key]: event.currentTarget.value })}
+            />
+          ))}
+        </FieldGrid>
+      </Card>
+      <Card title={t('scores.ties')}>
+        <p>{t('scores.tiesHint')}</p>
+        <FieldGrid wide>
+          {ties.map((choice) => (
+            <Select
+              key={choice.key}
+              {...field(choice)}
+              searchable
+              limit={50}
+              data={products}
+              onChange={(product) => setChanged({ ...changed, [choice.key]: product ?? 'none' })}
+            />
+          ))}
+        </FieldGrid>
+      </Card>
+    </Form>
+  )
+}

@@ -1,0 +1,229 @@
+// One officer's month or year: its numbers, the work behind them, and the steps that the viewer may take.
+import { Button } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useApi } from '../../base/api/queries'
+import type { ScoreSheet } from '../../base/api/scores'
+import { showMoment } from '../../base/format/time'
+import { useWords } from '../../base/i18n'
+import { Note } from '../../base/ui/Note'
+import { Card, Page } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
+import { navigate, paths } from '../../base/ui/router'
+import { Table, type Column } from '../../base/ui/Table'
+import { saveWordFile } from '../word/files'
+import { filterOf, lineName, Lines, Work } from './Lines'
+import { isYear, monthOf, periodName, PeriodSelect, usePoints } from './periods'
+import { headsTerms, StepDialog, type Step } from './StepDialog'
+
+type Props = { period: string; officer: string; show?: string | undefined }
+
+export function SheetPage({ period, officer, show }: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  const [step, setStep] = useState<Step | null>(null)
+  const query = useQuery({
+    queryKey: ['records', 'scores', period, officer],
+    queryFn: () => api.scoreSheet(period, officer),
+  })
+  const form = useMutation({ mutationFn: () => api.scoreForm(period, officer), onSuccess: saveWordFile })
+  const offered = (['state', 'object', 'reopen', 'submit', 'confirm'] as const).filter((kind) =>
+    query.data?.may.includes(kind),
+  )
+  const actions = (
+    <>
+      <PeriodSelect period={period} onChange={(next) => navigate(paths.scores(next, officer))} />
+      {query.data?.score !== undefined && (
+        <Button variant="default" loading={form.isPending} onClick={() => form.mutate()}>
+          {t('scores.form', { number: isYear(period) ? '02' : '01' })}
+        </Button>
+      )}
+      {offered.map((kind) => (
+        <Button
+          key={kind}
+          variant={kind === 'submit' || kind === 'confirm' ? 'filled' : 'default'}
+          onClick={() => setStep({ kind })}
+        >
+          {t(`scores.steps.${kind}`)}
+        </Button>
+      ))}
+    </>
+  )
+  return (
+    <Page
+      title={query.data?.name ?? t('scores.title')}
+      tabTitle={t('scores.title')}
+      subtitle={periodName(period, t)}
+      lead={t('scores.evidence')}
+      back={{ to: paths.scores(period), label: t('scores.title') }}
+      actions={actions}
+      query={query}
+    >
+      {(sheet) => (
+        <>
+          {form.error !== null && <ProblemNote error={form.error} />}
+          <Notes sheet={sheet} />
+          {sheet.score !== undefined && <Numbers period={period} sheet={sheet} />}
+          {sheet.later.length > 0 && (
+            <Card title={t('scores.later')} flush>
+              <Lines label={t('scores.later')} sheet={sheet} lines={sheet.later} />
+            </Card>
+          )}
+          {!isYear(period) && <Work period={period} sheet={sheet} filter={filterOf(show)} onStep={setStep} />}
+          {sheet.events.length > 0 && <History sheet={sheet} />}
+          {sheet.score !== undefined && <Choices sheet={sheet} />}
+          {step !== null && <StepDialog period={period} sheet={sheet} step={step} onClose={() => setStep(null)} />}
+        </>
+      )}
+    </Page>
+  )
+}
+
+const stepsOf = (sheet: ScoreSheet, kind: Step['kind']) => sheet.events.filter((event) => event.kind === kind)
+
+function Notes({ sheet }: { sheet: ScoreSheet }) {
+  const { t } = useWords()
+  if (sheet.locked) {
+    const n = stepsOf(sheet, 'state').length
+    return (
+      <Note tone="wait" title={t(`scores.status.${sheet.status}`)}>
+        <p>{t('scores.locked')}</p>
+        {sheet.may.includes('state') && <p>{t('scores.lockedOpen', { n })}</p>}
+      </Note>
+    )
+  }
+  const unweighed = sheet.lines.filter((line) => !line.product && !line.as_task && line.outcome !== 'dropped').length
+  return (
+    <>
+      {sheet.score === undefined ? (
+        <Note tone="plain">{t(sheet.catalogue === '' ? 'scores.noCatalogue' : 'scores.notScored')}</Note>
+      ) : (
+        unweighed > 0 && <Note tone="wait">{t('scores.unweighed', { n: unweighed })}</Note>
+      )}
+      {sheet.scored_as === 'head_outside' && <Note tone="plain">{t('scores.outside')}</Note>}
+      {sheet.objected && (
+        <Note tone="wait" title={t('scores.objected')}>
+          {stepsOf(sheet, 'object').at(-1)?.reason}
+        </Note>
+      )}
+      {sheet.outdated && <Note tone="wait">{t('scores.outdated')}</Note>}
+      {sheet.unheard.length > 0 && (
+        <Note tone="wait" title={t('scores.unheard')}>
+          {sheet.unheard.map(({ name, heard_ms: ms }, i) => (
+            <p key={i}>
+              {ms === 0 ? t('scores.neverHeard', { name }) : t('scores.heard', { name, at: showMoment(ms) })}
+            </p>
+          ))}
+        </Note>
+      )}
+    </>
+  )
+}
+
+type Term = { name: string; value: string; to?: string; detail?: string | undefined }
+
+function Numbers({ period, sheet }: { period: string; sheet: ScoreSheet }) {
+  const { t } = useWords()
+  const points = usePoints()
+  const { score, own, decided, officer } = sheet
+  const total = score?.total === null ? t('scores.none') : points(score?.total)
+  const grade = (given: ScoreSheet['grade']) => (given === undefined ? '–' : t(`scores.grades.${given}`))
+  const unmet = headsTerms.filter((_, i) => (decided ?? own).met?.[i] === false)
+  const terms: Term[] = isYear(period)
+    ? [
+        ...(sheet.months ?? []).map((value, i) => {
+          const month = monthOf(period, i + 1)
+          return { name: periodName(month, t), value: points(value), to: paths.scores(month, officer) }
+        }),
+        ...(sheet.quarters ?? []).map((value, i) => ({
+          name: t('scores.quarter', { n: i + 1 }),
+          value: points(value),
+        })),
+        { name: t('scores.mean'), value: total },
+        { name: t('scores.ownGrade'), value: grade(own.grade) },
+        { name: t('scores.grade'), value: grade(sheet.grade) },
+      ]
+    : [
+        ...(['assigned', 'extra', 'quantity', 'quality', 'timeliness'] as const).map((id) => ({
+          name: t(`scores.show.${id}`),
+          value: points(score?.result === null ? null : score?.[id]),
+          to: paths.scores(period, officer, id),
+        })),
+        {
+          name: t('scores.result'),
+          value: points(score?.result),
+          detail: unmet.map((term) => t('scores.termUnmet', { term: t(`scores.terms.${term}`) })).join(' · '),
+        },
+        { name: t('scores.general'), value: points(score?.general) },
+        {
+          name: t('scores.total'),
+          value: total,
+          detail: decided || sheet.events.some(({ kind }) => kind === 'submit') ? undefined : t('scores.provisional'),
+        },
+      ]
+  const columns: Column<Term>[] = [
+    { id: 'name', header: t('scores.what'), value: (term) => term.name, detail: (term) => term.detail },
+    { id: 'value', header: t('scores.points'), kind: 'number', value: (term) => term.value },
+  ]
+  const texts = [
+    [t('scores.strengths'), own.strengths],
+    [t('scores.weaknesses'), own.weaknesses],
+    [t(isYear(period) ? 'scores.proposal' : 'scores.comment'), decided?.comment],
+  ]
+  return (
+    <Card title={t('scores.points')} aside={t(`scores.status.${sheet.status}`)} data-status={sheet.status}>
+      <Table
+        label={t('scores.points')}
+        columns={columns}
+        rows={terms}
+        rowKey={(term) => term.name}
+        href={(term) => term.to}
+        hideHeader
+        plain
+      />
+      {texts.map(
+        ([name, text]) =>
+          text && (
+            <p key={name}>
+              <b>{name}:</b> {text}
+            </p>
+          ),
+      )}
+    </Card>
+  )
+}
+
+function History({ sheet }: { sheet: ScoreSheet }) {
+  const words = useWords()
+  const { t } = words
+  const columns: Column<ScoreSheet['events'][number]>[] = [
+    {
+      id: 'kind',
+      header: t('scores.what'),
+      value: ({ kind }) => t(`scores.steps.${kind}`),
+      detail: (event) => sheet.lines.filter(({ key }) => key === event.line).map((line) => lineName(line, words))[0],
+    },
+    { id: 'by', header: t('scores.who'), value: ({ by }) => by },
+    { id: 'at', header: t('scores.when'), kind: 'moment', value: (event) => event.at_ms },
+    { id: 'reason', header: t('scores.reason'), value: ({ reason }) => reason },
+  ]
+  return (
+    <Card title={t('scores.history')} flush>
+      <Table label={t('scores.history')} columns={columns} rows={sheet.events} rowKey={(_, i) => i} plain />
+    </Card>
+  )
+}
+
+function Choices({ sheet: { basis, catalogue, fault } }: { sheet: ScoreSheet }) {
+  const { t } = useWords()
+  return (
+    <Card title={t('scores.how')}>
+      <p>{t('scores.basis', { basis, catalogue, fault })}</p>
+      <ul>
+        {(['delay', 'months', 'back', 'extra', 'empty'] as const).map((choice) => (
+          <li key={choice}>{t(`scores.choices.${choice}`)}</li>
+        ))}
+      </ul>
+    </Card>
+  )
+}

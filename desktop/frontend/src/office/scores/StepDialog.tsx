@@ -1,0 +1,273 @@
+// The form of each step that is taken with a sheet.
+import { Checkbox, NativeSelect, Select, Textarea, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { Fragment, useState } from 'react'
+import { useApi, useWrite } from '../../base/api/queries'
+import type { ScoreLine, ScoreProduct, ScoreRequest, ScoreSheet } from '../../base/api/scores'
+import { useKeptDraft } from '../../base/drafts/useKeptDraft'
+import { useWords } from '../../base/i18n'
+import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
+import { paths } from '../../base/ui/router'
+import { isYear, periodName, usePoints } from './periods'
+
+export type Step = { kind: ScoreRequest['kind']; line?: ScoreLine }
+
+/** A head's terms d, đ and e. */
+export const headsTerms = ['unit', 'organising', 'unity'] as const
+
+export const grades = ['excellent', 'good', 'complete', 'failed'] as const
+
+export const productOptions = (products: ScoreProduct[]) =>
+  products.map(({ code, name, factor }) => ({ value: code, label: `${code} ${name} (×${factor})` }))
+
+/** What a form starts with. A confirmation is tied to the numbers that were on show when it was opened. */
+function firstRequest(sheet: ScoreSheet, { kind, line }: Step): ScoreRequest {
+  const { errors = 0, errors_excused = false, delays_excused = false, omitted = false, key = '' } = line ?? {}
+  const more: Partial<Record<Step['kind'], Partial<ScoreRequest>>> = {
+    state: { statement: { text: '', product: '', quantity: 1 } },
+    retract: { line: key },
+    mark: { line: key, mark: { errors, errors_excused, delays_excused, omitted } },
+    split: { line: key, to: sheet.officer, percent: 0 },
+    submit: { assessment: sheet.own },
+    confirm: { assessment: sheet.own, version: sheet.version },
+  }
+  return { kind, ...more[kind] }
+}
+
+/** Stands for an amount that is empty, out of range or no number. */
+const mistyped = -1
+
+type Props = { period: string; sheet: ScoreSheet; step: Step; onClose: () => void }
+
+export function StepDialog({ period, sheet, step, onClose }: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  const { kind } = step
+  const [first] = useState(() => firstRequest(sheet, step))
+  const [edits, setEdits, draft] = useKeptDraft<Partial<ScoreRequest>>(
+    {},
+    {
+      name: `score.${period}.${sheet.officer}.${kind}.${step.line?.key ?? 'sheet'}`,
+      register: 'score_steps',
+      title: `${t(`scores.steps.${kind}`)} · ${sheet.name} · ${periodName(period, t)}`,
+      address: paths.scores(period, sheet.officer),
+    },
+  )
+  const request = { ...first, ...edits }
+  const take = useWrite(['records', 'scores'], () => api.scoreStep(period, sheet.officer, request), {
+    onSuccess: () => {
+      draft.saved()
+      onClose()
+    },
+  })
+  const amounts = [request.statement?.quantity, request.mark?.errors, request.percent, request.assessment?.general]
+  const selfSet = sheet.lines.filter((line) => line.self_set).length
+  const fields = {
+    period,
+    sheet,
+    request,
+    change: (part: Partial<ScoreRequest>) => setEdits({ ...edits, ...part }),
+  }
+  return (
+    <FormDialog
+      title={t(`scores.steps.${kind}`)}
+      size={request.assessment === undefined ? 'md' : 'lg'}
+      onClose={onClose}
+      mutation={take}
+      draft={draft}
+      onSubmit={() => {
+        if (!amounts.flat().includes(mistyped)) take.mutate()
+      }}
+      submitLabel={request.assessment === undefined && kind !== 'retract' ? undefined : t(`scores.steps.${kind}`)}
+    >
+      {step.line?.title !== undefined && <p>{step.line.title}</p>}
+      {kind === 'confirm' && selfSet > 0 && <Note tone="wait">{t('scores.selfSetCount', { n: selfSet })}</Note>}
+      {kind === 'submit' && sheet.locked && sheet.events.some((event) => event.kind === 'submit') && (
+        <Note tone="wait">{t('scores.submitAgain')}</Note>
+      )}
+      <Fragment key={draft.restoredMs}>
+        <StatementFields {...fields} />
+        <MarkFields {...fields} />
+        {kind === 'split' && <SplitFields {...fields} />}
+        <AssessmentFields {...fields} />
+      </Fragment>
+      {!['state', 'retract', 'submit'].includes(kind) && (
+        <Textarea
+          label={t('scores.reason')}
+          description={kind === 'confirm' && t('scores.reasonIfChanged')}
+          maxLength={2000}
+          value={request.reason ?? ''}
+          onChange={(event) => fields.change({ reason: event.currentTarget.value })}
+        />
+      )}
+    </FormDialog>
+  )
+}
+
+type Fields = {
+  period: string
+  sheet: ScoreSheet
+  request: ScoreRequest
+  change: (part: Partial<ScoreRequest>) => void
+}
+
+function Tick({ label, on, set }: { label: string; on: boolean | undefined; set: (on: boolean) => void }) {
+  return <Checkbox label={label} checked={on === true} onChange={(event) => set(event.currentTarget.checked)} />
+}
+
+type AmountProps = { label: string; hint?: string; value: number; min?: number; max: number; places?: number }
+
+/** It keeps what is typed while the form has the number, and never turns a mistake into another number. */
+function Amount({ label, hint, value, min = 0, max, places = 0, set }: AmountProps & { set: (n: number) => void }) {
+  const { t, language } = useWords()
+  const show = (n: number) => String(n).replace('.', language === 'vi' ? ',' : '.')
+  const [first] = useState(value === mistyped ? '' : show(value))
+  const read = (typed: string) => {
+    const n = Number(typed.replace(',', '.'))
+    return new RegExp(`^\\d+([.,]\\d{0,${places}})?$`).test(typed) && n >= min && n <= max ? n : mistyped
+  }
+  return (
+    <TextInput
+      label={label}
+      description={hint}
+      inputMode="decimal"
+      defaultValue={first}
+      error={value === mistyped && t(places === 0 ? 'scores.wholeRange' : 'scores.range', { min, max: show(max) })}
+      onChange={(event) => set(read(event.currentTarget.value.trim()))}
+    />
+  )
+}
+
+function StatementFields({ sheet, request: { statement }, change }: Fields) {
+  const { t } = useWords()
+  if (statement === undefined) return null
+  const set = (part: Partial<typeof statement>) => change({ statement: { ...statement, ...part } })
+  return (
+    <>
+      <TextInput
+        label={t('scores.work')}
+        data-autofocus
+        maxLength={300}
+        value={statement.text}
+        onChange={(event) => set({ text: event.currentTarget.value })}
+      />
+      <Select
+        label={t('scores.product')}
+        searchable
+        limit={50}
+        data={productOptions(sheet.products)}
+        value={statement.product || null}
+        allowDeselect={false}
+        onChange={(product) => set({ product: product ?? '' })}
+      />
+      <Amount
+        label={t('scores.quantity')}
+        value={statement.quantity}
+        min={1}
+        max={9999}
+        set={(quantity) => set({ quantity })}
+      />
+      <Tick label={t('scores.wasLate')} on={statement.late} set={(late) => set({ late })} />
+      <Tick label={t('scores.undone')} on={statement.undone} set={(undone) => set({ undone })} />
+      <Tick label={t('scores.unplanned')} on={statement.unplanned} set={(unplanned) => set({ unplanned })} />
+    </>
+  )
+}
+
+function MarkFields({ request: { mark }, change }: Fields) {
+  const { t } = useWords()
+  if (mark === undefined) return null
+  const set = (part: typeof mark) => change({ mark: { ...mark, ...part } })
+  return (
+    <>
+      <Amount
+        label={t('scores.errorCount')}
+        hint={t('scores.errorHint')}
+        value={mark.errors ?? 0}
+        max={4}
+        set={(errors) => set({ errors })}
+      />
+      <Tick label={t('scores.errorsExcused')} on={mark.errors_excused} set={(on) => set({ errors_excused: on })} />
+      <Tick label={t('scores.delaysExcused')} on={mark.delays_excused} set={(on) => set({ delays_excused: on })} />
+      <Tick label={t('scores.omitted')} on={mark.omitted} set={(omitted) => set({ omitted })} />
+    </>
+  )
+}
+
+function SplitFields({ period, request, change }: Fields) {
+  const { t } = useWords()
+  const api = useApi()
+  const table = useQuery({ queryKey: ['records', 'scores', period], queryFn: () => api.scoreTable(period) })
+  return (
+    <>
+      <NativeSelect
+        label={t('scores.officer')}
+        value={request.to}
+        data={(table.data?.rows ?? []).map(({ officer, name }) => ({ value: officer, label: name }))}
+        onChange={(event) => change({ to: event.currentTarget.value })}
+      />
+      <Amount
+        label={t('scores.percent')}
+        hint={t('scores.splitHint')}
+        value={request.percent ?? 0}
+        max={100}
+        set={(percent) => change({ percent })}
+      />
+    </>
+  )
+}
+
+function AssessmentFields({ period, sheet, request: { kind, assessment }, change }: Fields) {
+  const { t, label } = useWords()
+  const points = usePoints()
+  if (assessment === undefined) return null
+  const set = (part: typeof assessment) => change({ assessment: { ...assessment, ...part } })
+  const { general = [], met = [] } = assessment
+  const text = (field: 'strengths' | 'weaknesses' | 'comment', name: string) => (
+    <Textarea
+      label={name}
+      maxLength={2000}
+      value={assessment[field] ?? ''}
+      onChange={(event) => set({ [field]: event.currentTarget.value })}
+    />
+  )
+  if (isYear(period))
+    return (
+      <>
+        <Select
+          label={t('scores.grade')}
+          description={t('scores.gradeHint')}
+          value={assessment.grade ?? null}
+          data={grades.map((value) => ({ value, label: t(`scores.grades.${value}`) }))}
+          onChange={(value) => grades.filter((grade) => grade === value).forEach((grade) => set({ grade }))}
+        />
+        {kind === 'confirm' && text('comment', t('scores.proposal'))}
+      </>
+    )
+  return (
+    <>
+      {sheet.criteria.map((criterion, at) => (
+        <Amount
+          key={criterion.code}
+          label={t('scores.outOf', { code: criterion.code, label: label(criterion.label), max: points(criterion.max) })}
+          value={general[at] ?? 0}
+          max={criterion.max}
+          places={2}
+          set={(n) => set({ general: general.map((old, i) => (i === at ? n : old)) })}
+        />
+      ))}
+      {headsTerms.slice(0, met.length).map((term, at) => (
+        <Tick
+          key={term}
+          label={t(`scores.terms.${term}`)}
+          on={met[at]}
+          set={(on) => set({ met: met.map((old, i) => (i === at ? on : old)) })}
+        />
+      ))}
+      {kind === 'submit' && text('strengths', t('scores.strengths'))}
+      {kind === 'submit' && text('weaknesses', t('scores.weaknesses'))}
+      {kind === 'confirm' && text('comment', t('scores.comment'))}
+    </>
+  )
+}
