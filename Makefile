@@ -29,8 +29,8 @@ help: ## list the targets
 tools:
 	@sh $(WORKSHOP)/check-tools.sh
 
-run: tools build ## build everything and start the demo: a province, an office's box, a laptop
-	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --dir ./var
+run: tools build ## build everything and start the demo, which prints one link to its roles and its tour
+	@$(WORKSHOP)/foreground.sh ./bin/vungxa demo --tour --dir ./var
 
 build: $(UI)/dist/index.html ## build the UI and the binary, bin/vungxa
 	@echo "Building bin/vungxa..."
@@ -48,7 +48,7 @@ $(UI)/node_modules/.stamp: $(UI)/package-lock.json
 	@touch $@
 
 # Folders are listed beside files, so that a removed file counts as a change.
-UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers 2>/dev/null) $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
+UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers docs node/procedures/data/english.json 2>/dev/null) $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
 
 $(UI)/dist/index.html: $(UI)/node_modules/.stamp $(UI_SOURCES)
 	@echo "Building the page..."
@@ -187,6 +187,12 @@ bench: build ## measure this machine: the Go benchmarks, a save, a figure, a sta
 	@go test -run '^$$' -bench . -benchmem $$(git grep -lE '^func Benchmark' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
 	@for what in save kpi start; do ./bin/vungxa bench $$what; done
 
+.PHONY: budgets
+STORES ?= bin/budgets
+budgets: build build-windows ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
+	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace'
+	@go test -count=1 -vet=off -timeout 0 -v -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
+
 bench-sync: build ## what meeting costs on LAN, 2G, satellite and a drive (UP, DOWN: its traces); needs root, takes 45 minutes
 	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
 
@@ -225,6 +231,18 @@ powercut: ## cut the power N times (100) from SEED: of a store, and a sixth each
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)
 
+.PHONY: year
+year: SEEDS = 2
+year: ## play a year in the life of a province with SEEDS (2) seeds from SEED, and with further ones until FOR (such as 1h) is over
+	@$(WORKSHOP)/in-memory.sh go test -count=1 -vet=off -timeout 0 -run '^TestYear$$' -v ./node/systemtest \
+	  -seed $(SEED) -years $(SEEDS) -years-for $(or $(FOR),0)
+
+.PHONY: read-documents
+read-documents: ## read each PDF in DIR as the page does, and print a line of JSON for it
+	@$(MAKE) --no-print-directory -s $(UI)/node_modules/.stamp >&2
+	@go build -o bin/ ./node/cmd/readwords ./node/internal/office/pdfsig/cmd/checksignatures
+	@node $(UI)/e2e/read-documents.mjs "$(DIR)" bin/readwords bin/checksignatures
+
 .PHONY: submissions
 submissions: ## kill a province around each request of a submission, and N times (100) at random, from SEED
 	@go test -count=1 -timeout 0 -run '^TestSubmissionsUnderKill9$$' -v ./node/systemtest -submissions $(N) -seed $(SEED)
@@ -240,7 +258,8 @@ SAVES ?= 500
 BACKLOG ?= 2000
 bench-members: build ## what a save costs a province of COMMUNES (168), beside SQLite and etcd: SAVES (500) singly, a BACKLOG (2000), 3 members
 	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server && installed sqlite3:sqlite3 && installed strace:strace'
-	@go run ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
+	@# It calls etcd by HTTP/2, which the usual tags leave out.
+	@go run -tags= ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
 
 .PHONY: province-year
 SIZES ?= 100000,1000000
@@ -275,6 +294,10 @@ office-files: ## validate each kind of Word and Excel file that we write with th
 .PHONY: stock-templates
 stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
 	@go test ./node/internal/office/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
+
+.PHONY: compare-signatures
+compare-signatures: ## compare the check of signatures with Poppler's pdfsig on the PDFs in DIR, also with changed and added bytes
+	@go test ./node/internal/office/pdfsig -count=1 -timeout 1h -v -run TestAgreesWithPoppler -documents "$(abspath $(DIR))"
 
 .PHONY: fleet comeback monitoring
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
@@ -375,6 +398,10 @@ write-api: build ## write the API's description and the UI's types anew
 .PHONY: screenshots write-commands
 screenshots: build ## take the manual's screenshots on the demo, into docs/images
 	@$(WORKSHOP)/screenshots.sh bin/vungxa docs/images
+
+.PHONY: translated
+translated: ## mark the Vietnamese PAGES of the manual as current, after you have translated a change
+	@go run ./deploy/cmd/translated $(or $(PAGES),$(error name the pages, as in PAGES=README.vi.md))
 
 write-commands: ## rewrite docs/commands.md from the program's commands and flags
 	@go test -count=1 -vet=off -run '^TestCommandReferenceIsCurrent$$' $(MAIN) -write-commands

@@ -30,15 +30,6 @@ var builtFiles = Excuses{
 	"node/infer/models/models.bin": "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
 }
 
-// unwrappedPages may have long lines of prose.
-var unwrappedPages = Excuses{
-	"deploy/papers/can-bo.md":        lineByLine,
-	"deploy/papers/nguoi-ho-tro.md":  lineByLine,
-	"deploy/papers/quan-tri-tinh.md": lineByLine,
-}
-
-const lineByLine = "the page prints this guide, and takes each line of a list for an item"
-
 // Rules are all rules of the house; std lists the import paths of the standard
 // library.
 func Rules(std []string) []Rule {
@@ -72,7 +63,8 @@ func Rules(std []string) []Rule {
 		{"long functions", Functions},
 		{"long files", Lengths},
 		{"links", Links},
+		{"translations", Translations},
 		{"table of groups", PackageTable},
-		{"width of prose", func(t *Tree) []Finding { return unwrappedPages.apply(ProseWidth(t)) }},
+		{"width of prose", ProseWidth},
 	}
 }

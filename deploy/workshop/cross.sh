@@ -5,11 +5,17 @@
 # written that isn't for arm64 too, and of 32 bits it builds only the store.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# The program is a little over its budget (docs/benchmarks.md). That is shown, and bytes_max keeps the
-# code from growing unnoticed.
 budget=60000000
-bytes_max=63500000
 mkdir -p bin/cross
+
+# Only these libraries are known to be harmless with the tag tinygo, which compiler-flags.sh sets.
+sources() { go list -deps -tags "$1" -f '{{.ImportPath}} {{.GoFiles}}' ./node/cmd/vungxa | sort; }
+known='github.com/(alecthomas/kong|decred/dcrd/dcrec/secp256k1/v4|mattn/go-isatty) '
+if comm -13 <(sources "") <(sources tinygo) | grep -Ev "^$known"; then
+  echo "the tag tinygo changes these packages: read how, before adding them to this script" >&2
+  exit 1
+fi
+
 heavy=0
 targets="linux/amd64 linux/arm64 windows/amd64"
 [ -n "${WHOLE:-}" ] || targets+=" linux/riscv64"
@@ -20,9 +26,12 @@ for target in $targets; do
   GOOS=$os GOARCH=$arch deploy/workshop/program.sh "$out" dev
   bytes=$(stat -c %s "$out")
   printf '   %-14s %10d bytes, %d %% of the budget\n' "$target" "$bytes" $((100 * bytes / budget))
-  [ "$bytes" -le $bytes_max ] || heavy=1
+  [ "$bytes" -le $budget ] || heavy=1
 done
-[ $heavy = 0 ] || { echo "a binary weighs more than $bytes_max bytes: see what it links with 'go tool nm -size -sort size'" >&2; exit 1; }
+if [ $heavy = 1 ]; then
+  echo "a binary is larger than $budget bytes: see what it links with 'go tool nm -size -sort size'" >&2
+  exit 1
+fi
 
 # A 32-bit build would spoil what it stores. It says so, and opens nothing.
 if [ "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" != linux/amd64 ]; then

@@ -183,7 +183,7 @@ save_reception
 print_dialog
 keys Escape
 until_true windows 1
-sees 'Chuyện của hồ sơ này' 08-saved
+sees 'Diễn biến của hồ sơ' 08-saved
 echo "ok: the node has crashed, and what she was typing is saved all the same"
 
 close_window
