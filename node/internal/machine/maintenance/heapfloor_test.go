@@ -29,7 +29,7 @@ func TestFavourSpeedNeedsALimitAndKeepsIt(t *testing.T) {
 	t.Setenv("GOGC", "")
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
 	defer debug.SetGCPercent(debug.SetGCPercent(100))
-	for limit, want := range map[int64]int{math.MaxInt64: 100, memoryLimit: 400} {
+	for limit, want := range map[int64]int{math.MaxInt64: 100, memoryLimit: 200} {
 		debug.SetMemoryLimit(limit)
 		FavourSpeed()
 		if got, kept := debug.SetGCPercent(100), debug.SetMemoryLimit(-1); got != want || kept != limit {

@@ -47,7 +47,7 @@ func LimitMemory() {
 // FavourSpeed lets the heap grow further between collections, still within the limit that [LimitMemory] has set. It is
 // for a command that ends when its work is done.
 func FavourSpeed() {
-	const commandGCPercent = 400
+	const commandGCPercent = 200 // With 400, a dry run of a long file takes 95 MiB.
 	if os.Getenv("GOGC") == "" && debug.SetMemoryLimit(-1) != math.MaxInt64 {
 		debug.SetGCPercent(commandGCPercent)
 	}
