@@ -1,7 +1,8 @@
 // Who waits for the province's key: its passphrase, typed once, certifies all of them.
 import { PasswordInput } from '@mantine/core'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useWrite } from '../../base/api/queries'
+import { useApi, useStick, useWrite } from '../../base/api/queries'
 import type { Certifying, ProvinceCommunes } from '../../base/api/types'
 import { showMoment } from '../../base/format/time'
 import { dotted } from '../../base/format/text'
@@ -12,18 +13,44 @@ import { Card } from '../../base/ui/Page'
 import { Admission } from './Admission'
 import css from './province.module.css'
 
-export function Certify({ province, waits }: { province: ProvinceCommunes; waits: number }) {
+type CertifyProps = { province: ProvinceCommunes; waits: number }
+
+export function Certify({ province, waits }: CertifyProps) {
+  return (
+    <>
+      <Admission admits={province.admits === true} />
+      <CertifyForm province={province} waits={waits} />
+    </>
+  )
+}
+
+/** Answers the requests on one drive. Its path may have been typed, in which case the server doesn't know of it. */
+export function CertifyDrive({ path }: { path: string }) {
+  const api = useApi()
+  const requests = useStick(path).data?.asks?.length ?? 0
+  const province = useQuery({ queryKey: ['province'], queryFn: api.province, enabled: requests > 0 }).data
+  if (province === undefined) return null
+  const waits = province.communes.filter(({ state }) => state === 'waits').length
+  return <CertifyForm province={{ ...province, requests }} waits={waits} drive={path} />
+}
+
+function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: string }) {
   const { t } = useWords()
   const api = useApi()
   const [passphrase, setPassphrase] = useState('')
-  const certify = useWrite(['province'], () => api.certify({ passphrase }), { onSuccess: () => setPassphrase('') })
+  const queries = useQueryClient()
+  const certify = useWrite(['province'], () => api.certify({ passphrase, stick: drive }), {
+    onSuccess: () => {
+      setPassphrase('')
+      void queries.invalidateQueries({ queryKey: ['sticks'] })
+    },
+  })
   const admits = province.admits === true
   // An office that needs a person counts as waiting once its request has been read from the drive.
   const needsKey = !admits || waits > 0
   const how = admits ? 'invite.admission.waitingHow' : 'invite.waitingHow'
   return (
     <>
-      <Admission admits={admits} />
       {certify.isSuccess && <Done done={certify.data} />}
       {province.open_ms !== null && !admits && (
         <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>

@@ -2,7 +2,6 @@
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
 import { useApi, useStick, useSticks, useWrite } from '../../base/api/queries'
-import { Link, paths } from '../../base/ui/router'
 import type { StickFile, StickPlace, StickReader, StickSwapped } from '../../base/api/types'
 import { showBytes, showCount } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
@@ -13,6 +12,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
+import { CertifyDrive } from '../../joining/province/Certify'
 import css from './stick.module.css'
 
 export function StickPage() {
@@ -66,6 +66,7 @@ export function StickPage() {
               />
             )}
           </Form>
+          {path !== null && <CertifyDrive key={path} path={path} />}
           {told && done !== undefined && <Done done={done} asks={asks} />}
         </>
       )}
@@ -127,7 +128,7 @@ function Contents({ path }: { path: string }) {
       {contents.data.note !== undefined && <Note tone="wait">{label(contents.data.note)}</Note>}
       {asks.length > 0 && (
         <Note tone="wait" title={t('stick.asks', { communes: asks.join(', ') })}>
-          {t('stick.asksHow')} <Link to={paths.communes}>{t('invite.title')}</Link>.
+          {t('stick.asksHow')}
         </Note>
       )}
       {contents.data.files.length === 0 ? (

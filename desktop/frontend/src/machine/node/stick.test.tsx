@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
-import type { StickContents, StickFile, StickPlaces, StickSwapped } from '../../base/api/types'
+import type { ProvinceCommunes, StickContents, StickFile, StickPlaces, StickSwapped } from '../../base/api/types'
 import { draw, fakeApi } from '../../testkit/render'
 import { StickPage } from './StickPage'
 
@@ -151,4 +151,33 @@ it('says nothing more of the last place once another is typed', async () => {
   expect(await screen.findByText('Không có thư mục này.')).toBeDefined()
   await userEvent.type(screen.getByRole('textbox'), '2')
   expect(screen.queryByText('Không có thư mục này.')).toBeNull()
+})
+
+it('certifies a request to join in a folder that the server does not find by itself', async () => {
+  let asks = ['Xã Lũng Cú']
+  const certify = vi.fn(() => {
+    asks = []
+    return Promise.resolve({ certified: 1, answers: 1, problems: [] })
+  })
+  const province: ProvinceCommunes = {
+    name: 'Tỉnh Tuyên Quang',
+    address: '10.0.0.1',
+    key: 'here',
+    ports: [],
+    open_ms: null,
+    admits: true,
+    requests: 0,
+    communes: [],
+  }
+  await open({
+    sticks: () => Promise.resolve({ ...places, sticks: [] }),
+    stick: () => Promise.resolve({ ...contents, files: [], asks }),
+    province: () => Promise.resolve(province),
+    certify,
+  }).drawn
+  await userEvent.type(await screen.findByRole('textbox'), '/srv/usb')
+  await userEvent.click(await screen.findByRole('button', { name: 'Chứng nhận' }))
+  expect(await screen.findByText(/Đã chứng nhận 1 văn phòng/)).toBeDefined()
+  expect(certify).toHaveBeenCalledExactlyOnceWith({ passphrase: '', stick: '/srv/usb' })
+  await waitFor(() => expect(screen.queryByRole('button', { name: 'Chứng nhận' })).toBeNull())
 })
