@@ -28,7 +28,7 @@ type batch struct {
 	again    bool                           // stored entries are being merged again; late ones were noted on arrival
 	aside    bool                           // damaged records are skipped
 	saving   bool                           // this device is creating an entry
-	rereads  []crdt.Scope                   // the scopes whose records it changes without a new entry
+	rereads  bool                           // its changes show only once a checkpoint has taken effect
 	doubt    [][]byte                       // keys of records written before it was known which history the writer meant
 	floor    []crdt.Pos                     // a snapshot's floor: all records created up to it are loaded
 	failed   error                          // of held and authority, whose callers can't return it

@@ -133,6 +133,11 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 	if err := e.decided.Obeyed(c, now); err != nil {
 		return err
 	}
+	e.revise(e.reread) // Any earlier, a cache could keep a record's old values under its new revision.
+	e.reread = nil
+	if e.halfRead { // The records that were reread before the start are unknown.
+		e.reviseAll()
+	}
 	if len(c.Cuts) > 0 || c.At.Epoch != before.Newest.Epoch {
 		e.announce() // A machine that is revoked, or no longer is, may have sessions in other scopes too.
 	} else {
@@ -143,7 +148,7 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 
 func (e *Engine) flipSome(old, now decisions.Authorities, c *crdt.Checkpoint, reach crdt.Reach, places [][]byte) error {
 	return e.updateUnder(old, now, func(b *batch) error {
-		b.rereads = []crdt.Scope{c.Scope}
+		b.rereads = true
 		cited := map[string]bool{}
 		if err := decisions.Citing(b.tx, c.At, c.Scope, cited); err != nil {
 			return err

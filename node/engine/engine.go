@@ -96,6 +96,7 @@ type Engine struct {
 	erased   erasure.Ops              // guarded by write
 	owed     atomic.Uint32            // jobs
 	halfRead bool                     // opened amid a checkpoint, so views count only some records by it; guarded by write
+	reread   []ledger.RecordName      // under the checkpoint that is not yet in effect; guarded by write
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // estimated entry bytes that fill a transaction; 0: unknown; guarded by write
 

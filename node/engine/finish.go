@@ -3,6 +3,7 @@ package engine
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -122,11 +123,15 @@ func (e *Engine) publish(b *batch) {
 	if e.rebuild.failed() != nil {
 		e.rebuild.start(e) // there is room again, perhaps
 	}
-	e.state.Lock()
-	for _, t := range b.order { // After a fork, records change although no log has grown.
-		e.revisions[t.record.Collection] = e.revisions[t.record.Collection].next(t.record.Ref.ID())
+	changed := make([]ledger.RecordName, len(b.order))
+	for i, t := range b.order {
+		changed[i] = ledger.NameOf(t.record)
 	}
-	e.state.Unlock()
+	if b.rereads {
+		e.reread = append(e.reread, changed...)
+	} else {
+		e.revise(changed) // After a fork, records change although no log has grown.
+	}
 	if !b.moved {
 		return
 	}
@@ -134,7 +139,7 @@ func (e *Engine) publish(b *batch) {
 		e.announce()
 		return
 	}
-	scopes := b.rereads
+	var scopes []crdt.Scope
 	for log := range b.logs {
 		scopes = append(scopes, log.Scope)
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/ledger"
 )
 
 // recentChanges is how many of a collection's latest changes the engine remembers at least.
@@ -21,6 +22,24 @@ func (r revision) next(id crdt.RecordID) revision {
 		r.recent = slices.Delete(r.recent, 0, recentChanges)
 	}
 	return revision{r.count + 1, append(r.recent, id)}
+}
+
+// revise counts a change of each record. Readers must already see the changes.
+func (e *Engine) revise(changed []ledger.RecordName) {
+	e.state.Lock()
+	defer e.state.Unlock()
+	for _, name := range changed {
+		e.revisions[name.Collection] = e.revisions[name.Collection].next(name.ID)
+	}
+}
+
+// reviseAll notes that any record may have changed.
+func (e *Engine) reviseAll() {
+	e.state.Lock()
+	defer e.state.Unlock()
+	for _, c := range e.cfg.Pack.Collections {
+		e.revisions[c.ID] = revision{count: e.revisions[c.ID].count + 1}
+	}
 }
 
 // Revision counts the changes of a collection's records since the engine was opened.

@@ -96,11 +96,7 @@ func (s *snapshot) finish(ctx context.Context) error {
 		return err
 	}
 	e.renew()
-	e.state.Lock()
-	for _, c := range e.cfg.Pack.Collections {
-		e.revisions[c.ID] = revision{count: e.revisions[c.ID].count + 1} // Any record may have changed.
-	}
-	e.state.Unlock()
+	e.reviseAll()
 	e.announce()
 	return nil
 }
