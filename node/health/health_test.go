@@ -138,6 +138,20 @@ func TestAColleagueCarriesBeats(t *testing.T) {
 	}
 }
 
+func TestOnlyTheMainMachineReportsToColleaguesWhileItReachesTheProvince(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	laptop, laptopID := v.open(2, identity.RoleLaptop)
+	_, hubID := v.open(9, identity.RoleHub)
+	for _, k := range []*health.Keeper{box, laptop} {
+		v.beats(k, 3)
+		defer k.Talk(hubID).Close(false)
+	}
+	v.meet(box, boxID, laptop, laptopID)
+	testkit.Equal(t, "the main machine's newest heartbeat", laptop.Machines()[boxID].Last.Number, 3)
+	testkit.Equal(t, "the laptop's heartbeats", v.held(box, laptopID), 0)
+}
+
 func TestAStickCarriesBeats(t *testing.T) {
 	v := newValley(t)
 	box, boxID := v.open(1, identity.RoleBox)

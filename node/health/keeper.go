@@ -35,6 +35,7 @@ type Config struct {
 type Keeper struct {
 	cfg   Config
 	hub   bool // this machine is a province's hub
+	main  bool // it is an office's main machine
 	began time.Time
 
 	mu       sync.Mutex // guards what follows
@@ -75,7 +76,8 @@ const (
 func Open(cfg Config) (*Keeper, error) {
 	own, _ := cfg.Claims(cfg.Own)
 	k := &Keeper{
-		cfg: cfg, hub: own.Role == identity.RoleHub, began: cfg.Now(), machines: map[crdt.Device]*fleet.Machine{}, dirty: map[crdt.Device]bool{},
+		cfg: cfg, hub: own.Role == identity.RoleHub, main: own.Role == identity.RoleBox, began: cfg.Now(),
+		machines: map[crdt.Device]*fleet.Machine{}, dirty: map[crdt.Device]bool{},
 		known: map[crdt.Device]map[crdt.Device]uint64{}, said: make(chan struct{}), digests: map[crdt.Device]string{},
 		touched: map[crdt.Device]bool{},
 	}

@@ -68,7 +68,7 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 		t.answers = t.answers[1:]
 		return word, nil
 	}
-	if k.hub || !t.hub && k.hubs > 0 {
+	if k.hub || !t.hub && k.hubs > 0 && !k.main {
 		return nil, nil
 	}
 	if k.self.Number > max(k.known[t.peer][k.cfg.Own], t.told[k.cfg.Own]) {
