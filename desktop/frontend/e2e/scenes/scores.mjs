@@ -38,7 +38,8 @@ async function setUp({ page, base }) {
   await button(page, 'Thiết lập chấm điểm').click()
   await button(page, 'Nhập danh mục').click()
   await page
-    .getByLabel('Tệp Excel')
+    .getByRole('dialog')
+    .locator('input[type=file]')
     .setInputFiles({ name: 'a.csv', mimeType: 'text/csv', buffer: Buffer.from(catalogue) })
   await page.getByLabel('Quyết định ban hành').fill('Quyết định 283/QĐ-UBND')
   await button(page, 'Lưu').click()

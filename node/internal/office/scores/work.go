@@ -168,7 +168,8 @@ func (o *Office) pieceOf(ctx context.Context, s staff, c *schema.Collection, v *
 	if c.Clock != nil {
 		p.kinds = []string{c.ID + "/" + fields.Text(c.Clock.Procedure).Get(v.Values), c.ID}
 	}
-	_, _, due := c.Fact(v.Values)
+	received, _, due := c.Fact(v.Values)
+	p.Undated = received == nil
 	p.FirstDue, p.Due, p.Ended = orZero(c.FirstDeadline(v.Values)), orZero(due), endedAt(c, v)
 	p.Entered, p.Extended = v.CreatedMS, orZero(c.ExtendedAt(v.Values))
 	_, p.Dropped = c.Dropped(v.Values)
@@ -332,6 +333,9 @@ func (p piece) setBy(s staff, officer string) (labels []node.Text) {
 		for _, name := range []string{c.KPI.Due, tasks.Product.Name(), tasks.Quantity.Name(), tasks.Unplanned.Name()} {
 			after[name] = 0
 		}
+	}
+	if p.FirstDue != 0 && p.FirstDue < p.Holders[0].Since { // Such a date of receipt spares her a delay.
+		after[c.KPI.Received] = 0
 	}
 	if p.Ended != 0 {
 		after[c.KPI.Resolved] = max(v.CreatedMS, p.Ended+(24*time.Hour).Milliseconds())

@@ -250,3 +250,15 @@ func TestACopyThatNamesNobodyIsTheWorkOfWhoEnteredIt(t *testing.T) {
 	testkit.Equal(t, "who entered it", describe(m.sheet("hoa").Lines), "[VP.39 1.6 finished]")
 	testkit.Equal(t, "who corrected its date", describe(m.sheet("lan").Lines), "")
 }
+
+func TestADeadlineBeforeTheAssignmentIsNoDelay(t *testing.T) {
+	m := newScoringOffice(t)
+	m.goTo(9)
+	m.task("lan", "DC.05", 9, 5, 0)
+	testkit.Equal(t, "her line", describe(m.sheet("lan").Lines), "[DC.05 12 running]")
+	testkit.Equal(t, "what she set herself", len(m.sheet("lan").Lines[0].SelfSet), 0)
+
+	late := m.task("son", "DC.05", 1, 5, 0)
+	m.save("son", engine.Change{Collection: "tasks", Record: &late, Values: values{"NgayGiao": day(9)}})
+	testkit.Equal(t, "a date that he moved himself", len(m.sheet("son").Lines[0].SelfSet), 1)
+}

@@ -131,7 +131,7 @@ export const scoresVi = {
     delay:
       'Một lần chậm là một lần lỡ hạn, dù trễ bao lâu: hạn ban đầu, rồi hạn đã gia hạn. Lần chậm thuộc người giữ việc lúc lỡ hạn, kể cả khi việc đang chờ duyệt.',
     months:
-      'Việc được tính vào tháng làm xong. Việc quá hạn còn bị tính là chưa xong trong từng tháng cho tới lúc đó, trừ tháng nhận lại việc đã quá hạn.',
+      'Việc được tính vào tháng làm xong. Việc quá hạn còn bị tính là chưa xong trong từng tháng cho tới lúc đó, trừ tháng nhận việc khi việc đã quá hạn.',
     back: 'Việc chuyển cho người khác bị tính là trả lại, trừ khi bàn giao vì nghỉ, hoặc chuyển trong vòng 24 giờ và chưa quá hạn.',
     extra: 'Việc nhận thêm và việc đột xuất bù cho phần thiếu, nhưng không tỷ lệ nào vượt 100%.',
     empty:
@@ -299,7 +299,7 @@ export const scoresEn: typeof scoresVi = {
     delay:
       'One delay is one missed deadline, however long: the first, and then an extended one. It belongs to whoever had the work then, even if it was waiting for approval.',
     months:
-      'Work counts in the month in which it is finished. Until then, overdue work also counts as unfinished in each month, except that in which it was taken over late.',
+      'Work counts in the month in which it is finished. Until then, overdue work also counts as unfinished in each month, except that in which it was received already overdue.',
     back: 'Work that goes to somebody else counts as given back, unless it is handed over for leave, or within 24 hours and before its deadline.',
     extra: 'Work that was taken over or unplanned makes up for losses, but lifts no share above 100%.',
     empty: 'A month without work has no score, and is left out of the means. Points are rounded to two places.',

@@ -1,11 +1,12 @@
 // Asks for a catalogue's workbook, its first month and the decision that issued it.
-import { NativeSelect, TextInput } from '@mantine/core'
+import { Input, NativeSelect, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import { base64Of } from '../../base/api/base64'
 import { useWrite } from '../../base/api/queries'
 import type { CatalogueFile } from '../../base/api/scores'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
+import { FileChooser } from '../../feature/sheets/FileChooser'
 import { isYear, periodName, periodsUntil, useThisMonth } from './periods'
 
 type Props = { title: string; send: (file: CatalogueFile) => Promise<unknown>; onClose: () => void }
@@ -27,16 +28,15 @@ export function CatalogueDialog({ title, send, onClose }: Props) {
       title={title}
       onClose={onClose}
       mutation={upload}
-      disabled={file === undefined}
+      disabled={file === undefined || basis.trim() === ''}
       onSubmit={() => file && upload.mutate(file)}
     >
-      <TextInput
-        type="file"
-        accept=".xlsx,.xls,.csv"
-        label={t('scores.file')}
-        description={t('scores.fileHint')}
-        onChange={(event) => setFile(event.currentTarget.files?.[0])}
-      />
+      <Input.Wrapper label={t('scores.file')} description={t('scores.fileHint')} labelElement="div" required>
+        <p>
+          <FileChooser pick={(chosen) => setFile(chosen ?? file)} first={file === undefined} disabled={false} />{' '}
+          {file?.name}
+        </p>
+      </Input.Wrapper>
       <NativeSelect
         label={t('scores.from')}
         value={month ?? thisMonth}
@@ -45,6 +45,7 @@ export function CatalogueDialog({ title, send, onClose }: Props) {
       />
       <TextInput
         label={t('scores.decision')}
+        required
         maxLength={300}
         value={basis}
         onChange={(event) => setBasis(event.currentTarget.value)}

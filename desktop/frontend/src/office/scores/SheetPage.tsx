@@ -27,13 +27,15 @@ export function SheetPage({ period, officer, show }: Props) {
     queryFn: () => api.scoreSheet(period, officer),
   })
   const form = useMutation({ mutationFn: () => api.scoreForm(period, officer), onSuccess: saveWordFile })
+  const session = useQuery({ queryKey: ['session'], queryFn: api.session }).data
+  const mayExport = session?.officer.id === officer || session?.rights.includes('export') === true
   const offered = (['state', 'object', 'reopen', 'submit', 'confirm'] as const).filter((kind) =>
     query.data?.may.includes(kind),
   )
   const actions = (
     <>
       <PeriodSelect period={period} onChange={(next) => navigate(paths.scores(next, officer))} />
-      {query.data?.score !== undefined && (
+      {query.data?.score !== undefined && mayExport && (
         <Button variant="default" loading={form.isPending} onClick={() => form.mutate()}>
           {t('scores.form', { number: isYear(period) ? '02' : '01' })}
         </Button>

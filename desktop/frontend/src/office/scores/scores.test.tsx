@@ -215,3 +215,16 @@ it('shows an objection above the numbers', async () => {
   await drawSheet(sheet({ status: 'confirmed', objected: true, events }))
   expect(screen.getByText('Có kiến nghị').parentElement?.textContent).toContain('Tôi không đi muộn')
 })
+
+it.each([
+  { id: 'lan', rights: [], offered: true },
+  { id: 'head', rights: ['export' as const], offered: true },
+  { id: 'head', rights: [], offered: false },
+])('offers the Word file only to those who get it: %o', async ({ id, rights, offered }) => {
+  const session = vi.fn(() =>
+    Promise.resolve({ officer: { id, name: id }, password_set: true, by_code: false, roles: [], rights }),
+  )
+  await drawSheet(sheet(), {}, { session })
+  await waitFor(() => expect(session).toHaveResolved())
+  await waitFor(() => expect(screen.queryByRole('button', { name: /Word/ }) !== null).toBe(offered))
+})

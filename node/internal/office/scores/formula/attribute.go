@@ -12,6 +12,7 @@ type Work struct {
 	Extended      int64    // when that was first done
 	Entered       int64    // when it was registered, which may be days after its receipt
 	Ended         int64
+	Undated       bool // the day of its receipt is unknown, so its first holder answers for any deadline
 	Dropped       bool // it ended without a result
 	Unplanned     bool
 	Parts         []Part
@@ -44,7 +45,7 @@ const (
 	Finished   Outcome = "finished"
 	Overdue    Outcome = "overdue"
 	GivenBack  Outcome = "given_back"
-	Running    Outcome = "running"     // it is open, and not due yet or only just taken over
+	Running    Outcome = "running"     // it is open, and not due yet or only just received overdue
 	HandedOver Outcome = "handed_over" // for leave, or as a correction
 	Dropped    Outcome = "dropped"
 )
@@ -126,7 +127,7 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 		Officer: holder.Officer, Percent: w.unsplit(), Received: m.has(holder.Since),
 		Delays: w.missed(holder.Officer, min(until, m.To)), Extra: w.Unplanned || w.tookOver(i),
 	}
-	cameLate := i > 0 && share.Received && share.Delays == 0 // If it is overdue, it was so when she got it.
+	cameLate := share.Received && share.Delays == 0 // If it is overdue, it was so when she got it.
 	switch {
 	case until > m.To && w.Due != 0 && w.Due < m.To && !cameLate:
 		share.Outcome = Overdue
@@ -153,7 +154,8 @@ func (w Work) missed(officer string, before int64) (delays int) {
 	for i, holder := range w.Holders {
 		until, _ := w.until(i)
 		for _, due := range deadlines {
-			if holder.Officer == officer && due != 0 && (i == 0 || holder.Since <= due) && due < min(until, before) {
+			hadIt := holder.Since <= due || i == 0 && w.Undated
+			if holder.Officer == officer && due != 0 && hadIt && due < min(until, before) {
 				delays++
 			}
 		}
