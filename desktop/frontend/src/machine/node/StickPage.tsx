@@ -1,7 +1,7 @@
 // Carrying by USB: which USB drive, what lies on it, for whom, and one button for both ways.
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
-import { useApi, useStick, useSticks, useWrite } from '../../base/api/queries'
+import { useApi, useNode, useStick, useSticks, useWrite } from '../../base/api/queries'
 import type { StickFile, StickPlace, StickReader, StickSwapped } from '../../base/api/types'
 import { showBytes, showCount } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
@@ -29,7 +29,10 @@ export function StickPage() {
   const path =
     typed.trim() !== '' ? typed.trim() : (plugged ?? (sticks.length === 1 ? (sticks[0]?.path ?? null) : null))
   const readers = places.data?.readers ?? []
-  const to = readers.filter((reader) => marked[reader.device] ?? reader.proposed).map((reader) => reader.device)
+  // A commune's PCs get the province's data from their main machine. A PC's own drive is answered anyway.
+  const atProvince = useNode().data?.role === 'province'
+  const proposed = (reader: StickReader) => reader.proposed && !(atProvince && reader.role === 'laptop')
+  const to = readers.filter((reader) => marked[reader.device] ?? proposed(reader)).map((reader) => reader.device)
   const submit = () => path !== null && swap.mutate({ path, to, ...(goOn ? { go_on: true } : {}) })
   const done = swap.data
   const asks = (useStick(path ?? '', path !== null).data?.asks ?? []).length > 0

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { ProvinceCommunes, StickContents, StickFile, StickPlaces, StickSwapped } from '../../base/api/types'
-import { draw, fakeApi } from '../../testkit/render'
+import { draw, fakeApi, nodeState } from '../../testkit/render'
 import { StickPage } from './StickPage'
 
 const path = '/media/canbo/USB'
@@ -180,4 +180,14 @@ it('certifies a request to join in a folder that the server does not find by its
   expect(await screen.findByText(/Đã chứng nhận 1 văn phòng/)).toBeDefined()
   expect(certify).toHaveBeenCalledExactlyOnceWith({ passphrase: '', stick: '/srv/usb' })
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Chứng nhận' })).toBeNull())
+})
+
+it('proposes no commune’s ordinary PC at a province', async () => {
+  const readers = places.readers.slice(1).map((reader) => ({ ...reader, key: true, proposed: true }))
+  await open({
+    node: () => Promise.resolve({ ...nodeState, role: 'province' as const }),
+    sticks: () => Promise.resolve({ ...places, readers }),
+  }).drawn
+  const ticked = (name: string) => screen.getByRole<HTMLInputElement>('checkbox', { name }).checked
+  await waitFor(() => expect([ticked('Máy cũ'), ticked('Máy xách tay')]).toEqual([true, false]))
 })
