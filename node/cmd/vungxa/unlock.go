@@ -261,7 +261,7 @@ func (a *asker) twice(vi, en string) (string, error) {
 	}
 	again, err := a.line("Gõ lại "+strings.ToLower(vi)+": ", en+" again: ")
 	if err == nil && again != first {
-		err = node.Errorf(node.Invalid, "Hai lần gõ không giống nhau. Hãy chạy lại.", "the two passwords differ; run it again")
+		err = node.Errorf(node.Invalid, "Hai lần gõ không giống nhau. Hãy thử lại.", "the two passwords differ; try again")
 	}
 	return first, err
 }
