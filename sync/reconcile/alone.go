@@ -18,13 +18,17 @@ type Answer struct {
 	Unread  int          // items that depend on data missing here
 	Asked   []Content    // attachments that the writer lacks, and how much it has
 	Unsure  [][32]byte   // attachments for which it asks whether the province has them
-	// Wrong is set if the two sides' digests should be equal by now, but differ.
+	// Wrong is set if one side's memory of the other has proved wrong, so that the reply must state heads.
 	Wrong bool
 }
 
 // Lacking reports whether part of the bundle depends on missing data, so that it must be read again later. An
 // undecodable receipt doesn't count: the writer's next bundle brings it in full.
 func (a Answer) Lacking() bool { return len(a.Wants)+a.Unread > 0 }
+
+// needsHeads reports whether the reply must state heads. Asking for one log or receipt isn't enough: a side that was
+// restored has lost others too, and the bundle may not have mentioned them.
+func (a Answer) needsHeads() bool { return a.Wrong || a.Lacking() || len(a.Whole) > 0 }
 
 // Want is a range of a log to be sent again. To is 0 for everything from From on.
 type Want struct {

@@ -194,10 +194,28 @@ func (a *alone) note(m any) {
 // Answer returns the replies to the bundle that was read. Call it after the last call to Changed.
 func (s *Session) Answer() Answer {
 	a := s.alone.answer
-	if l := s.alone.level; l != nil && !a.Lacking() && len(a.Whole)+len(a.Refused) == 0 && !s.unsettled() {
-		a.Wrong = l.Digest != s.digest()
+	if l := s.alone.level; l != nil && !a.needsHeads() {
+		a.Wrong = s.behindWriter() || len(a.Refused) == 0 && !s.unsettled() && l.Digest != s.digest()
 	}
 	return a
+}
+
+// behindWriter reports whether a bundle's writer is known to hold entries that this side lacks.
+func (s *Session) behindWriter() bool {
+	for log, k := range s.out.given {
+		if s.lanes[log.Scope] != nil && s.head(log).Seq < k.Seq {
+			return true
+		}
+	}
+	return false
+}
+
+// misremembered notes that a bundle shows one side's memory of the other to be wrong. A connected session finds that
+// out from the digests. A bundle's reader rarely can, because it nearly always has an unconfirmed receipt to send.
+func (s *Session) misremembered() {
+	if s.alone != nil && !s.alone.old {
+		s.alone.answer.Wrong = true
+	}
 }
 
 // Learned returns what to remember of the bundle's author. The counters of network sessions are unchanged.

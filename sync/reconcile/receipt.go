@@ -270,6 +270,7 @@ func (s *Session) weigh(r *identity.Receipt, forged func()) {
 		held := s.head(h.Log)
 		switch {
 		case held.Seq < h.Head.Seq:
+			s.misremembered()
 			return
 		case held.Seq > h.Head.Seq:
 			below = append(below, h)
@@ -300,6 +301,9 @@ func (s *Session) believe(r *identity.Receipt) {
 		}
 	}
 	if !Newer(r, h.receipt(r.Signer)) {
+		if r.Signer == s.peer.Device && !s.holdsReceipt(r) { // The peer may have lost what it had signed for.
+			s.misremembered()
+		}
 		return
 	}
 	s.question(Keep{Certificate: s.news(r.Signer), Receipt: r}, func() {

@@ -77,7 +77,7 @@ func NewWriting(config Config, view View, w Writing) (*Session, error) {
 	}
 	s.first, s.informed = true, true
 	s.believeMemory(m)
-	if m == nil && w.From == nil || w.Heads || w.Answer.Wrong || w.Answer.Unread > 0 {
+	if m == nil && w.From == nil || w.Heads || w.Answer.needsHeads() {
 		s.out.heads = headsAll
 	}
 	for _, scope := range s.scopes {
