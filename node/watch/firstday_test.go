@@ -63,6 +63,16 @@ func TestOfficeNeedsAttentionUntilItsMainMachineIsReplaced(t *testing.T) {
 	p.shows()
 }
 
+func TestRestoredServerWaitsBeforeItCallsItselfUnreachable(t *testing.T) {
+	p := newProvince(t)
+	p.Communes = []Commune{{Code: code(0), JoinedMS: p.Now.UnixMilli(), Machines: []Machine{{Role: "box"}}}}
+	p.Now = p.Now.Add(time.Hour)
+	p.RestoredMS = p.Now.UnixMilli()
+	p.needs("restored 1")
+	p.Now = p.Now.Add(unreachableAfter)
+	p.needs("unreachable 1", "restored 1")
+}
+
 func TestRestoredServerListsTheOfficesThatItHasNotHeard(t *testing.T) {
 	p := newProvince(t, always, fridays)
 	p.RestoredMS = p.Now.UnixMilli() + 1

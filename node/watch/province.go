@@ -29,7 +29,8 @@ func (s *survey) provinceNeeds() (needs []officestatus.ProvinceNeed) {
 // unreachable names the offices that should be connected, if none at all is. It needs no learned habits, so it holds
 // from the first day.
 func (s *survey) unreachable() (none officestatus.ProvinceNeed) {
-	need := officestatus.ProvinceNeed{Kind: officestatus.NeedUnreachable}
+	// A server that has gone back in time has forgotten the latest contacts.
+	need := officestatus.ProvinceNeed{Kind: officestatus.NeedUnreachable, SinceMS: s.RestoredMS}
 	for _, o := range s.offices {
 		if o.Connected {
 			return none

@@ -140,17 +140,19 @@ func (s *Service) usualChecks(state *State) (checks []Check) {
 	}
 	if s.cfg.Server {
 		checks = append(checks, Check{Page: "/communes", Text: s.cfg.Level.Textf(
-			"Nếu còn {xã} chưa kết nối, hãy bật lại tự tiếp nhận: bản sao lưu không có khóa tiếp nhận.",
-			"Turn admission on again if {communes} have yet to join, since backups lack its key.")})
+			"Nếu còn {xã} chưa kết nối, hãy xem tự tiếp nhận có đang bật không.",
+			"If {communes} have yet to join, check that admission is on.")})
 	}
 	if s.cfg.Server && s.cfg.Level == level.Province {
 		checks = append(checks, Check{Text: node.Textf(
-			"Bản sao lưu không có các bản phát hành. Hãy xem `vungxa update status`, rồi thêm lại bản còn thiếu.",
-			"Backups have no releases. See `vungxa update status`, and add those again that are missing.")})
+			"Có thể thiếu bản phát hành. Hãy chạy lệnh “vungxa update status”, rồi thêm lại bản còn thiếu.",
+			"Some releases may be missing. Run “vungxa update status”, and add those again.")})
 	}
 	return append(checks, Check{Page: "/settings/tokens", Text: node.Textf(
-		"Mã truy cập cũ của các chương trình không dùng được nữa. Mật khẩu đổi sau lúc đó có thể phải đổi lại.",
-		"Programs' earlier tokens are refused. Passwords that were changed since then may have to be changed again.")})
+		"Mã truy cập cũ của các chương trình không dùng được nữa. "+
+			"Mật khẩu và xác thực hai bước đặt sau lúc đó có thể phải đặt lại.",
+		"Programs' earlier tokens are refused. "+
+			"Passwords and second factors that were set since then may have to be set again.")})
 }
 
 func moment(ms int64) node.Text {
