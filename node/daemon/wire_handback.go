@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -25,6 +26,7 @@ func (d *Daemon) makeHandback() {
 		cfg.SaveIn = d.SaveIn
 	}
 	d.handback = handback.New(cfg)
+	d.handback.AddKnown(addresses.Collection, addresses.Own{Self: d.self, Engine: d.engine}.Repeats)
 	d.writer.Hold = d.handback.Hold
 }
 

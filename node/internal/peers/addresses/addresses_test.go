@@ -148,6 +148,9 @@ func TestRestoredServerTakesItsAnnouncementFromTheRecords(t *testing.T) {
 	f.announce("new.example")
 	check(t, f.hub.StoreLocal(itemKind, itemName, backup))
 	equal(t, "addresses", testkit.Must(f.List()), []string{"new.example:8740"})
+	copies := testkit.Must(copiesOf(f.hub, f.hub.ID.String()))
+	equal(t, "the lost announcement repeats the stored one", testkit.Must(f.Repeats(copies[0])), false)
+	equal(t, "the one before it does", testkit.Must(f.Repeats(copies[1])), true)
 }
 
 func TestOfficeCannotAnnounceAddresses(t *testing.T) {

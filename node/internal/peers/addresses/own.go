@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/ports"
@@ -42,11 +43,7 @@ type announcement struct {
 // newest returns the latest announcement, which is zero if there is none. A server that was restored from a backup
 // gets a later one back from its offices, as records.
 func (o Own) newest() (a announcement, err error) {
-	stored, err := o.Engine.Local(itemKind, itemName)
-	if err == nil && len(stored) > 0 {
-		err = json.Unmarshal(stored, &a)
-	}
-	if err != nil {
+	if a, err = o.stored(); err != nil {
 		return a, err
 	}
 	copies, err := copiesOf(o.Engine, o.Self.Claims.Device.String())
@@ -54,6 +51,22 @@ func (o Own) newest() (a announcement, err error) {
 		a = announcement{addressesIn(copies[0]), announcements.AtMS.Get(copies[0].Values)}
 	}
 	return a, err
+}
+
+// stored returns the announcement that was last set on this server.
+func (o Own) stored() (a announcement, err error) {
+	stored, err := o.Engine.Local(itemKind, itemName)
+	if err == nil && len(stored) > 0 {
+		err = json.Unmarshal(stored, &a)
+	}
+	return a, err
+}
+
+// Repeats reports whether a commune's copy of an announcement has the addresses that were last set on this server.
+func (o Own) Repeats(record engine.Placed) (bool, error) {
+	a, err := o.stored()
+	isOwn := announcements.Server.Get(record.Values) == o.Self.Claims.Device.String()
+	return isOwn && slices.Equal(a.Addresses, addressesIn(record)), err
 }
 
 // List returns the addresses, or none if nobody has set any. The first is the one on invitations.

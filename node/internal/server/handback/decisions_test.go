@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/rules"
@@ -42,6 +43,13 @@ func TestReturnedMessageGoesOnOnlyToTheCommunesThatAreConfirmed(t *testing.T) {
 	testkit.Equal(t, "the list afterwards", s.listed(), "")
 	testkit.Equal(t, "unconfirmed afterwards", len(testkit.Must(s.Unconfirmed(asks))), 0)
 	testkit.Equal(t, "the audit log", s.audited, []string{"mau: Xác nhận việc xã gửi trả: Tỉnh hỏi: Cầu?"})
+}
+
+func TestCopyThatRepeatsWhatTheServerHasIsNotListed(t *testing.T) {
+	s := loseQuestion(t, a)
+	s.AddKnown(asks, func(record engine.Placed) (bool, error) { return record.Values["Dot"] == "q1", nil })
+	s.contact(a)
+	testkit.Equal(t, "the list", s.listed(), "")
 }
 
 func TestConfirmedMessageIsNotListedAgainForALaterOffice(t *testing.T) {

@@ -93,7 +93,8 @@ type Source interface {
 // Service keeps what offices have handed back.
 type Service struct {
 	cfg     Config
-	sources map[string]Source // by the collection that they derive
+	sources map[string]Source                            // by the collection that they derive
+	known   map[string]func(engine.Placed) (bool, error) // by collection
 	wake    loop.Signal
 
 	mu sync.Mutex // held from reading a shared item until it is changed
@@ -102,12 +103,19 @@ type Service struct {
 // New returns a Service.
 func New(cfg Config) *Service {
 	s := &Service{cfg: cfg, sources: map[string]Source{}, wake: loop.NewSignal()}
+	s.known = map[string]func(engine.Placed) (bool, error){}
 	cfg.Rollback.AddChecks(s.checks)
 	return s
 }
 
 // AddSource names the feature that derives a collection. Call it while the parts are constructed.
 func (s *Service) AddSource(collection string, source Source) { s.sources[collection] = source }
+
+// AddKnown names a function that reports whether a collection's record only repeats what the server still has. Such a
+// record isn't listed. Call it while the parts are constructed.
+func (s *Service) AddKnown(collection string, known func(engine.Placed) (bool, error)) {
+	s.known[collection] = known
+}
 
 // Part returns what the feature adds to a server.
 func (s *Service) Part() part.Part {

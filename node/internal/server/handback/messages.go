@@ -194,6 +194,11 @@ func (s *Service) isKnown(m *message, record engine.Placed) (bool, error) {
 	if m.source != nil {
 		return m.source.Explains(record)
 	}
+	if known := s.known[m.collection.ID]; known != nil {
+		if is, err := known(record); is || err != nil {
+			return is, err
+		}
+	}
 	isBehind := func(other engine.Placed) bool { return len(m.amendments(record, other)) > 0 }
 	// A copy that was merely passed on doesn't count, because that confirmation may have been interrupted.
 	isConfirmed := func(other engine.Placed) bool {
