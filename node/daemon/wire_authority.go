@@ -22,6 +22,7 @@ func (d *Daemon) makeDesk() (err error) {
 		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
 		LastContacts:     func() map[crdt.Device]int64 { return d.health.LastContacts() },
 		Meet:             func(ctx context.Context, proof []byte) error { return d.handback.Meet(ctx, proof) },
+		Forgotten:        func() (map[string]bool, error) { return d.handback.Forgotten() },
 		AcceptTunnel:     d.acceptTunnel,
 		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})

@@ -81,6 +81,9 @@ func TestRecoveredMemberGetsDecisionsAndOfficesHandedBack(t *testing.T) {
 		}
 		return err
 	})
+	list := testkit.Must(begin("province", "list", "--dir", survivor.dir, "--lang", "en"))
+	t.Cleanup(list.kill)
+	list.says(t, 0, " waits to be taken back\n")
 	c.must(survivor.page.ask("PUT", "province/handed-back/offices/"+listed.Offices[0].ID, values{"accept": true}, nil))
 	survivor.has(t, saved)
 	verdict := values{"accept": true, "communes": smallCommunes[1:]}

@@ -268,6 +268,12 @@ func (p provinceList) Run(ctx context.Context, c *console) error {
 func communeState(c *console, s api.ProvinceCommune) string {
 	words := []string{c.text(states[province.State(s.State)])}
 	add := func(vi, en, value string) { words = append(words, c.text(node.Text{VI: vi, EN: en})+value) }
+	if s.Forgotten {
+		if province.State(s.State) == province.Uninvited { // It was invited, and the server has lost that.
+			words = nil
+		}
+		add("chờ được nhận lại", "waits to be taken back", "")
+	}
 	if province.State(s.State) == province.Waits {
 		add("từ máy ", "from the machine ", s.Machine)
 	}

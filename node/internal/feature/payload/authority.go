@@ -29,6 +29,8 @@ type ProvinceCommune struct {
 	Others   uint   `json:"others" doc:"How often somebody else came with the same code afterwards: it may have been copied."`
 	LastMS   *int64 `json:"last_ms,omitempty" doc:"When its office was last in touch, by any carrier."`
 	NoMain   bool   `json:"no_main,omitempty" doc:"Its main machine is revoked, and no other has taken its place."`
+
+	Forgotten bool `json:"forgotten,omitempty" doc:"An office that this server had forgotten waits to be taken back."`
 }
 
 // InviteOrder is a request to invite communes to join the province.

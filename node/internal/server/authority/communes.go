@@ -44,9 +44,16 @@ func (d *Desk) Communes() (payload.ProvinceCommunes, error) {
 	for _, drive := range drives {
 		status.Requests += len(provincejoin.RequestsOn(drive.Path))
 	}
+	var forgotten map[string]bool
+	if d.cfg.Forgotten != nil {
+		if forgotten, err = d.cfg.Forgotten(); err != nil {
+			return status, err
+		}
+	}
 	offices := d.officeStates()
 	for _, standing := range all {
 		commune, office := describeCommune(standing), offices[standing.Code]
+		commune.Forgotten = forgotten[standing.Code]
 		if commune.NoMain = office.mainRevoked && !office.mainWorks; office.lastMS != 0 {
 			commune.LastMS = &office.lastMS
 		}

@@ -78,6 +78,8 @@ type DeskConfig struct {
 	MemberInvitation func(id [4]byte) *cluster.Invitation
 	// Meet takes the proof of an office that believes it has joined, and that this server refuses.
 	Meet func(ctx context.Context, proof []byte) error
+	// Forgotten, unless nil, returns the communes for which such an office waits to be taken back.
+	Forgotten func() (map[string]bool, error)
 	// AcceptTunnel takes an office that comes to sync by WebSocket.
 	AcceptTunnel func(net.Conn) error
 	Now          func() time.Time

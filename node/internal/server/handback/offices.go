@@ -75,6 +75,16 @@ func (s *Service) waitingOffices() (map[string]*province.Invitation, error) {
 	return waiting, nil
 }
 
+// Forgotten returns the codes of the communes for which an office waits to be taken back.
+func (s *Service) Forgotten() (map[string]bool, error) {
+	communes := map[string]bool{}
+	waiting, err := s.waitingOffices()
+	for _, office := range waiting {
+		communes[office.Commune] = true
+	}
+	return communes, err
+}
+
 func (s *Service) offices() ([]ForgottenOffice, error) {
 	all := []ForgottenOffice{}
 	waiting, err := s.waitingOffices()

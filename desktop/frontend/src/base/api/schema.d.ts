@@ -10210,6 +10210,8 @@ export interface components {
              */
             asked_ms: number | null;
             code: string;
+            /** @description An office that this server had forgotten waits to be taken back. */
+            forgotten?: boolean;
             /**
              * Format: int64
              * @description When its office joined first.
