@@ -246,20 +246,24 @@ func (y *year) checkNumbers(m *yearMachine) {
 }
 
 // monthOf returns the month of a date or a moment in Vietnam, or "" if there is none.
-func monthOf(value any) string {
+func monthOf(value any) string { return fmt.Sprintf("%.7s", dayOf(value)) }
+
+func dayOf(value any) string {
 	text, _ := value.(string)
 	if moment, err := time.Parse(time.RFC3339, text); err == nil {
 		text = moment.In(vietnam).Format(time.DateOnly)
 	}
-	return fmt.Sprintf("%.7s", text)
+	return text
 }
 
 // recount has figures by month and id, counted from the lists of records.
 type recount map[string]map[string]float64
 
 func (all recount) add(m *yearMachine) {
+	// A wrong clock may have dated a record in the future. Figures count it only from then on, even in this month.
+	today := m.clock.now().In(vietnam).Format(time.DateOnly)
 	count := func(figure string, at, amount any) {
-		if month := monthOf(at); month != "" && amount != nil {
+		if month := monthOf(at); month != "" && amount != nil && dayOf(at) <= today {
 			if all[month] == nil {
 				all[month] = map[string]float64{}
 			}
@@ -287,9 +291,6 @@ func (y *year) checkFigures(m *yearMachine, commune string, want recount) {
 		maps.Copy(figures, ofMonth)
 	}
 	for month := range want {
-		if month > y.today.Format("2006-01") {
-			continue // A wrong clock has dated these records, and the future has no figures.
-		}
 		for id := range figures {
 			var figure struct {
 				Card struct{ Now struct{ Value float64 } }
