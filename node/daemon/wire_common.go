@@ -49,6 +49,7 @@ func (d *Daemon) openHealth() (err error) {
 	d.health, err = health.Open(health.Config{
 		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice,
 		Boot: heartbeat.BootID(), Now: d.opts.Now, Log: d.opts.Log,
+		Revoked: func(c identity.Claims) bool { return d.checkpoints != nil && d.checkpoints.RevokedAtMS(c) != 0 },
 	})
 	if err != nil {
 		return err

@@ -21,13 +21,14 @@ type valley struct {
 	keys map[crdt.Device]ed25519.PrivateKey
 	role map[crdt.Device]identity.Role
 
-	stores map[crdt.Device]*store.Store
+	stores  map[crdt.Device]*store.Store
+	revoked crdt.Device
 }
 
 func newValley(t *testing.T) *valley {
 	return &valley{
 		t, time.Date(2026, 11, 2, 8, 0, 0, 0, time.UTC), map[crdt.Device]ed25519.PrivateKey{},
-		map[crdt.Device]identity.Role{}, map[crdt.Device]*store.Store{},
+		map[crdt.Device]identity.Role{}, map[crdt.Device]*store.Store{}, crdt.Device{},
 	}
 }
 
@@ -46,6 +47,7 @@ func (v *valley) reopen(d crdt.Device) *health.Keeper {
 	k, err := health.Open(health.Config{
 		Own: d, Store: v.stores[d], Sign: func(m []byte) []byte { return ed25519.Sign(v.keys[d], m) },
 		Now: func() time.Time { return v.now }, Log: slog.New(slog.DiscardHandler),
+		Revoked: func(c identity.Claims) bool { return c.Device == v.revoked },
 		Claims: func(d crdt.Device) (identity.Claims, bool) {
 			key, ok := v.keys[d]
 			if !ok {
@@ -150,6 +152,22 @@ func TestOnlyTheMainMachineReportsToColleaguesWhileItReachesTheProvince(t *testi
 	v.meet(box, boxID, laptop, laptopID)
 	testkit.Equal(t, "the main machine's newest heartbeat", laptop.Machines()[boxID].Last.Number, 3)
 	testkit.Equal(t, "the laptop's heartbeats", v.held(box, laptopID), 0)
+}
+
+func TestARevokedMachinesRelayedHeartbeatIsNoContact(t *testing.T) {
+	for _, revoked := range []bool{false, true} {
+		v := newValley(t)
+		box, boxID := v.open(1, identity.RoleBox)
+		laptop, laptopID := v.open(2, identity.RoleLaptop)
+		hub, hubID := v.open(9, identity.RoleHub)
+		v.beats(laptop, 1)
+		v.meet(box, boxID, laptop, laptopID)
+		if revoked {
+			v.revoked = laptopID
+		}
+		v.meet(box, boxID, hub, hubID)
+		testkit.Equal(t, "the laptop was in touch", hub.LastContacts()[laptopID] != 0, !revoked)
+	}
 }
 
 func TestAStickCarriesBeats(t *testing.T) {

@@ -29,6 +29,9 @@ type Config struct {
 	Now    func() time.Time
 	Boot   string // identifies this boot of the machine; "" if unknown
 	Log    *slog.Logger
+
+	// Revoked, unless nil, reports whether a machine is revoked. Its old heartbeats may still be relayed.
+	Revoked func(identity.Claims) bool
 }
 
 // Keeper stores and exchanges heartbeats. It is safe for concurrent use.
