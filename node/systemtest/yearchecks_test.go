@@ -286,6 +286,10 @@ func (all recount) add(m *yearMachine) {
 }
 
 func (y *year) checkFigures(m *yearMachine, commune string, want recount) {
+	// After a clock was set back, the first request for a figure has the records counted again.
+	eventually(y.T, "the figures at "+m.name, func() error {
+		return m.try("GET", "figures/dossiers.received", nil, nil)
+	})
 	figures := map[string]float64{}
 	for _, ofMonth := range want {
 		maps.Copy(figures, ofMonth)
