@@ -32,7 +32,9 @@ var (
 func TestYear(t *testing.T) {
 	first, count := *seed, *yearSeeds
 	if count == 0 && *yearsFor == 0 {
-		first, count = 2, 1 // In this year a log forks, and numbers of every kind are given twice.
+		// In the first year a USB drive reaches a restored province. In the second a log forks, and numbers of every
+		// kind are given twice.
+		first, count = 1, 2
 	}
 	t.Setenv("GOGC", "400") // The nodes start often, and their memory isn't measured here.
 	t.Setenv("GOMEMLIMIT", "300MiB")
