@@ -31,7 +31,7 @@ licences() {
   [ -x "$stage/licences" ] || go build -o "$stage/licences" ./deploy/cmd/licences
   GOOS=$1 GOARCH=$2 GOFLAGS=-tags=desktop,production,webkit2_41 "$stage/licences" "${@:3}"
   printf '==== The page\n\n'
-  cat desktop/frontend/dist/licences.txt node/infer/models/NOTICE
+  gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE
   printf '\n==== The font Be Vietnam Pro\n\n'
   cat desktop/frontend/node_modules/@fontsource/be-vietnam-pro/LICENSE
 }

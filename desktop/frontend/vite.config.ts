@@ -9,11 +9,11 @@ import { defineConfig } from 'vitest/config'
 // http://127.0.0.1:4701. The node checks the exact Host, so the proxy sends it.
 const node = process.env.VUNGXA_NODE
 
-/** Replaces each script and style sheet by NAME.gz, which saves a megabyte in the program. web.go unpacks them. */
+/** Replaces scripts, style sheets and licences by NAME.gz, which saves a megabyte in the program. See web.go. */
 const compressAssets: Plugin = {
   name: 'compress-assets',
   writeBundle({ dir = 'dist' }, bundle) {
-    for (const name of Object.keys(bundle).filter((name) => /\.(js|css)$/.test(name))) {
+    for (const name of Object.keys(bundle).filter((name) => /\.(js|css|txt)$/.test(name))) {
       const path = join(dir, name)
       writeFileSync(`${path}.gz`, gzipSync(readFileSync(path), { level: 9 }))
       rmSync(path)

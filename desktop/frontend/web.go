@@ -40,7 +40,7 @@ func newest(built, committed fs.FS) fs.FS {
 	return unpacked{committed}
 }
 
-// unpacked shows a file NAME.gz as NAME. The build compresses scripts and style sheets, to keep the program small.
+// unpacked shows a file NAME.gz as NAME. The build compresses its larger texts, to keep the program small.
 type unpacked struct{ fs.FS }
 
 func (u unpacked) Open(name string) (fs.File, error) {
