@@ -31,15 +31,15 @@ export function CertifyDrive({ path }: { path: string }) {
   const province = useQuery({ queryKey: ['province'], queryFn: api.province, enabled: requests > 0 }).data
   if (province === undefined) return null
   const waits = province.communes.filter(({ state }) => state === 'waits').length
-  return <CertifyForm province={{ ...province, requests }} waits={waits} drive={path} />
+  return <CertifyForm province={{ ...province, requests }} waits={waits} drive={{ stick: path }} />
 }
 
-function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: string }) {
+function CertifyForm({ province, waits, drive }: CertifyProps & { drive?: { stick: string } }) {
   const { t } = useWords()
   const api = useApi()
   const [passphrase, setPassphrase] = useState('')
   const queries = useQueryClient()
-  const certify = useWrite(['province'], () => api.certify({ passphrase, stick: drive }), {
+  const certify = useWrite(['province'], () => api.certify({ passphrase, ...drive }), {
     onSuccess: () => {
       setPassphrase('')
       void queries.invalidateQueries({ queryKey: ['sticks'] })

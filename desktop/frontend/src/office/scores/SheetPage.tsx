@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi } from '../../base/api/queries'
+import { useApi, useWithheld } from '../../base/api/queries'
 import type { ScoreSheet } from '../../base/api/scores'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -27,8 +27,8 @@ export function SheetPage({ period, officer, show }: Props) {
     queryFn: () => api.scoreSheet(period, officer),
   })
   const form = useMutation({ mutationFn: () => api.scoreForm(period, officer), onSuccess: saveWordFile })
-  const session = useQuery({ queryKey: ['session'], queryFn: api.session }).data
-  const mayExport = session?.officer.id === officer || session?.rights.includes('export') === true
+  const isOwn = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.officer.id === officer
+  const mayExport = !useWithheld(null, 'export') || isOwn
   const offered = (['state', 'object', 'reopen', 'submit', 'confirm'] as const).filter((kind) =>
     query.data?.may.includes(kind),
   )

@@ -217,12 +217,12 @@ it('shows an objection above the numbers', async () => {
 })
 
 it.each([
-  { id: 'lan', rights: [], offered: true },
-  { id: 'head', rights: ['export' as const], offered: true },
-  { id: 'head', rights: [], offered: false },
-])('offers the Word file only to those who get it: %o', async ({ id, rights, offered }) => {
+  { id: 'lan', withheld: ['export' as const], offered: true },
+  { id: 'head', withheld: [], offered: true },
+  { id: 'head', withheld: ['export' as const], offered: false },
+])('offers the Word file only to those who get it: %o', async ({ id, withheld, offered }) => {
   const session = vi.fn(() =>
-    Promise.resolve({ officer: { id, name: id }, password_set: true, by_code: false, roles: [], rights }),
+    Promise.resolve({ officer: { id, name: id }, password_set: true, by_code: false, roles: [], rights: [], withheld }),
   )
   await drawSheet(sheet(), {}, { session })
   await waitFor(() => expect(session).toHaveResolved())
