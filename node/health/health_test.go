@@ -144,7 +144,10 @@ func TestOnlyTheMainMachineReportsToColleaguesWhileItReachesTheProvince(t *testi
 	v := newValley(t)
 	box, boxID := v.open(1, identity.RoleBox)
 	laptop, laptopID := v.open(2, identity.RoleLaptop)
+	other, otherID := v.open(3, identity.RoleLaptop)
 	_, hubID := v.open(9, identity.RoleHub)
+	v.beats(other, 1)
+	v.meet(box, boxID, other, otherID)
 	for _, k := range []*health.Keeper{box, laptop} {
 		v.beats(k, 3)
 		defer k.Talk(hubID).Close(false)
@@ -152,6 +155,7 @@ func TestOnlyTheMainMachineReportsToColleaguesWhileItReachesTheProvince(t *testi
 	v.meet(box, boxID, laptop, laptopID)
 	testkit.Equal(t, "the main machine's newest heartbeat", laptop.Machines()[boxID].Last.Number, 3)
 	testkit.Equal(t, "the laptop's heartbeats", v.held(box, laptopID), 0)
+	testkit.Equal(t, "another PC's heartbeats at the laptop", v.held(laptop, otherID), 0)
 }
 
 func TestARevokedMachinesRelayedHeartbeatIsNoContact(t *testing.T) {

@@ -68,7 +68,8 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 		t.answers = t.answers[1:]
 		return word, nil
 	}
-	if k.hub || !t.hub && k.hubs > 0 && !k.main {
+	besideHub := !t.hub && k.hubs > 0 // The peer is a colleague, and the province is connected too.
+	if k.hub || besideHub && !k.main {
 		return nil, nil
 	}
 	if k.self.Number > max(k.known[t.peer][k.cfg.Own], t.told[k.cfg.Own]) {
@@ -82,6 +83,9 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 		gap := t.wanted[0]
 		t.wanted = t.wanted[1:]
 		return k.fill(gap)
+	}
+	if besideHub {
+		return nil, nil
 	}
 	for d, m := range k.machines { // relay those of the office's other machines
 		if to := m.Held.To(); d != t.peer && to > max(k.known[t.peer][d], t.told[d]) {
