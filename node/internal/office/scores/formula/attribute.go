@@ -127,7 +127,7 @@ func (w Work) shareOf(i int, m Month) (Share, bool) {
 		Officer: holder.Officer, Percent: w.unsplit(), Received: m.has(holder.Since),
 		Delays: w.missed(holder.Officer, min(until, m.To)), Extra: w.Unplanned || w.tookOver(i),
 	}
-	cameLate := share.Received && share.Delays == 0 // If it is overdue, it was so when she got it.
+	cameLate := share.Received && share.Delays == 0 && w.Due < holder.Since
 	switch {
 	case until > m.To && w.Due != 0 && w.Due < m.To && !cameLate:
 		share.Outcome = Overdue

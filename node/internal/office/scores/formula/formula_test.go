@@ -144,6 +144,9 @@ func TestSharesInThreeMonths(t *testing.T) {
 			work(then(30*day, false), 10, 10, 65),
 			[3]string{"[lan given_back late:1][son running extra]", "[son overdue extra]", "[son finished extra]"},
 		},
+		"a deadline that was brought forward": {
+			work(alone, 40, 20, 35), [3]string{"[lan overdue]", "[lan finished]"},
+		},
 		"given when its deadline had passed": {
 			work(alone, 1, 1, 65), [3]string{"[lan running]", "[lan overdue]", "[lan finished]"},
 		},
