@@ -189,7 +189,8 @@ func (d *Desk) Certify(request payload.CertifyOrder) (result payload.Certifying,
 		result.Admitted, result.Certified, err = admitted, len(admitted), errors.Join(err, listErr)
 	}()
 	drives := d.cfg.Drives()
-	if request.Stick != "" {
+	isNamed := func(drive payload.StickPlace) bool { return drive.Path == request.Stick }
+	if request.Stick != "" && !slices.ContainsFunc(drives, isNamed) {
 		drives = append(drives, payload.StickPlace{Path: request.Stick})
 	}
 	if err := provincejoin.AnswerRequests(d.cfg.Dir, d.Desk, drives, &result); err != nil || request.Passphrase == "" {

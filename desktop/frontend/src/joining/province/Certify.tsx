@@ -10,6 +10,7 @@ import { pick, useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Card } from '../../base/ui/Page'
+import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Admission } from './Admission'
 import css from './province.module.css'
 
@@ -28,8 +29,11 @@ export function Certify({ province, waits }: CertifyProps) {
 export function CertifyDrive({ path }: { path: string }) {
   const api = useApi()
   const requests = useStick(path).data?.asks?.length ?? 0
-  const province = useQuery({ queryKey: ['province'], queryFn: api.province, enabled: requests > 0 }).data
-  if (province === undefined) return null
+  const [hadRequests, setHadRequests] = useState(false) // The outcome stays in sight once they are answered.
+  if (requests > 0 && !hadRequests) setHadRequests(true)
+  const { data: province, error } = useQuery({ queryKey: ['province'], queryFn: api.province, enabled: hadRequests })
+  if (!hadRequests) return null
+  if (province === undefined) return error && <ProblemNote error={error} />
   const waits = province.communes.filter(({ state }) => state === 'waits').length
   return <CertifyForm province={{ ...province, requests }} waits={waits} drive={{ stick: path }} />
 }

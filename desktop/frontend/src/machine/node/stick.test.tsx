@@ -192,3 +192,11 @@ it('proposes no commune’s ordinary PC at a province', async () => {
   const ticked = (name: string) => screen.getByRole<HTMLInputElement>('checkbox', { name }).checked
   await waitFor(() => expect([ticked('Máy cũ'), ticked('Máy xách tay')]).toEqual([true, false]))
 })
+
+it('says why an officer can’t certify a request to join', async () => {
+  await open({
+    stick: () => Promise.resolve({ ...contents, asks: ['Xã Lũng Cú'] }),
+    province: () => Promise.reject(new Problem('forbidden', 403, 'Bạn không có quyền quản trị.')),
+  }).drawn
+  expect(await screen.findByText(/không có quyền quản trị/)).toBeDefined()
+})
