@@ -72,7 +72,7 @@ SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
 .PHONY: test test-slow test-all fresh $(QUICK_STEPS) $(SLOW_STEPS)
 
 test test-slow: export WHOLE := 1
-test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in about 8 minutes
+test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in about 10 minutes
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so after `test` this summary covers the steps of both.
