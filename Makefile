@@ -14,7 +14,11 @@ MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # Without paths in what is compiled, a fresh clone finds it in Go's cache. Tests are compiled as the program is.
-export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath $(shell $(WORKSHOP)/compiler-flags.sh)
+BASE_GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
+export GOFLAGS := $(BASE_GOFLAGS) $(shell $(WORKSHOP)/compiler-flags.sh)
+# The same for the steps that load many tests, in a form that the go tool reads faster.
+tidy vet staticcheck unit campaigns race coverage races: export GOFLAGS := \
+  $(BASE_GOFLAGS) $(shell $(WORKSHOP)/compiler-flags.sh --by-folder)
 # With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
 # Only the race detector and the desktop window need cgo, and they ask for it.
 export CGO_ENABLED := 0
