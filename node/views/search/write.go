@@ -20,7 +20,10 @@ func (x *Index) Prepare(changes []views.Change) (write func(*store.Tx) error) {
 	const many = 8
 	rows := sync.OnceValue(func() []rowChange { return x.rowChanges(changes) })
 	if len(changes) >= many {
-		go rows()
+		go func() {
+			defer func() { _ = recover() }() // write panics again, and the store makes an error of that.
+			rows()
+		}()
 	}
 	return func(tx *store.Tx) error { return x.write(tx, rows()) }
 }
