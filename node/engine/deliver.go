@@ -1,8 +1,11 @@
 package engine
 
 import (
+	"strings"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // KeeperDelivery is the Save.Keeper with which [Engine.Compose] puts a document into a commune's incoming register, or
@@ -14,19 +17,66 @@ const noticesCollection = "notices"
 var errNoDelivery = node.Errorf(node.Forbidden, "Tỉnh chỉ chuyển được văn bản mới vào sổ văn bản đến của xã.",
 	"a province can only add documents to a commune's incoming register")
 
-// deliver creates records. It passes over a key that has one, even a deleted or erased one.
-func (w *writer) deliver(changes []Change) (ids []crdt.RecordID, err error) {
+// deliver creates incoming documents and notices.
+func (w *writer) deliver(changes []Change) ([]crdt.RecordID, error) {
 	w.delivers = true
+	isOpen := func(c *schema.Collection) bool {
+		return c.ID == noticesCollection || c.Numbering != nil && c.Numbering.Sender != ""
+	}
+	return w.createMissing(changes, isOpen, errNoDelivery, func(_ *schema.Collection, change Change) error {
+		_, err := w.change(change)
+		return err
+	})
+}
+
+// KeeperHandout is the Save.Keeper with which [Engine.Compose] gives a commune the rows of a list, as new records in a
+// register that the province has defined. Each change needs a key. Only the commune can change these records.
+const KeeperHandout = "handout"
+
+var errNoHandout = node.Errorf(node.Forbidden,
+	"Tỉnh chỉ gửi được danh sách vào sổ do tỉnh tạo và không hạn chế người xem.",
+	"a province can send a list only into a register that it has made, and that isn't restricted")
+
+// handOut creates the records that an import of the same rows at the office would create, so that such an import later
+// changes nothing.
+func (w *writer) handOut(rows []Change) ([]crdt.RecordID, error) {
+	isOpen := func(c *schema.Collection) bool {
+		return strings.HasPrefix(c.ID, schema.ProvincePrefix) && c.Secret == nil
+	}
+	return w.createMissing(rows, isOpen, errNoHandout, w.createFromRow)
+}
+
+func (w *writer) createFromRow(c *schema.Collection, row Change) error {
+	said, err := digest(row.Values, false)
+	if err != nil {
+		return err
+	}
+	t, _, err := w.target(row)
+	if err != nil {
+		return err
+	}
+	outcome, err := w.applyRow(c, Row{}, t, row, said, Outcome{})
+	if err != nil {
+		return err
+	}
+	return outcome.Err
+}
+
+// createMissing calls create for each change whose key has no record, not even a deleted or erased one. It returns
+// refusal for a change without a key, or to a collection that isn't open to the province.
+func (w *writer) createMissing(
+	changes []Change, isOpen func(*schema.Collection) bool, refusal error,
+	create func(*schema.Collection, Change) error,
+) (ids []crdt.RecordID, err error) {
 	for _, change := range changes {
 		c, ok := w.engine.cfg.Pack.Collection(change.Collection)
-		isOpen := ok && (c.ID == noticesCollection || c.Numbering != nil && c.Numbering.Sender != "")
-		if !isOpen || change.Key == "" || change.Record != nil {
-			return nil, errNoDelivery
+		if !ok || !isOpen(c) || change.Key == "" || change.Record != nil {
+			return nil, refusal
 		}
 		id := crdt.RefByKey(w.log.ID.Scope, c.ID, change.Key).ID()
 		known, err := w.tx.HasRecord(c.ID, id)
 		if err == nil && !known {
-			_, err = w.change(change)
+			err = create(c, change)
 		}
 		if err != nil {
 			return nil, err
