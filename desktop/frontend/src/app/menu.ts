@@ -4,6 +4,7 @@ import { useReadsAccessLog } from '../machine/access/columns'
 import {
   useApart,
   useApi,
+  useAtProvince,
   useInboxCounts,
   useNode,
   useRights,
@@ -78,7 +79,7 @@ export function useSupervises(): boolean {
 /** A province's viewer of figures is told nothing about machines. */
 export function useSeesOnlyFigures(): boolean {
   const { may, known } = useRights()
-  return useNode().data?.role === 'province' && known && !may('read') && !may('manage')
+  return useAtProvince() && known && !may('read') && !may('manage')
 }
 
 /** Every place that this officer can go to, in the order of "other registers". */

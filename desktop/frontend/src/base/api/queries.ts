@@ -55,6 +55,8 @@ export function useNode() {
   return useQuery({ queryKey: ['node'], queryFn: api.node, refetchInterval: minuteMs })
 }
 
+export const useAtProvince = () => useNode().data?.role === 'province'
+
 /** What is plugged in is looked for while the page is open. */
 const plugMs = 3_000
 

@@ -2,7 +2,7 @@
 import { Button, Textarea } from '@mantine/core'
 import { useRef, useState } from 'react'
 import { newKey } from '../../base/api/idempotency'
-import { useApi, useNode, useRights, useSchema, useWrite } from '../../base/api/queries'
+import { useApi, useAtProvince, useNode, useRights, useSchema, useWrite } from '../../base/api/queries'
 import type { Right, Values } from '../../base/api/types'
 import { useKeptText } from '../../base/drafts/useKeptDraft'
 import { useWords } from '../../base/i18n'
@@ -60,7 +60,7 @@ export function EmptyListOffer({ list }: { list: string | null }) {
 
 function Offer({ list }: { list: FillableList }) {
   const { t } = useWords()
-  const atProvince = useNode().data?.role === 'province' // It shows its communes' lists, and has none of its own.
+  const atProvince = useAtProvince() // It shows its communes' lists, and has none of its own.
   const empty = useSchema().data?.code_lists[list]?.items.length === 0 && !atProvince
   const [opened, setOpened] = useState(false)
   // The dialog outlives the offer, because the list stops being empty with its first saved name.

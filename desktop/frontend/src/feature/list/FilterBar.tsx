@@ -2,7 +2,7 @@
 import { Button, NativeSelect, Select } from '@mantine/core'
 import { useState } from 'react'
 import { SuggestionMark } from '../../office/ai/Suggested'
-import { useNode, useWithheld } from '../../base/api/queries'
+import { useAtProvince, useWithheld } from '../../base/api/queries'
 import type { CollectionProps } from '../../base/api/types'
 import { useAtCentre } from '../network/level'
 import { showCount } from '../../base/format/number'
@@ -37,7 +37,7 @@ type Props = CollectionProps & {
 export function FilterBar(props: Props) {
   const { collection, state, set, toRows } = props
   const { t, label } = useWords()
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const hasCommunes = !useAtCentre() && atProvince && collection.place === undefined
   const filters = countFilters(state)
   const [unfolded, setUnfolded] = useState(filters > 0 && state.understood === undefined)

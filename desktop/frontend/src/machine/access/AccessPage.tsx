@@ -2,7 +2,7 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useNode, useRights } from '../../base/api/queries'
+import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { AccessLine, AccessQuery } from '../../base/api/safety'
 import { Link, paths } from '../../base/ui/router'
 import { readDay } from '../../base/format/time'
@@ -25,7 +25,7 @@ export function AccessPage() {
   const { t } = useWords()
   const api = useApi()
   const { may } = useRights()
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const [query, setQuery] = useState<AccessQuery>({})
   const log = useQuery({
     queryKey: ['access', query],

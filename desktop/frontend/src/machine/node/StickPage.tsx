@@ -1,7 +1,7 @@
 // Carrying by USB: which USB drive, what lies on it, for whom, and one button for both ways.
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
-import { useApi, useNode, useStick, useSticks, useWrite } from '../../base/api/queries'
+import { useApi, useAtProvince, useStick, useSticks, useWrite } from '../../base/api/queries'
 import type { StickFile, StickPlace, StickReader, StickSwapped } from '../../base/api/types'
 import { showBytes, showCount } from '../../base/format/number'
 import { dotted } from '../../base/format/text'
@@ -30,7 +30,7 @@ export function StickPage() {
     typed.trim() !== '' ? typed.trim() : (plugged ?? (sticks.length === 1 ? (sticks[0]?.path ?? null) : null))
   const readers = places.data?.readers ?? []
   // A commune's PCs get the province's data from their main machine. A PC's own drive is answered anyway.
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const proposed = (reader: StickReader) => reader.proposed && !(atProvince && reader.role === 'laptop')
   const to = readers.filter((reader) => marked[reader.device] ?? proposed(reader)).map((reader) => reader.device)
   const submit = () => path !== null && swap.mutate({ path, to, ...(goOn ? { go_on: true } : {}) })

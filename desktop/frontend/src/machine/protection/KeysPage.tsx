@@ -5,7 +5,7 @@ import { useState } from 'react'
 import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { KeyHolders, ProtectionChange } from '../../base/api/protection'
-import { useApi, useNode } from '../../base/api/queries'
+import { useApi, useAtProvince, useNode } from '../../base/api/queries'
 import { useAtCentre } from '../../feature/network/level'
 import { showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -203,7 +203,7 @@ function NewSheet({ change, shared, onDone, onCancel }: StepProps & { change: Ch
 
 function Holders({ keys }: { keys: KeyHolders }) {
   const { t } = useWords()
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const full = keys.officers.filter(({ unlocks }) => unlocks).length >= keys.max_officers
   const columns: Column<KeyHolders['officers'][number]>[] = [
     { id: 'name', header: t('protect.holders.officer'), value: ({ name }) => name },

@@ -3,7 +3,7 @@ import { Button, Checkbox, Select, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
-import { useApi, useNode } from '../../base/api/queries'
+import { useApi, useAtProvince, useNode } from '../../base/api/queries'
 import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { officeDay, showDate } from '../../base/format/time'
@@ -192,7 +192,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const [roles, setRoles] = useState(officer?.roles ?? [])
   const [fields, setFields] = useState(officer?.fields ?? [])
   const [limits, setLimits] = useState<Limits>({})
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const [standIn, setStandIn] = useState(officer?.stand_in ?? '')
   const [tried, setTried] = useState(false)
   const change = useSaveOfficer(onDone)

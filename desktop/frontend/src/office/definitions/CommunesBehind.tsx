@@ -1,6 +1,6 @@
 // Beside a register's figures and records at the province: the communes that don't use its latest version. Without
 // this, a commune that can't enter something yet would look like one that has nothing to report.
-import { useNode, useRights } from '../../base/api/queries'
+import { useAtProvince, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
@@ -19,7 +19,7 @@ type Props = {
 }
 
 export function CommunesBehind({ register, commune }: Props) {
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const { may } = useRights()
   return register !== undefined && atProvince && may('figures') && <Behind register={register} commune={commune} />
 }

@@ -3,7 +3,7 @@ import { navigate, useSearch } from 'wouter/use-browser-location'
 import type { Api } from '../../base/api/client'
 import { dimensions, type Question } from '../../base/api/figures'
 import { asProblem } from '../../base/api/problem'
-import { useApi, useNode } from '../../base/api/queries'
+import { useApi } from '../../base/api/queries'
 
 /** Reads again after every change, and every minute, since time alone moves figures. */
 export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, enabled = true) {
@@ -23,8 +23,6 @@ export const useLeaderRows = (of: 'overdue' | 'urgent' | 'approvals', limit: num
 
 export const useDirectives = (limit: number, enabled = true) =>
   useFigures(['directives', limit], (api) => api.directives(limit), enabled)
-
-export const useAtProvince = () => useNode().data?.role === 'province'
 
 /** Changes what a page asks. An empty text takes a part away. */
 export type Ask = (change: Partial<Record<keyof Question | 'set', string>>) => void

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { MergerDecision } from '../../base/api/mergers'
-import { useApi, useNode } from '../../base/api/queries'
+import { useApi, useAtProvince } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Part } from '../../base/ui/Part'
 import { FormDialog } from '../../base/ui/Form'
@@ -14,7 +14,7 @@ import { useDecide, useMergers } from './queries'
 export function MergersPage() {
   const { t, label } = useWords()
   const { data, error } = useMergers()
-  const part = useNode().data?.role === 'province' ? 'communeMergers' : 'hamletMergers'
+  const part = useAtProvince() ? 'communeMergers' : 'hamletMergers'
   const [open, setOpen] = useState<'new' | MergerDecision | null>(null)
   const close = () => setOpen(null)
   const columns: Column<MergerDecision>[] = [

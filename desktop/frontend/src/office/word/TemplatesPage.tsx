@@ -2,7 +2,7 @@
 import { Button, Menu, NativeSelect } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useNode, useRights } from '../../base/api/queries'
+import { useApi, useAtProvince, useRights } from '../../base/api/queries'
 import type { Schema } from '../../base/api/types'
 import type { WordTemplate, WordUploaded } from '../../base/api/word'
 import { paths } from '../../base/ui/router'
@@ -27,7 +27,7 @@ export function TemplatesPage({ schema, register: first }: { schema: Schema; reg
   const { t, label } = useWords()
   const api = useApi()
   const mayManage = useRights().may('manage')
-  const atProvince = useNode().data?.role === 'province'
+  const atProvince = useAtProvince()
   const registers = schema.collections.filter(hasWordFiles).map((c) => ({ value: c.id, label: label(c.label) }))
   const [register, setRegister] = useState(
     (registers.find(({ value }) => value === first) ?? registers[0])?.value ?? '',

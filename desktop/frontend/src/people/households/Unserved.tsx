@@ -1,12 +1,11 @@
 // For leaders: how many are eligible for the social pension and not yet served. It names nobody.
 import { useState } from 'react'
 import type { CommunePensions, PensionCount } from '../../base/api/benefits'
-import { useRights } from '../../base/api/queries'
+import { useAtProvince, useRights } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useAtCentre } from '../../feature/network/level'
 import { showDate } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
-import { useAtProvince } from '../../office/kpi/queries'
 import { Panel } from '../../office/kpi/Sheet'
 import { Dialog } from '../../base/ui/Dialog'
 import { Table, type Column } from '../../base/ui/Table'
