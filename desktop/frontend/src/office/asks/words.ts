@@ -1,10 +1,11 @@
 import type { Ask, AskedOffice, AskReply } from '../../base/api/asks'
 import type { Translate } from '../../base/i18n'
+import { shortened } from '../../base/format/text'
 
 export const kinds = ['question', 'message', 'backup', 'log'] as const
 export const states = ['failed', 'answered', 'arrived', 'queued'] as const
 
-export const brief = (text: string) => (text.length > 120 ? `${text.slice(0, 120)}…` : text).replace(/\s+/g, ' ')
+export const brief = (text: string) => shortened(text, 120).replace(/\s+/g, ' ')
 
 export const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate) =>
   t(state === 'answered' ? `asks.answered.${ask.kind}` : `asks.state.${state}`)

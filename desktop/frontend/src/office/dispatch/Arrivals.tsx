@@ -4,9 +4,8 @@ import { useApi } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
 import { Link, paths } from '../../base/ui/router'
+import { shortened } from '../../base/format/text'
 import { dispatchKey } from './queries'
-
-const shorten = (text: string) => (text.length > 90 ? `${text.slice(0, 89)}…` : text)
 
 /** They belong to nobody and have no deadline yet, so no list of work has them. */
 export function Arrivals() {
@@ -17,7 +16,7 @@ export function Arrivals() {
     <Note tone="wait" title={t('dispatch.waiting')}>
       {data.first.map(({ collection, id, number, subject }) => (
         <div key={id}>
-          <Link to={paths.record(collection, id)}>{shorten(`${number} ${subject}`)}</Link>
+          <Link to={paths.record(collection, id)}>{shortened(`${number} ${subject}`, 90)}</Link>
         </div>
       ))}
       {data.total > data.first.length && (

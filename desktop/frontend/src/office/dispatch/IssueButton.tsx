@@ -14,6 +14,7 @@ import { DateField } from '../../base/ui/DateField'
 import { FieldGrid, FormDialog } from '../../base/ui/Form'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
+import { lowerFirst } from '../../base/format/text'
 import { CommunePicker } from '../../feature/network/CommunePicker'
 import { parts } from '../reading/queries'
 
@@ -31,7 +32,7 @@ export function IssueButton(props: CollectionProps) {
   const [opened, setOpened] = useState(false)
   const node = useNode().data
   if (!useRights().may('write') || node?.role !== 'province') return null
-  const issuer = `UBND ${node.province.replace(/^\S/, (letter) => letter.toLowerCase())}`
+  const issuer = `UBND ${lowerFirst(node.province)}`
   return (
     <>
       <Button onClick={() => setOpened(true)}>{t('dispatch.issue')}</Button>

@@ -11,6 +11,7 @@ import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { shortened } from '../../base/format/text'
 import { DraftForm } from './DraftForm'
 import { usePrecedents } from './OutgoingPage'
 import { invitation, invitationTo, letter, openingFor, signersOf, symbolFor } from './proposals'
@@ -43,7 +44,7 @@ function OriginLead({ says, register, id }: Origin & { says: string }) {
   const title = useRecord(register, id).data?.title ?? ''
   return (
     <>
-      {says} <Link to={paths.record(register, id)}>{title.length > 80 ? `${title.slice(0, 79)}…` : title}</Link>
+      {says} <Link to={paths.record(register, id)}>{shortened(title, 80)}</Link>
     </>
   )
 }

@@ -7,6 +7,7 @@ import { useWords } from '../../base/i18n'
 import css from '../today/today.module.css'
 import { textIn } from '../../base/schema/fields'
 import { Chip } from '../../base/ui/Chip'
+import { shortened } from '../../base/format/text'
 import { Arrivals } from '../dispatch/Arrivals'
 import { outgoing } from './proposals'
 
@@ -43,7 +44,7 @@ function Waiting() {
         const state = values.TrangThai === 'signed' ? 'signed' : textIn(values, 'LyDo') !== '' ? 'returned' : 'draft'
         return (
           <span key={id}>
-            <Link to={paths.record(outgoing, id)}>{title.length > 60 ? `${title.slice(0, 59)}…` : title}</Link>{' '}
+            <Link to={paths.record(outgoing, id)}>{shortened(title, 60)}</Link>{' '}
             <Chip tone={state === 'draft' ? 'plain' : 'wait'}>{t(`outgoing.waits.${state}`)}</Chip>
           </span>
         )

@@ -1,13 +1,12 @@
 // Turns the capitals at a document's top left into the issuer's name, as a clerk writes it in the register.
 import { folded } from '../../base/format/fold'
+import { capital } from '../../base/format/text'
 
 /** The words with which a body's name begins. Any other line continues the one above it. */
 const body =
   /^(ubnd|hdnd|uy ban|so|phong|ban|van phong|(tong |chi )?cuc|vu|vien|trung tam|truong|tram|doan|hoi|to|cong (an|ty)|dang uy|chi bo|benh vien|thanh tra|bo chi huy) /
 const unit = /(?<=^| )(tỉnh|thành phố|huyện|quận|thị xã|thị trấn|xã(?! hội)|phường|đặc khu) (.+)$/
 const abbreviation = /(?<![\p{L}])([b-df-hj-np-tv-xđ]{2,}|ub\p{L}+|pvhcc)(?![\p{L}])/gu
-
-const capitalised = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
 /** The name is spelled as in the document's own sentences, if it is there. */
 function spelled(capitals: string, text: string): string {
@@ -20,10 +19,10 @@ function spelled(capitals: string, text: string): string {
     .map(({ index }) => text.slice(index, index + name.length))
     .find((match) => /\p{Ll}/u.test(match) && folded(match) === folded(name))
   const guessed = name
-    .replace(unit, (_, kind: string, place: string) => `${kind} ${place.split(' ').map(capitalised).join(' ')}`)
-    .replace(/(?<=^(bộ|sở|phòng|cục|ban) )./, capitalised)
+    .replace(unit, (_, kind: string, place: string) => `${kind} ${place.split(' ').map(capital).join(' ')}`)
+    .replace(/(?<=^(bộ|sở|phòng|cục|ban) )./, capital)
     .replace(abbreviation, (letters) => letters.toUpperCase())
-  return capitalised(written ?? guessed)
+  return capital(written ?? guessed)
 }
 
 /** The issuer comes first, and then the body above it: "Sở Nội vụ, UBND tỉnh Sơn Mây". */
