@@ -4,7 +4,7 @@ import { chosenLanguage, rememberLanguage } from '../../base/i18n'
 const storageKey = 'vungxa.tour'
 
 /** The link of the tour's page that opened this tab, and the stop that it was opened at, if any. */
-export type Visit = { link: string; stop: string | null }
+type Visit = { link: string; stop: string | null }
 
 /** Notes what a link to or from the tour's page carries. */
 export function takeVisit(location: Location, history: History): void {

@@ -4,7 +4,7 @@ import { newKey } from '../api/idempotency'
 
 export const newDraftKey = (name: string) => `${name}~${newKey().slice(0, 12)}`
 
-export const nameOfDraft = (key: string) => key.replace(/~.*/, '')
+const nameOfDraft = (key: string) => key.replace(/~.*/, '')
 
 const storageKey = (name: string) => `vungxa.draft.${name}`
 const lockName = (key: string) => `vungxa.draft.${key}`
