@@ -9,15 +9,8 @@ DC.15;Xử lý văn bản đến thuộc lĩnh vực phụ trách;6
 DC.22;Xử lý đơn thư, phản ánh, kiến nghị thông thường;9
 `
 
-async function send({ page, base }, path, data) {
-  const secret = await page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret)
-  const answer = await page.request.post(`${base}/api/v0/${path}`, { headers: { 'X-Vungxa-Session': secret }, data })
-  if (!answer.ok()) throw new Error(`${path}: ${await answer.text()}`)
-  return answer.json()
-}
-
 async function signIn(box, officer) {
-  const { code } = await send(box, `office/officers/${officer}/code`, {})
+  const { code } = await as.post(box, `office/officers/${officer}/code`, {})
   const office = await as.openOffice(box.page.context().browser(), {
     ...box.node,
     sign_in: `${box.base}/#code=${code}`,
@@ -54,7 +47,7 @@ async function setUp({ page, base }) {
 async function giveTask(officer) {
   const { page, base } = officer
   const values = { TrichYeu: 'Việc tự giao', NguoiLam: 'dia-chinh' }
-  const { id } = await send(officer, 'collections/documents/records', { values })
+  const { id } = await as.post(officer, 'collections/documents/records', { values })
   await page.goto(`${base}/c/documents/r/${id}`)
   await button(page, 'Giao việc').click()
   const dialog = page.getByRole('dialog')
@@ -96,8 +89,8 @@ async function scoreAMonth({ box }) {
   await setUp(box)
 
   const values = { NoiDung: 'Báo cáo đất công', NguoiLam: 'dia-chinh', MaSanPham: 'DC.05', SoSanPham: 2 }
-  const task = await send(chairman, 'collections/tasks/records', { values })
-  await send(chairman, `collections/tasks/records/${task.id}/moves/approve`, { version: task.version })
+  const task = await as.post(chairman, 'collections/tasks/records', { values })
+  await as.post(chairman, `collections/tasks/records/${task.id}/moves/approve`, { version: task.version })
   const officer = await signIn(box, 'dia-chinh')
   await giveTask(officer)
   await submit(officer)

@@ -5,15 +5,8 @@ import * as as from '../officer.mjs'
 
 const undatedTasks = join(import.meta.dirname, '../../../../node/api/testdata/tasks-without-a-date.xlsx')
 
-async function send({ page, base }, path, data) {
-  const secret = await page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret)
-  const answer = await page.request.post(`${base}/api/v0/${path}`, { headers: { 'X-Vungxa-Session': secret }, data })
-  if (!answer.ok()) throw new Error(`${path}: ${await answer.text()}`)
-  return answer.json()
-}
-
 async function signInChairman(box) {
-  const { code } = await send(box, 'office/officers/chu-tich/code', {})
+  const { code } = await as.post(box, 'office/officers/chu-tich/code', {})
   const link = `${box.base}/#code=${code}`
   const chairman = await as.openOffice(box.page.context().browser(), { ...box.node, sign_in: link })
   await as.signInByLink(chairman)
@@ -24,8 +17,8 @@ async function renameAfterSigning({ box, laptop }) {
   const chairman = await signInChairman(box)
   const { page, base } = chairman
   const values = { MaTTHC: '1.001193', ChuHoSo: 'Lò Thị Đã Ký' }
-  const { id, version } = await send(box, 'collections/dossiers/records', { values })
-  await send(box, `collections/dossiers/records/${id}/moves/submit`, { version })
+  const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
+  await as.post(box, `collections/dossiers/records/${id}/moves/submit`, { version })
   await page.goto(`${base}/c/dossiers/r/${id}`)
   await page.locator('[data-move="sign"]').click()
   await page.locator('[data-move="hand-over"]').waitFor()
