@@ -85,7 +85,12 @@ export const en: typeof vi = {
       'What was saved is not affected. Reload the page to go on; if it happens again, tell your administrator this line:',
     reload: 'Reload the page',
   },
-  role: { box: 'Office’s main machine', laptop: 'Officer’s machine', province: 'Province' },
+  role: {
+    box: 'Office’s main machine',
+    formerBox: 'Former main machine',
+    laptop: 'Officer’s machine',
+    province: 'Province',
+  },
   header: {
     unsent: 'Not yet at the province',
     unsentNoneHint: 'The province has received everything that is saved on this machine.',

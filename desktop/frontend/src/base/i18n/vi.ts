@@ -83,7 +83,7 @@ export const vi = {
       'Dữ liệu đã lưu không bị ảnh hưởng. Tải lại trang để tiếp tục; nếu còn lỗi, hãy báo người quản trị dòng chữ sau:',
     reload: 'Tải lại trang',
   },
-  role: { box: 'Máy chính của cơ quan', laptop: 'Máy cán bộ', province: 'Tỉnh' },
+  role: { box: 'Máy chính của cơ quan', formerBox: 'Máy chính cũ', laptop: 'Máy cán bộ', province: 'Tỉnh' },
   header: {
     unsent: 'Chưa tới tỉnh',
     unsentNoneHint: 'Tỉnh đã nhận mọi việc lưu ở máy này.',

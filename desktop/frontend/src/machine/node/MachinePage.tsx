@@ -35,7 +35,12 @@ function Connections({ peers }: { peers: Peer[] }) {
   const { t } = useWords()
   const { may } = useRights()
   const columns: Column<Peer>[] = [
-    { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
+    {
+      id: 'name',
+      header: t('care.machine'),
+      value: ({ name }) => name,
+      detail: ({ role, lost }) => roleText(role, lost === true, t),
+    },
     {
       id: 'state',
       header: t('care.state'),

@@ -23,7 +23,12 @@ export function MachinesPage() {
   const [lost, setLost] = useState<CoveredDevice | null>(null)
   const taken = data?.map(({ digit }) => digit ?? 0) ?? []
   const columns: Column<CoveredDevice>[] = [
-    { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
+    {
+      id: 'name',
+      header: t('care.machine'),
+      value: ({ name }) => name,
+      detail: ({ role, lost }) => roleText(role, lost !== undefined, t),
+    },
     {
       id: 'digit',
       header: t('care.firstDigit'),

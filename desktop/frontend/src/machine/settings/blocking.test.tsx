@@ -25,6 +25,14 @@ it('blocks a lost machine after a reason and the password', async () => {
   expect(screen.queryByRole('button', { name: 'Chặn máy này' })).toBeNull()
 })
 
+it('calls a blocked main machine the former one, beside its successor', async () => {
+  const old = { ...laptop, device: 'd1', name: 'Máy một', role: 'box', lost: { at_ms: 1, reason: '', blocked: true } }
+  const machines = () => Promise.resolve([old, { ...laptop, role: 'box', self: true }] as CoveredDevice[])
+  await draw(<MachinesPage />, { api: fakeApi({ machines }) })
+  expect((await screen.findByText('Máy chính cũ')).closest('tr')?.dataset.machine).toBe('d1')
+  expect(screen.getByText('Máy chính của cơ quan').closest('tr')?.dataset.machine).toBe('d2')
+})
+
 it('says what to do instead where this machine cannot block', async () => {
   const blocking = () => Promise.resolve({ obstacle: { vi: 'Máy mất do tỉnh cắt.', en: '' } })
   await draw(<MachinesPage />, { api: fakeApi({ machines: () => Promise.resolve([laptop]), blocking }) })
