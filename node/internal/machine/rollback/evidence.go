@@ -14,7 +14,7 @@ import (
 
 // NoticeLost notes that the machine has forgotten something that it made at lostMS.
 func (s *Service) NoticeLost(cause Cause, lostMS int64) error {
-	toMS, known := lostMS, s.latest()
+	toMS, known := lostMS, s.Latest()
 	if s.startedWithMS != 0 && (known == nil || lostMS <= known.NoticedMS || s.startedWithMS > known.NoticedMS) {
 		toMS = min(toMS, s.startedWithMS)
 	}
@@ -27,7 +27,7 @@ func (s *Service) NoticeLost(cause Cause, lostMS int64) error {
 // NoticeBackup notes that an office's machine has forgotten a backup that it made. If that is news, the machine begins
 // new logs, because the old ones may go further than it knows.
 func (s *Service) NoticeBackup(madeMS int64) error {
-	if known := s.latest(); known == nil || madeMS > known.NoticedMS {
+	if known := s.Latest(); known == nil || madeMS > known.NoticedMS {
 		log := crdt.LogID{Device: s.cfg.Device, Incarnation: s.cfg.Engine.Incarnation()}
 		if _, err := s.cfg.Engine.GoOnElsewhere(log); err != nil {
 			return err
@@ -58,7 +58,7 @@ func (s *Service) Ingest(segments []*wire.Segment, store func() error) error {
 	if err := store(); err != nil || cameBack == 0 {
 		return err
 	}
-	return readonly.Ignore(s.edit(func(state *State) { state.CameBack += cameBack }))
+	return readonly.Ignore(s.editOpen(func(state *State) { state.CameBack += cameBack }))
 }
 
 // GivingWay is called with a segment before its history replaces the stored one.
@@ -96,7 +96,7 @@ func (s *Service) wrote(log crdt.LogID, madeMS int64) bool {
 	if s.cfg.Member || log.Device != s.cfg.Device {
 		return false
 	}
-	known := s.latest()
+	known := s.Latest()
 	return log.Incarnation == s.cfg.Engine.Incarnation() ||
 		known != nil && known.Cause == Copied && madeMS <= known.NoticedMS
 }

@@ -7,6 +7,7 @@
 package rollback
 
 import (
+	"cmp"
 	"context"
 	"sync"
 	"time"
@@ -91,27 +92,26 @@ func (s *Service) Notice(cause Cause, toMS int64) error {
 
 // Recovered notes that the journal has brought back all decisions. Call it after Notice. The counts of calls add up.
 func (s *Service) Recovered(r Recovery) error {
-	return s.update(func(tx *store.Tx) error { return RecordRecovery(tx, r) })
+	return s.editOpen(func(state *State) {
+		was := cmp.Or(state.Recovery, &Recovery{})
+		state.Recovery = &Recovery{max(r.ThroughMS, was.ThroughMS), r.Entries + was.Entries, r.Items + was.Items}
+	})
 }
 
 // JournalEndsEarly notes that a peer has something which the journal didn't bring, so the gap isn't closed after all.
 func (s *Service) JournalEndsEarly() error {
-	if latest := s.latest(); latest == nil || latest.Recovery == nil {
+	if latest := s.Latest(); latest == nil || latest.Recovery == nil {
 		return nil
 	}
-	return s.update(func(tx *store.Tx) error {
-		state, err := Read(tx)
-		if err != nil || state == nil {
-			return err
-		}
-		state.Recovery = nil
-		return write(tx, state)
-	})
+	return s.edit(func(state *State) { state.Recovery = nil })
 }
+
+// Reopen shows the latest rollback again, because something has turned up that a person must check.
+func (s *Service) Reopen() error { return s.edit(func(state *State) { state.ClosedMS = 0 }) }
 
 // State returns the rollback that no administrator has closed yet, or nil. The caller must not change it.
 func (s *Service) State() *State {
-	if state := s.latest(); state.IsOpen() {
+	if state := s.Latest(); state.IsOpen() {
 		return state
 	}
 	return nil
@@ -135,21 +135,31 @@ func (s *Service) AddChecks(source func(context.Context) ([]Check, error)) {
 	s.checks = append(s.checks, source)
 }
 
-func (s *Service) latest() *State {
+// Latest returns the latest rollback, also if it is closed, or nil if there was none. The caller must not change it.
+func (s *Service) Latest() *State {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	return s.state
 }
 
-// edit changes the open rollback, if there is one.
+// edit changes the latest rollback, if there is one.
 func (s *Service) edit(change func(*State)) error {
 	return s.update(func(tx *store.Tx) error {
 		state, err := Read(tx)
-		if err != nil || !state.IsOpen() {
+		if err != nil || state == nil {
 			return err
 		}
 		change(state)
 		return write(tx, state)
+	})
+}
+
+// editOpen changes the open rollback, if there is one.
+func (s *Service) editOpen(change func(*State)) error {
+	return s.edit(func(state *State) {
+		if state.IsOpen() {
+			change(state)
+		}
 	})
 }
 

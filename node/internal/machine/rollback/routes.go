@@ -104,9 +104,26 @@ func (s *Service) Close(ctx context.Context, officer string, onlyMoved bool) err
 	if err := s.cfg.Audit(ctx, officer, about); err != nil {
 		return err
 	}
-	return s.edit(func(now *State) {
+	return s.editOpen(func(now *State) {
 		if now.NoticedMS == state.NoticedMS && now.Cause == state.Cause { // Otherwise she hasn't seen the latest.
 			now.ClosedMS, now.OnlyMoved = max(s.cfg.Now().UnixMilli(), 1), onlyMoved
 		}
 	})
+}
+
+// checkNothingRequired returns an error that names the first required check, if there is one.
+func (s *Service) checkNothingRequired(ctx context.Context) error {
+	for _, source := range s.checks {
+		checks, err := source(ctx)
+		if err != nil {
+			return err
+		}
+		for _, check := range checks {
+			if check.Required {
+				return node.Errorf(node.Conflict,
+					"Còn việc phải làm trước. %s", "something must be done first. %s", check.Text)
+			}
+		}
+	}
+	return nil
 }

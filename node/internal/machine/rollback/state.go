@@ -76,19 +76,6 @@ func Record(tx *store.Tx, cause Cause, toMS, nowMS int64) error {
 	return nil
 }
 
-// RecordRecovery is [Service.Recovered] for a node of which only the store is open.
-func RecordRecovery(tx *store.Tx, r Recovery) error {
-	state, err := Read(tx)
-	if err != nil || !state.IsOpen() {
-		return err
-	}
-	if before := state.Recovery; before != nil {
-		r = Recovery{max(r.ThroughMS, before.ThroughMS), r.Entries + before.Entries, r.Items + before.Items}
-	}
-	state.Recovery = &r
-	return write(tx, state)
-}
-
 // Read returns the latest rollback, also if it is closed, or nil if there was none.
 func Read(tx *store.Tx) (state *State, err error) {
 	value, err := tx.Local(Kind, nameState)
