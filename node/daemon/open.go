@@ -175,6 +175,12 @@ func (d *Daemon) roleOf(device crdt.Device) (identity.Role, bool) {
 	return c.Role, ok
 }
 
+// isServer reports whether a device is or was a server of the province or of the centre.
+func (d *Daemon) isServer(device crdt.Device) bool {
+	role, _ := d.roleOf(device)
+	return role == identity.RoleHub
+}
+
 // openKeys opens the key file, without which nothing in the data directory can be read.
 func (d *Daemon) openKeys() (err error) {
 	secrets := slices.Concat(d.opts.Secrets, d.opts.unlockedBy)

@@ -53,8 +53,7 @@ func (d *Daemon) askPeersAboutSelf(ctx context.Context) (accepted bool, err erro
 		call, cancel := context.WithTimeout(ctx, time.Duration(ways)*carrier.WayTimeout)
 		conn, err := dialer.Dial(call, peer.Address, peer.PeerKey)
 		if err == nil {
-			role, _ := d.roleOf(peer.Device)
-			accepted = role == identity.RoleHub
+			accepted = d.isServer(peer.Device)
 			_ = conn.Close() // Nothing was sent.
 		}
 		cancel()

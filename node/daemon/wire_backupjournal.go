@@ -42,11 +42,8 @@ func (d *Daemon) journalServer() backupjournal.Server {
 	return backupjournal.Server{
 		Engine: d.engine, Attachments: d.attachments, Rollback: d.rollback, Device: d.self.Claims.Device,
 		Scopes: d.self.Config.Scopes, Group: d.self.Directory.Group,
-		IsServer: func(device crdt.Device) bool {
-			role, _ := d.roleOf(device)
-			return role == identity.RoleHub
-		},
-		Items: func() []part.Item { return append(d.sharedItems(), d.erasureRules()) },
+		IsServer: d.isServer,
+		Items:    func() []part.Item { return append(d.sharedItems(), d.erasureRules()) },
 		Share: func(ctx context.Context, kind, name string, value []byte) error {
 			if !d.cluster.Serving() || d.cluster.CheckKnown(kind) != nil {
 				return nil // The journal asks again in each pass.

@@ -3,13 +3,11 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/sync/bundle"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // makeHandback constructs the service that takes back what offices have kept and this server has lost.
@@ -17,10 +15,7 @@ func (d *Daemon) makeHandback() {
 	cfg := handback.Config{
 		Engine: d.engine, Store: d.store, Scope: d.self.Config.Scopes[0], Pack: d.Pack, Rollback: d.rollback,
 		Members: d.cluster, Desk: d.desk, Audit: d.acts().Note, Now: d.opts.Now,
-		IsServer: func(device crdt.Device) bool {
-			role, _ := d.roleOf(device)
-			return role == identity.RoleHub
-		},
+		IsServer: d.isServer,
 	}
 	if !d.isCentre() {
 		cfg.SaveIn = d.SaveIn
