@@ -2,10 +2,9 @@ package communes
 
 import (
 	"regexp"
-	"strings"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -25,7 +24,7 @@ var ErrNoColumn = node.Errorf(node.Invalid,
 // sample's rows name a commune below it.
 func (x *Index) Columns(headings []string, sample []sheet.Row) (columns []int) {
 	for i, heading := range headings {
-		words := strings.Join(schema.Words(heading), " ")
+		words := names.Folded(heading)
 		if communeHeading.MatchString(words) || vagueHeading.MatchString(words) && x.mostlyNames(sample, i) {
 			columns = append(columns, i)
 		}

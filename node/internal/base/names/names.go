@@ -39,6 +39,24 @@ func dividesSyllable(first, second string) bool {
 		syllable.MatchString(last+next)
 }
 
+// Folded returns a text's words without accents, case and signs, separated by spaces.
+func Folded(text string) string { return strings.Join(schema.Words(text), " ") }
+
+// Capitalised gives each word a capital, if a name is all in capitals or has none.
+func Capitalised(name string) string {
+	if name != strings.ToUpper(name) && name != strings.ToLower(name) {
+		return name
+	}
+	inWord := false
+	return strings.Map(func(r rune) rune {
+		begins := !inWord
+		if inWord = unicode.IsLetter(r) || unicode.IsMark(r); begins {
+			return unicode.ToUpper(r)
+		}
+		return unicode.ToLower(r)
+	}, name)
+}
+
 // Same reports whether two texts are one name.
 func Same(a, b string) bool { return Key(a) == Key(b) }
 

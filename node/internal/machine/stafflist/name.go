@@ -4,7 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"unicode"
+
+	"github.com/vungxa/vungxa/node/internal/base/names"
 )
 
 var (
@@ -27,7 +28,7 @@ func tidyName(cell string) (name, notes string) {
 	if beginsWithTitle(words) {
 		words = words[1:]
 	}
-	return capitalise(strings.Join(words, " ")), strings.Join(nameNote.FindAllString(cell, -1), " ")
+	return names.Capitalised(strings.Join(words, " ")), strings.Join(nameNote.FindAllString(cell, -1), " ")
 }
 
 // beginsWithTitle reports whether a name begins with Ông or Bà as a title. Ông is a family name too, and Bà may be the
@@ -45,19 +46,4 @@ func beginsWithTitle(words []string) bool {
 		return true
 	}
 	return first == "bà" && !slices.Contains(genderNames, second)
-}
-
-// capitalise rewrites a name that is all in upper or in lower case.
-func capitalise(name string) string {
-	if name != strings.ToUpper(name) && name != strings.ToLower(name) {
-		return name
-	}
-	inWord := false
-	return strings.Map(func(r rune) rune {
-		begins := !inWord
-		if inWord = unicode.IsLetter(r) || unicode.IsMark(r); begins {
-			return unicode.ToUpper(r)
-		}
-		return unicode.ToLower(r)
-	}, name)
 }

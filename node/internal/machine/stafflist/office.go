@@ -175,7 +175,7 @@ func hasNameAndPost(row *StaffRow, f officers.Officer) bool {
 }
 
 func hasNameWithoutAccents(row *StaffRow, f officers.Officer) bool {
-	isPlain := func(name string) bool { return names.SameWithAccents(name, foldedWords(name)) }
+	isPlain := func(name string) bool { return names.SameWithAccents(name, names.Folded(name)) }
 	return isPlain(row.Name) || isPlain(f.Name)
 }
 

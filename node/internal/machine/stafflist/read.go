@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/communes"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -108,7 +109,7 @@ func layoutOf(columns []imports.ListColumn) (l layout, headings []string) {
 		}
 		headings = append(headings, heading)
 		plain, _, _ := strings.Cut(heading, "(")
-		words, path := foldedWords(plain), foldedWords(strings.Join(column.Headings, " "))
+		words, path := names.Folded(plain), names.Folded(strings.Join(column.Headings, " "))
 		followsName := slices.Contains(l.name, i-1)
 		switch {
 		case nameHeading.MatchString(words) && (l.name == nil || followsName),
@@ -131,8 +132,6 @@ func layoutOf(columns []imports.ListColumn) (l layout, headings []string) {
 	}
 	return l, headings
 }
-
-func foldedWords(text string) string { return strings.Join(schema.Words(text), " ") }
 
 // join returns the different texts of a row in some columns, on one line.
 func join(row sheet.Row, columns []int, separator string) string {

@@ -28,7 +28,7 @@ func proposeRoles(pack *schema.Pack, named, post, department string) (roles []st
 			roles = append(roles, role.ID)
 		}
 	}
-	suggested := roleOfPost(foldedWords(post), foldedWords(post+" "+department))
+	suggested := roleOfPost(names.Folded(post), names.Folded(post+" "+department))
 	for _, role := range known {
 		if role.ID == suggested && len(roles) == 0 {
 			roles = append(roles, role.ID)

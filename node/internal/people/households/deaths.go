@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -54,7 +55,7 @@ func MentionsDeath(text string) bool {
 	if !slices.ContainsFunc([]string{"chet", "mat", "qua doi", "tu"}, has) && !strings.ContainsAny(text, "†✝") {
 		return false
 	}
-	words := spaced(simplified(text))
+	words := names.Folded(simplified(text))
 	return saysDies.MatchString(words) || saysLost.MatchString(otherLoss.ReplaceAllString(words, ""))
 }
 
@@ -81,14 +82,12 @@ func simplified(text string) string {
 	return unambiguous.Replace(strings.ToLower(norm.NFC.String(text)))
 }
 
-func spaced(text string) string { return strings.Join(schema.Words(text), " ") }
-
 // subject is what a note has spoken of so far. A clause such as "đã mất" goes on about that.
 type subject struct{ relative, paper bool }
 
 // read takes in the next clause, and reports whether it tells of the person's own death.
 func (s *subject) read(clause string) (died bool) {
-	words := spaced(clause)
+	words := names.Folded(clause)
 	if aboutHerself.MatchString(words) {
 		*s = subject{}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -51,7 +52,7 @@ func choicesIn(cells []sheet.Cell) []choice {
 	}
 	// "TB" has only one meaning once "T.bình" has joined "Trung bình", so abbreviations take two rounds.
 	choices = absorb(absorb(absorb(choices, lacksAccentsOf), abbreviates), abbreviates)
-	grade := func(c choice) int { return slices.Index(scale, wordsOf(c.label())) }
+	grade := func(c choice) int { return slices.Index(scale, names.Folded(c.label())) }
 	if !slices.ContainsFunc(choices, func(c choice) bool { return grade(c) < 0 }) {
 		order.Stable(choices, func(a, b choice) int { return grade(a) - grade(b) })
 	}

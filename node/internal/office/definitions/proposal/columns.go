@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -37,14 +38,12 @@ var (
 	signature     = regexp.MustCompile(`^(?:ky|chu ky|ky ten|ky nhan|ky xac nhan)$`)
 )
 
-func wordsOf(text string) string { return strings.Join(schema.Words(text), " ") }
-
 // columnsOf returns the columns that become fields, and the headings of those that are left out.
 func columnsOf(list *imports.List) (columns []column, dropped []string) {
 	for rest := list.Columns; len(rest) > 0; {
 		first, n := rest[0], 1
 		heading := strings.Join(first.Headings, " ")
-		switch words := wordsOf(heading); {
+		switch words := names.Folded(heading); {
 		case heading == "":
 			if len(first.Cells) > 0 {
 				dropped = append(dropped, first.Letter)
@@ -72,10 +71,10 @@ func join(all []imports.ListColumn) (column, int) {
 		siblings++
 	}
 	leaves := leavesOf(all[:siblings])
-	switch parts := wordsOf(strings.Join(leaves, " ")); {
+	switch parts := names.Folded(strings.Join(leaves, " ")); {
 	case len(all) > 1 && all[1].Joined && !slices.ContainsFunc(first.Cells, isNumber):
 		return newColumn(first.Headings, joinCells(all[:2], " ")), 2
-	case siblings > 1 && familyName.MatchString(wordsOf(leaves[0])) && wordsOf(leaves[1]) == "ten":
+	case siblings > 1 && familyName.MatchString(names.Folded(leaves[0])) && names.Folded(leaves[1]) == "ten":
 		if len(group) == 0 {
 			group = []string{"Họ và tên"}
 		}
@@ -83,7 +82,7 @@ func join(all []imports.ListColumn) (column, int) {
 	case len(group) == 0 || siblings == 1:
 	case parts == "ngay thang nam":
 		return newColumn(group, joinCells(all[:siblings], "/")), siblings
-	case parts == "nam nu" && strings.Contains(wordsOf(strings.Join(group, " ")), "sinh"):
+	case parts == "nam nu" && strings.Contains(names.Folded(strings.Join(group, " ")), "sinh"):
 		return newColumn(group, joinCells(all[:siblings], " ")), siblings
 	default:
 		if cells, ok := ticked(all[:siblings], leaves); ok {
@@ -136,7 +135,7 @@ func ticked(columns []imports.ListColumn, headings []string) (cells []sheet.Cell
 
 func newColumn(headings []string, cells []sheet.Cell) column {
 	c := column{cells: cells, heading: shorten(strings.Join(headings, " "), definitions.MaxAlsoLength)}
-	c.words = wordsOf(c.heading)
+	c.words = names.Folded(c.heading)
 	var parts []string
 	for _, heading := range headings {
 		m := lastBrackets.FindStringSubmatch(heading)

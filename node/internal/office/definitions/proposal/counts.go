@@ -5,6 +5,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 )
 
@@ -46,7 +47,7 @@ func countsOf(fields []definitions.Field, kinds []kind) []definitions.Count {
 				Label: "Tỷ lệ " + noun + " " + lowerFirst(f.Label), Kind: definitions.CountShare,
 				Where: []definitions.Condition{{Field: f.ID, Is: definitions.IsYes}},
 			})
-		case k >= kindInteger && sums < maxSums && f.Unit != "%" && !notAdded.MatchString(wordsOf(f.Label)):
+		case k >= kindInteger && sums < maxSums && f.Unit != "%" && !notAdded.MatchString(names.Folded(f.Label)):
 			sums++
 			add(definitions.Count{Label: sumLabel(f), Kind: definitions.CountSum, Field: f.ID})
 		}

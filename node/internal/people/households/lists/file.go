@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -157,7 +158,7 @@ func (f *file) keep(t *table, row sheet.Row, kind imports.RowKind, used []int) r
 	for i, column := range used {
 		c := row.At(column)
 		raw.cells[i] = sheet.Cell{Text: tidy(c.Text), Kind: c.Kind, Repeated: c.Repeated}
-		if slices.Contains(t.alive, column) && answerNo.MatchString(folded(c.Text)) {
+		if slices.Contains(t.alive, column) && answerNo.MatchString(names.Folded(c.Text)) {
 			raw.cells[i].Text = "Đã chết"
 		}
 		if kind == imports.DataRow && slices.Contains(birthRoles, t.roles[i]) {
@@ -209,7 +210,7 @@ func (f *file) title() string {
 		return ""
 	}
 	lines := slices.DeleteFunc(slices.Clone(f.tables[0].above), isDateline.MatchString)
-	return folded(strings.Join(lines, " ") + " " + f.tables[0].sheet)
+	return names.Folded(strings.Join(lines, " ") + " " + f.tables[0].sheet)
 }
 
 // isDateline finds the place and the day of signing, whose year need not be the list's.

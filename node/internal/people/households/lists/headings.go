@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 )
 
 // Role is what a column means. A column without one isn't imported.
@@ -141,22 +141,19 @@ var (
 	brackets = regexp.MustCompile(`\(.*?\)`)
 )
 
-// folded returns a text's words without accents, case and signs.
-func folded(text string) string { return strings.Join(schema.Words(text), " ") }
-
 // bareHeading returns a heading's folded words without the instructions in brackets or after a colon.
 func bareHeading(heading string) string {
 	heading, _, _ = strings.Cut(brackets.ReplaceAllString(heading, " "), ":")
-	return folded(heading)
+	return names.Folded(heading)
 }
 
 func isAboutOthers(path []string) bool {
-	return aboutOthers.MatchString(folded(strings.Join(path, " "))) ||
+	return aboutOthers.MatchString(names.Folded(strings.Join(path, " "))) ||
 		slices.ContainsFunc(path, func(heading string) bool { return aboutRelatives.MatchString(bareHeading(heading)) })
 }
 
 func isAboutHead(path []string) bool {
-	words := folded(strings.Join(path, " "))
+	words := names.Folded(strings.Join(path, " "))
 	return aboutHead.MatchString(words) && !aboutMembers.MatchString(words)
 }
 
@@ -247,7 +244,7 @@ func proposeNameByPrefix(columns []imports.ListColumn, roles []Role) {
 	for i, c := range columns {
 		begins := func(heading string) bool { return namePrefix.MatchString(bareHeading(heading)) }
 		if roles[i] != "" || c.Joined || slices.Contains(roles, roleName) || !slices.ContainsFunc(c.Headings, begins) ||
-			isAboutOthers(c.Headings) || othersName.MatchString(folded(strings.Join(c.Headings, " "))) {
+			isAboutOthers(c.Headings) || othersName.MatchString(names.Folded(strings.Join(c.Headings, " "))) {
 			continue
 		}
 		if roles[i] = roleName; isAboutHead(c.Headings) {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -36,7 +37,7 @@ func splitRemark(text string) (rest, remark string) {
 func strayDeath(row sheet.Row, columns []int) string {
 	for _, i := range columns {
 		text := row.At(i).Text
-		if died, _ := households.DeathIn(text); died && !lostWord.MatchString(folded(text)) {
+		if died, _ := households.DeathIn(text); died && !lostWord.MatchString(names.Folded(text)) {
 			return tidy(text)
 		}
 	}
@@ -97,7 +98,7 @@ func (rd *reader) readNotes(t *table, raw rawRow, r *row, remarks ...string) {
 	}
 }
 
-func namesTheHead(note string) bool { return folded(note) == "chu ho" }
+func namesTheHead(note string) bool { return names.Folded(note) == "chu ho" }
 
 // noteDeath takes a text as the row's death if it tells of one, and more exactly than any before. The row's note then
 // has it too, and not behind words about somebody else.

@@ -208,7 +208,7 @@ func (p *planner) show(f *schema.Field, value any) node.Text {
 // name without accents or with its words divided otherwise, a year in place of its date, or an old identity number in
 // place of a new one.
 func (p *planner) updated(old person, r *row) person {
-	hasAccents := r.name != capitalised(schema.Fold(r.name))
+	hasAccents := r.name != names.Capitalised(schema.Fold(r.name))
 	if r.key != old.key || hasAccents && !names.SameWithAccents(r.name, old.name) {
 		old.name = r.name
 	}

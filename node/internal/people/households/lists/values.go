@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -36,27 +37,12 @@ func cut(text string, most int) string {
 	return text
 }
 
-// capitalised gives each word a capital, if a text is all in capitals or has none.
-func capitalised(text string) string {
-	if text != strings.ToUpper(text) && text != strings.ToLower(text) {
-		return text
-	}
-	previous := ' '
-	return strings.Map(func(r rune) rune {
-		starts := !unicode.IsLetter(previous)
-		if previous = r; starts {
-			return unicode.ToUpper(r)
-		}
-		return unicode.ToLower(r)
-	}, text)
-}
-
 // nameLetters allows the apostrophes and hyphens of names such as H'Bia Niê and Y-Blok.
 var nameLetters = regexp.MustCompile(`^[\p{L}\p{M} '’‘‛′＇\x60´.,\p{Pd}]+$`)
 
 // readName returns a name without the dash before a member and the remarks in brackets.
 func readName(text string) (name string, fault *node.Text) {
-	name = capitalised(strings.Trim(tidy(brackets.ReplaceAllString(text, " ")), "-–+*.' "))
+	name = names.Capitalised(strings.Trim(tidy(brackets.ReplaceAllString(text, " ")), "-–+*.' "))
 	switch {
 	case name == "":
 		return "", new(node.Textf("Không có họ tên.", "There is no name."))
@@ -138,7 +124,7 @@ func readNumber(text string, born households.Born) (string, *node.Text) {
 
 // readSex takes 1 and 2 as the official forms do, unless the list also has 0, which leaves their meaning open.
 func readSex(text string, hasZero bool) string {
-	switch word := folded(text); {
+	switch word := names.Folded(text); {
 	case word == "nam", word == "m", word == "male", word == "1" && !hasZero:
 		return households.Male
 	case word == "nu", word == "f", word == "female", word == "2" && !hasZero:
@@ -150,7 +136,7 @@ func readSex(text string, hasZero bool) string {
 // readRelation returns a code of the pack's list, or else the text. Of the official forms' numbers it knows those that
 // stand for one relation.
 func readRelation(text string, list *schema.CodeList) string {
-	word := folded(text)
+	word := names.Folded(text)
 	switch word {
 	case "1", "ch", "chu ho", "chu", "ban than", "la chu ho":
 		return households.RelationHead
@@ -158,7 +144,7 @@ func readRelation(text string, list *schema.CodeList) string {
 		return "Con"
 	}
 	for _, item := range list.Items {
-		if folded(item.Code) == word {
+		if names.Folded(item.Code) == word {
 			return item.Code
 		}
 	}

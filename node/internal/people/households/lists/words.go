@@ -65,7 +65,7 @@ var (
 
 // spellings returns the forms by which a hamlet's name is compared, the most exact first.
 func spellings(name string) (forms []string) {
-	words := folded(name)
+	words := names.Folded(name)
 	if words == "" {
 		return nil
 	}
@@ -92,7 +92,7 @@ func (v *vocabulary) knownHamlet(name string) string {
 func (v *vocabulary) hamletIn(text string) string {
 	parts, prefixed := addressParts.Split(text, -1), ""
 	for i, part := range parts {
-		parts[i] = short(capitalised(tidy(strings.ReplaceAll(part, ":", " "))))
+		parts[i] = short(names.Capitalised(tidy(strings.ReplaceAll(part, ":", " "))))
 		if v.knownHamlet(parts[i]) != "" && (prefixed == "" || hamletPrefix.MatchString(parts[i])) {
 			return parts[i]
 		}
@@ -132,7 +132,7 @@ func (v *vocabulary) guess(topic, word string) string {
 		return v.knownHamlet(word)
 	}
 	for _, rule := range groupRules {
-		if rule.topic == topic && rule.words.MatchString(folded(word)) {
+		if rule.topic == topic && rule.words.MatchString(names.Folded(word)) {
 			return rule.code
 		}
 	}
