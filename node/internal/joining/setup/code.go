@@ -6,6 +6,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/officejoin"
 	"github.com/vungxa/vungxa/sync/join"
@@ -69,10 +70,7 @@ func (w *Wizard) call(ctx context.Context, code join.Code) (joined bool) {
 		_ = call.Close() // All that matters was received.
 	}
 	if !joined {
-		select {
-		case <-time.After(callPause):
-		case <-ctx.Done():
-		}
+		loop.Sleep(ctx, callPause)
 	}
 	return joined
 }
