@@ -88,10 +88,9 @@ func changesSigned(labels node.Text, isFinal bool) error {
 			EN: "The result has been handed over, so the record will be marked as differing from what was signed.",
 		}
 	}
-	return &node.Error{Code: node.Invalid, Err: ErrSigned, Message: node.Text{
-		VI: "Bạn đang sửa phần đã ký duyệt: " + labels.VI + ". " + then.VI,
-		EN: "You are changing what was signed: " + labels.EN + ". " + then.EN,
-	}}
+	text := node.Textf("Bạn đang sửa phần đã ký duyệt: %s. %s", "You are changing what was signed: %s. %s",
+		labels, then)
+	return &node.Error{Code: node.Invalid, Err: ErrSigned, Message: text}
 }
 
 // keepFingerprint stores the fingerprint with a signature, and removes it when the signature ends.

@@ -152,8 +152,7 @@ func (s *Service) slipNotice(o auth.Officer, slip *credential, replaces bool) no
 			o.Name, here)
 	}
 	if issuer, known := findOfficer(s.cfg.Auth().Officers(), slip.Issuer); known {
-		by := node.Textf(" Phiếu do %s cấp.", " The slip was issued by %s.", issuer.Name)
-		text.VI, text.EN = text.VI+by.VI, text.EN+by.EN
+		text = node.Textf("%s Phiếu do %s cấp.", "%s The slip was issued by %s.", text, issuer.Name)
 	}
 	_, hasOwn := s.cfg.Auth().PasswordStamps()[o.ID]
 	toLeaders := replaces || hasOwn || notices.Leads(s.cfg.Pack, o.Roles)

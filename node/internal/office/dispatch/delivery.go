@@ -3,7 +3,6 @@ package dispatch
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -88,11 +87,8 @@ func (d delivery) noticeKey(recall string) string { return d.key() + "/" + recal
 
 // notice returns the save that tells the addressee's leaders, and the officers who have the record, about a recall.
 func (s *Service) notice(d delivery, record *engine.Held, recall, number string) engine.Save {
-	text, sender := recallTexts[recall], s.office(d.from).Name
-	n := notices.Notice{Leaders: true, AtMS: s.Now().UnixMilli(), Text: node.Text{
-		VI: sender + " " + strings.Replace(text.VI, "%s", number, 1),
-		EN: sender + " " + strings.Replace(text.EN, "%s", number, 1),
-	}}
+	text := node.Textf("%s "+recallTexts[recall].VI, "%s "+recallTexts[recall].EN, s.office(d.from).Name, number)
+	n := notices.Notice{Leaders: true, AtMS: s.Now().UnixMilli(), Text: text}
 	for _, field := range []fields.Text{incoming.Clerk, incoming.Holder} {
 		if officer := field.Get(record.Values); officer != "" && !slices.Contains(n.Officers, officer) {
 			n.Officers = append(n.Officers, officer)
