@@ -30,7 +30,7 @@ func (d *Daemon) backupJournal() *backupjournal.Journal {
 	return d.decisions
 }
 
-// journalState returns what tells how far the journal is, or nil unless this is a running server.
+// journalState returns the function that reports the journal's state, or nil unless this is a running server.
 func (d *Daemon) journalState() func() backups.JournalState {
 	if !d.forRunning || d.self.Claims.Role != identity.RoleHub {
 		return nil

@@ -27,7 +27,7 @@ type rebuild struct {
 	dropped []byte // the last key that was removed of an old generation; the engine's write lock guards it
 }
 
-// start starts the background worker or, if it is running, makes it run once more.
+// start starts the background worker or, if it is running, makes it run again.
 func (r *rebuild) start(e *Engine) {
 	e.owe(jobGenerations)
 	r.mu.Lock()

@@ -10,7 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// This file tells which drafts are about a person whose data are erased. A draft is what an officer has typed, in a
+// This file finds the drafts that are about a person whose data are erased. A draft is what an officer has typed, in a
 // shape that only the page knows, so it is searched as text.
 
 // minIdentifier is the length from which a number or an e-mail address is taken to mean one person.

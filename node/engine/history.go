@@ -112,7 +112,7 @@ type track struct {
 	next *crdt.Entry // the newest of those left; nil: not read yet
 }
 
-// stance says whether one of a record's current writes is in conflict or hidden, for display in its history.
+// stance reports whether one of a record's current writes is in conflict or hidden, for display in its history.
 type stance struct {
 	conflict bool     // a different concurrent value exists
 	why      crdt.Why // why it is hidden, or crdt.Visible

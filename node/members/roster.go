@@ -39,7 +39,7 @@ type Member struct {
 	Change      Change `json:"change,omitempty"`
 }
 
-// Change says whether a member is joining or leaving. It is empty otherwise.
+// Change shows whether a member is joining or leaving. It is empty otherwise.
 type Change string
 
 // The changes.

@@ -29,7 +29,7 @@ var styles = [...][len(Sources)]float64{
 // wordRow is the size of a word's row: its share and its rest, one byte each. A row's number is the word's.
 const wordRow = 2
 
-// trie holds the trigrams of one source. The chance of w after u v is
+// trie holds the trigrams of one source. The probability of w after u v is
 //
 //	share(u v w) + rest(u v) * (share(v w) + rest(v) * share(w))
 type trie struct {
@@ -76,7 +76,7 @@ func (t *trie) after(u, v int) history {
 	h := history{trie: t, pairs: v * vocabulary, triples: -1, wordRest: chanceOf[t.words[v*wordRow+1]], pairRest: 1}
 	if pair, found := t.pairs.Find(u*vocabulary + v); found {
 		if rank, found := t.rests.Find(pair); found {
-			h.triples, h.pairRest = rank*vocabulary, table.Chance(t.rests.Value(rank))
+			h.triples, h.pairRest = rank*vocabulary, table.Probability(t.rests.Value(rank))
 		}
 	}
 	return h
@@ -92,7 +92,7 @@ func (h *history) chance(w int) float64 {
 
 func share(shares *table.Table, key int) float64 {
 	if rank, found := shares.Find(key); found {
-		return table.Chance(shares.Value(rank))
+		return table.Probability(shares.Value(rank))
 	}
 	return 0
 }

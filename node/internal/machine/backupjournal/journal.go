@@ -96,7 +96,7 @@ func New(cfg Config) *Journal {
 	return &Journal{cfg: cfg, attempts: map[string]attempt{}, current: cfg.Now()}
 }
 
-// Part returns the loop that copies decisions. A server that stops copies them once more.
+// Part returns the loop that copies decisions. A server that stops copies them a last time.
 func (j *Journal) Part(s Server) part.Part {
 	return part.Part{
 		Name:  "backup journal",
@@ -195,7 +195,7 @@ func (j *Journal) copyAll(ctx context.Context, s Server, sets backups.Sets) (pro
 	return problem
 }
 
-// State says whether decisions are being copied.
+// State reports whether decisions are being copied.
 func (j *Journal) State() (state backups.JournalState) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
@@ -208,7 +208,7 @@ func (j *Journal) State() (state backups.JournalState) {
 	return state
 }
 
-// writerName returns what tells this run's files from those of any other.
+// writerName returns the name that distinguishes this run's files from those of any other.
 func (j *Journal) writerName() (string, error) {
 	if j.writer == "" {
 		name := make([]byte, 4)

@@ -22,7 +22,7 @@ const (
 	statementSize = atSignature + ed25519.SignatureSize
 )
 
-// statement is a main machine's signed word that a key is that of the office's sheet.
+// statement is a main machine's signed claim that a key is that of the office's sheet.
 type statement [statementSize]byte
 
 func newStatement(self *home.Self, key keyring.OfficeKey, serial uint64, made time.Time) (s statement) {

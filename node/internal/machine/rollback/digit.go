@@ -103,7 +103,7 @@ func (d *Digit) lapsed() (former int, history digitHistory, err error) {
 	return former, history, err
 }
 
-// WhyTemporary says why the machine gives temporary codes although it had a digit. It returns nil if it doesn't.
+// WhyTemporary returns why the machine gives temporary codes although it had a digit, or nil if it doesn't.
 func (d *Digit) WhyTemporary() (*node.Text, error) {
 	former, history, err := d.lapsed()
 	if err != nil || former == 0 {

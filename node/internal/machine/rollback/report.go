@@ -82,7 +82,7 @@ func (s *State) finding() node.Text {
 		moment(s.ToMS), why[s.Cause])
 }
 
-// heardSince says who has been in touch since the rollback, and reports whether that is everybody who is needed.
+// heardSince returns who has been in touch since the rollback, and whether that is everybody who is needed.
 func (s *Service) heardSince() (heard node.Text, complete bool, err error) {
 	if !s.cfg.Server {
 		if complete, err = hasCaughtUp(s.cfg.Engine, s.cfg.Scope); complete {

@@ -19,7 +19,7 @@ import (
 // MaxCertificateBytes is several times the size of a real certificate.
 const MaxCertificateBytes = 16 << 10
 
-// Trust says whether a signer is who the certificate says.
+// Trust is how far a signer is confirmed to be who the certificate says.
 type Trust string
 
 // Only the first confirms a signer.

@@ -160,7 +160,7 @@ func (v *Vault) publish(ctx context.Context, o *office, officer string, machines
 }
 
 // lacksRoot reports whether this is a main machine whose key has signed none of the lists, in an office without a
-// province. It has then founded the office anew, and a machine that joins could verify no mark.
+// province. It has then founded the office again, and a machine that joins could verify no mark.
 func (v *Vault) lacksRoot(o *office) bool {
 	self := v.cfg.Self
 	if self.Keys.Office == nil || len(self.Directory.Above(identity.AuthorityProvince)) > 0 {

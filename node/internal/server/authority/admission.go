@@ -23,7 +23,7 @@ type AdmissionChange struct {
 	Stick      string `json:"stick,omitempty" maxLength:"4096" doc:"One more directory in which to look for that key."`
 }
 
-// AdmissionState says whether there is an admission key.
+// AdmissionState reports whether there is an admission key.
 type AdmissionState struct {
 	On bool `json:"on"`
 }

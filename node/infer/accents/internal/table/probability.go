@@ -6,14 +6,14 @@ import "math"
 const stepsPerNat = 4
 
 // Quantize stores a probability as a table's value.
-func Quantize(chance float64) byte {
-	return byte(max(0, min(MaxValue, math.Round(-stepsPerNat*math.Log(chance)))))
+func Quantize(probability float64) byte {
+	return byte(max(0, min(MaxValue, math.Round(-stepsPerNat*math.Log(probability)))))
 }
 
-// Chance undoes Quantize.
-func Chance(value byte) float64 { return chances[value] }
+// Probability undoes Quantize.
+func Probability(value byte) float64 { return probabilities[value] }
 
-var chances = func() (all [MaxValue + 1]float64) {
+var probabilities = func() (all [MaxValue + 1]float64) {
 	for value := range all {
 		all[value] = math.Exp(-float64(value) / stepsPerNat)
 	}
