@@ -16,6 +16,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
+import { dotted } from '../../base/format/text'
 import { Certify } from './Certify'
 import { machinesOf } from './machinesOf'
 import css from './province.module.css'
@@ -50,10 +51,18 @@ function useLetters() {
 /** How long codes last unless the province says otherwise, in days. */
 const thirty = 30
 
-const shown = ['all', 'waits', 'joined', 'invited', 'old', 'uninvited'] as const
+const shown = ['all', 'forgotten', 'waits', 'joined', 'invited', 'old', 'uninvited'] as const
 type Shown = (typeof shown)[number]
 
+/** A restored server has lost the invitation of an office that it has forgotten, so `uninvited` isn't true of it. */
+const isOnlyForgotten = ({ state, forgotten }: ProvinceCommune) => forgotten === true && state === 'uninvited'
+
 const heapOf = ({ state }: ProvinceCommune): Shown => (state === 'invited-anew' ? 'joined' : state)
+
+function isIn(heap: Shown, commune: ProvinceCommune): boolean {
+  if (heap === 'forgotten') return commune.forgotten === true
+  return heap === 'all' || (heapOf(commune) === heap && !isOnlyForgotten(commune))
+}
 
 function Communes({ province }: { province: ProvinceCommunes }) {
   const { t } = useWords()
@@ -65,12 +74,10 @@ function Communes({ province }: { province: ProvinceCommunes }) {
   const letters = useLetters()
   const atCentre = useAtCentre()
   const all = province.communes
-  const size = (which: Shown) => (which === 'all' ? all : all.filter((c) => heapOf(c) === which)).length
-  const open = size('uninvited') + size('old')
+  const size = (which: Shown) => all.filter((c) => isIn(which, c)).length
+  const open = all.filter(({ state }) => state === 'uninvited' || state === 'old').length
   const held = all.filter(({ state }) => state === 'invited' || state === 'invited-anew').length
-  const listed = all.filter(
-    (c) => (heap === 'all' || heapOf(c) === heap) && folded(c.name).includes(folded(typed.trim())),
-  )
+  const listed = all.filter((c) => isIn(heap, c) && folded(c.name).includes(folded(typed.trim())))
   const invite = (communes: string[]) => letters.mutate({ communes, invite: { days, address: address.trim() } })
   const columns: Column<ProvinceCommune>[] = [
     { id: 'name', header: t('figures.commune'), sortable: 'asc', value: ({ name }) => name },
@@ -191,9 +198,13 @@ function Communes({ province }: { province: ProvinceCommunes }) {
   )
 }
 
-function stateText({ state, until_ms, joined_ms, machine }: ProvinceCommune, t: Translate): string {
+function stateText(commune: ProvinceCommune, t: Translate): string {
+  const { state, until_ms, joined_ms, machine, forgotten } = commune
   const day = (ms: number | null) => (ms === null ? '' : showDay(ms))
-  return t(`invite.state.${state}`, { until: day(until_ms), joined: day(joined_ms), machine })
+  return dotted(
+    !isOnlyForgotten(commune) && t(`invite.state.${state}`, { until: day(until_ms), joined: day(joined_ms), machine }),
+    forgotten === true && t('invite.forgotten'),
+  )
 }
 
 type ButtonsProps = {
@@ -215,6 +226,7 @@ function Buttons({ commune, busy, invite, print, save, lost }: ButtonsProps) {
   )
   return (
     <>
+      {commune.forgotten === true && button(t('invite.review'), () => navigate(paths.handedBack))}
       {(state === 'invited' || state === 'invited-anew') && button(t('invite.letter'), print)}
       {(state === 'invited' || state === 'invited-anew') && save !== undefined && button(t('invite.file'), save)}
       {(state === 'invited' || state === 'invited-anew') && button(t('invite.again'), invite)}

@@ -45,6 +45,16 @@ it('certifies who waits by one passphrase, and invites by a printed letter', asy
   expect(invite).toHaveBeenCalledWith({ communes: ['Xã Yên Thổ'], days: 30, address: '10.0.0.1' })
 })
 
+it('says that a forgotten office waits to be taken back, and not that it was never invited', async () => {
+  const communes = [...province.communes, { ...commune('Xã Cô Ba', 'uninvited'), forgotten: true }]
+  await draw(<CommunesPage />, { api: fakeApi({ province: () => Promise.resolve({ ...province, communes }) }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Chờ nhận lại 1' }))
+  expect(screen.getByRole('button', { name: 'Chưa mời 1' })).toBeDefined()
+  expect(screen.getByText('chờ được nhận lại sau khi khôi phục máy chủ')).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: 'Xem để nhận lại: Xã Cô Ba' }))
+  expect(location.pathname).toBe('/handed-back')
+})
+
 it('names the province that has answered, and enters only when somebody agrees', async () => {
   const asks = { vi: 'Vào Tỉnh Cao Bằng? Hồ sơ của văn phòng này sẽ được gửi tới đó.', en: '' }
   const offered: Joining = {

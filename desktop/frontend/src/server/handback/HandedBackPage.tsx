@@ -1,4 +1,4 @@
-// The decisions and offices that a server had lost by going back in time. Only the notice of that leads here.
+// The decisions and offices that a server had lost by going back in time.
 import { Button, Checkbox, Group, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
