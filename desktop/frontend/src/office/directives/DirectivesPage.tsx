@@ -49,9 +49,10 @@ function Row({ directive }: { directive: Directive }) {
   const { copies, early, withdrawn } = directive
   const [effect] = directive.effects
   const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
+  // A copy without a record is a restored server's guess: the directive may never have gone to that commune.
   const waiting =
     withdrawn === '' && directive.collection === 'province_directives'
-      ? copies.filter((copy) => copy.acknowledged_ms === null).length
+      ? copies.filter((copy) => copy.record !== '' && copy.acknowledged_ms === null).length
       : 0
   const facts = [
     t('directives.issuedOn', { day: showDate(directive.issued) }),

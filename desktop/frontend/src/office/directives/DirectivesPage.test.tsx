@@ -1,0 +1,21 @@
+import { screen } from '@testing-library/react'
+import { expect, it } from 'vitest'
+import type { Directive } from '../../base/api/figures'
+import { draw, fakeApi } from '../../testkit/render'
+import { DirectiveList } from './DirectivesPage'
+
+it('counts as unacknowledged only the communes that a directive is known to have gone to', async () => {
+  const copy = (record: string) => ({ record, acknowledged_ms: null, tasks: 0, done: 0 })
+  const directive = {
+    id: 'r1',
+    collection: 'province_directives',
+    text: 'Giảm hồ sơ quá hạn',
+    issued: '2026-11-05',
+    withdrawn: '',
+    copies: [copy('r1'), copy('')],
+    effects: [],
+  } as unknown as Directive
+  const api = fakeApi({ directives: () => Promise.resolve({ directives: [directive], may_issue: true }) })
+  await draw(<DirectiveList limit={5} />, { api })
+  expect(await screen.findByText('1 xã chưa xác nhận')).toBeDefined()
+})
