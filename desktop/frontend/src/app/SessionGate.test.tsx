@@ -49,7 +49,7 @@ it('hides a half-written form when the session ends and gives it back to the sam
   act(expire)
   expect(readSession()).toBeNull()
   expect(screen.queryByRole('textbox', { name: 'draft' })).toBeNull()
-  expect(screen.getByText(/Phiên làm việc đã hết/)).toBeDefined()
+  expect(screen.getByText(/Phiên làm việc đã hết.*đang nhập dở vẫn còn/)).toBeDefined()
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'mật khẩu{Enter}')
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
   expect(readSession()?.secret).toBe('s2')
@@ -66,6 +66,18 @@ it('ends its session and keeps its typing when the officer leaves the desk in an
   expect(screen.queryByRole('textbox', { name: 'draft' })).toBeNull()
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'mật khẩu{Enter}')
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
+})
+
+it.each([
+  [false, 'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục.'],
+  [true, 'Máy đang khóa'],
+])('says nothing of kept typing in a tab where nothing was typed (machine locked: %s)', async (locked, title) => {
+  const { api } = await gate({ kind: 'in', session })
+  vi.mocked(api.lockState).mockResolvedValue({ locked, protected: locked, proxied: false })
+  act(expire)
+  await screen.findByText(title)
+  await screen.findByLabelText('Mật khẩu')
+  expect(screen.queryByText(/đang nhập dở/)).toBeNull()
 })
 
 it('shows the reason that the node gives for ending the session', async () => {

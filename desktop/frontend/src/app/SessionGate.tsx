@@ -44,6 +44,8 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   const client = useQueryClient()
   const [phase, setPhase] = useState(first)
   const [asking, setAsking] = useState(false)
+  // Whether anything was typed into the pages that are mounted now. Only then can they be said to keep it.
+  const [typed, setTyped] = useState(false)
   const [code, forgetCode] = useLinkCode(firstCode, setPhase)
 
   useEffect(() => {
@@ -79,6 +81,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     writeSession(session)
     if (resumes) void client.invalidateQueries()
     else client.clear()
+    if (!resumes) setTyped(false)
     setPending(null)
     setPhase({ kind: 'in', session })
   }
@@ -168,7 +171,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
         />
       )}
       {phase.kind !== 'in' && (pending === null || code !== null) && (
-        <LockGate api={api} officer={known?.officer.id ?? null} onEnter={enter}>
+        <LockGate api={api} officer={known?.officer.id ?? null} keepsTyping={locked && typed} onEnter={enter}>
           {(recovery, refusal) => (
             <SignInPage
               api={api}
@@ -176,6 +179,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
               reason={phase.reason}
               why={phase.kind === 'expired' ? phase.why : undefined}
               refusal={refusal}
+              keepsTyping={locked && typed}
               officer={known?.officer.id ?? null}
               onEnter={enter}
             >
@@ -186,7 +190,13 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       )}
       {control !== null && (
         <SessionProvider value={control}>
-          <div key={control.session.officer.id} hidden={locked} inert={locked} style={{ height: '100%' }}>
+          <div
+            key={control.session.officer.id}
+            hidden={locked}
+            inert={locked}
+            style={{ height: '100%' }}
+            onInput={() => setTyped(true)}
+          >
             <LockedContext value={locked}>{children}</LockedContext>
           </div>
           <PasswordDialog

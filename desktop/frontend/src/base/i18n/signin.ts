@@ -11,7 +11,8 @@ export const signInVi = {
     withCode: 'Đang đăng nhập bằng mã…',
     codeFailed: 'Mã không đúng hoặc đã hết hạn. Hãy xin người quản trị mã mới hoặc đăng nhập bằng mật khẩu.',
     failed: 'Chưa đăng nhập được',
-    expired:
+    expired: 'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục.',
+    expiredKeep:
       'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục; những gì đang nhập dở vẫn còn nếu cùng một cán bộ đăng nhập lại.',
     noOfficers: 'Máy này chưa có cán bộ nào. Hãy mở đường dẫn đăng nhập mà chương trình hiện khi khởi động.',
     hint: 'Chưa có hoặc quên mật khẩu? Hãy hỏi người quản trị. Mã trên phiếu thì gõ vào ô Mật khẩu; mã đăng nhập thì gõ vào ô dưới đây.',
@@ -21,7 +22,8 @@ export const signInVi = {
     useCode: 'Dùng mã',
     isSlip: 'Đây là mã trên phiếu đăng nhập. Hãy gõ họ tên ở trên, và gõ mã này vào ô Mật khẩu.',
     signedOut: 'Đã đăng xuất.',
-    locked: 'Màn hình đã khóa. Những gì đang nhập dở vẫn còn.',
+    locked: 'Màn hình đã khóa.',
+    lockedKeep: 'Màn hình đã khóa. Những gì đang nhập dở vẫn còn.',
   },
   password: {
     offerTitle: 'Đặt mật khẩu để lần sau đăng nhập',
@@ -140,7 +142,8 @@ export const signInEn: typeof signInVi = {
     withCode: 'Using the one-time code…',
     codeFailed: 'The one-time code can’t be used. Ask an administrator for a new one, or sign in with a password.',
     failed: 'Not signed in',
-    expired:
+    expired: 'The session has ended. Sign in again to go on.',
+    expiredKeep:
       'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
     noOfficers: 'No officer is known on this machine. Open it with the one-time link that the program prints.',
     hint: 'No password, or forgotten? Ask an administrator. Type a slip’s code as the password, and a sign-in code below.',
@@ -150,7 +153,8 @@ export const signInEn: typeof signInVi = {
     useCode: 'Use code',
     isSlip: 'This is the code of a sign-in slip. Type your name above, and this code as the password.',
     signedOut: 'Signed out.',
-    locked: 'The screen is locked. What you were typing is still there.',
+    locked: 'The screen is locked.',
+    lockedKeep: 'The screen is locked. What you were typing is still there.',
   },
   password: {
     offerTitle: 'Set a password for the next time',

@@ -24,11 +24,13 @@ type Entering = { api: Api; onEnter: (entry: { signedIn: SignedIn }) => void }
 type Props = Entering & {
   /** Whose session has ended. */
   officer: string | null
+  /** The pages that wait behind this one have been typed into. */
+  keepsTyping?: boolean
   /** Draws the sign-in page, with the way to recovery at its end, and with a sign-in that has just failed here. */
   children: (recovery: ReactNode, refusal: Refusal | null) => ReactNode
 }
 
-export function LockGate({ api, onEnter, officer, children }: Props) {
+export function LockGate({ api, onEnter, officer, keepsTyping = false, children }: Props) {
   const { t } = useWords()
   const busy = useIsMutating() > 0
   const state = useQuery({
@@ -67,7 +69,7 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
       <Note tone="plain" title={t('protect.locked.title')}>
         {t('protect.locked.why')}
       </Note>
-      {officer !== null && <p className={entrance.hint}>{t('protect.locked.kept')}</p>}
+      {keepsTyping && <p className={entrance.hint}>{t('protect.locked.kept')}</p>}
       <UnlockForm api={api} onEnter={onEnter} officer={officer} onRefused={setRefusal} />
       {recovery}
     </Entrance>
@@ -93,7 +95,7 @@ async function unlock(api: Api, secret: Schemas['UnlockRequest']) {
   while ((await api.lockState()).locked) await new Promise((resolve) => setTimeout(resolve, openingMs))
 }
 
-type UnlockProps = Omit<Props, 'children'> & {
+type UnlockProps = Omit<Props, 'children' | 'keepsTyping'> & {
   /** The password has unlocked the machine, but hasn't signed in the officer of that name. */
   onRefused: (refusal: Refusal) => void
 }

@@ -60,7 +60,7 @@ it('says that typing is kept, and why a password that has unlocked the machine h
     namesHidden: () => Promise.resolve(true),
     signIn: () => Promise.reject(new Problem('unauthenticated', 401, 'Tên hoặc mật khẩu không đúng.')),
   })
-  const props = { api, officer: 'hoa', onEnter: vi.fn() }
+  const props = { api, officer: 'hoa', keepsTyping: true, onEnter: vi.fn() }
   await draw(
     <LockGate {...props}>
       {(_, refusal) => <SignInPage {...props} code={null} reason="none" refusal={refusal} />}

@@ -28,6 +28,8 @@ type Props = {
   why?: string | undefined
   /** Whose session ended; preselected. */
   officer: string | null
+  /** The pages that wait behind this one have been typed into. */
+  keepsTyping?: boolean
   /** Why the sign-in on the page before this one failed. It is shown until the next try. */
   refusal?: Refusal | null
   onEnter: (entry: Entry) => void
@@ -35,7 +37,8 @@ type Props = {
   children?: ReactNode
 }
 
-export function SignInPage({ api, code, reason, why, officer, refusal = null, onEnter, children }: Props) {
+export function SignInPage(props: Props) {
+  const { api, code, reason, why, officer, keepsTyping = false, refusal = null, onEnter, children } = props
   const { t } = useWords()
   const byCode = useMutation({
     networkMode: 'always',
@@ -51,16 +54,16 @@ export function SignInPage({ api, code, reason, why, officer, refusal = null, on
     <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
       {whose !== undefined && whose !== '' && <p>{whose}</p>}
       {reason === 'expired' && (
-        <Note tone="wait" title={t('signIn.expired')} alert>
+        <Note tone="wait" title={t(keepsTyping ? 'signIn.expiredKeep' : 'signIn.expired')} alert>
           {why}
         </Note>
       )}
-      {reason === 'locked' && <Note tone="plain" title={t('signIn.locked')} />}
+      {reason === 'locked' && <Note tone="plain" title={t(keepsTyping ? 'signIn.lockedKeep' : 'signIn.locked')} />}
       {reason === 'signedOut' && <Note tone="plain" title={t('signIn.signedOut')} />}
       {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
       {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
       {arriving !== null && <Arriving {...arriving} />}
-      <PasswordForm api={api} officer={officer} refusal={refusal} onEnter={onEnter} coming={arriving !== null} />
+      <PasswordForm {...{ api, officer, keepsTyping, refusal, onEnter }} coming={arriving !== null} />
       <CodeForm send={byCode.mutate} />
       {children}
     </Entrance>
@@ -80,10 +83,11 @@ function useOnce(code: string | null, use: (code: string) => void) {
 function PasswordForm({
   api,
   officer,
+  keepsTyping,
   refusal,
   onEnter,
   coming,
-}: Pick<Props, 'api' | 'officer' | 'refusal' | 'onEnter'> & { coming: boolean }) {
+}: Pick<Props, 'api' | 'officer' | 'keepsTyping' | 'refusal' | 'onEnter'> & { coming: boolean }) {
   const { t } = useWords()
   const officers = useQuery({ queryKey: ['officers'], queryFn: api.officers, networkMode: 'always', retry: false })
   const hidden = useQuery({ queryKey: ['officers', 'hidden'], queryFn: api.namesHidden, networkMode: 'always' }).data
@@ -113,7 +117,7 @@ function PasswordForm({
       busyLabel={t('signIn.working')}
       submitProps={wideButton}
       // Where a session has ended, the pages wait behind this one: a link opened here would load them again.
-      actions={<p className={css.hint}>{t(officer === null ? 'signIn.hint' : 'signIn.hintKeep')}</p>}
+      actions={<p className={css.hint}>{t(keepsTyping === true ? 'signIn.hintKeep' : 'signIn.hint')}</p>}
     >
       {hidden ? (
         <TextInput
