@@ -140,6 +140,24 @@ func TestAColleagueCarriesBeats(t *testing.T) {
 	}
 }
 
+func TestRelayedHeartbeatCountsOnceItsCertificateArrives(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	pc, pcID := v.open(2, identity.RoleLaptop)
+	hub, hubID := v.open(9, identity.RoleHub)
+	v.beats(pc, 1)
+	v.meet(pc, pcID, box, boxID)
+	atBox, atHub := box.Talk(hubID), hub.Talk(boxID)
+	word, key := testkit.Must(atBox.Next(true)), v.keys[pcID]
+	delete(v.keys, pcID)
+	testkit.Check(t, atHub.Heard(word))
+	testkit.Must(atHub.Next(true))
+	testkit.Equal(t, "heartbeats without the certificate", v.held(hub, pcID), 0)
+	v.keys[pcID] = key
+	testkit.Must(atHub.Next(true))
+	testkit.Equal(t, "heartbeats with it", v.held(hub, pcID), 1)
+}
+
 func TestOnlyTheMainMachineReportsToColleaguesWhileItReachesTheProvince(t *testing.T) {
 	v := newValley(t)
 	box, boxID := v.open(1, identity.RoleBox)

@@ -20,14 +20,21 @@ type talk struct {
 	answers [][]byte               // replies to send
 	told    map[crdt.Device]uint64 // the newest heartbeat sent, by machine
 	wanted  []fleet.Held           // gaps that the peer wants to have filled
+	early   map[crdt.Device][]byte // relayed heartbeats that wait for their machine's certificate
 }
+
+// mostEarly bounds the machines whose heartbeats wait for a certificate in one session.
+const mostEarly = 32
 
 // Talk starts the exchange of heartbeats with a peer for one sync session.
 func (k *Keeper) Talk(peer crdt.Device) replica.Talk {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	c, _ := k.cfg.Claims(peer)
-	t := &talk{k: k, peer: peer, hub: c.Role == identity.RoleHub, told: map[crdt.Device]uint64{}}
+	t := &talk{
+		k: k, peer: peer, hub: c.Role == identity.RoleHub,
+		told: map[crdt.Device]uint64{}, early: map[crdt.Device][]byte{},
+	}
 	if t.hub {
 		k.hubs++
 	}
@@ -63,6 +70,9 @@ func (t *talk) Next(idle bool) ([]byte, error) {
 	k := t.k
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	if err := t.hearEarly(); err != nil {
+		return nil, err
+	}
 	if len(t.answers) > 0 {
 		word := t.answers[0]
 		t.answers = t.answers[1:]
@@ -171,7 +181,34 @@ func (t *talk) Heard(word []byte) error {
 	k := t.k
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	held, gap, err := k.read(t.peer, word, true)
+	// A new PC's certificate travels with its first entry or receipt, so its relayed heartbeat can come first. The peer
+	// won't send that again, and the next one may be a day away.
+	said, _ := fleet.Read(word, t.peer, k.cfg.Own) // hear reports a message that can't be read.
+	if run, ok := said.(*fleet.Run); ok && len(t.early) < mostEarly {
+		if _, known := k.cfg.Claims(run.Device); !known {
+			t.early[run.Device] = slices.Clone(word)
+			return nil
+		}
+	}
+	return t.hear(word)
+}
+
+// hearEarly handles the waiting heartbeats whose machine's certificate has arrived. The caller holds mu.
+func (t *talk) hearEarly() error {
+	for d, word := range t.early {
+		if _, known := t.k.cfg.Claims(d); known {
+			delete(t.early, d)
+			if err := t.hear(word); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// hear handles a message at once. The caller holds mu.
+func (t *talk) hear(word []byte) error {
+	held, gap, err := t.k.read(t.peer, word, true)
 	if err != nil {
 		return err
 	}
