@@ -45,6 +45,7 @@ func TestStoredSubjectsBecomeSentences(t *testing.T) {
 		{acts.CommandRefused, "vungxa export", "đã thử xuất dữ liệu nhưng bị từ chối vì sai mật khẩu hoặc mã",
 			"tried to export data, but gave a wrong password or token"},
 		{acts.Command, "vungxa kpi", "đã chạy lệnh “vungxa kpi”", "ran the command “vungxa kpi”"},
+		{acts.Command, "vungxa tokens", "đã thao tác với mã truy cập", "worked on the access tokens"},
 		{acts.OfficerCode, "vungxa signin: Hoa", "đã cấp đường dẫn đăng nhập cho Hoa", "gave Hoa a link to sign in"},
 		{acts.OfficerCode, "hoa, Máy 2", "đã cấp mã cho cán bộ “hoa” đăng nhập trên máy “Máy 2”",
 			"gave the officer “hoa” a code to sign in on the machine “Máy 2”"},

@@ -29,6 +29,7 @@ var purposes = map[string]purpose{
 	"rescue":                  {"cứu dữ liệu của máy ra tệp", "rescued", "rescue", "the machine's data to a file"},
 	"scans use":               {"đổi nơi lưu các bản quét", "changed", "change", "where scans are kept"},
 	"signin":                  {"lấy đường dẫn đăng nhập", "got", "get", "a link to sign in"},
+	"tokens":                  {"thao tác với mã truy cập", "worked on", "work on", "the access tokens"},
 	"update":                  {"thao tác với bản cập nhật", "worked on", "work on", "the program's updates"},
 	"verify":                  {"kiểm tra dữ liệu", "checked", "check", "the data"},
 }
