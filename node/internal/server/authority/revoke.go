@@ -1,6 +1,7 @@
 package authority
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/discovery"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -45,7 +47,7 @@ type Revoker struct {
 // Part returns the command and the API for revoking.
 func (r *Revoker) Part() part.Part {
 	revoke := func(ctx context.Context, request payload.RevokeOrder) (payload.Revoked, error) {
-		return r.Revoke(ctx, r.Console, request)
+		return r.Revoke(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, r.Console), request)
 	}
 	return part.Part{
 		Name:  "revocation",

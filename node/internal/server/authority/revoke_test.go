@@ -1,6 +1,7 @@
 package authority
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -8,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
@@ -41,6 +43,15 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 	if _, err := s.Revoke(t.Context(), "admin", request); node.CodeOf(err) != node.Conflict {
 		t.Errorf("revoking it again: %v", err)
 	}
+}
+
+func TestRevokeCommandIsAuditedUnderItsOperator(t *testing.T) {
+	s := newServer(t)
+	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
+	request := testkit.Must(json.Marshal(payload.RevokeOrder{Machine: "may xach tay", Reason: "mất ở bến xe"}))
+	testkit.Must(s.Part().Jobs[0].Run(ctx, request, nil))
+	event := checkpoints.RevocationEvent(testkit.Must(s.Audit.List()), s.laptop.Claims.Device)
+	testkit.Equal(t, "the actor", event.By, "Trần Văn Thử")
 }
 
 func TestRevokeRefusesUnclearRequestsAndCurrentMembers(t *testing.T) {
