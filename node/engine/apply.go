@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // batch applies entries within one transaction. A record that several of them touch is read once, and finish writes,
@@ -183,7 +184,13 @@ func (b *batch) append(entry *crdt.Entry, raw []byte, hash crdt.Hash) error {
 	}
 	l.Cite = entry.Cites
 	b.moved = true
-	if err := refs.NoteEntry(b.tx, entry); err != nil {
+	note := refs.NoteEntry
+	if b.engine.cfg.Role != identity.RoleHub { // A member counts only another member's word as a second copy.
+		if role, _ := b.engine.cfg.RoleOf(entry.Log.Device); role == identity.RoleHub {
+			note = refs.NoteProvinceEntry
+		}
+	}
+	if err := note(b.tx, entry); err != nil {
 		return err
 	}
 	return b.tx.AppendHashed(l, raw, hash)

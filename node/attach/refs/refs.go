@@ -3,6 +3,7 @@
 package refs
 
 import (
+	"errors"
 	"slices"
 	"strings"
 	"sync"
@@ -38,6 +39,9 @@ const (
 	lackedDamaged byte = 2
 )
 
+// unsureFromProvince is the value of KindUnsure if the province made the first reference. Any other has the value 1.
+const unsureFromProvince byte = 2
+
 // file is one scope's reference to an attachment.
 type file struct {
 	scope crdt.Scope
@@ -61,6 +65,24 @@ func fileNamed(name string) (file, bool) {
 func NoteEntry(tx *store.Tx, entry *crdt.Entry) error {
 	note := noting(tx)
 	return inEntry(entry, func(value []byte) error { return note(entry.Log.Scope, value) })
+}
+
+// NoteProvinceEntry is NoteEntry for an entry that the province has written, on an office's machine. The province may
+// pass a reference on before it has the file, so a new one counts as being there only once the file has come here.
+func NoteProvinceEntry(tx *store.Tx, entry *crdt.Entry) error {
+	return inEntry(entry, func(value []byte) error {
+		for _, h := range attach.References(value) {
+			f := file{entry.Log.Scope, h}
+			was, err := tx.Local(KindFile, f.name())
+			if err == nil && was == nil {
+				err = errors.Join(noteFile(tx, f), tx.PutLocal(KindUnsure, f.name(), []byte{unsureFromProvince}))
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
 
 // NoteRecord adds to the index the attachment references of a record that arrives without its entries, in a snapshot.
@@ -119,14 +141,23 @@ func (x *Index) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err 
 			if pointed == nil {
 				continue
 			}
-			unsure, err := tx.Local(KindUnsure, file{s, h}.name())
-			if there = err == nil && unsure == nil; there || err != nil {
+			if there, err = isAtProvince(tx, file{s, h}); there || err != nil {
 				return err
 			}
 		}
 		return nil
 	})
 	return there, err
+}
+
+// isAtProvince reports whether the province has confirmed an attachment, or has sent it here.
+func isAtProvince(tx *store.Tx, f file) (bool, error) {
+	unsure, err := tx.Local(KindUnsure, f.name())
+	if err != nil || !slices.Equal(unsure, []byte{unsureFromProvince}) {
+		return err == nil && unsure == nil, err
+	}
+	lacked, err := tx.Local(KindLacked, f.name())
+	return err == nil && lacked == nil, err
 }
 
 // ArrivedAtProvince notes that the province holds attachments.

@@ -72,6 +72,29 @@ func TestTheProvinceHasAnAttachmentOnlyOnceItHasSaidSo(t *testing.T) {
 	testkit.Equal(t, "afterwards", testkit.Must(o.index.AtProvince(scopes, hash)), true)
 }
 
+func TestFileFromTheProvinceCountsAsThereOnceItHasCome(t *testing.T) {
+	world, sent, own := testkit.NewWorld(t), attach.Hash{1}, attach.Hash{2}
+	server, box := office{Node: world.Province("00001")}, office{Node: world.Box("00001")}
+	box.attach(own)
+	// The office has referred to its own file first, so the province's reference to that proves nothing.
+	items := []string{
+		schema.File{Hash: sent, Size: 1, Type: "text/plain", Name: "a.txt"}.Item(),
+		schema.File{Hash: own, Size: 1, Type: "text/plain", Name: "b.txt"}.Item(),
+	}
+	values := map[string]any{"TrichYeu": "Rác", "TepDinhKem": items}
+	change := engine.Change{Collection: "documents", Key: "1", Values: values}
+	testkit.Must(server.SaveIn(t.Context(), []engine.Save{
+		{Scope: scopes[0], Keeper: engine.KeeperDelivery, Class: crdt.ClassRecords, Changes: []engine.Change{change}},
+	}))
+	world.Push(server.Node, box.Node)
+	testkit.Equal(t, "while it is awaited", testkit.Must(box.AtProvince(scopes, sent)), false)
+	testkit.Check(t, box.Arrived(sent, own))
+	testkit.Equal(t, "once it has come", testkit.Must(box.AtProvince(scopes, sent)), true)
+	testkit.Equal(t, "the office's own", testkit.Must(box.AtProvince(scopes, own)), false)
+	testkit.Check(t, server.Arrived(sent))
+	testkit.Equal(t, "a member's second copy", testkit.Must(server.AtProvince(scopes, sent)), false)
+}
+
 func TestCollectRemovesUnusedFilesButKeepsThoseOfDeletedRecords(t *testing.T) {
 	o, dir := newOffice(t), t.TempDir()
 	files := func() *attach.Store { // A store spares what it has been given since it was opened.
