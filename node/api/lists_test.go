@@ -81,3 +81,17 @@ func TestProvinceNamesTheCommunesOfficerWhoHoldsARecord(t *testing.T) {
 		t.Errorf("got %+v; want one row, with the officer's name", urgent.Rows)
 	}
 }
+
+func TestProvinceNamesTheCommunesOfficersOnARecordsPage(t *testing.T) {
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	b := o.signIn("lan")
+	b.ask("POST", staffRoute, hoa("chuyen-mon")).is(201)
+	var saved struct {
+		OfficerNames map[string]string `json:"officer_names"`
+	}
+	values := fieldValues{"NoiDung": "Cống tràn", "CanBoXuLy": "nong-thi-hoa"}
+	b.ask("GET", b.put("petitions", values).path(), nil).is(200).read(&saved)
+	if saved.OfficerNames["nong-thi-hoa"] != "Nông Thị Hoa" {
+		t.Errorf("got %v; want the officer's name", saved.OfficerNames)
+	}
+}

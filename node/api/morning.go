@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/registers"
@@ -60,6 +61,23 @@ func (s *server) communeOfficer(ctx context.Context, commune crdt.Scope, signInN
 		}
 	}
 	return signInName
+}
+
+// officerNames returns the names of the commune's officers whom a record's fields name, by their sign-in names.
+func (s *server) officerNames(ctx context.Context, c *schema.Collection, v *engine.View) map[string]string {
+	names, lists := map[string]string{}, s.Pack().CodeLists
+	for _, f := range c.Fields {
+		if list := lists[f.List]; list == nil || list.Records != officers.Collection || f.KeptBy != "" {
+			continue
+		}
+		one, several := fields.Text(f.Name).Get(v.Values), fields.List(f.Name).Get(v.Values)
+		for _, id := range append([]string{one}, several...) {
+			if id != "" && names[id] == "" {
+				names[id] = s.communeOfficer(ctx, v.Scope, id)
+			}
+		}
+	}
+	return names
 }
 
 // firstDeadline explains why a record that has been extended is in a list of late ones.

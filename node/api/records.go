@@ -61,6 +61,8 @@ type recordAnswer struct {
 	Whose   string `json:"whose,omitempty" doc:"Where the title field is a code: the title of the record that this one came from, or its person's name."`
 	Task    *task  `json:"task,omitempty" doc:"In lists that ask for it."`
 
+	OfficerNames map[string]string `json:"officer_names,omitempty" doc:"At a province, by sign-in name. Not in lists."`
+
 	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
 
 	Secret   bool          `json:"secret,omitempty" doc:"Only a few may see it."`
@@ -417,6 +419,9 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 		out.Moves = &list[possibleMove]{}
 	}
 	s.addSteps(c, v, &out)
+	if s.Communes != nil {
+		out.OfficerNames = s.officerNames(ctx, c, v)
+	}
 	if out.Submission, err = s.submissionOf(ctx, v); err != nil {
 		return recordAnswer{}, err
 	}
