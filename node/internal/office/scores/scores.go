@@ -118,6 +118,8 @@ func Routes(o *Office) []route.Route {
 			}),
 		route.New(route.Post(sheet+"/form", schema.Read, "score-form",
 			"A month as form 01, or a year as form 02, in a Word file. It counts as an export."), o.Form),
+		route.New(route.Get("/scoring/waiting", schema.Read, "scores-waiting",
+			"How many submitted sheets wait for the caller to confirm them."), o.Waiting),
 		route.New(route.Get("/scoring", schema.Manage, "score-setup",
 			"The newest catalogue, who is scored, and which product each kind of work counts as."), o.Setup),
 		route.New(route.Put("/scoring", schema.Manage, "choose-scoring", "Confirm who is scored, and the products."),
