@@ -11,6 +11,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { OnPaper } from '../../base/ui/Paper'
+import { dotted } from '../../base/format/text'
 import { OpenPage } from './OpenPage'
 import css from './slips.module.css'
 
@@ -155,9 +156,9 @@ function SlipList({ slips }: { slips: Slip[] }) {
     <div>
       {slips.map(({ officer, name, code, until_ms }) => (
         <section key={officer} className={css.slip} data-slip={officer}>
-          <p>{[t('app.name'), t('slips.title'), office].filter(Boolean).join(' · ')}</p>
+          <p>{dotted(t('app.name'), t('slips.title'), office)}</p>
           <p>
-            <b>{name}</b> · {[postOf(officer), t('slips.signInName', { name: officer })].filter(Boolean).join(' · ')}
+            <b>{name}</b> · {dotted(postOf(officer), t('slips.signInName', { name: officer }))}
           </p>
           <p className={css.code}>{code}</p>
           <p>{t('slips.how', { day: showDate(officeDay(until_ms)) })}</p>

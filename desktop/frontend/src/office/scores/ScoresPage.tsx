@@ -8,6 +8,7 @@ import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
+import { dotted } from '../../base/format/text'
 import { CountsPage } from './CountsPage'
 import { isYear, periodName, PeriodSelect, usePoints, useThisMonth } from './periods'
 import { SetupPage } from './SetupPage'
@@ -95,8 +96,7 @@ function useColumns(period: string, scored: boolean): Column<ScoreRow>[] {
     header: t('scores.sheet'),
     sortable: 'asc',
     value: (row) => ((row.score ?? row.locked) ? t(`scores.status.${row.status}`) : t('scores.as.none')),
-    detail: ({ objected, outdated }) =>
-      [objected && t('scores.objected'), outdated && t('scores.outdatedShort')].filter(Boolean).join(' · '),
+    detail: ({ objected, outdated }) => dotted(objected && t('scores.objected'), outdated && t('scores.outdatedShort')),
   }
   return [
     { id: 'name', header: t('scores.officer'), value: (row) => row.name, detail: (row) => row.department },
