@@ -5161,6 +5161,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/scoring/waiting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How many submitted sheets wait for the caller to confirm them.
+         * @description Needs the right read.
+         */
+        get: operations["scores-waiting"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/session": {
         parameters: {
             query?: never;
@@ -10545,6 +10565,10 @@ export interface components {
             locked?: boolean;
             /** @description Steps that are possible now. Not in lists. */
             moves?: components["schemas"]["PossibleMove"][];
+            /** @description At a province, by sign-in name. Not in lists. */
+            officer_names?: {
+                [key: string]: string;
+            };
             /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection. */
             printed?: components["schemas"]["PrintedSlip"][];
             /** @description How much of what came from it is done. In lists that ask for it. */
@@ -11965,6 +11989,15 @@ export interface components {
             /** @description Its basis; empty if the period has none. */
             catalogue: string;
             rows: components["schemas"]["ScoreRow"][];
+        };
+        ScoresWaiting: {
+            /** @description Of this and the last two months, and of two years. */
+            periods: components["schemas"]["ScoresWaitingIn"][];
+        };
+        ScoresWaitingIn: {
+            period: string;
+            /** Format: int64 */
+            sheets: number;
         };
         SearchBody: {
             /** @description At a province: only the records of the commune with this code. */
@@ -22952,6 +22985,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ScoreSetup"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "scores-waiting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ScoresWaiting"];
                 };
             };
             /** @description A problem */
