@@ -1,7 +1,7 @@
 // What every record's page shows: a field with its value and warnings, and how far the record has travelled.
-import type { Field, Rec, Schema } from '../../base/api/types'
+import type { Field, Rec, Schema, Value } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { isDayKind } from '../../base/schema/fields'
+import { isDayKind, listOf } from '../../base/schema/fields'
 import { Icon } from '../../base/ui/icons'
 import { TickSteps } from '../../base/ui/Tick'
 import { FieldValue } from '../fields/FieldValue'
@@ -12,7 +12,7 @@ type FactProps = { schema: Schema; field: Field; record: Rec; flags: Rec['flags'
 export function Fact({ schema, field, record, flags }: FactProps) {
   const { t, label } = useWords()
   const dayKind = isDayKind({ id: record.collection }, field)
-  const value = record.values[field.name]
+  const value = withNames(record, record.values[field.name], listOf(schema, field)?.records === 'officers')
   return (
     <div
       data-field={field.name}
@@ -39,6 +39,13 @@ export function Fact({ schema, field, record, flags }: FactProps) {
       </dd>
     </div>
   )
+}
+
+/** A province's list of officers is empty, so a commune's record brings the names of its own. */
+function withNames({ officer_names: names }: Rec, value: Value | undefined, ofOfficers: boolean) {
+  if (!ofOfficers || names === undefined) return value
+  const nameOf = (id: string) => names[id] ?? id
+  return Array.isArray(value) ? value.map(nameOf) : typeof value === 'string' ? nameOf(value) : value
 }
 
 export function Ticks({ record }: { record: Rec }) {
