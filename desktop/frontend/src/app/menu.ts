@@ -27,6 +27,7 @@ import { needsHand } from '../server/offices/search'
 import { useOffices } from '../feature/network/useOffices'
 import { hasPeriodicReport } from '../office/reports/periodic'
 import { useReports } from '../office/reports/queries'
+import { useKeepsScores, useWaitingSheets } from '../office/scores/waiting'
 import { paths, type Route } from '../base/ui/router'
 
 export type Entry = {
@@ -91,7 +92,7 @@ function useRows(route: Route): Row[] {
     // Poverty reviews name nobody, and are shown on their households' pages.
     (c) => c.place === undefined && c.kept_by === undefined && c.id !== 'poverty_reviews',
   )
-  const keepsScores = useSchema().data?.collections.some(({ id }) => id === 'score_rules') === true
+  const keepsScores = useKeepsScores()
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
@@ -113,7 +114,7 @@ function useRows(route: Route): Row[] {
   const seesResidents = useSeesResidents()
   const keepsHouseholds = useKeepsHouseholds()
   const findings = usePensionCounts(useSeesResidents() && may('figures')).data?.waiting ?? 0
-  const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
+  const approvals = (useLeaderRows('approvals', 1, hasToday).data?.total ?? 0) + useWaitingSheets().length
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
   const tool = (id: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({

@@ -302,6 +302,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     scoreSheet: vi.fn(refuse),
     scoreStep: vi.fn(refuse),
     scoreForm: vi.fn(refuse),
+    scoresWaiting: vi.fn(() => Promise.resolve({ periods: [] })),
     scoreSetup: vi.fn(refuse),
     chooseScoring: vi.fn(refuse),
     importCatalogue: vi.fn(refuse),

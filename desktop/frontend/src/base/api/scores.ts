@@ -19,6 +19,7 @@ export const scoreCalls = (client: Http, run: Run) => ({
     run(client.POST('/api/v0/scores/{period}/{officer}/steps', { ...at({ period, officer }), body })),
   scoreForm: (period: string, officer: string) =>
     run(client.POST('/api/v0/scores/{period}/{officer}/form', at({ period, officer }))),
+  scoresWaiting: () => run(client.GET('/api/v0/scoring/waiting')),
   scoreSetup: () => run(client.GET('/api/v0/scoring')),
   chooseScoring: (choices: Record<string, string>) => run(client.PUT('/api/v0/scoring', { body: { choices } })),
   importCatalogue: (body: CatalogueFile) => run(client.POST('/api/v0/scoring/catalogue', { body })),

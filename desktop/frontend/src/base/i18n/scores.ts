@@ -2,6 +2,8 @@
 export const scoresVi = {
   title: 'Kết quả công việc',
   menuHint: 'Việc của từng người trong tháng, và phiếu chấm điểm theo Nghị định 335',
+  waiting: '{{n}} phiếu chấm điểm chờ bạn xác nhận ({{period}})',
+  review: 'Xem phiếu',
   evidence: 'Đây là minh chứng cho việc chấm điểm chính thức, không thay cho phần mềm đánh giá của tỉnh.',
   period: 'Kỳ',
   month: 'Tháng {{month}}',
@@ -169,6 +171,8 @@ export const scoresVi = {
 export const scoresEn: typeof scoresVi = {
   title: 'Work and scores',
   menuHint: "Each officer's month, and the score sheets of Decree 335",
+  waiting: '{{n}} score {{n, plural(one: sheet; other: sheets)}} for you to confirm ({{period}})',
+  review: 'Review',
   evidence: "This is evidence for the official scoring. It isn't the province's scoring system.",
   period: 'Period',
   month: 'Month {{month}}',

@@ -3,6 +3,7 @@ import { useNode } from '../../base/api/queries'
 import { Link, paths } from '../../base/ui/router'
 import { useWords } from '../../base/i18n'
 import { useReports } from '../reports/queries'
+import { useWaitingSheets } from '../scores/waiting'
 import css from './kpi.module.css'
 import { useLeaderRows } from './queries'
 import { Rows } from './Rows'
@@ -18,10 +19,12 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
     useReports(node !== undefined && node.province !== '').data?.filter(
       ({ missing }) => missing > 0 && node?.role !== 'province',
     ) ?? []
+  const sheets = useWaitingSheets()
+  const others = reports.length + sheets.length
   return (
     <Panel
       first
-      title={counted && data ? t('figures.waiting', { n: (data.total ?? 0) + reports.length }) : t('figures.approvals')}
+      title={counted && data ? t('figures.waiting', { n: (data.total ?? 0) + others }) : t('figures.approvals')}
       aside={
         data?.more ? (
           <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link>
@@ -29,15 +32,21 @@ export function Approvals({ limit, counted = false }: { limit: number; counted?:
       }
     >
       <Awaited query={waiting} />
-      {data && (data.rows.length > 0 || reports.length === 0) && (
-        <Rows rows={data.rows} empty={t('figures.noApprovals')} />
-      )}
+      {data && (data.rows.length > 0 || others === 0) && <Rows rows={data.rows} empty={t('figures.noApprovals')} />}
       <ul className={css.rows}>
         {reports.slice(0, limit).map(({ id, title }) => (
           <li key={id}>
             <span className={css.what}>{title}</span>
             <Button component={Link} to={paths.report(id)} variant="default" className={css.tools}>
               {t('figures.sendReport')}
+            </Button>
+          </li>
+        ))}
+        {sheets.map(({ to, text }) => (
+          <li key={to}>
+            <span className={css.what}>{text}</span>
+            <Button component={Link} to={to} variant="default" className={css.tools}>
+              {t('scores.review')}
             </Button>
           </li>
         ))}
