@@ -15,7 +15,8 @@ func (s *server) registerDrafts() {
 	s.add(route.New(route.Get("/drafts/{key}", route.Anyone, "draft",
 		"What the officer has typed into a form and hasn't saved yet."), s.draft))
 	op := route.Put("/drafts/{key}", route.Anyone, "keep-draft",
-		"Keep what the officer has typed, on this machine alone: it is there after a crash, and when they sign in again. The newest 50 are kept, for 30 days.")
+		"Keep what the officer has typed, on this machine alone: it is there after a crash, and when they sign in "+
+			"again. The newest 50 are kept, for 30 days.")
 	op.MaxBodyBytes = maxDraft
 	s.add(route.Raw(op, s.keepDraft))
 	s.add(route.Raw(route.Delete("/drafts/{key}", route.Anyone, "drop-draft",

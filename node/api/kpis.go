@@ -80,7 +80,8 @@ func (s *server) kpis(ctx context.Context, _ route.Caller, in *kpisInput) (kpisA
 	if in.Month != "" {
 		m, err := kpi.ParseMonth(in.Month)
 		if err != nil {
-			return kpisAnswer{}, wrong(node.FieldError{Field: "month", Message: node.Text{VI: "viết tháng theo dạng 2026-11", EN: "write the month as 2026-11"}})
+			text := node.Text{VI: "viết tháng theo dạng 2026-11", EN: "write the month as 2026-11"}
+			return kpisAnswer{}, wrong(node.FieldError{Field: "month", Message: text})
 		}
 		month = m
 	}

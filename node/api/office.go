@@ -95,7 +95,8 @@ func (s *server) registerOffice() {
 	s.add(route.New(route.Put("/office/officers/{id}", schema.Manage, "change-officer",
 		"Change an officer. The last administrator stays one."), s.changeOfficer))
 	s.add(route.New(route.Post("/office/officers/{id}/code", schema.Manage, "officer-code",
-		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the office. Another one needs no line for it."),
+		"Make a one-time code for a first sign-in or a forgotten password, at this machine or another one of the "+
+			"office. Another one needs no line for it."),
 		s.officerCode))
 	s.add(route.New(route.Get("/office/machines", schema.Manage, "office-machines",
 		"The machines that have a certificate here, and when they were last heard from."),

@@ -28,7 +28,8 @@ func (s *server) registerReception() {
 	s.add(route.New(route.Get("/people/one", schema.Read, "person",
 		"Everything that a person has here, newest first."), s.person))
 	s.add(route.New(route.Post("/collections/{c}/similar", schema.Write, "similar",
-		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the last 30 days."),
+		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the "+
+			"last 30 days."),
 		s.similar))
 	s.registerPreview()
 }

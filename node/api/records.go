@@ -449,7 +449,8 @@ func (s *server) wholeNew(ctx context.Context, c *schema.Collection, v *engine.V
 
 func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	r := recordAnswer{
-		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: s.titleOf(c, v.Values), Secret: c.IsSecret(v.Values),
+		ID: v.ID.String(), Collection: v.Collection, Version: v.Version,
+		Title: s.titleOf(c, v.Values), Secret: c.IsSecret(v.Values),
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
 	r.Erased, r.Values = v.Erased, make(map[string]any, len(c.Fields))

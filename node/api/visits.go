@@ -26,11 +26,14 @@ func (s *server) registerVisits() {
 		"Open the page of another node, over the lines that there are."),
 		func(ctx context.Context, _ route.Caller, in *visitInput) (Visited, error) {
 			if s.Visit == nil {
-				return Visited{}, node.Errorf(node.Unavailable, "Trang này đang được xem từ máy khác. Hãy mở trang của máy thứ ba từ chính máy của bạn.",
+				return Visited{}, node.Errorf(node.Unavailable,
+					"Trang này đang được xem từ máy khác. Hãy mở trang của máy thứ ba từ chính máy của bạn.",
 					"this page is being seen from another machine; open a third one's from your own")
 			}
 			if isProxied(ctx) { // it would open at this node's machine, where the browser isn't
-				return Visited{}, node.Errorf(node.Unavailable, "Trang này đang mở qua mạng. Trang của máy khác chỉ mở được khi ngồi ở chính máy chạy chương trình.",
+				return Visited{}, node.Errorf(node.Unavailable,
+					"Trang này đang mở qua mạng. "+
+						"Trang của máy khác chỉ mở được khi ngồi ở chính máy chạy chương trình.",
 					"this page is open over the network; another machine's can be opened only at the machine itself on which the program runs")
 			}
 			return s.Visit(ctx, in.Body.To)

@@ -43,7 +43,8 @@ func MayBegin(dir, mark string) error {
 	if IsNode(dir) {
 		return node.Errorf(node.Conflict,
 			"Trong thư mục %[1]s đã có một nút (chạy nó: vungxa run --dir %[1]s). Hãy chọn một thư mục mới: không có gì bị ghi đè.",
-			"there is a node in %[1]s (run it: vungxa run --dir %[1]s); choose a new directory: nothing is overwritten", osfile.Quote(dir))
+			"there is a node in %[1]s (run it: vungxa run --dir %[1]s); choose a new directory: nothing is overwritten",
+			osfile.Quote(dir))
 	}
 	empty, err := isEmpty(dir)
 	if errors.Is(err, fs.ErrNotExist) || empty || IsThere(dir, mark) {

@@ -168,7 +168,8 @@ func (v *converter) notes() (notes []node.Text) {
 			"only the sheet %q is read; %s also have lists, which need imports of their own", t.sheet.Name, quoted(t.others)))
 	}
 	if v.book.Encoding == sheet.Western {
-		notes = append(notes, node.Textf("tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
+		notes = append(notes, node.Textf(
+			"tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
 			"the file was saved in a Western encoding, which lacks ă, ơ, ư and many tones; compare the names with the original"))
 	}
 	if c := v.Collection; c.Clock != nil && v.Mapping == nil && v.cellOf(c.KPI.Due) == nil &&
@@ -180,7 +181,8 @@ func (v *converter) notes() (notes []node.Text) {
 	}
 	notes = append(notes, v.communeNotes()...)
 	if v.keyColumn() == "" && v.table.marks < 0 {
-		notes = append(notes, node.Textf("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
+		notes = append(notes, node.Textf(
+			"không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))
 	}
 	return notes

@@ -75,7 +75,8 @@ func (v *converter) unended(row sheet.Row, report *Report) error {
 			"the file is cut off: its last row (%d) stops in column %s, without a line end; export or copy it again", row.Number, last)
 	}
 	report.Unended = true
-	report.Notes = append(report.Notes, node.Textf("dòng cuối không có dấu xuống dòng; nếu tệp bị cắt ngang thì giá trị cuối có thể thiếu (dòng %d, cột %s)",
+	report.Notes = append(report.Notes, node.Textf(
+		"dòng cuối không có dấu xuống dòng; nếu tệp bị cắt ngang thì giá trị cuối có thể thiếu (dòng %d, cột %s)",
 		"the last row has no line end; if the file was cut off, its last value may not be whole (row %d, column %s)", row.Number, last))
 	return nil
 }
@@ -86,7 +87,8 @@ func (v *converter) dateNotes() (notes []node.Text) {
 			continue
 		}
 		if order, _ := v.orderOf(c.dates); order == MonthFirst && c.dates.monthFirst+c.dates.either > 0 {
-			notes = append(notes, node.Textf("cột %s viết tháng trước ngày, và đã được đọc như vậy", "column %s has the month before the day, and was read so", c.name))
+			notes = append(notes, node.Textf("cột %s viết tháng trước ngày, và đã được đọc như vậy",
+				"column %s has the month before the day, and was read so", c.name))
 		}
 	}
 	return notes

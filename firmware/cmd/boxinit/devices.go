@@ -141,7 +141,7 @@ func (d *devices) mountStick(device string) (place string) {
 	owner := fmt.Sprintf("uid=%d,gid=%[1]d,umask=077", officer)
 	for _, fs := range [][2]string{{"vfat", owner + ",flush"}, {"exfat", owner}} {
 		// Without dirsync, a file that was just renamed is empty on a drive that is pulled out.
-		if mount(device, place, fs[0], unix.MS_DIRSYNC|unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, fs[1]) == nil {
+		if mount(device, place, fs[0], unix.MS_DIRSYNC|dataOnly, fs[1]) == nil {
 			d.screen.say("Đã nhận %s.", "%s is plugged in.", filepath.Base(place))
 			return place
 		}

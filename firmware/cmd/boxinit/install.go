@@ -89,7 +89,8 @@ func targets(stick string) (all []disk.Target) {
 		if name == stick || onUSB(name) {
 			continue
 		}
-		t := disk.Target{Name: name, Bytes: bytesOf(name), Model: cmp.Or(sysfs(blockDir, name, "device/model"), sysfs(blockDir, name, "device/name"))}
+		model := cmp.Or(sysfs(blockDir, name, "device/model"), sysfs(blockDir, name, "device/name"))
+		t := disk.Target{Name: name, Bytes: bytesOf(name), Model: model}
 		_, t.Office = tableOf(name).partition(disk.DataPartition)
 		if f, err := os.Open("/dev/" + name); err == nil {
 			t.Blank = disk.Blank(f, t.Bytes)

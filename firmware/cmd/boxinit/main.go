@@ -28,6 +28,9 @@ var version = "dev"
 // officer is the user and group that run the node.
 const officer = 1000
 
+// dataOnly are the flags for mounting a disk from which nothing may run.
+const dataOnly = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_NOATIME
+
 // The box's paths, and two calls that need root. Only tests change them.
 var (
 	officeDir    = "/data/office"
@@ -153,7 +156,7 @@ func mountData(partition string) error {
 	if err := mended(tool("", "e2fsck", "-p", partition)); err != nil {
 		return err
 	}
-	if err := mount(partition, "/data", "ext4", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, "errors=remount-ro"); err != nil {
+	if err := mount(partition, "/data", "ext4", dataOnly, "errors=remount-ro"); err != nil {
 		return fmt.Errorf("mount %s: %w", partition, err)
 	}
 	return errors.Join(os.MkdirAll(officeDir, 0o700), chown(officeDir, officer, officer))

@@ -80,7 +80,10 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 // backup that failed: the file is there.
 func (b backupCmd) tellRecovery(c *console, recipient string, failed error) {
 	c.warn("Đã ghi khóa khôi phục vào %s. Ai có tệp này và bản sao lưu thì đọc được tất cả: hãy cất nó ở nơi khác, xa máy này và xa bản sao lưu, và thử mở bằng `vungxa verify --backup %s --identity %[1]s`.",
-		"The recovery key is in %s. Whoever has this file and the backups can read everything: keep it elsewhere, away from this machine and from the backups, and try it with `vungxa verify --backup %s --identity %[1]s`.", osfile.Quote(b.NewRecovery), osfile.Quote(b.To))
+		"The recovery key is in %s. Whoever has this file and the backups can read everything: keep it elsewhere, "+
+			"away from this machine and from the backups, and try it with "+
+			"`vungxa verify --backup %s --identity %[1]s`.",
+		osfile.Quote(b.NewRecovery), osfile.Quote(b.To))
 	if failed != nil {
 		c.warn("Lần sao lưu này chưa xong. Khi chạy lại, hãy dùng chính khóa đó: --recipient %s", "This backup isn't finished. When you run it again, use the same key: --recipient %s", recipient)
 	}

@@ -144,5 +144,7 @@ func (p provinceSend) print(c *console, list centre.List, code string) {
 		c.say("Không có hồ sơ nào đang chờ.", "No record waits.")
 		return
 	}
-	c.say("\nGửi %d hồ sơ trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, osfile.Quote(p.Dir))
+	c.say("\nGửi %d hồ sơ trên (còn %d nữa): vungxa province send --list %s --dir %s",
+		"\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More,
+		code, osfile.Quote(p.Dir))
 }

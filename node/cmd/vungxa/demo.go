@@ -255,7 +255,8 @@ func start(ctx context.Context, self string, args []string) (o opened, wait func
 		how := howEnded(cmd.ProcessState)
 		return node.Errorf(node.Unavailable,
 			"Nút %[1]s đã dừng (%[2]s). Các nút khác vẫn chạy. Chạy lại nó: vungxa run --dir %[4]s",
-			"the node %[1]s has stopped (%[3]s); the others go on. Run it again: vungxa run --dir %[4]s", o.Name, how.VI, how.EN, osfile.Quote(o.Dir))
+			"the node %[1]s has stopped (%[3]s); the others go on. Run it again: vungxa run --dir %[4]s", o.Name,
+			how.VI, how.EN, osfile.Quote(o.Dir))
 	}, nil
 }
 

@@ -61,7 +61,8 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	}
 	if state.OnStick != "" {
 		c.say("Đã ghi yêu cầu vào USB. Hãy gửi USB đến tỉnh. Khi USB về, cắm lại ở đây và gõ: vungxa join --stick %s --dir %s",
-			"The request is on the stick. Send it to the province. When it is back, plug it in here and type: vungxa join --stick %s --dir %s", osfile.Quote(j.Stick), osfile.Quote(j.Dir))
+			"The request is on the stick. Send it to the province. When it is back, plug it in here and type: "+
+				"vungxa join --stick %s --dir %s", osfile.Quote(j.Stick), osfile.Quote(j.Dir))
 		return nil
 	}
 	if why, waits := state.Why.Get(); waits {
@@ -74,7 +75,8 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	}
 	if c.level == level.Centre {
 		c.say("Tỉnh đã kết nối với %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các hồ sơ chờ gửi: vungxa province send --dir %s",
-			"The province has joined %s. Its figures go up while the server runs. See the records that wait: vungxa province send --dir %s", state.Province, osfile.Quote(j.Dir))
+			"The province has joined %s. Its figures go up while the server runs. See the records that wait: "+
+				"vungxa province send --dir %s", state.Province, osfile.Quote(j.Dir))
 		return nil
 	}
 	c.say("Văn phòng đã kết nối với %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",

@@ -65,7 +65,8 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
 	c.say("Để dùng thật:       vungxa protect --dir %s", "Before real data:    vungxa protect --dir %s",
 		osfile.Quote(n.Dir))
-	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", osfile.Quote(n.Dir))
+	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA",
+		"Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", osfile.Quote(n.Dir))
 	return nil
 }
 
@@ -153,6 +154,7 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		c.say("Cho tới khi có cán bộ đặt mật khẩu ở đây, máy chỉ mở bằng tờ khôi phục.",
 			"Until an officer has set a password here, only the recovery sheet unlocks it.")
 	}
-	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s", "Run it to get the records:   vungxa run --dir %s", osfile.Quote(n.Dir))
+	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s",
+		"Run it to get the records:   vungxa run --dir %s", osfile.Quote(n.Dir))
 	return nil
 }

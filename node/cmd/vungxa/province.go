@@ -99,7 +99,8 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports})
 	}
 	c.say("Đã lập máy chủ của %s trong %s.", "Founded the server of %s in %s.", p.Name, n.Dir)
-	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", osfile.Quote(n.Dir))
+	c.say("Chạy nó:                  vungxa run --dir %s",
+		"Run it:                    vungxa run --dir %s", osfile.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
 	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(ports, ", "))
 	c.say("Đặt địa chỉ:              vungxa {province} address --dir %s https://TÊN-MIỀN",

@@ -96,7 +96,8 @@ func (s updateSign) Run(ctx context.Context, c *console) error {
 	if err := os.WriteFile(filepath.Join(s.Out, update.ManifestFile), signed, 0o644); err != nil {
 		return err
 	}
-	c.say("Đã ký bản %s. Ở máy chủ tỉnh: vungxa update add %s --dir THƯ_MỤC", "Signed %s. At a province's server: vungxa update add %s --dir DIRECTORY", s.Version, osfile.Quote(s.Out))
+	c.say("Đã ký bản %s. Ở máy chủ tỉnh: vungxa update add %s --dir THƯ_MỤC",
+		"Signed %s. At a province's server: vungxa update add %s --dir DIRECTORY", s.Version, osfile.Quote(s.Out))
 	return nil
 }
 

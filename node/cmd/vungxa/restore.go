@@ -93,7 +93,9 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	}
 	adviseAfterRestore(c, done.Dir)
 	if !r.NewPassword && !protected {
-		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), osfile.Quote(done.Dir))
+		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s",
+			"%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()),
+			osfile.Quote(done.Dir))
 	}
 	return nil
 }

@@ -26,7 +26,8 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 	}
 	if running == nil {
 		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy nên không báo được cho ai. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
-			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s", osfile.Quote(r.Dir))
+			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s",
+			osfile.Quote(r.Dir))
 	}
 	var done api.Revoked
 	c.level = level.Of(serverIn(r.Dir))

@@ -26,7 +26,8 @@ var (
 	formattedQuota = &quota{10 * maxCells, "ô, kể cả ô trống có định dạng", "cells, empty formatted ones included"}
 	valueQuota     = &quota{2 * maxCells, "giá trị", "values"}
 	textQuota      = &quota{2_000_000, "byte chữ, tính ở mọi ô", "bytes of text, counted in every cell"}
-	nameQuota      = &quota{4_000_000, "byte tên dòng và tên cột, tính ở mọi ô", "bytes of labels and headings, counted for every input"}
+	nameQuota      = &quota{4_000_000, "byte tên dòng và tên cột, tính ở mọi ô",
+		"bytes of labels and headings, counted for every input"}
 	widthQuota     = &quota{1000, "cột có nội dung", "columns with content"}
 	formulaQuota   = &quota{maxFormulaBytes, "byte công thức", "bytes of formulas"}
 	fillQuota      = &quota{2000, "vùng kéo công thức", "ranges with a dragged formula"}

@@ -278,7 +278,8 @@ func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
 	}
 	b.try(b.file().SetColWidth(name, "A", columnName(last), 18))
 	b.try(b.file().SetColWidth(name, "B", "B", 70))
-	b.try(b.file().SetPanes(name, &excelize.Panes{Freeze: true, XSplit: 2, YSplit: 2, TopLeftCell: "C3", ActivePane: "bottomRight"}))
+	panes := &excelize.Panes{Freeze: true, XSplit: 2, YSplit: 2, TopLeftCell: "C3", ActivePane: "bottomRight"}
+	b.try(b.file().SetPanes(name, panes))
 }
 
 // makeRoom wraps a text that is wider than its cell, and makes the row high enough.
