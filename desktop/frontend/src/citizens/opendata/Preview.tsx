@@ -9,7 +9,7 @@ import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
 import { Loaded } from '../../base/ui/Page'
-import { useRollbackDoubt } from '../../machine/node/Rollback'
+import { useRollbackDoubt } from '../../feature/network/useRollback'
 import css from './opendata.module.css'
 import { openDataKey, useDownload } from './queries'
 

@@ -1,8 +1,7 @@
 // Asking before a save, as reception does: the first try points out what looks wrong, and the second goes ahead.
 import { useRef, useState, type ReactNode } from 'react'
 import { useWords } from '../../base/i18n'
-import { bringIntoView } from '../../office/reception/Doubts'
-import { Note } from '../../base/ui/Note'
+import { bringIntoView, Note } from '../../base/ui/Note'
 
 /** `key` changes with what the doubt is about, so that a corrected value that is still doubtful asks again. */
 export type Doubt = { key: string; says: ReactNode }

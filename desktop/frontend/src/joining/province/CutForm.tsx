@@ -2,7 +2,7 @@
 import { useApi, useWrite } from '../../base/api/queries'
 import type { Revoked } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { ConfirmForm, type Confirmation } from '../../machine/signin/ConfirmForm'
+import { ConfirmForm, type Confirmation } from '../../base/ui/ConfirmForm'
 
 type CutProps = { machine: { device: string }; done: (revoked: Revoked) => void; cancel?: () => void }
 

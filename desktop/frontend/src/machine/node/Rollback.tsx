@@ -1,6 +1,5 @@
 // That this machine has gone back in time: to when, what has come back, and what is left to check.
 import { Button, Group } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useLocation } from 'wouter'
 import type { RollbackReport } from '../../base/api/diagnosis'
@@ -11,20 +10,7 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Link, paths } from '../../base/ui/router'
-
-const minuteMs = 60_000
-
-export function useRollback() {
-  const api = useApi()
-  // Under the key of the node, so that it is read again whenever a connection changes.
-  return useQuery({ queryKey: ['node', 'rollback'], queryFn: api.rollback, refetchInterval: minuteMs }).data
-}
-
-/** The doubt that belongs beside any coverage until an administrator has closed the notice, or else false. */
-export function useRollbackDoubt() {
-  const { t } = useWords()
-  return useRollback()?.finding !== undefined && t('rollback.incomplete')
-}
+import { useRollback } from '../../feature/network/useRollback'
 
 /** An alert until an administrator closes it. It stands above the first page, and above all of hers. */
 export function RollbackNotice() {

@@ -2,7 +2,7 @@
 import { useApi, useWrite } from '../../base/api/queries'
 import type { CoveredDevice } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { ConfirmForm, type Confirmation } from '../signin/ConfirmForm'
+import { ConfirmForm, type Confirmation } from '../../base/ui/ConfirmForm'
 
 type Machine = Pick<CoveredDevice, 'device' | 'name'>
 

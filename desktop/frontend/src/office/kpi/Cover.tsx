@@ -5,7 +5,7 @@ import { showCount } from '../../base/format/number'
 import { capital } from '../../base/format/text'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useRollbackDoubt } from '../../machine/node/Rollback'
+import { useRollbackDoubt } from '../../feature/network/useRollback'
 import css from './kpi.module.css'
 
 function useCoverWords() {

@@ -4,7 +4,7 @@ import { CoverLine } from './Cover'
 import { showMoment } from '../../base/format/time'
 import { useWords, type Translate } from '../../base/i18n'
 import { CoverageLine } from './Coverage'
-import { useRollbackDoubt } from '../../machine/node/Rollback'
+import { useRollbackDoubt } from '../../feature/network/useRollback'
 import css from './kpi.module.css'
 
 function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missing'][number], t: Translate): string {

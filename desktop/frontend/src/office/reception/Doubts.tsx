@@ -3,7 +3,7 @@ import { Button } from '@mantine/core'
 import type { Api } from '../../base/api/client'
 import type { Collection, Label } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
-import { Note } from '../../base/ui/Note'
+import { bringIntoView, Note } from '../../base/ui/Note'
 import { questionsOf, unanswered, unreadable } from './answers'
 import { TickAll } from './PapersCard'
 import { slipsOf, type Slip } from './person'
@@ -51,11 +51,6 @@ const keysOf = (doubts: Doubts) => [
 ]
 
 export const hasNew = (doubts: Doubts, shown: Doubts) => keysOf(doubts).some((key) => !keysOf(shown).includes(key))
-
-/** The buttons that save are far below the messages that answer them, above all on a narrow screen. */
-export function bringIntoView(message: HTMLElement | null) {
-  message?.scrollIntoView({ block: 'center' })
-}
 
 export function DoubtsNote({ doubts }: { doubts: Doubts }) {
   const { t, label } = useWords()

@@ -4,7 +4,7 @@ import { showDay, showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { useSeat } from '../../base/api/seat'
-import { useRollbackDoubt } from '../../machine/node/Rollback'
+import { useRollbackDoubt } from '../../feature/network/useRollback'
 import css from './reports.module.css'
 
 /** One line on how a report stands. */

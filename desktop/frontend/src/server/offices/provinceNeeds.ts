@@ -5,7 +5,7 @@ import type { ProvinceOffices } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { showDay, showSince } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
-import { useRollback } from '../../machine/node/Rollback'
+import { useRollback } from '../../feature/network/useRollback'
 import { namesText } from './words'
 
 export type ProvinceNeed = { id: string; who: string; text: string; detail?: string; to: string; action: string }

@@ -1,9 +1,9 @@
 // Confirms something that can't be undone, with a reason and the administrator's password.
 import { PasswordInput, TextInput } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
-import { asProblem } from '../../base/api/problem'
-import { useWords } from '../../base/i18n'
-import { Form } from '../../base/ui/Form'
+import { asProblem } from '../api/problem'
+import { useWords } from '../i18n'
+import { Form } from './Form'
 
 export type Confirmation = { reason: string; password: string }
 
