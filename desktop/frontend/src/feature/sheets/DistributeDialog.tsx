@@ -1,5 +1,7 @@
 // A province's list with a column of communes: choose the file, see what each commune would get, and send it.
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
 import type { CommuneList, Distribution } from '../../base/api/communeLists'
 import { useWrite } from '../../base/api/queries'
 import { showCount } from '../../base/format/number'
@@ -18,6 +20,19 @@ type Kind = 'staff' | 'rows'
 type Props = { kind: Kind; distribute: (list: CommuneList) => Promise<Distribution>; onClose: () => void }
 
 const total = (list: Distribution, count: 'new' | 'others') => list.communes.reduce((sum, one) => sum + one[count], 0)
+
+export function DistributeButton(props: Omit<Props, 'onClose'>) {
+  const { t } = useWords()
+  const [open, setOpen] = useState(false)
+  return (
+    <>
+      <Button variant="default" onClick={() => setOpen(true)}>
+        {t(`communeLists.${props.kind}.title`)}
+      </Button>
+      {open && <DistributeDialog {...props} onClose={() => setOpen(false)} />}
+    </>
+  )
+}
 
 export function DistributeDialog({ kind, distribute, onClose }: Props) {
   const { t, language } = useWords()

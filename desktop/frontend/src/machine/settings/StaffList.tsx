@@ -13,7 +13,7 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { Table, type Column } from '../../base/ui/Table'
 import { useAtCentre } from '../../feature/network/level'
-import { DistributeDialog } from '../../feature/sheets/DistributeDialog'
+import { DistributeButton } from '../../feature/sheets/DistributeDialog'
 import { FileChooser } from '../../feature/sheets/FileChooser'
 import { listContent } from '../../feature/sheets/listContent'
 
@@ -21,23 +21,14 @@ type Props = { schema: Schema; onAdded?: () => void }
 
 /** The buttons that lead to the lists, among the actions of the officers' page. */
 export function StaffList(props: Props) {
+  const api = useApi()
   const role = useNode().data?.role
   const atCentre = useAtCentre()
   if (role === undefined || atCentre) return null
-  return role === 'province' ? <ForCommunes /> : <ForOffice {...props} />
-}
-
-function ForCommunes() {
-  const { t } = useWords()
-  const api = useApi()
-  const [open, setOpen] = useState(false)
-  return (
-    <>
-      <Button variant="default" onClick={() => setOpen(true)}>
-        {t('communeLists.staff.title')}
-      </Button>
-      {open && <DistributeDialog kind="staff" distribute={api.proposeStaff} onClose={() => setOpen(false)} />}
-    </>
+  return role === 'province' ? (
+    <DistributeButton kind="staff" distribute={api.proposeStaff} />
+  ) : (
+    <ForOffice {...props} />
   )
 }
 
@@ -79,7 +70,10 @@ function Review({ schema, start, onAdded, onClose }: Props & { start: StaffRow[]
   const preview = useMutation({
     gcTime: 0,
     mutationFn: async (file: File) => api.previewStaff({ content: await listContent(file, t) }),
-    onMutate: () => (setRows([]), accept.reset()),
+    onMutate: () => {
+      setRows([])
+      accept.reset()
+    },
     onSuccess: (list) => setRows(list.rows),
   })
   const ticked = rows.filter(({ add }) => add)

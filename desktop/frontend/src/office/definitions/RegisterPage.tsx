@@ -12,13 +12,14 @@ import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
-import { DistributeDialog } from '../../feature/sheets/DistributeDialog'
+import { DistributeButton } from '../../feature/sheets/DistributeDialog'
 import { definitionsKey, useDefinition } from './queries'
 
 type Action = 'retire' | 'reopen' | 'discard' | 'sendAll'
 
 export function RegisterPage({ id }: { id: string }) {
   const { t } = useWords()
+  const api = useApi()
   const query = useDefinition(id)
   const [action, setAction] = useState<Action>()
   const detail = query.data
@@ -42,7 +43,9 @@ export function RegisterPage({ id }: { id: string }) {
                 {t('definitions.open')}
               </Button>
             )}
-            {sent !== undefined && id.startsWith('tinh_') && sent.retired !== true && <HandOut id={id} />}
+            {sent !== undefined && id.startsWith('tinh_') && sent.retired !== true && (
+              <DistributeButton kind="rows" distribute={(list) => api.handOutRows(id, list)} />
+            )}
             {sent !== undefined && id.startsWith('tinh_') && offer(sent.retired === true ? 'reopen' : 'retire')}
             {!detail.changed && detail.communes.some((row) => row.sent < detail.version) && offer('sendAll')}
             {detail.changed && offer('discard')}
@@ -60,22 +63,6 @@ export function RegisterPage({ id }: { id: string }) {
         </>
       )}
     </Page>
-  )
-}
-
-function HandOut({ id }: { id: string }) {
-  const { t } = useWords()
-  const api = useApi()
-  const [open, setOpen] = useState(false)
-  return (
-    <>
-      <Button variant="default" onClick={() => setOpen(true)}>
-        {t('communeLists.rows.title')}
-      </Button>
-      {open && (
-        <DistributeDialog kind="rows" distribute={(list) => api.handOutRows(id, list)} onClose={() => setOpen(false)} />
-      )}
-    </>
   )
 }
 
