@@ -1,15 +1,14 @@
 // The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
-import { useQuery } from '@tanstack/react-query'
 import { useReadsAccessLog } from '../machine/access/columns'
 import {
   useApart,
-  useApi,
   useAtProvince,
   useInboxCounts,
   useNode,
   useRights,
   useSchema,
   useSearchPage,
+  useSignedIn,
   useSticks,
 } from '../base/api/queries'
 import type { Collection } from '../base/api/types'
@@ -346,7 +345,7 @@ function documentsRow(rows: Row[], label: string): Row[] {
 
 /** No role says who keeps the documents. It is whoever has entered one. */
 function useKeepsDocuments(enabled: boolean): boolean {
-  const officer = useQuery({ queryKey: ['session'], queryFn: useApi().session }).data?.officer.id
+  const officer = useSignedIn()?.officer.id
   const filters = [{ field: 'NguoiVaoSo', op: 'eq' as const, value: officer ?? '' }]
   return (useSearchPage('documents', { filters, limit: 1 }, enabled).data?.total ?? 0) > 0
 }

@@ -75,17 +75,20 @@ export function useStick(path: string, enabled = true) {
   })
 }
 
+/** What the node says about the signed-in officer and her session. Undefined until it has answered. */
+export function useSignedIn() {
+  return useQuery({ queryKey: ['session'], queryFn: useApi().session }).data
+}
+
 /** What the signed-in officer may do; nothing until the node has said it. */
 export function useRights(): { may: (right: Right) => boolean; roles: string[]; known: boolean } {
-  const api = useApi()
-  const { data } = useQuery({ queryKey: ['session'], queryFn: api.session })
+  const data = useSignedIn()
   return { may: (right) => data?.rights.includes(right) === true, roles: data?.roles ?? [], known: data !== undefined }
 }
 
 /** Whether an administrator has withheld any of these rights. In the settings' registers, only exporting can be. */
 export function useWithheld(collection: string | null, ...rights: SeparateRight[]): boolean {
-  const api = useApi()
-  const withheld = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.withheld ?? []
+  const withheld = useSignedIn()?.withheld ?? []
   const inSettings = useSchema().data?.collections.find(({ id }) => id === collection)?.place === 'settings'
   return !inSettings && rights.some((right) => withheld.includes(right))
 }

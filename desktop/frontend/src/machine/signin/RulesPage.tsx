@@ -2,7 +2,7 @@
 import { Button, TextInput } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useWrite } from '../../base/api/queries'
+import { useApi, useSignedIn, useWrite } from '../../base/api/queries'
 import { useNotice } from '../../base/ui/notices'
 import { useSession } from '../../base/ui/session'
 import { useWords } from '../../base/i18n'
@@ -82,7 +82,7 @@ function SecondFactor({ missing }: { missing: string[] }) {
   const { t } = useWords()
   const client = useQueryClient()
   const { secret } = useSession().session
-  const left = useQuery({ queryKey: ['session'], queryFn: useApi().session }).data?.printed_codes
+  const left = useSignedIn()?.printed_codes
   const [open, setOpen] = useState(false)
   const close = () => {
     setOpen(false)

@@ -1,14 +1,13 @@
 // In an office that shares passwords an officer may have several, so the dialog says which one it changes.
-import { useQuery } from '@tanstack/react-query'
-import { useApi } from '../../base/api/queries'
+import { useSignedIn } from '../../base/api/queries'
 import { useWords } from '../../base/i18n'
 import { Note } from '../../base/ui/Note'
+import { useSetting } from '../../base/api/settings'
 
 export function WhichPassword() {
   const { t } = useWords()
-  const api = useApi()
-  const session = useQuery({ queryKey: ['session'], queryFn: api.session }).data
-  const state = useQuery({ queryKey: ['office', 'sharedPasswords'], queryFn: api.sharedPasswords }).data
+  const session = useSignedIn()
+  const state = useSetting('sharedPasswords').data
   if (state?.shares !== true || session === undefined) return null
   if (session.shared !== true) {
     const mustDiffer = state.machines.some(({ here, main, marked }) => here && (main || marked))

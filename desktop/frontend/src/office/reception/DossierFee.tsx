@@ -1,9 +1,8 @@
 // A saved dossier's fee: how much it is, and whether it was paid. We record the electronic receipt's number, and print
 // no receipt of our own.
 import { Button } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useSaveValues, useWithheld } from '../../base/api/queries'
+import { useSaveValues, useSignedIn, useWithheld } from '../../base/api/queries'
 import type { Collection, Preview, Rec } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useMoney } from '../copies/money'
@@ -83,10 +82,9 @@ type DialogProps = Omit<Props, 'readOnly'> & {
 
 function FeeDialog({ collection, record: current, fields, preview, paying, close }: DialogProps) {
   const { t } = useWords()
-  const api = useApi()
   const notice = useNotice()
   const now = useNow()
-  const officer = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.officer.name
+  const officer = useSignedIn()?.officer.name
   const [record] = useState(current)
   const text = (name: string) => String(record.values[name] ?? '')
   const stored: FeeDraft = {

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useWithheld } from '../../base/api/queries'
+import { useApi, useSignedIn, useWithheld } from '../../base/api/queries'
 import type { ScoreSheet } from '../../base/api/scores'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -27,7 +27,7 @@ export function SheetPage({ period, officer, show }: Props) {
     queryFn: () => api.scoreSheet(period, officer),
   })
   const form = useMutation({ mutationFn: () => api.scoreForm(period, officer), onSuccess: saveWordFile })
-  const isOwn = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.officer.id === officer
+  const isOwn = useSignedIn()?.officer.id === officer
   const mayExport = !useWithheld(null, 'export') || isOwn
   const offered = (['state', 'object', 'reopen', 'submit', 'confirm'] as const).filter((kind) =>
     query.data?.may.includes(kind),
