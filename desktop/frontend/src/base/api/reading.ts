@@ -1,13 +1,13 @@
 // What the node does for reading an incoming document from its file.
-import type { Http, Run } from './calls'
+import { at, type Http, type Run } from './calls'
 
 export const readingCalls = (client: Http, run: Run) => ({
   /** A picture is a JPEG file in base64. */
   scannedWords: async (picture: string) =>
     (await run(client.POST('/api/v0/reading/words', { body: { picture } }))).words,
-  registeredFile: (hash: string) => run(client.GET('/api/v0/reading/files/{hash}', { params: { path: { hash } } })),
+  registeredFile: (hash: string) => run(client.GET('/api/v0/reading/files/{hash}', at({ hash }))),
   unreadDocuments: () => run(client.GET('/api/v0/reading/documents')),
-  unreadFiles: (id: string) => run(client.GET('/api/v0/reading/documents/{id}', { params: { path: { id } } })),
+  unreadFiles: (id: string) => run(client.GET('/api/v0/reading/documents/{id}', at({ id }))),
   keepText: (id: string, body: { file: string; text?: string }) =>
-    run(client.PUT('/api/v0/reading/documents/{id}', { params: { path: { id } }, body })),
+    run(client.PUT('/api/v0/reading/documents/{id}', { ...at({ id }), body })),
 })

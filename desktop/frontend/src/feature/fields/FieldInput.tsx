@@ -10,6 +10,7 @@ import { isNumber, unitOf } from '../../base/schema/numbers'
 import { DateField } from '../../base/ui/DateField'
 import { ManyChoices } from '../../base/ui/ManyChoices'
 import { nameInput } from '../../base/ui/offers'
+import { dotted } from '../../base/format/text'
 import css from './fields.module.css'
 import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
@@ -66,7 +67,7 @@ function useCommon({ field, error }: InputProps, format?: string) {
     name: field.name,
     label: label(field.label),
     'aria-label': label(field.label),
-    description: [hint, format ?? ''].filter((part) => part !== '').join(' · ') || undefined,
+    description: dotted(hint, format) || undefined,
     error,
     // Not the browser's `required`: its bubbles speak the browser's language and stop the form.
     withAsterisk: field.required,

@@ -7,6 +7,7 @@ import { useNotice } from '../../base/ui/notices'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { printHtml } from '../../base/ui/print'
+import { dotted } from '../../base/format/text'
 import css from './record.module.css'
 
 /** The form that a citizen gets at the counter. */
@@ -41,8 +42,7 @@ export function SlipsCard({ record }: { record: Rec }) {
         {printed.map((slip) => (
           <li key={`${slip.form} ${slip.at_ms}`}>
             <span>
-              {label(slip.title)}{' '}
-              <small>{[showMoment(slip.at_ms), slip.by].filter((part) => part !== '').join(' · ')}</small>
+              {label(slip.title)} <small>{dotted(showMoment(slip.at_ms), slip.by)}</small>
             </span>
             <Button
               variant="default"

@@ -10,6 +10,7 @@ import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
 import { Loaded } from '../../base/ui/Page'
 import { readSession } from '../../base/api/session'
+import { sleep } from '../../base/api/sleep'
 import { OwnPassword } from '../../machine/protection/OfficeSheet'
 import { SheetForm, useSheet } from '../../machine/protection/Sheet'
 
@@ -59,7 +60,7 @@ async function codeBySheet(api: Api, code: string, officer: string): Promise<str
       return (await api.recover({ code, officer })).sign_in_code
     } catch (error) {
       if (tried === retries) throw error
-      await new Promise((resolve) => setTimeout(resolve, retryMs))
+      await sleep(retryMs)
     }
   }
 }

@@ -1,5 +1,6 @@
 // Waits for the node of an office that was just founded or joined.
 import type { Api } from '../../base/api/client'
+import { sleep } from '../../base/api/sleep'
 
 const lookMs = 250
 const lookTimes = 240
@@ -9,6 +10,6 @@ export async function opened(api: Api): Promise<void> {
   for (let i = 0; i < lookTimes; i++) {
     const needed = await api.setupNeeded().catch(() => true)
     if (!needed) return
-    await new Promise((resolve) => setTimeout(resolve, lookMs))
+    await sleep(lookMs)
   }
 }

@@ -18,6 +18,7 @@ import { Card, Loaded } from '../../base/ui/Page'
 import { Table } from '../../base/ui/Table'
 import { Form } from '../../base/ui/Form'
 import { Link, paths } from '../../base/ui/router'
+import { sleep } from '../../base/api/sleep'
 import { Certificates } from '../../office/signatures/Certificates'
 import { useProtection } from './notices'
 import { OwnPassword, SheetAtMain, SheetAtPC } from './OfficeSheet'
@@ -136,7 +137,7 @@ async function convert(api: Api, change: ProtectionChange) {
       // The stricter rules end a session that began with a code, or that lacks a second factor.
       if (error instanceof Problem && error.code === 'unauthenticated') return
     }
-    await new Promise((resolve) => setTimeout(resolve, retryMs))
+    await sleep(retryMs)
   }
 }
 

@@ -12,6 +12,7 @@ import entrance from '../signin/signin.module.css'
 import type { Refusal } from '../signin/SignInPage'
 import { Form } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { sleep } from '../../base/api/sleep'
 import css from './protection.module.css'
 import { Digits, DigitsInput } from './Sheet'
 
@@ -92,7 +93,7 @@ function Whose({ api }: { api: Api }) {
 /** Resolves when the node has opened. Its answers wait while it does. */
 async function unlock(api: Api, secret: Schemas['UnlockRequest']) {
   await api.unlock(secret)
-  while ((await api.lockState()).locked) await new Promise((resolve) => setTimeout(resolve, openingMs))
+  while ((await api.lockState()).locked) await sleep(openingMs)
 }
 
 type UnlockProps = Omit<Props, 'children' | 'keepsTyping'> & {

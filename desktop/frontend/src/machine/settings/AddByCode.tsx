@@ -8,6 +8,7 @@ import { useSetting } from '../../base/api/settings'
 import type { Invitation } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { Form } from '../../base/ui/Form'
+import { sleep } from '../../base/api/sleep'
 
 const openingMs = 500
 
@@ -18,7 +19,7 @@ async function add(api: Api, machine: NewMachine): Promise<Invitation> {
   for (;;) {
     const now = await api.addMachine(machine)
     if (now.state !== 'opening') return now
-    await new Promise((resolve) => setTimeout(resolve, openingMs))
+    await sleep(openingMs)
   }
 }
 

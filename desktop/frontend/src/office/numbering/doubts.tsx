@@ -16,6 +16,8 @@ export function arrivalOf(values: Values): string {
   return at === '' ? '' : officeDay(Date.parse(at))
 }
 
+export const arrivalNumber = (values: Values) => textIn(values, 'SoDen') || textIn(values, 'So')
+
 export const yearOf = (day: string) => day.slice(0, 4)
 
 const wordsOf = (text: string) => folded(text).match(/[a-z]+|\d+/g) ?? []
@@ -67,7 +69,7 @@ export async function doubtsAboutDocument(api: Api, t: Translate, saving: Saving
 }
 
 function repeatDoubt({ id, title, values }: Rec, t: Translate): Doubt {
-  const number = textIn(values, 'SoDen') || textIn(values, 'So')
+  const number = arrivalNumber(values)
   const says = (
     <>
       {t('numbering.doubt.repeated', { number })} <Link to={paths.record(incoming, id)}>{title.slice(0, 160)}</Link>

@@ -14,6 +14,7 @@ import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { dotted } from '../../base/format/text'
 import { CodeBox } from './CodeBox'
 import { Fields } from './Fields'
 import { useOrder } from './order'
@@ -99,7 +100,7 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
       <div className={css.who} data-record={record.id}>
         <div>
           <Link to={paths.record(record.collection, record.id)}>{record.title}</Link>
-          <small>{[procedureText(says(asked)), says(collection.code)].filter((part) => part !== '').join(' · ')}</small>
+          <small>{dotted(procedureText(says(asked)), says(collection.code))}</small>
         </div>
         {more && (
           <Button variant="default" onClick={pass}>

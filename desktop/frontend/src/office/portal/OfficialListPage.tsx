@@ -12,6 +12,7 @@ import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote, problemSentence } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
+import { dotted } from '../../base/format/text'
 import { proposed, toTake } from './choice'
 import { ListLines } from './ListLines'
 import css from './portal.module.css'
@@ -165,7 +166,7 @@ function Rest({ data }: { data: Comparison }) {
           <summary>{t('portal.absent', { count: data.absent })}</summary>
           <ul>
             {data.missing.map(({ row, code, who, about }) => (
-              <li key={row}>{[code, who, about].filter((part) => part !== '').join(' · ')}</li>
+              <li key={row}>{dotted(code, who, about)}</li>
             ))}
           </ul>
         </details>

@@ -10,6 +10,7 @@ import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { navigate, paths } from '../../base/ui/router'
+import { arrivalNumber } from '../numbering/doubts'
 import { RecordForm } from '../../feature/record/RecordForm'
 import { maxBytes, useIncoming } from '../../feature/record/useUpload'
 import { Signatures } from '../signatures/Signatures'
@@ -64,14 +65,12 @@ export function ReadingPage({ schema, collection, files, add, onSaved }: Props) 
   )
 }
 
-const arrivalNumber = ({ values }: Rec) => textIn(values, 'SoDen') || textIn(values, 'So')
-
 /** The clerk writes the arrival number on the paper. It may come a moment after the save. */
 function JustSaved({ record }: { record: Rec }) {
   const { t } = useWords()
   const now = useRecord(record.collection, record.id).data ?? record
   const name = textIn(now.values, 'SoVanBan') || now.title.slice(0, 30)
-  return <strong> · {t('reading.saved', { name, number: arrivalNumber(now) })}</strong>
+  return <strong> · {t('reading.saved', { name, number: arrivalNumber(now.values) })}</strong>
 }
 
 type FileProps = CollectionProps & { file: File; reading: Reading; last: Rec | null; next: (saved: Rec | null) => void }
@@ -125,7 +124,7 @@ function OneFile({ schema, collection, file, reading, last, next }: FileProps) {
       return <p aria-busy>{t(attaching.isIdle ? 'reading.busy' : 'reading.attaching')}</p>
     if (earlier.data && !anyway) {
       return (
-        <Note tone="wait" alert title={t('reading.registered', { number: arrivalNumber(earlier.data) })}>
+        <Note tone="wait" alert title={t('reading.registered', { number: arrivalNumber(earlier.data.values) })}>
           <p>{earlier.data.title}</p>
           <Choice
             first={t('reading.skip')}

@@ -1,6 +1,7 @@
 // Opens and draws PDFs with pdf.js. It is large, so import this file and read.ts only with `import()`.
 // The legacy build also runs in the older browsers that offices have, and in the desktop window.
 import { AnnotationMode, getDocument, PDFWorker, type PDFDocumentProxy } from 'pdfjs-dist/legacy/build/pdf.mjs'
+import { sleep } from '../../base/api/sleep'
 
 export type Pdf = PDFDocumentProxy
 
@@ -36,7 +37,7 @@ export async function withPdf<T>(file: Blob, signal: AbortSignal, work: (pdf: Pd
     return await Promise.race([stopped, task.promise.then(work)])
   } finally {
     // A thread that hangs would never answer, so it gets only a moment to free its fonts.
-    const moment = new Promise((resolve) => setTimeout(resolve, 1000))
+    const moment = sleep(1000)
     void Promise.race([Promise.allSettled([task.destroy()]), moment]).then(() => port?.terminate())
   }
 }

@@ -5,6 +5,7 @@ import { useWords } from '../../base/i18n'
 import { Card } from '../../base/ui/Page'
 import { navigate, paths } from '../../base/ui/router'
 import { Table, type Column } from '../../base/ui/Table'
+import { dotted } from '../../base/format/text'
 import { usePoints } from './periods'
 import type { Step } from './StepDialog'
 
@@ -97,7 +98,7 @@ export function Lines({ label, sheet, lines, onStep }: LinesProps) {
       header: t('scores.outcomeOf'),
       sortable: 'asc',
       value: ({ outcome }) => t(`scores.outcome.${outcome}`),
-      detail: (line) => remarks(line).filter(Boolean).join(' · '),
+      detail: (line) => dotted(...remarks(line)),
     },
     {
       id: 'steps',

@@ -16,6 +16,7 @@ import { receives } from '../../office/reception/state'
 import { ExportTasks } from '../../feature/sheets/ExportTasks'
 import { Tasks } from '../../office/today/Tasks'
 import { Page } from '../../base/ui/Page'
+import { dotted } from '../../base/format/text'
 import { SharedNumber } from './SharedNumber'
 
 /** The address names one of the person's records, and so nothing of theirs. */
@@ -48,7 +49,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
     <Page
       title={data.name}
       tabTitle={t('person.page')}
-      lead={facts.filter((fact) => fact !== '').join(' · ')}
+      lead={dotted(...facts)}
       actions={
         <>
           <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />

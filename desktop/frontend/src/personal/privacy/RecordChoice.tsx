@@ -5,6 +5,7 @@ import type { Candidate, RecordSummary } from '../../base/api/privacy'
 import { showDay } from '../../base/format/time'
 import { pick, useWords } from '../../base/i18n'
 import { Table, type Column } from '../../base/ui/Table'
+import { dotted } from '../../base/format/text'
 
 export function useRecordName() {
   const { language } = useWords()
@@ -19,8 +20,7 @@ export function useSummaryColumn<Row extends RecordSummary>(): Column<Row> {
     header: t('privacy.record'),
     primary: true,
     value: useRecordName(),
-    detail: ({ at_ms: at, status }) =>
-      [at === 0 ? '' : showDay(at), pick(status, language)].filter((part) => part !== '').join(' · '),
+    detail: ({ at_ms: at, status }) => dotted(at !== 0 && showDay(at), pick(status, language)),
   }
 }
 
