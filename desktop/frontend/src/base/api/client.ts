@@ -113,8 +113,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
   // A wrong password is also a 401, but it is not the end of a session.
   const knock: Run = <T>(call: Promise<Answer>) => settle<T>(call, () => undefined)
   return {
-    /** Whether no office has been founded on this machine yet. */
     isDemo: async () => (await knock(anonymous.GET('/api/v0/setup'))).demo === true,
+    /** Whether no office has been founded on this machine yet. */
     setupNeeded: async () => (await knock(anonymous.GET('/api/v0/setup'))).needed,
     communes: (secret: string, q: string, signal?: AbortSignal) =>
       knock(

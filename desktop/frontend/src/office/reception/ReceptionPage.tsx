@@ -328,7 +328,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
               </button>
             </Card>
           </div>
-        </div>{' '}
+        </div>
       </Form>
     </Page>
   )

@@ -14,16 +14,14 @@ type Named = { name: string; number: string }
 /** Shorter numbers are still being typed. */
 const shortestNumber = 8
 
-const compact = nameKey
-
 /** Everyone who is recorded with a number. */
 export const holdersOf = (api: Api, number: string) =>
   queryOptions({
-    queryKey: ['records', 'holders', compact(number)],
+    queryKey: ['records', 'holders', nameKey(number)],
     queryFn: async () =>
-      compact(number).length < shortestNumber
+      nameKey(number).length < shortestNumber
         ? []
-        : (await api.people(compact(number))).filter((found) => compact(found.number) === compact(number)),
+        : (await api.people(nameKey(number))).filter((found) => nameKey(found.number) === nameKey(number)),
     staleTime: 0,
     gcTime: 0,
   })
