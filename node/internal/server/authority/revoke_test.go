@@ -1,7 +1,6 @@
 package authority
 
 import (
-	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -48,8 +47,8 @@ func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T
 func TestRevokeCommandIsAuditedUnderItsOperator(t *testing.T) {
 	s := newServer(t)
 	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
-	request := testkit.Must(json.Marshal(payload.RevokeOrder{Machine: "may xach tay", Reason: "mất ở bến xe"}))
-	testkit.Must(s.Part().Jobs[0].Run(ctx, request, nil))
+	request := payload.RevokeOrder{Machine: "may xach tay", Reason: "mất ở bến xe"}
+	testkit.Must(parttest.RunWith[payload.Revoked](ctx, t, s.Part(), jobRevoke, request))
 	event := checkpoints.RevocationEvent(testkit.Must(s.Audit.List()), s.laptop.Claims.Device)
 	testkit.Equal(t, "the actor", event.By, "Trần Văn Thử")
 }

@@ -5,6 +5,7 @@
 package parttest
 
 import (
+	"context"
 	"encoding/json"
 	"slices"
 	"testing"
@@ -13,7 +14,14 @@ import (
 )
 
 // Run sends a request to one of a part's jobs as the command line does, and returns the result.
-func Run[Result any](t testing.TB, p part.Part, job string, request any) (result Result, err error) {
+func Run[Result any](t testing.TB, p part.Part, job string, request any) (Result, error) {
+	return RunWith[Result](t.Context(), t, p, job, request)
+}
+
+// RunWith is like [Run], with a context that may name the command's operator.
+func RunWith[Result any](
+	ctx context.Context, t testing.TB, p part.Part, job string, request any,
+) (result Result, err error) {
 	body, err := json.Marshal(request)
 	if err != nil {
 		t.Fatal(err)
@@ -22,7 +30,7 @@ func Run[Result any](t testing.TB, p part.Part, job string, request any) (result
 	if i < 0 {
 		t.Fatalf("the part %s has no job %q", p.Name, job)
 	}
-	answer, err := p.Jobs[i].Run(t.Context(), body, nil)
+	answer, err := p.Jobs[i].Run(ctx, body, nil)
 	result, _ = answer.(Result) // A refused job has no result.
 	return result, err
 }
