@@ -101,10 +101,10 @@ func (p *Province) handle(ctx context.Context, r Request) (response Response, er
 		}
 	case "offer":
 		if r.Communes, err = p.recipients(r.Communes); err == nil {
-			err = p.Releases.Offer(ctx, p.cfg.Console.Name, r.Version, r.Communes, r.AtOnce)
+			err = p.Releases.Offer(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes, r.AtOnce)
 		}
 	case "withdraw":
-		err = p.Releases.Withdraw(ctx, p.cfg.Console.Name, r.Version, r.Communes)
+		err = p.Releases.Withdraw(ctx, p.cfg.Console.by(ctx), r.Version, r.Communes)
 	case "now":
 		err = updates.ErrNoUpdates
 	}

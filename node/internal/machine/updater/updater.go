@@ -11,6 +11,7 @@
 package updater
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -22,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -59,6 +61,9 @@ type Console struct {
 	CheckTrust func(context.Context) error
 }
 
+// by returns the name of the command's operator, or else of the console's user.
+func (c Console) by(ctx context.Context) string { return cmp.Or(cmdguard.OperatorOf(ctx).Name, c.Name) }
+
 // job returns the job that runs handle, and audits each request that has changed something.
 func (c Console) job(handle func(context.Context, Request) (Response, error)) part.Job {
 	return part.NewJob(jobName, func(ctx context.Context, r Request) (Response, error) {
@@ -67,7 +72,7 @@ func (c Console) job(handle func(context.Context, Request) (Response, error)) pa
 			return response, err
 		}
 		command := strings.TrimSpace("vungxa update " + r.Do + " " + r.Version)
-		return response, c.Audit(ctx, acts.Act{Kind: acts.Update, By: c.Name, About: command})
+		return response, c.Audit(ctx, acts.Act{Kind: acts.Update, By: c.by(ctx), About: command})
 	})
 }
 

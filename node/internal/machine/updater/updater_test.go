@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -67,6 +68,7 @@ type machine struct {
 	files    replica.Parcels
 	console  Console
 	audited  []string
+	actors   []string
 }
 
 func newMachine(t *testing.T, self *home.Self) *machine {
@@ -77,7 +79,7 @@ func newMachine(t *testing.T, self *home.Self) *machine {
 	})
 	m.files = m.transfer.Beside(noAttachments{})
 	m.console = Console{Name: "console:lan", Audit: func(_ context.Context, event acts.Act) error {
-		m.audited = append(m.audited, event.About)
+		m.audited, m.actors = append(m.audited, event.About), append(m.actors, event.By)
 		return nil
 	}}
 	return m
@@ -133,6 +135,15 @@ func TestOfferGoesToTheJoinedCommunesAndOnlyChangesAreAudited(t *testing.T) {
 	if !slices.Equal(s.audited, want) {
 		t.Errorf("the audit log has %q, want %q", s.audited, want)
 	}
+}
+
+func TestUpdateCommandIsAuditedUnderItsOperatorOrElseTheConsolesUser(t *testing.T) {
+	s := newServer(t, testkit.NewAuthority(t), nil)
+	add, _ := newRelease(t)
+	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
+	testkit.Must(parttest.RunWith[Response](ctx, t, s.Part(), jobName, trust))
+	s.do(add)
+	testkit.Equal(t, "the actors", s.actors, []string{"Trần Văn Thử", "console:lan"})
 }
 
 func TestPartIsHandedOnlyToCommunesThatWereOfferedIt(t *testing.T) {

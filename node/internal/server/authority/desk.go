@@ -1,6 +1,7 @@
 package authority
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -24,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/admission"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/peers/webport"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
@@ -120,8 +122,8 @@ func (d *Desk) Part() part.Part {
 		Routes: Routes(d),
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (payload.ProvinceCommunes, error) { return d.Communes() }),
-			newJob(jobInvite, func(r payload.InviteOrder) (payload.Invited, error) {
-				return d.Invite(d.cfg.Console, r)
+			part.NewJob(jobInvite, func(ctx context.Context, r payload.InviteOrder) (payload.Invited, error) {
+				return d.Invite(cmp.Or(cmdguard.OperatorOf(ctx).Name, d.cfg.Console), r)
 			}),
 			newJob(CodesJob, d.CodesOf),
 			newJob(jobLetters, d.Letters),

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -44,6 +45,17 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	s.now = s.now.AddDate(0, 0, province.DaysDefault+1)
 	if _, err := s.Desk.Letters(nil); node.CodeOf(err) != node.NotFound {
 		t.Errorf("letters after the invitation has expired: %v", err)
+	}
+}
+
+func TestInviteCommandInvitesInItsOperatorsName(t *testing.T) {
+	s := newServer(t)
+	s.Self.Config.Sync = "0.0.0.0:8740"
+	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
+	request := payload.InviteOrder{Communes: []string{testkit.Commune}, Address: "tinh.example"}
+	testkit.Must(parttest.RunWith[payload.Invited](ctx, t, s.Desk.Part(), jobInvite, request))
+	if !strings.Contains(testkit.Must(s.Desk.Letters(nil)), "Trần Văn Thử") {
+		t.Error("the letter doesn't name the operator")
 	}
 }
 

@@ -10,6 +10,7 @@
 package uplink
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -29,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/founding"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/node/members"
@@ -151,7 +153,7 @@ func (u *Uplink) Part() part.Part {
 			part.NewJob("join", u.Do),
 			part.NewJob("centre-list", func(context.Context, struct{}) (centre.List, error) { return u.ForCentre() }),
 			part.NewJob("centre-send", func(ctx context.Context, r payload.SendOrder) (payload.SentUp, error) {
-				return u.SendToCentre(ctx, u.cfg.Console, r)
+				return u.SendToCentre(ctx, cmp.Or(cmdguard.OperatorOf(ctx).Name, u.cfg.Console), r)
 			}),
 		},
 		Loops: []loop.Loop{{Name: "uplink.node", Run: u.runNode, Wake: u.start}, u.sendLoop()},

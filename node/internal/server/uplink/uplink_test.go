@@ -7,6 +7,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -14,8 +15,10 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
@@ -151,6 +154,28 @@ func TestNothingIsSentUntilTheCentreAcceptsTheCode(t *testing.T) {
 	if events, err := f.cfg.Audit.List(); err != nil || len(events) != 1 {
 		t.Errorf("the audit log has %+v, %v", events, err)
 	}
+}
+
+func TestSendCommandIsAuditedUnderItsOperator(t *testing.T) {
+	f, pack := newFixture(t), testkit.Must(packs.Commune(fstest.MapFS{})) // With an overlay, it is not the shared one.
+	petitions, _ := pack.Collection("petitions")
+	petitions.CentreWhen = nil // A new petition can be sent at once.
+	f.cfg.Pack = func() *schema.Pack { return pack }
+	box := testkit.NewAuthority(t).Certify("Box", identity.RoleBox, testkit.ProvinceScope)
+	testkit.Check(t, f.cfg.Engine.Ingest(t.Context(), testkit.Petition(t, box)))
+	f.enterCode()
+	f.inner.accept()
+	f.sends()
+	ctx := cmdguard.WithOperator(t.Context(), cmdguard.Operator{ID: "thu", Name: "Trần Văn Thử"})
+	request := payload.SendOrder{Marks: []string{testkit.Must(f.ForCentre()).Waiting[0].Mark}}
+	testkit.Must(parttest.RunWith[payload.SentUp](ctx, t, f.Part(), "centre-send", request))
+	var actors []string
+	for _, event := range testkit.Must(f.cfg.Audit.List()) {
+		if event.Kind == acts.Export {
+			actors = append(actors, event.By)
+		}
+	}
+	testkit.Equal(t, "the actors", actors, []string{"Trần Văn Thử"})
 }
 
 func TestFormerHolderSendsOnlyAfterANewCodeIsAccepted(t *testing.T) {
