@@ -39,7 +39,10 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
+func TestMain(m *testing.M) {
+	testkit.QuickPasswords()
+	goleak.VerifyTestMain(m)
+}
 
 const controlSecret = "control-secret-of-the-test"
 

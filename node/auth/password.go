@@ -11,6 +11,7 @@ import (
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/passhash"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -48,7 +49,7 @@ func newGate() *gate {
 }
 
 func argon2id(password, salt []byte, c cost) []byte {
-	return argon2.IDKey(password, salt, c.passes, c.memoryKiB, c.lanes, hashBytes)
+	return passhash.Key(password, salt, c.passes, c.memoryKiB, c.lanes, hashBytes)
 }
 
 // enter waits for the turn to hash. After success, the caller must call leave.

@@ -27,6 +27,11 @@ func OpenBare(dir string, key ed25519.PrivateKey, cfg Config) (*Bare, error) {
 	if err != nil {
 		return nil, err
 	}
+	return BareOn(s, key, cfg)
+}
+
+// BareOn is like [OpenBare] for a store that is open. The engine owns the store, and closes it also if it fails.
+func BareOn(s *store.Store, key ed25519.PrivateKey, cfg Config) (*Bare, error) {
 	cfg.Store, cfg.Device = s, identity.DeviceOf(identity.Public(key))
 	cfg.Sign = func(m []byte) []byte { return ed25519.Sign(key, m) }
 	if cfg.RoleOf == nil {

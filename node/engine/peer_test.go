@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
+	"log/slog"
 	"math/rand/v2"
 	"os"
 	"slices"
@@ -15,6 +16,8 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -105,7 +108,14 @@ func (p *peer) openWith(yaml string) {
 		p.t.Fatal(err)
 	}
 	p.opened++
-	p.Bare, err = OpenBare(p.dir, p.key, Config{
+	// Allocating a ballast would take longer than most tests do.
+	s, err := store.Open(p.dir, store.Options{
+		Log: slog.New(slog.DiscardHandler), Keys: keyring.Keys{Data: sha256.Sum256(p.key)}, Ballast: -1,
+	})
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	p.Bare, err = BareOn(s, p.key, Config{
 		Erasures: p.erasures, Forget: p.forget, Series: p.series, Views: p.views,
 		Pack: pack, Role: p.role, Scopes: []crdt.Scope{testScope},
 		RoleOf: func(d crdt.Device) (identity.Role, bool) { r, ok := p.others[d]; return r, ok },

@@ -6,9 +6,8 @@ import (
 	"fmt"
 	"io"
 
-	"golang.org/x/crypto/argon2"
-
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/passhash"
 )
 
 // Carried is the length of a code that authenticates files on a USB drive: 12 letters, or 59 bits. Whoever finds the
@@ -67,7 +66,7 @@ func (c *carried) mac(code, purpose string) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := hmac.New(sha256.New, argon2.IDKey([]byte(letters), c.Salt, 3, 64<<10, 1, sha256.Size))
+	m := hmac.New(sha256.New, passhash.Key([]byte(letters), c.Salt, 3, 64<<10, 1, sha256.Size))
 	m.Write([]byte(purpose))
 	m.Write([]byte{0})
 	m.Write(c.Item)

@@ -84,7 +84,10 @@ func OpenEngine(t testing.TB, dir string, key ed25519.PrivateKey, cfg engine.Con
 	if cfg.Rand == nil {
 		cfg.Rand = rand.NewChaCha8([32]byte(key.Seed()))
 	}
-	e, err := engine.OpenBare(dir, key, cfg)
+	// The keys are those of engine.OpenBare. Allocating a ballast would take longer than most tests do.
+	s, err := store.Open(dir, store.Options{Keys: keyring.Keys{Data: sha256.Sum256(key)}, Log: Log, Ballast: -1})
+	Check(t, err)
+	e, err := engine.BareOn(s, key, cfg)
 	Check(t, err)
 	return e
 }

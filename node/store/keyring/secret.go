@@ -10,9 +10,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/passhash"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -183,7 +183,7 @@ func (s Secret) wrappingKey(p params) ([]byte, error) {
 	case Password:
 		// Return the 64 MiB to the system at once: the long-running node needs less.
 		defer debug.FreeOSMemory()
-		secret = argon2.IDKey([]byte(s.password), p.Salt[:], p.Passes, p.MemoryKiB, p.Lanes, KeySize)
+		secret = passhash.Key([]byte(s.password), p.Salt[:], p.Passes, p.MemoryKiB, p.Lanes, KeySize)
 	case Beside:
 		secret = p.Key
 	case Sheet, Shared:

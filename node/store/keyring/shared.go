@@ -17,9 +17,9 @@ import (
 	"slices"
 	"strings"
 
-	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/passhash"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -55,7 +55,7 @@ type PasswordKeys struct {
 // KeysOfPassword derives the keys of a shared password. It costs one argon2id.
 func KeysOfPassword(password string, salt [16]byte) PasswordKeys {
 	defer debug.FreeOSMemory()
-	return passwordKeys(argon2.IDKey([]byte(norm.NFC.String(password)), salt[:], passes, memoryKiB, 1, KeySize), salt)
+	return passwordKeys(passhash.Key([]byte(norm.NFC.String(password)), salt[:], passes, memoryKiB, 1, KeySize), salt)
 }
 
 // NewSlipCode generates the code of a slip: four groups of four symbols, which hold 80 bits.

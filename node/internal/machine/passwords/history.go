@@ -156,8 +156,11 @@ func (a account) successor(signer *credential, key ed25519.PrivateKey, keys keyr
 // hasher derives the keys of one password under each salt once.
 type hasher struct {
 	password string
-	derive   func(password string, salt [16]byte) keyring.PasswordKeys
 	bySalt   map[[16]byte]keyring.PasswordKeys
+}
+
+func newHasher(password string) hasher {
+	return hasher{password, map[[16]byte]keyring.PasswordKeys{}}
 }
 
 // match returns the credential among some that the password is, and its keys. It returns nil if there is none.
@@ -167,7 +170,7 @@ func (h hasher) match(among []*credential) (*credential, keyring.PasswordKeys) {
 		if c.isSlip() {
 			keys = keyring.KeysOfSlip(h.password, c.Salt)
 		} else if !known {
-			keys = h.derive(h.password, c.Salt)
+			keys = keyring.KeysOfPassword(h.password, c.Salt)
 			h.bySalt[c.Salt] = keys
 		}
 		if keys.Public() == c.Unlock {

@@ -28,11 +28,6 @@ func keyOfMain(device crdt.Device) ed25519.PublicKey {
 	return mainSeal.Public().(ed25519.PublicKey)
 }
 
-// quickKeys stands in for argon2id, which the rules don't depend on. It tells all the tests' passwords apart.
-func quickKeys(password string, salt [16]byte) keyring.PasswordKeys {
-	return keyring.KeysOfSlip(fmt.Sprintf("%X", password), salt)
-}
-
 func signedBy(key ed25519.PrivateKey, b body) *credential {
 	c, _ := parse(testkit.Must(b.signed(func(message []byte) []byte { return ed25519.Sign(key, message) })))
 	return c
@@ -41,12 +36,12 @@ func signedBy(key ed25519.PrivateKey, b body) *credential {
 func slipBody(generation uint64) body {
 	b := body{Scope: string(scope), Officer: "lan", Generation: generation, Salt: [16]byte{byte(generation)}}
 	b.Machine = mainDevice
-	return b.withKeys(quickKeys("slip", b.Salt))
+	return b.withKeys(keyring.KeysOfPassword("slip", b.Salt))
 }
 
 // change returns the password that a machine makes which knows h.
 func (h history) change(signer *credential, old, next string) *credential {
-	key, keys := quickKeys(old, signer.Salt).Sign, quickKeys(next, signer.Salt)
+	key, keys := keyring.KeysOfPassword(old, signer.Salt).Sign, keyring.KeysOfPassword(next, signer.Salt)
 	c, _ := parse(testkit.Must(h["lan"].successor(signer, key, keys)))
 	return c
 }
@@ -63,7 +58,7 @@ func (h history) learn(credentials ...*credential) history {
 // working returns those of some passwords that count.
 func (h history) working(passwords ...string) []string {
 	return slices.DeleteFunc(passwords, func(password string) bool {
-		c, _ := hasher{password, quickKeys, map[[16]byte]keyring.PasswordKeys{}}.match(h["lan"].passwords)
+		c, _ := newHasher(password).match(h["lan"].passwords)
 		return c == nil
 	})
 }
@@ -87,9 +82,9 @@ func TestSlipEndsOlderPasswordsOnlyWhenItIsUsed(t *testing.T) {
 	equal(t, "the slip that counts", h["lan"].slip.id, newest.id)
 
 	second := h.change(newest, "slip", "b")
-	sabotage := first.body.withKeys(quickKeys("c", first.Salt))
+	sabotage := first.body.withKeys(keyring.KeysOfPassword("c", first.Salt))
 	sabotage.Replaces = []id{first.id, second.id}
-	h = h.learn(second, signedBy(quickKeys("a", first.Salt).Sign, sabotage))
+	h = h.learn(second, signedBy(keyring.KeysOfPassword("a", first.Salt).Sign, sabotage))
 	equal(t, "afterwards", h.working("a", "b", "c"), []string{"b"})
 	equal(t, "no slip is left", h["lan"].slip == nil, true)
 }
@@ -104,7 +99,8 @@ func TestForgedCredentialsAreIgnored(t *testing.T) {
 	slip := signedBy(mainSeal, slipBody(1))
 	first := history{}.change(slip, "slip", "a")
 	h := history{}.learn(slip, first)
-	next, key, thief := h.change(first, "a", "b").body, quickKeys("a", first.Salt).Sign, testkit.Key("a PC")
+	next, thief := h.change(first, "a", "b").body, testkit.Key("a PC")
+	key := keyring.KeysOfPassword("a", first.Salt).Sign
 	altered := func(b body, alter func(*body)) body { alter(&b); return b }
 	forgeries := map[string][]byte{
 		"a slip signed by a PC": signedBy(thief, slipBody(2)).raw,

@@ -70,7 +70,6 @@ type Config struct {
 // Service keeps a machine's sign-ins and key file in step with the credentials. It implements [auth.SharedPasswords].
 type Service struct {
 	cfg       Config
-	derive    func(password string, salt [16]byte) keyring.PasswordKeys
 	protected bool
 	wake      loop.Signal
 
@@ -85,7 +84,7 @@ type Service struct {
 
 // New returns a Service that knows no credentials until its part is opened.
 func New(cfg Config) *Service {
-	s := &Service{cfg: cfg, derive: keyring.KeysOfPassword, wake: loop.NewSignal()}
+	s := &Service{cfg: cfg, wake: loop.NewSignal()}
 	s.history.Store(&history{})
 	return s
 }

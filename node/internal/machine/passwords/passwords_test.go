@@ -315,7 +315,8 @@ func TestLargestOfficeGetsItsSlipsAndPasswords(t *testing.T) {
 	for _, slip := range slips {
 		her := a.account(slip.Officer)
 		key := keyring.KeysOfSlip(slip.Code, her.slip.Salt).Sign
-		passwords = append(passwords, testkit.Must(her.successor(her.slip, key, quickKeys(first, her.slip.Salt))))
+		keys := keyring.KeysOfPassword(first, her.slip.Salt)
+		passwords = append(passwords, testkit.Must(her.successor(her.slip, key, keys)))
 	}
 	check(t, a.save(t.Context(), program, passwords...))
 	meet(a, main)
@@ -330,7 +331,7 @@ func TestThousandsOfChangesStopNoMachineFromStartingOrBeingMarked(t *testing.T) 
 	code := main.slipFor(lan)
 	meet(main, a)
 	signer := a.account(lan.ID).slip
-	key, keys := keyring.KeysOfSlip(code, signer.Salt).Sign, quickKeys(first, signer.Salt)
+	key, keys := keyring.KeysOfSlip(code, signer.Salt).Sign, keyring.KeysOfPassword(first, signer.Salt)
 	var changes [][]byte
 	for size := 0; size < store.MaxValue*3/4; size += len(signer.raw) { // They are stored in base64.
 		signer, _ = parse(testkit.Must(account{}.successor(signer, key, keys)))

@@ -26,10 +26,6 @@ func (s *Service) takesShared(kind string, o auth.Officer) bool {
 	return kind == kindOrdinary || kind == kindMain && !isAdministrator(s.cfg.Pack, o)
 }
 
-func (s *Service) hasher(password string) hasher {
-	return hasher{password, s.derive, map[[16]byte]keyring.PasswordKeys{}}
-}
-
 var errLapsed = node.Errorf(node.Unauthenticated,
 	"Phiếu này đã quá 30 ngày, hoặc người hay máy cấp nó không còn ở văn phòng. Hãy xem ngày giờ của máy này có đúng "+
 		"không, rồi xin người quản trị phiếu mới.",
@@ -41,9 +37,9 @@ func (s *Service) Match(officer, typed string) (*auth.SharedKey, error) {
 	if !s.Shares() || s.kind() == kindMarked {
 		return nil, nil
 	}
-	a, hasher := s.account(officer), s.hasher(typed)
+	a, hasher := s.account(officer), newHasher(typed)
 	if len(a.passwords) == 0 {
-		s.derive(typed, [16]byte{})
+		keyring.KeysOfPassword(typed, [16]byte{})
 	}
 	c, keys := hasher.match(a.passwords)
 	if c == nil && a.slip != nil {
@@ -73,7 +69,7 @@ func (s *Service) IsReused(officer, password string) bool {
 	if s.kind() == kindOrdinary {
 		return false
 	}
-	c, _ := s.hasher(password).match(s.account(officer).all)
+	c, _ := newHasher(password).match(s.account(officer).all)
 	return c != nil
 }
 
@@ -115,7 +111,7 @@ func (s *Service) Replace(ctx context.Context, o auth.Officer, old auth.SharedKe
 		return nil, node.Errorf(node.Invalid, "Hãy chọn mật khẩu khác với mã trên phiếu.",
 			"choose a password other than the slip's code")
 	}
-	keys := s.derive(password, signer.Salt)
+	keys := keyring.KeysOfPassword(password, signer.Salt)
 	raw, err := a.successor(signer, old.Sign, keys)
 	if err == nil && signer.isSlip() {
 		replaces := len(a.passwords) > 0
@@ -180,7 +176,7 @@ func (r resting) Admits(o auth.Officer, _ *[32]byte) bool {
 }
 
 func (r resting) Match(officer, typed string) (*auth.SharedKey, error) {
-	if c, _ := r.service.hasher(typed).match(r.service.account(officer).passwords); c != nil {
+	if c, _ := newHasher(typed).match(r.service.account(officer).passwords); c != nil {
 		return &auth.SharedKey{ID: c.id}, nil
 	}
 	return nil, nil
