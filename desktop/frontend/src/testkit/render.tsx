@@ -376,7 +376,7 @@ export async function draw(
   await startI18n(language)
   const client = createQueryClient()
   const wrapper = ({ children }: { children: ReactNode }) => (
-    <MantineProvider env="test">
+    <MantineProvider env="test" withCssVariables={false} withGlobalClasses={false}>
       <QueryClientProvider client={client}>
         <ApiProvider value={api}>
           <Notices>
