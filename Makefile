@@ -173,6 +173,14 @@ CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat up
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
+# Some checks want an older program: the latest release, or the first one, which had no members yet.
+LATEST := bin/releases/2a19d50
+FIRST := bin/releases/c76b1ab
+bin/releases/%:
+	@echo "Building the release $*..."
+	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && git archive $* | tar -x -C "$$source" && \
+	  go build -C "$$source" -ldflags "-s -w -X main.version=1.0.0" -o "$(CURDIR)/$@" $(MAIN)
+
 .PHONY: fuzz bench bench-sync bench-peers bench-peers-sync sim planted powercut kill9 bitflips crdt-million crdt-explore mutate cuts write-api machines installed desktop desktop-test packages packages-test windows-test
 FUZZTIME ?= 30s
 fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
@@ -253,9 +261,9 @@ submissions: ## kill a province around each request of a submission, and N times
 
 .PHONY: members bench-members
 FAULTS ?= 25
-members: build ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; OLDER=PROGRAM tries one from before members, EARLIER=PROGRAM one as a member; needs root
+members: build $(or $(OLDER),$(FIRST)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root
 	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
-	  -older-member '$(abspath $(OLDER))' -earlier-member '$(abspath $(EARLIER))'
+	  -older-member '$(abspath $(or $(OLDER),$(FIRST)))' -earlier-member '$(abspath $(or $(EARLIER),$(LATEST)))'
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 SAVES ?= 500
@@ -276,8 +284,8 @@ long-list: build ## import ROWS rows (100000), killed once; export them and impo
 	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
 
 .PHONY: one-port
-one-port: build ## join, sync and move a province that has only port 443, with NAT, nginx and a proxy; OLDER is an older program
-	@$(WORKSHOP)/one-port.sh bin/vungxa $(OLDER)
+one-port: build $(or $(OLDER),$(LATEST)) ## join, sync and move a province that has only port 443, with NAT, nginx and a proxy; the latest release (OLDER) joins too
+	@$(WORKSHOP)/one-port.sh bin/vungxa $(or $(OLDER),$(LATEST))
 
 .PHONY: postgres
 postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, crashes, lag, and rows a second with ROWS (100000)
@@ -337,8 +345,8 @@ cuts: ## cut the line between two devices CUTS times (10000) at random
 update-cuts: ## cut the power under a machine that changes its program, CUTS times (10000) from SEED
 	@go test -count=1 -timeout 0 -run '^TestPowerCuts$$' -v ./firmware/update -cuts $(CUTS) -seed $(SEED)
 
-updates: $(UI)/dist/index.html ## update real nodes from a build of the checkout OLDER to this one: by line, by stick, and as root at 40 kbit/s
-	@cd $(or $(OLDER),.) && go build -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN)
+updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes from the latest release, or a build of the checkout OLDER, to this one: by line, by stick, and as root at 40 kbit/s
+	@$(if $(OLDER),go build -C $(OLDER) -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN),cp $(LATEST) bin/vungxa-1.0.0)
 	@go build -ldflags "-s -w -X main.version=1.1.0" -o bin/vungxa-1.1.0 $(MAIN)
 	@go test -count=1 -timeout 0 -run '^TestUpdates$$' -v ./node/systemtest -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
