@@ -153,6 +153,11 @@ type Finding struct {
 	Dossiers []PensionDossier `json:"dossiers,omitempty" doc:"Her requests for the pension, or those of a namesake."`
 }
 
+// isPaidAfterGoing reports whether the finding says that a resident seems gone, and may still be paid.
+func (f *Finding) isPaidAfterGoing(resident string) bool {
+	return (f.Kind == Gone || f.Kind == MaybeGone) && f.Resident == resident
+}
+
 // Reason is a sentence in both languages.
 type Reason struct {
 	VI string `json:"vi"`
@@ -219,7 +224,8 @@ func (s *Service) currentSurvey() (*survey, error) {
 			return nil, err
 		}
 		found := &survey{version: current, summary: c.summary, entitled: c.entitled(), unmatched: c.unmatched()}
-		found.rows = slices.Concat(c.rowFindings(), c.givenReviews(), c.saidDead())
+		payments := c.rowFindings()
+		found.rows = slices.Concat(payments, c.givenReviews(), c.saidDead(payments))
 		for _, rows := range [][]rowFinding{found.rows, found.unmatched} {
 			order.Stable(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
 		}

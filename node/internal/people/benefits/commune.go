@@ -83,6 +83,9 @@ func cloneTexts(texts []string) (clones []string) {
 
 func (p *person) isGone() bool { return p.Status != households.Present }
 
+// seemsGone includes a death that nobody has confirmed, whichever list notes it.
+func (p *person) seemsGone() bool { return p.isGone() || p.isSaidDead() }
+
 // isSaidDead reports whether a list has noted her death, and no officer has confirmed it.
 func (p *person) isSaidDead() bool {
 	var note string

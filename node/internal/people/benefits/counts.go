@@ -87,7 +87,10 @@ func (s *Service) Counts(ctx context.Context) (all PensionCounts, err error) {
 	var hamlets []HamletPensions
 	pack, last := s.cfg.Pack(), ""
 	for _, f := range found.Findings {
-		if slices.Contains(needsOfficer, f.Kind) {
+		// An unconfirmed death and the payment that goes on after it are one matter.
+		isHerPayment := func(other Finding) bool { return other.isPaidAfterGoing(f.Resident) }
+		repeats := f.Kind == SaidDead && slices.ContainsFunc(found.Findings, isHerPayment)
+		if slices.Contains(needsOfficer, f.Kind) && !repeats {
 			all.Waiting++
 		}
 		// One person's questions follow each other.

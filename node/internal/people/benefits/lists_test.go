@@ -166,3 +166,31 @@ func TestPaymentThatItsOwnListNotesAsDeadCanBeStopped(t *testing.T) {
 	testkit.Check(t, m.payment(row, PaymentDecision{Action: "stop", From: f.StopFrom}))
 	m.expect("stopped Ka Hiền")
 }
+
+func TestAnUnconfirmedDeathInAPovertyListQuestionsThePaymentAndCountsOnce(t *testing.T) {
+	for kind, number := range map[Kind]string{Gone: "068044007777", MaybeGone: ""} {
+		m := newOffice(t)
+		m.world.Advance(30 * day)
+		home := m.add(households.Household{Head: "K'Brêu"})
+		id := m.add(resident{
+			Name: "K'Brêu", Born: "1944", Number: "068044007777", Household: home, Relation: households.RelationHead,
+		})
+		row := m.add(payment{Name: "K'Brêu", Born: "1944", Number: number, Kind: households.SocialPension})
+		m.importList([]byte("Chủ hộ;Năm sinh;Phân loại;Ghi chú\nKBrêu;1944;Cận nghèo;ông chết 10/2026\n"))
+
+		m.expect(string(kind)+" K'Brêu", "said_dead K'Brêu")
+		m.expectWords(kind, "Danh sách hộ nghèo ghi là đã mất")
+		m.expectWords(SaidDead, "có thể vẫn đang được chi trả")
+		testkit.Equal(t, "waiting", testkit.Must(m.Counts(t.Context())).Waiting, 1)
+		if kind != Gone {
+			continue
+		}
+		f := m.expectWords(Gone, "hãy hỏi trưởng thôn trước khi dừng")
+		testkit.Equal(t, "the first month without his payment", f.StopFrom, "2026-11")
+		testkit.Check(t, m.payment(row, PaymentDecision{Action: "stop", From: f.StopFrom}))
+		m.expect("stopped K'Brêu", "said_dead K'Brêu")
+		testkit.Equal(t, "waiting after the stop", testkit.Must(m.Counts(t.Context())).Waiting, 1)
+		m.Edit(households.Residents, id, map[string]any{"GhiChu": "Còn sống"})
+		m.expectWords(Unfounded, "có thể vẫn ở xã")
+	}
+}

@@ -75,9 +75,9 @@ func (r *row) benefitKey() string {
 	return ""
 }
 
-// goneOwner returns the row's person if it is certain that she has died or left.
+// goneOwner returns the row's person if it is certainly hers, and she seems to have died or left.
 func (r *row) goneOwner() *person {
-	if len(r.owners) == 0 || slices.ContainsFunc(r.owners, func(p *person) bool { return !p.isGone() }) {
+	if len(r.owners) == 0 || slices.ContainsFunc(r.owners, func(p *person) bool { return !p.seemsGone() }) {
 		return nil
 	}
 	return r.owners[0]
@@ -104,12 +104,16 @@ func (c *commune) checkRunning(r *row, alike []*row) []rowFinding {
 	next := c.summary.NextMonth
 	if p := r.goneOwner(); p != nil {
 		f := r.finding(Gone, goneReason(p, next), r.ownerReason(p))
-		f.ground = string(p.Status) + "," + p.Since
-		f.StopFrom = min(cmp.Or(addMonths(monthOf(p.Since), 1), next), next)
-		if p.Status == households.Unlisted || p.Since == "" { // Only her note may say since when she has been gone.
+		since := p.Since
+		if p.Status == households.Present { // The day of that status isn't the day of her death.
+			since = ""
+		}
+		f.ground = string(p.Status) + "," + since
+		f.StopFrom = min(cmp.Or(addMonths(monthOf(since), 1), next), next)
+		if p.Status == households.Unlisted || since == "" { // Only her note may say since when she has been gone.
 			f.StopFrom = min(cmp.Or(monthAfterDeathIn(p.Note), next), next)
 		}
-		if p.Since != "" {
+		if since != "" {
 			f.earliest = f.StopFrom
 		}
 		return []rowFinding{f.unlessKept(r.decision)}
@@ -158,10 +162,10 @@ func (f rowFinding) unlessKept(d decision) rowFinding {
 // questions asks about each person who is gone, and whom the row may be about.
 func (c *commune) questions(r *row) (all []rowFinding) {
 	possible := slices.Concat(r.candidates, r.owners)
-	living := len(slices.DeleteFunc(slices.Clone(possible), (*person).isGone))
+	living := len(slices.DeleteFunc(slices.Clone(possible), (*person).seemsGone))
 	for _, p := range possible {
 		// One identity number that has left a household and is present in another has only moved within the commune.
-		if p.isGone() && (len(r.owners) == 0 || p.Status == households.Died) && !c.isLeftToANamesake(r, p) {
+		if p.seemsGone() && (len(r.owners) == 0 || p.Status == households.Died) && !c.isLeftToANamesake(r, p) {
 			f := r.finding(MaybeGone, maybeGoneReason(p), candidateReason(r.Payment, living))
 			f.about(p)
 			all = append(all, f)
@@ -180,8 +184,8 @@ func (c *commune) isLeftToANamesake(r *row, gone *person) bool {
 	if r.Kind == households.OtherPayment || slices.Contains(gone.numbers, schema.Number(r.Number)) {
 		return false
 	}
-	return hasOwn(gone, monthOf(gone.Since)) &&
-		slices.ContainsFunc(r.candidates, func(p *person) bool { return !p.isGone() && !hasOwn(p, c.summary.NextMonth) })
+	lacksOne := func(p *person) bool { return !p.seemsGone() && !hasOwn(p, c.summary.NextMonth) }
+	return hasOwn(gone, monthOf(gone.Since)) && slices.ContainsFunc(r.candidates, lacksOne)
 }
 
 // stopOf returns the first month without payment, and the row's last day before it was stopped. ok is false unless the
@@ -196,7 +200,8 @@ func stopOf(p households.Payment, d decision) (from, before string, ok bool) {
 // another one of a person's two rows. running are the rows like it that go on.
 func (c *commune) checkStopped(r *row, from string, running []*row) []rowFinding {
 	if r.goneOwner() == nil && !r.notesDeath() {
-		living := slices.ContainsFunc(slices.Concat(r.owners, r.candidates), func(p *person) bool { return !p.isGone() })
+		possible := slices.Concat(r.owners, r.candidates)
+		living := slices.ContainsFunc(possible, func(p *person) bool { return !p.seemsGone() })
 		if r.decision.kind == stoppedGone && living || r.decision.kind == stoppedTwice && len(running) == 0 {
 			return []rowFinding{r.finding(Unfounded, unfoundedReason(r.decision, from), r.decision.reason())}
 		}

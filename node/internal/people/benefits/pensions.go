@@ -3,6 +3,7 @@ package benefits
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strconv"
 
 	"github.com/vungxa/vungxa/internal/order"
@@ -34,7 +35,7 @@ func (c *commune) entitled() (all []entitled) {
 		review := c.reviews[p.Household]
 		e := entitled{person: p, today: c.summary.Today, class: review.Class, round: review.Year}
 		var ok bool
-		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() || p.isSaidDead() {
+		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.seemsGone() {
 			continue
 		}
 		var excluding []households.Payment
@@ -51,12 +52,15 @@ func (c *commune) entitled() (all []entitled) {
 }
 
 // saidDead asks about each death that nobody has confirmed. The note may be wrong or misread, so she stays in sight,
-// but she is owed nothing until that is settled.
-func (c *commune) saidDead() (all []rowFinding) {
+// but she is owed nothing until that is settled. payments are the findings about the payment list.
+func (c *commune) saidDead(payments []rowFinding) (all []rowFinding) {
 	for _, p := range c.people {
 		if p.isSaidDead() {
 			f := rowFinding{Finding: Finding{Kind: SaidDead, Reason: saidDeadReason, Detail: saidDeadAdvice}}
 			f.about(p)
+			if slices.ContainsFunc(payments, func(row rowFinding) bool { return row.isPaidAfterGoing(f.Resident) }) {
+				f.Reason = f.Reason.join("; ", stillPaidReason)
+			}
 			all = append(all, f)
 		}
 	}

@@ -173,6 +173,8 @@ func departure(p *person) Reason {
 		r = Reason{"Mất", "Died"}
 	case households.Left:
 		r = Reason{"Chuyển đi", "Left"}
+	case households.Present:
+		return Reason{"Danh sách hộ nghèo ghi là đã mất", "Has died, by the poverty list"}
 	default:
 		if p.isSaidDead() {
 			return Reason{"Danh sách hộ ghi là đã mất", "Has died, by the list of households"}
@@ -189,7 +191,8 @@ var (
 	saidDeadReason = Reason{
 		"Danh sách ghi là đã mất, chưa ai xác nhận", "A list notes a death that nobody has confirmed",
 	}
-	saidDeadAdvice = Reason{
+	stillPaidReason = Reason{"có thể vẫn đang được chi trả", "the person may still be paid"}
+	saidDeadAdvice  = Reason{
 		"hãy hỏi trưởng thôn, rồi sửa tình trạng; nếu còn sống thì sửa cả ghi chú",
 		"ask the hamlet's head and correct the status; if the person is alive, correct the note too",
 	}
@@ -212,7 +215,7 @@ func (r *row) ownerReason(p *person) Reason {
 		how = Reason{"cán bộ đã xác nhận đúng người", "an officer has confirmed the person"}
 	}
 	reason := paid(r.Payment).and(how)
-	if p.Status == households.Unlisted {
+	if p.Status == households.Unlisted || p.Status == households.Present {
 		reason = reason.and(Reason{"hãy hỏi trưởng thôn trước khi dừng", "ask the hamlet's head before you stop it"})
 	}
 	if r.decision.kind == stoppedGone {

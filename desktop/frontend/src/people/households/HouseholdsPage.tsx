@@ -14,7 +14,7 @@ import { useProtection } from '../../machine/protection/notices'
 import { Note } from '../../base/ui/Note'
 import { Page } from '../../base/ui/Page'
 import { Reading } from '../../base/ui/Reading'
-import { countPeople, inLists, useFindings, waiting, type List } from './findings'
+import { countPeople, inLists, useFindings, waitingIn, type List } from './findings'
 import { FindingsCard } from './FindingsCard'
 import { AskTheHeads, HamletChoice } from './Hamlets'
 import css from './households.module.css'
@@ -111,7 +111,7 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
   // The hamlets count what the menu counts. It leaves out duplicates, which cost too much to look for on every page.
   const withPairs = Object.keys(useDuplicates('residents').data?.by_hamlet ?? {})
   const todo = [
-    ...inLists(found.findings, ...waiting).map(({ hamlet: code }) => ({ hamlet: code, counts: true })),
+    ...waitingIn(found.findings).map(({ hamlet: code }) => ({ hamlet: code, counts: true })),
     ...withPairs.map((code) => ({ hamlet: code, counts: false })),
   ]
   // Once a hamlet's last row is done, the whole commune is shown again.

@@ -95,6 +95,11 @@ it('stops a payment from a chosen month, and only asks about a likely match', as
   ])
 })
 
+it('counts an unconfirmed death and its payment once', async () => {
+  await open({ findings: [...found.findings, finding('said_dead', 'Nhì'), finding('said_dead', 'Mót')] })
+  expect(await screen.findByRole('button', { name: 'Nà Mẫu 3' })).toBeDefined()
+})
+
 it('narrows the lists and the sheets to one hamlet', async () => {
   await open({})
   expect(await screen.findByRole('button', { name: /In cho 2 / })).toBeDefined()

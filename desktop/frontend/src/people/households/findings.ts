@@ -56,11 +56,17 @@ export const lists = {
 export type List = keyof typeof lists
 
 /** The lists that wait for an officer, which the menu and the hamlets count. */
-export const waiting: List[] = ['wrong', 'due', 'gone', 'twice', 'saidDead']
+const waiting: List[] = ['wrong', 'due', 'gone', 'twice', 'saidDead']
 
 export function inLists(findings: Finding[], ...names: List[]): Finding[] {
   const kinds = names.flatMap((name): Finding['kind'][] => lists[name])
   return kinds.flatMap((kind) => findings.filter((finding) => finding.kind === kind))
+}
+
+/** An unconfirmed death and the payment that goes on after it are one matter, as they are for the menu. */
+export function waitingIn(findings: Finding[]): Finding[] {
+  const paid = new Set(inLists(findings, 'gone').map(({ resident }) => resident))
+  return inLists(findings, ...waiting).filter(({ kind, resident }) => kind !== 'said_dead' || !paid.has(resident))
 }
 
 /** One person may have several findings, such as one for each of her two rows. */
