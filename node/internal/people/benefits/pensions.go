@@ -126,7 +126,7 @@ func (e entitled) findings(requests []request, summary *Findings) (all []Finding
 		return all
 	default:
 		f.Detail = e.dueReason(hers, summary.HasPayments)
-		f.Dossiers = dossiersOf(append(hers.finished, hers.namesakes...))
+		f.Dossiers = dossiersOf(slices.Concat(hers.finished, hers.namesakes, hers.deaths))
 	}
 	return []Finding{f}
 }

@@ -264,3 +264,23 @@ func TestADossierFromTheCounterCountsByNumberAndIsMentionedByName(t *testing.T) 
 	m.expect("in_hand Pảo", "due Khé")
 	testkit.Equal(t, "dossiers", len(m.expectWords(Due, "có hồ sơ của người cùng tên").Dossiers), 1)
 }
+
+func TestADeathRegistrationIsMentionedBesideAProposal(t *testing.T) {
+	m := newOffice(t)
+	m.add(resident{Name: "Giàng Thị Mỷ", Born: "1940", Number: "002140003333"})
+	register := func(applicant, deceased string, year int64, status string) {
+		m.Create(dossierCollection, map[string]any{
+			"MaTTHC": deathCode, "ChuHoSo": applicant, "TenNguoiMat": deceased, "NamSinhNguoiMat": year,
+			"TrangThaiHoSo": status,
+		})
+	}
+	register("Giàng Thị Mỷ", "Vàng Mí Sính", 1940, "2")
+	register("Con", "Giàng Thị Mỷ", 1931, "2")
+	register("Con", "Giàng Thị Mỷ", 1940, "7")
+	testkit.Equal(t, "dossiers of others, or withdrawn", len(m.expectWords(Due, "").Dossiers), 0)
+
+	register("Con", "Giàng Thị Mỷ", 1940, "2")
+	testkit.Equal(t, "dossiers", len(m.expectWords(Due, "có hồ sơ khai tử").Dossiers), 1)
+	m.Service = New(m.cfg)
+	testkit.Equal(t, "dossiers after a restart", len(m.expectWords(Due, "có hồ sơ khai tử").Dossiers), 1)
+}

@@ -107,6 +107,12 @@ func (e entitled) dueReason(hers personsRequests, hasPayments bool) (r Reason) {
 	if len(hers.namesakes) > 0 {
 		r = r.and(Reason{"có hồ sơ của người cùng tên, hãy xem trước", "a namesake has a dossier; look at it first"})
 	}
+	if len(hers.deaths) > 0 {
+		r = r.and(Reason{
+			"có hồ sơ khai tử có thể là của người này, hãy xem trước",
+			"a death registration may be about this person; look at it first",
+		})
+	}
 	return r
 }
 

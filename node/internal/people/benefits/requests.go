@@ -17,12 +17,15 @@ import (
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/search"
 )
 
 const (
 	dossierCollection = "dossiers"
 	// procedureCode is the national code of the request for the social pension.
 	procedureCode = "1.014027"
+	// deathCode is that of the registration of a death.
+	deathCode = "1.000656"
 	// newlyRegistered is the status of a dossier that hasn't been received. Its term begins with the move that does.
 	newlyRegistered = "1"
 	// graceMonths is how long a payment list may take to include a pension that was granted.
@@ -53,6 +56,11 @@ var dossiers = fields.Declare[struct {
 	BeneficiaryYear   fields.Number `field:"NamSinhDuongSu"`
 	Class             fields.Text   `field:"LoaiHo"`
 	Benefits          fields.Text   `field:"CheDoDangHuong"`
+
+	Deceased       fields.Text   `field:"TenNguoiMat"`
+	DeceasedNumber fields.Text   `field:"SoDinhDanhNguoiMat"`
+	DeceasedBorn   fields.Text   `field:"NgaySinhNguoiMat"`
+	DeceasedYear   fields.Number `field:"NamSinhNguoiMat"`
 }](dossierCollection, "")
 
 // PensionDossier names a dossier that asks for the social pension.
@@ -62,22 +70,29 @@ type PensionDossier struct {
 }
 
 // request is a dossier for the social pension that wasn't refused, withdrawn or stopped. It may have been prepared here
-// or received at the counter.
+// or received at the counter. The registrations of deaths are kept with them, because they speak against a request.
 type request struct {
 	PensionDossier
 	preparedFor        string // the id of a resident
 	name, number, year string // of the beneficiary, as they are compared
 	received, finished string // days; may be empty
 	open               bool
+	death              bool // it asks for no pension, but registers the death of the person named
 }
 
 func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request, ok bool) {
 	c, _ := pack.Collection(dossierCollection)
-	if _, dropped := c.KPI.Dropped[dossiers.Status.Get(v)]; dropped || dossiers.Procedure.Get(v) != procedureCode {
+	procedure := dossiers.Procedure.Get(v)
+	_, dropped := c.KPI.Dropped[dossiers.Status.Get(v)]
+	if dropped || procedure != procedureCode && procedure != deathCode {
 		return r, false
 	}
 	name, number, born, year := dossiers.Name, dossiers.Number, dossiers.Born, dossiers.Year
-	if dossiers.Beneficiary.Has(v) {
+	switch {
+	case procedure == deathCode:
+		name, number = dossiers.Deceased, dossiers.DeceasedNumber
+		born, year = dossiers.DeceasedBorn, dossiers.DeceasedYear
+	case dossiers.Beneficiary.Has(v):
 		name, number = dossiers.Beneficiary, dossiers.BeneficiaryNumber
 		born, year = dossiers.BeneficiaryBorn, dossiers.BeneficiaryYear
 	}
@@ -94,6 +109,7 @@ func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request
 		name:           names.Key(name.Get(v)), number: schema.Number(number.Get(v)),
 		year:     households.Born(born.Get(v)).Year(),
 		received: day(received), finished: day(cmp.Or(resolved, received)), open: !c.Closed(v),
+		death: procedure == deathCode,
 	}
 	if r.year == "" && year.Has(v) {
 		r.year = strconv.FormatInt(year.Get(v), 10)
@@ -133,7 +149,7 @@ func (rc *requestCache) current(ctx context.Context, e *engine.Engine, pack *sch
 
 func searchRequests(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []request, err error) {
 	query := engine.Query{Collection: dossierCollection, Limit: engine.MaxPage, Filters: []engine.Filter{
-		{Field: dossiers.Procedure.Name(), Op: engine.Equal, Value: procedureCode},
+		{Field: dossiers.Procedure.Name(), Op: search.AnyOf, Value: []string{procedureCode, deathCode}},
 	}}
 	for {
 		page, err := e.Search(ctx, query)
@@ -173,6 +189,7 @@ func updateRequests(
 type personsRequests struct {
 	open, finished []request
 	namesakes      []request // which may be hers, but only an officer can tell
+	deaths         []request // which may be hers too
 }
 
 func requestsOf(p *person, all []request) (hers personsRequests) {
@@ -186,6 +203,10 @@ func requestsOf(p *person, all []request) (hers personsRequests) {
 		likely := slices.Contains(p.numbers, r.number) ||
 			sameName && (r.year == "" || r.year == p.Born.Year()) && !households.NumbersDiffer(r.number, p.Number)
 		switch {
+		case r.death:
+			if likely {
+				hers.deaths = append(hers.deaths, r)
+			}
 		case sure && r.open:
 			hers.open = append(hers.open, r)
 		case sure:
