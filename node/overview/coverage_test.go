@@ -72,6 +72,9 @@ func TestFiguresAreNamedByTheirHeadings(t *testing.T) {
 	pack := newOffice(t).pack
 	for id, want := range map[string]string{
 		"dossiers.overdue": "Hồ sơ đang quá hạn / Overdue dossiers",
+		// These count withdrawn dossiers too, which aren't resolved, and no open ones.
+		"dossiers.in_time": "Hồ sơ kết thúc trong hạn / Dossiers ended in time",
+		"dossiers.on_time": "Hồ sơ đúng hạn, trong số đã kết thúc / Dossiers on time, of those ended",
 		"all.received":     "Công việc đã tiếp nhận / Work received",
 		"dossiers.days":    "Hồ sơ: thời gian trung bình / Dossiers: average time",
 	} {

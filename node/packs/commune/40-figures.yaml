@@ -20,8 +20,8 @@ figures:
   # portal counts it. Otherwise stopping a late dossier would improve the figures.
   - id: in_time
     of: [dossiers, petitions, tasks, letters, documents, all]
-    label: {vi: xong trong hạn, en: resolved in time}
-    heading: {vi: "{register} xong trong hạn", en: "{register} resolved in time"}
+    label: {vi: xong trong hạn, en: ended in time}
+    heading: {vi: "{register} kết thúc trong hạn", en: "{register} ended in time"}
     at: resolved
     where: resolved <= first_due
     public: {vi: "Số việc kết thúc trong tháng và trong hạn ban đầu, kể cả việc rút, dừng, không tiếp nhận.",
@@ -29,8 +29,8 @@ figures:
   - id: late
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
-    label: {vi: xong trễ hạn, en: resolved late}
-    heading: {vi: "{register} xong trễ hạn", en: "{register} resolved late"}
+    label: {vi: xong trễ hạn, en: ended late}
+    heading: {vi: "{register} kết thúc trễ hạn", en: "{register} ended late"}
     at: resolved
     where: resolved > first_due
     public: {vi: "Số việc kết thúc trong tháng nhưng sau hạn ban đầu, kể cả việc đã được gia hạn.",
@@ -58,10 +58,10 @@ figures:
   - id: on_time
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: tỷ lệ đúng hạn, en: on time}
-    heading: {vi: "{register} đúng hạn", en: "{register} on time"}
+    heading: {vi: "{register} đúng hạn, trong số đã kết thúc", en: "{register} on time, of those ended"}
     note:
-      vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính. Hồ sơ rút, dừng hoặc không tiếp nhận được xét theo lúc kết thúc.
-      en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it. A withdrawn, stopped or refused dossier is judged by when it ended.
+      vi: Trong số việc có hạn và đã kết thúc trong kỳ; việc chưa xong không tính, dù đã quá hạn. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính. Hồ sơ rút, dừng hoặc không tiếp nhận được xét theo lúc kết thúc.
+      en: Of what had a deadline and ended in the period. Open work isn't counted, even if it is overdue. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it. A withdrawn, stopped or refused dossier is judged by when it ended.
     public: {vi: "Phần trăm việc xong trong hạn ban đầu, trong số việc có hạn và kết thúc trong tháng.",
       en: "The percentage that met the first deadline, of those that had one and ended in the month."}
     value: share(in_time, in_time + late)
