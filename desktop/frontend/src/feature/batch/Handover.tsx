@@ -116,10 +116,15 @@ function OfficerSelect({ label, none, officers, value, onChange }: SelectProps) 
 
 /** For officers and leaders who don't manage the office, and so can't open its list of officers. */
 export function AwayButton({ schema }: { schema: Schema }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const me = useSession().session.officer.id
   const [away, setAway] = useState<string | null>(null)
-  const officers = useAssignees(away !== null).data?.officers ?? []
+  const present = useAssignees(away !== null).data?.officers ?? []
+  // Work that nobody took over stays with an officer who has left.
+  const former = (schema.code_lists['CanBo']?.items ?? [])
+    .filter(({ code, ended }) => ended === true && !present.some(({ id }) => id === code))
+    .map(({ code, label: name }) => ({ id: code, name: `${label(name)} (${t('batch.hasLeft')})` }))
+  const why = former.some(({ id }) => id === away) ? 'left' : 'away'
   const close = () => setAway(null)
   if (!useMayHandOver()) return null
   return (
@@ -129,8 +134,8 @@ export function AwayButton({ schema }: { schema: Schema }) {
       </Button>
       {away !== null && (
         <Dialog title={t('batch.handOver')} size="lg" onClose={close} closeOnClickOutside={false}>
-          <OfficerSelect label={t('batch.from')} officers={officers} value={away} onChange={setAway} />
-          <Handover key={away} schema={schema} officer={away} why="away" onClose={close} />
+          <OfficerSelect label={t('batch.from')} officers={[...present, ...former]} value={away} onChange={setAway} />
+          <Handover key={away} schema={schema} officer={away} why={why} onClose={close} />
         </Dialog>
       )}
     </>

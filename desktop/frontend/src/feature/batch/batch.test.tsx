@@ -5,10 +5,11 @@ import type { BatchRow } from '../../base/api/batches'
 import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { Search } from '../../base/api/types'
+import { SessionProvider } from '../../base/ui/session'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ListPage } from '../list/ListPage'
-import { Handover } from './Handover'
+import { AwayButton, Handover } from './Handover'
 
 const work = { ...boats, assignable: true, submit: { vi: 'Trình ký', en: 'Submit' } }
 const ids = ['b1', 'b2', 'b3', 'b4', 'b5']
@@ -126,6 +127,26 @@ describe('a handover', () => {
     await screen.findByText('Đã giao 201 việc cho Sơn.')
     const sent = vi.mocked(api.runBatch).mock.calls.map(([request]) => `${request.handover} ${request.rows.length}`)
     expect(sent).toEqual(['away 200', 'away 1'])
+  })
+
+  it('offers the work of an officer who has left', async () => {
+    const api = office({ openWork: vi.fn(openWork) })
+    const items = [{ code: 'lan', label: { vi: 'Lan', en: 'Lan' }, ended: true }]
+    const CanBo = { label: boats.label, source: null, confidence: null, open: true, items }
+    const session = { secret: 's', officer: { id: 'hoa', name: 'Hoa' }, passwordSet: true, byCode: false }
+    const control = { session, signOut: vi.fn(), lock: vi.fn(), askPassword: vi.fn() }
+    await draw(
+      <SessionProvider value={control}>
+        <AwayButton schema={{ ...schema, code_lists: { CanBo } }} />
+      </SessionProvider>,
+      { api },
+    )
+    await press('Bàn giao việc')
+    await userEvent.selectOptions(await screen.findByLabelText(/Người đi vắng/), 'Lan (đã thôi làm)')
+    await userEvent.selectOptions(await screen.findByLabelText('Bàn giao cho'), 'Sơn')
+    await screen.findByText('Sẽ giao 201 việc cho Sơn.')
+    expect(api.openWork).toHaveBeenLastCalledWith('lan')
+    expect(vi.mocked(api.previewBatch).mock.lastCall?.[0].handover).toBe('left')
   })
 
   it('moves nothing while the officer could not be disabled', async () => {
