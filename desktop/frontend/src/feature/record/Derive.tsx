@@ -10,7 +10,7 @@ import { useKeptDraft } from '../../base/drafts/useKeptDraft'
 import { useNotice } from '../../base/ui/notices'
 import { navigate, paths } from '../../base/ui/router'
 import { FieldInput } from '../fields/FieldInput'
-import { parseDateTime } from '../../base/format/time'
+import { readMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { invitation, outgoing } from '../../office/outgoing/proposals'
@@ -22,6 +22,7 @@ import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { bullet } from './conclusions'
+import { SecondLook, useSecondLook } from './useSecondLook'
 
 type Props = {
   schema: Schema
@@ -87,6 +88,7 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
   const accept = useAcceptRecord()
   const notice = useNotice()
   const now = useNow()
+  const look = useSecondLook()
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const [typed, setTyped, kept] = useKeptDraft<Draft>(
     {},
@@ -117,14 +119,19 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
       notice(`${label(link.label)}.`, t('record.saved'))
     },
   })
+  const dueField = collection.due ?? ''
+  const due = now === null ? null : readMoment(draft[dueField] ?? '', 'deadline', now)
+  const isPast = due !== null && now !== null && Date.parse(due) < now
   const submit = () => {
     const whole = (some: Draft) => (now === null ? some : completeDraft(collection, some, now))
     const { values, complaints } = readChanges(schema, collection, whole(proposed), whole(draft), [collection.title])
     setWrong(complaintTexts(complaints, t))
-    if (Object.keys(complaints).length === 0) save.mutate(values)
+    if (Object.keys(complaints).length > 0) return
+    // A deadline that comes from a late origin is no slip of typing.
+    const doubts = isPast && dueField in values ? [{ key: due, says: t('links.past') }] : []
+    void look.passes(() => doubts).then((passes) => passes && save.mutate(values))
   }
   const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
-  const due = parseDateTime(draft[collection.due ?? ''] ?? '')
   return (
     <Form
       onSubmit={submit}
@@ -147,7 +154,8 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
           error={errors[field.name]}
         />
       ))}
-      {due !== null && now !== null && Date.parse(due) < now && <Note tone="wait" title={t('links.past')} />}
+      {isPast && look.doubts.length === 0 && <Note tone="wait" title={t('links.past')} />}
+      {isPast && <SecondLook doubts={look.doubts} again={t('links.again')} />}
     </Form>
   )
 }

@@ -1,9 +1,11 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
 import type { Move } from '../../base/api/types'
-import { boat, boats, schema } from '../../testkit/pack'
+import { boat, boats, field, schema } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
+import { DeriveButton } from './Derive'
 import { NextSteps } from './NextSteps'
 
 it('says of a step only what an officer has changed, so that the node works out the rest', async () => {
@@ -38,4 +40,44 @@ it("doesn't say that a document is issued when it has only asked for its number"
   await userEvent.click(screen.getByRole('button', { name: label.vi }))
   await screen.findByText('Đã xin cấp số.')
   expect(screen.queryByText(`${label.vi}.`)).toBeNull()
+})
+
+const words = (text: string) => ({ vi: text, en: text })
+
+/** Types a date into a button's dialog, and expects one warning before the save. */
+async function expectOneWarning(button: string, name: string, typed: string, warning: RegExp, save: unknown) {
+  await userEvent.click(await screen.findByRole('button', { name: button }))
+  await userEvent.type(await screen.findByLabelText(new RegExp(name)), typed)
+  await userEvent.keyboard('{Control>}{Enter}{/Control}')
+  await screen.findByText(/hãy bấm lần nữa/)
+  expect(screen.getByText(warning)).toBeDefined()
+  expect(save).not.toHaveBeenCalled()
+  await userEvent.keyboard('{Control>}{Enter}{/Control}')
+  await vi.waitFor(() => expect(save).toHaveBeenCalledOnce(), 5000)
+}
+
+it.each([
+  ['outgoing', field('NgayChuyen', 'date'), '20/11/2026', /sớm hơn ngày văn bản 23\/11\/2026/],
+  ['dossiers', field('NgayHenTra', 'datetime'), '1/1/2027', /01\/01\/2027 là ngày nghỉ \(Tết\)/],
+])('warns once of a doubtful date in a step of %s', async (collection, asked, typed, warning) => {
+  const move: Move = { id: 'go', label: words('Ghi'), asks: [asked.name], offers: [], values: {}, slip: '' }
+  const record = boat({ NgayBanHanh: '2026-11-23' }, { collection, moves: [move] })
+  const taken = vi.fn(() => Promise.resolve(record))
+  const calendar: Api['calendar'] = (year) => {
+    const day = { day: '2027-01-01', name: words('Tết'), work: false, basis: '', confidence: null }
+    return Promise.resolve({ year, known: true, weeks: [], days: [{ ...day, from: 'country' }] })
+  }
+  await draw(<NextSteps schema={schema} collection={{ ...boats, fields: [asked] }} record={record} />, {
+    api: fakeApi({ move: taken, calendar, record: () => Promise.resolve(record) }),
+  })
+  await expectOneWarning('Ghi', asked.name, typed, warning, taken)
+})
+
+it('warns once of a new task whose typed deadline has passed', async () => {
+  const link = { to: 'boats', label: words('Giao việc'), asks: ['GioRoi'], counts: false }
+  const target = { collection: { ...boats, title: 'GhiChu', due: 'GioRoi' }, name: 'Tu', link }
+  const create = vi.fn(() => Promise.resolve(boat()))
+  const links = vi.fn().mockResolvedValue({ groups: [{ collection: 'boats', field: 'Tu', proposed: {} }] })
+  await draw(<DeriveButton schema={schema} target={target} origin="b1" />, { api: fakeApi({ create, links }) })
+  await expectOneWarning('Giao việc', 'GioRoi', '6/1/2026', /Hạn này đã qua/, create)
 })

@@ -26,6 +26,8 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { MissingPapers } from './MissingPapers'
 import css from './record.module.css'
+import { doubtsAboutStep } from './stepDoubts'
+import { SecondLook, useSecondLook } from './useSecondLook'
 import { dotted } from '../../base/format/text'
 
 /** What a step is taken with: a record, or a row that stands for one. */
@@ -165,7 +167,9 @@ type DialogProps = Props & {
 
 function StepDialog({ schema, collection, record, move, task, error, saving, go, close }: DialogProps) {
   const { t, label } = useWords()
+  const api = useApi()
   const now = useNow()
+  const look = useSecondLook()
   const fields = [...move.asks, ...worthAsking(schema, collection, move.offers)]
     .map((name) => findField(collection, name))
     .filter((field) => field !== undefined)
@@ -201,8 +205,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       read.flatMap(([{ name }, { complaint }]) => (complaint === undefined ? [] : [[name, complaint]])),
     )
     setWrong(complaintTexts(complaints, t))
-    if (Object.keys(complaints).length === 0 && !saving)
-      go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])), kept.saved)
+    if (Object.keys(complaints).length > 0 || saving) return
+    const values = Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null]))
+    void look
+      .passes(() => doubtsAboutStep(api, { t, label }, record, values))
+      .then((passes) => passes && go(values, kept.saved))
   }
   const errors: Record<string, string> = { ...said.fields, ...wrong }
   const codeField = findField(collection, collection.code ?? '')
@@ -236,6 +243,7 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}
+      <SecondLook doubts={look.doubts} again={t('links.again')} />
     </FormDialog>
   )
 }
