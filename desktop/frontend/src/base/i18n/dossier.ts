@@ -66,6 +66,7 @@ export const dossierVi = {
     story: {
       title: 'Diễn biến của hồ sơ',
       created: 'Tiếp nhận',
+      entered: 'Vào sổ hồ sơ đã tiếp nhận ngày {{day}}',
       prepared: 'Soạn sẵn đề nghị cho người dân',
       deleted: 'Xóa hồ sơ',
       restored: 'Khôi phục hồ sơ',
@@ -196,6 +197,7 @@ export const dossierEn: typeof dossierVi = {
     story: {
       title: 'What has happened',
       created: 'Received',
+      entered: 'Entered in the register, as received on {{day}}',
       prepared: 'Prepared the request for the citizen',
       deleted: 'Deleted the dossier',
       restored: 'Restored the dossier',

@@ -153,7 +153,7 @@ it('tells the history in sentences', async () => {
     save('4', [], step('hand-over', 'Trả kết quả', 'Hoa', { back: true, note: 'Nhầm người' })),
     save('3', [], step('assign', 'Phân công', 'Hoa', { to: 'Sơn' })),
     save('2', [{ what: 'written', field: fields.phone, value: '0912000118', lost: 1 }]),
-    save('1', [{ what: 'created' }]),
+    save('1', [{ what: 'created' }, { what: 'written', field: fields.received, value: '2026-10-21T02:00:00Z' }]),
   ]
   await open(dossier({}), { history: () => Promise.resolve({ saves, total: 4, next: null, older: false, damaged: 0 }) })
   for (const sentence of [
@@ -163,6 +163,7 @@ it('tells the history in sentences', async () => {
     'Thu phí 8.000 đ',
     'Sửa chuHoSo từ “Mài” thành “Mai”',
     'Thu hồi lần đổi trạng thái',
+    'Vào sổ hồ sơ đã tiếp nhận ngày 21/10/2026',
   ])
     await screen.findByText(sentence)
 })

@@ -2,6 +2,7 @@
 import type { CollectionProps, Saved, Wrote } from '../../base/api/types'
 import { showCount } from '../../base/format/number'
 import { lowerFirst } from '../../base/format/text'
+import { officeDay, showDay } from '../../base/format/time'
 import { pick, type Language, type Translate } from '../../base/i18n'
 import { procedureText } from '../../base/i18n/procedures'
 import { saidText, stepSentence } from '../../feature/record/said'
@@ -34,12 +35,15 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
   return { sentence: mainSentence(context, save, written(fields.status)), consequences }
 }
 
-function mainSentence(context: Context, { step, wrote }: Saved, status: string | null): string {
+function mainSentence(context: Context, { step, wrote, at_ms }: Saved, status: string | null): string {
   const { t, language } = context
   const did = (what: Wrote['what']) => wrote.find((one) => one.what === what)
   const to = (name: string) => wrote.find(({ field }) => field === name)
   if (step !== undefined) return stepSentence(step, t, language)
   if (did('created') && to(fields.preparedFor)) return t('dossier.story.prepared')
+  const received = did('created') && to(fields.received)?.value
+  if (typeof received === 'string' && officeDay(Date.parse(received)) !== officeDay(at_ms))
+    return t('dossier.story.entered', { day: showDay(Date.parse(received)) })
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
   if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
