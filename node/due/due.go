@@ -10,6 +10,7 @@ package due
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -173,6 +174,9 @@ func (a *account) run(from time.Time) (Answer, error) {
 	if a.term.Unit == WorkingDays || a.term.Unit == Days {
 		left.VI, left.EN = left.VI+", tính từ ngày hôm sau", left.EN+", from the next day on"
 	}
+	if off := a.daysOff(from.In(a.calendar.Zone), end); off != "" {
+		left.VI, left.EN = left.VI+" (cơ quan nghỉ "+off+")", left.EN+" (the office is closed "+off+")"
+	}
 	a.say(end, node.Text{VI: fmt.Sprintf("Thời hạn %s: trước %s", left.VI, show(end)), EN: fmt.Sprintf("A term of %s: before %s", left.EN, show(end))})
 	if a.answer.Provisional {
 		a.say(end, node.Text{
@@ -181,6 +185,39 @@ func (a *account) run(from time.Time) (Answer, error) {
 		})
 	}
 	return a.answer, nil
+}
+
+// maxBreaks bounds the breaks that a step names, so that it fits the field in which a dossier keeps it.
+const maxBreaks = 4
+
+// daysOff names the holidays that have put a deadline off, each together with the weekend that it touches. A term of
+// days or months runs through holidays, so only one at its end counts.
+func (a *account) daysOff(from, end time.Time) string {
+	c := a.calendar
+	switch a.term.Unit {
+	case Days:
+		from = a.from.AddDate(0, 0, a.left)
+	case Months:
+		from = addMonths(a.from, a.left)
+	}
+	var breaks []string
+	for day := dayOf(from); day.Before(end); day = day.AddDate(0, 0, 1) {
+		first, holiday := day, false
+		for ; day.Before(end) && len(c.open(day)) == 0; day = day.AddDate(0, 0, 1) {
+			_, differs := c.Exception(day)
+			holiday = holiday || differs
+		}
+		switch last := day.AddDate(0, 0, -1); {
+		case !holiday:
+		case len(breaks) == maxBreaks:
+			return strings.Join(breaks, ", ") + ", …"
+		case sameDay(first, last):
+			breaks = append(breaks, showDay(first))
+		default:
+			breaks = append(breaks, showDay(first)+"–"+showDay(last))
+		}
+	}
+	return strings.Join(breaks, ", ")
 }
 
 // begin starts the term at a time, or when the office next works.

@@ -140,6 +140,30 @@ func TestStepsSayWhy(t *testing.T) {
 	}
 }
 
+func TestStepsNameTheHolidaysThatPutADeadlineOff(t *testing.T) {
+	for _, c := range []struct {
+		term           Term
+		received, want string
+	}{
+		{Term{Amount: 2, Unit: WorkingDays}, "2026-12-30 09:00", "01/01/2027–03/01/2027"},
+		{Term{Amount: 90, Unit: WorkingDays}, "2026-08-28 09:00", "29/08/2026–02/09/2026, 01/01/2027–03/01/2027"},
+		{Term{Unit: SameDay}, "2026-09-02 09:00", "02/09/2026"},
+		{Term{Amount: 2, Unit: Days}, "2026-12-30 09:00", "01/01/2027–03/01/2027"},
+		{Term{Amount: 7, Unit: Days}, "2026-12-30 09:00", ""},
+		{Term{Amount: 3, Unit: WorkingDays}, "2026-12-23 09:00", ""},
+	} {
+		got, err := Compute(c.term, moment(c.received), office)
+		if err != nil {
+			t.Fatal(err)
+		}
+		says := got.Steps[len(got.Steps)-1].Says.VI
+		_, named, _ := strings.Cut(says, "(cơ quan nghỉ ")
+		if named, _, _ = strings.Cut(named, ")"); named != c.want {
+			t.Errorf("%v from %s: got %q, want the days off %q", c.term, c.received, says, c.want)
+		}
+	}
+}
+
 func TestWhatCantBeCounted(t *testing.T) {
 	closed := *office
 	closed.Weeks = []Week{{}}
