@@ -35,6 +35,23 @@ func (d *Desk) KeyHeldBy(device crdt.Device) (ed25519.PublicKey, error) {
 	return nil, nil
 }
 
+// Certified returns when the province first certified each machine that holds an office's key, in Unix milliseconds.
+func (d *Desk) Certified() (map[crdt.Device]int64, error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	all, err := d.invitations()
+	times := map[crdt.Device]int64{}
+	for _, i := range all {
+		if i.Used == nil || i.Used.JoinedMS == 0 {
+			continue
+		}
+		if device := i.holder(); times[device] == 0 || i.Used.JoinedMS < times[device] {
+			times[device] = i.Used.JoinedMS
+		}
+	}
+	return times, err
+}
+
 // holder is the machine that came with the invitation, and so holds its office's key.
 func (i *Invitation) holder() (device crdt.Device) {
 	directory, err := identity.New(i.Used.Key)

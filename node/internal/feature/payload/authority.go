@@ -76,6 +76,7 @@ type ProvinceMachine struct {
 	Cut         jsontype.Optional[Cut] `json:"cut"`
 	Commune     string                 `json:"commune,omitempty" doc:"The code of its commune."`
 	Main        bool                   `json:"main,omitempty" doc:"Its office was founded on it, so it holds the office's key."`
+	CertifiedMS int64                  `json:"certified_ms,omitempty" doc:"When a main machine was certified."`
 }
 
 // Cut describes a machine's revocation.

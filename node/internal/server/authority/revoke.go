@@ -5,10 +5,12 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	calendar "github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
@@ -141,17 +143,32 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 		return none, level.Errorf(node.NotFound, "{Tỉnh} không có máy nào của {xã} mang tên hoặc mã %q.",
 			"the {province} knows no {office}'s machine by the name or number %q", text)
 	case len(found) > 1:
-		ambiguous := node.Errorf(node.Invalid, "%q là tên của nhiều máy. Hãy dùng mã của máy:",
-			"%q is the name of several machines; use the number of the one that you mean:", text)
-		for _, c := range found {
-			name := node.Text{VI: fullName(c), EN: fullName(c)}
-			ambiguous.Fields = append(ambiguous.Fields, node.FieldError{Field: c.Device.String(), Message: name})
-		}
-		return none, ambiguous
+		return none, r.ambiguous(text, found)
 	case r.Checkpoints.IsRevoked(found[0].Device):
 		return none, node.Errorf(node.Conflict, "%s đã bị cắt rồi.", "%s is revoked already", found[0].Name)
 	}
 	return found[0], nil
+}
+
+// ambiguous returns the error that lists the machines of one name. A main machine and its replacement differ in when
+// they were certified. The last contact doesn't tell them apart, since the new one has none at first.
+func (r *Revoker) ambiguous(text string, found []identity.Claims) error {
+	certified, err := r.Desk.Certified()
+	if err != nil {
+		return err
+	}
+	several := node.Errorf(node.Invalid, "%q là tên của nhiều máy. Hãy dùng mã của máy:",
+		"%q is the name of several machines; use the number of the one that you mean:", text)
+	for _, c := range found {
+		name := node.Text{VI: fullName(c), EN: fullName(c)}
+		if ms := certified[c.Device]; ms != 0 {
+			at := time.UnixMilli(ms).In(calendar.Vietnam)
+			name.VI += ", chứng nhận lúc " + at.Format("15:04 02/01/2006")
+			name.EN += ", certified " + at.Format("2006-01-02 15:04")
+		}
+		several.Fields = append(several.Fields, node.FieldError{Field: c.Device.String(), Message: name})
+	}
+	return several
 }
 
 func fullName(c identity.Claims) string { return c.Name + ", " + c.Issuer }
@@ -182,13 +199,17 @@ func (r *Revoker) Machines() (machines []payload.ProvinceMachine, err error) {
 	if err != nil {
 		return nil, err
 	}
+	certified, err := r.Desk.Certified()
+	if err != nil {
+		return nil, err
+	}
 	for _, c := range r.Self.Directory.All() {
 		if c.Role == identity.RoleHub {
 			continue
 		}
 		machine := payload.ProvinceMachine{
 			Device: c.Device.String(), Name: c.Name, Office: r.Desk.renamed(c).Issuer,
-			Commune: communeOf(c), Main: c.Role == identity.RoleBox,
+			Commune: communeOf(c), Main: c.Role == identity.RoleBox, CertifiedMS: certified[c.Device],
 		}
 		if atMS := lastHeard[c.Device]; atMS != 0 {
 			machine.LastHeardMS = &atMS

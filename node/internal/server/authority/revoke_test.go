@@ -1,9 +1,12 @@
 package authority
 
 import (
+	"encoding/json"
+	"errors"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/part/parttest"
@@ -11,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func TestRevocationEndsTheLogsWhereTheProvinceHoldsThemAndIsAudited(t *testing.T) {
@@ -67,6 +72,32 @@ func TestRevokeRefusesUnclearRequestsAndCurrentMembers(t *testing.T) {
 	}
 	if events, err := s.Audit.List(); err != nil || len(events) != 0 || s.Engine.Authority(commune) != nil {
 		t.Errorf("a refusal left traces: %+v, %v", events, err)
+	}
+}
+
+func TestMainMachinesOfOneNameDifferInWhenTheyWereCertified(t *testing.T) {
+	s := newServer(t)
+	wantMS, wantText := map[string]int64{}, map[string]string{}
+	for day, text := range map[int]string{2: "2026-11-02 08:30", 20: "2026-11-20 08:30"} {
+		main := s.root.Certify("Máy chính", identity.RoleBox, commune)
+		used := &province.Used{
+			JoinedMS: time.Date(2026, 11, day, 1, 30, 0, 0, time.UTC).UnixMilli(),
+			Key:      main.Authority, Certificates: [][]byte{main.Certificate},
+		}
+		testkit.Check(t, s.Desk.Items.Put(text, testkit.Must(json.Marshal(province.Invitation{Used: used}))))
+		device := main.Claims.Device.String()
+		wantMS[device], wantText[device] = used.JoinedMS, "Máy chính, Test, certified "+text
+	}
+	_, err := s.Revoke(t.Context(), "admin", payload.RevokeOrder{Machine: "Máy chính", Reason: "hỏng"})
+	var several *node.Error
+	if !errors.As(err, &several) || len(several.Fields) != 2 {
+		t.Fatalf("got %v, want a choice of two machines", err)
+	}
+	for _, choice := range several.Fields {
+		testkit.Equal(t, "the command's choice", choice.Message.EN, wantText[choice.Field])
+	}
+	for _, machine := range testkit.Must(s.Machines()) {
+		testkit.Equal(t, "the time of "+machine.Name, machine.CertifiedMS, wantMS[machine.Device])
 	}
 }
 

@@ -10317,6 +10317,11 @@ export interface components {
             sheet?: components["schemas"]["RecoverySheet"];
         };
         ProvinceMachine: {
+            /**
+             * Format: int64
+             * @description When a main machine was certified.
+             */
+            certified_ms?: number;
             /** @description The code of its commune. */
             commune?: string;
             cut: components["schemas"]["Cut"] | null;

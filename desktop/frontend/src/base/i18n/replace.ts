@@ -33,7 +33,7 @@ export const replaceVi = {
       rescue:
         'Nếu còn dữ liệu của máy cũ (chính máy đó, hoặc một bản đã khôi phục), lấy những việc chưa gửi bằng lệnh sau. Xem từng bảng trong tệp, Nhập từ Excel ở máy mới và đính kèm lại các tệp. Sau đó xóa tệp và thư mục đó.',
       retire:
-        'Sau cùng, khi các máy khác đã gửi hết dữ liệu, loại máy cũ khỏi văn phòng. Máy mới có thể trùng tên: ở trang của tỉnh, máy cũ là máy có lần kết nối cuối sớm hơn.',
+        'Sau cùng, khi các máy khác đã gửi hết dữ liệu, loại máy cũ khỏi văn phòng. Máy mới có thể trùng tên: ở trang của tỉnh, máy cũ là máy được chứng nhận trước.',
       add: 'Ở máy chính, mở Cài đặt › Các máy, bấm “Thêm máy” và gõ mã đang hiện trên máy mới. Hồ sơ tự chép sang.',
       foundAlone:
         'Cài Vùng Xa lên máy mới và lập văn phòng mới, không khôi phục. Thêm lại cán bộ, thôn và các cài đặt.',
@@ -107,7 +107,7 @@ export const replaceEn: typeof replaceVi = {
       rescue:
         'If you have the old machine’s data, on itself or in a restored copy, take the unsent work out with this command. Look through each workbook, import it on the new machine, and attach the files again. Then remove the archive and that directory.',
       retire:
-        'Last, when the other machines have sent everything, take the old machine out of the office. The new one may have the same name: on the province’s page, the old one has the earlier last contact.',
+        'Last, when the other machines have sent everything, take the old machine out of the office. The new one may have the same name: on the province’s page, the old one is the one that was certified earlier.',
       add: 'On the main machine, open Settings › Machines, press “Add a machine”, and type the code that the new one shows. The records are copied to it.',
       foundAlone:
         'Install Vùng Xa on the new machine and found a new office, without restoring. Enter the officers, hamlets and settings again.',

@@ -16,6 +16,7 @@ import { Dialog } from '../../base/ui/Dialog'
 import { Note } from '../../base/ui/Note'
 import { Table, type Column } from '../../base/ui/Table'
 import { CutForm } from './CutForm'
+import { certifiedText, machineName } from './machineName'
 import css from './province.module.css'
 
 /** Who hears of a cut while the page is open shows within seconds. */
@@ -42,7 +43,13 @@ export function LostPage() {
   )
   const found = all.filter(({ name, office }) => folded(`${name} ${office}`).includes(folded(typed.trim())))
   const columns: Column<ProvinceMachine>[] = [
-    { id: 'name', header: t('lost.machine'), sortable: 'asc', value: ({ name }) => name },
+    {
+      id: 'name',
+      header: t('lost.machine'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      detail: (machine) => certifiedText(machine, t),
+    },
     { id: 'office', header: t('figures.commune'), sortable: 'asc', value: ({ office }) => office },
     {
       id: 'heard',
@@ -64,7 +71,7 @@ export function LostPage() {
                 size="xs"
                 variant="default"
                 onClick={() => setLost(machine)}
-                aria-label={`${open} ${machine.name}, ${machine.office}`}
+                aria-label={`${open} ${machineName(machine, t)}`}
               >
                 {open}
               </Button>
@@ -107,7 +114,7 @@ export function LostPage() {
       />
       {lost !== null && !atCentre && <ReplaceAtProvince machine={lost} close={() => setLost(null)} />}
       {lost !== null && atCentre && (
-        <Dialog onClose={() => setLost(null)} title={t('lost.title', { name: `${lost.name}, ${lost.office}` })}>
+        <Dialog onClose={() => setLost(null)} title={t('lost.title', { name: machineName(lost, t) })}>
           <CutForm
             cancel={() => setLost(null)}
             machine={lost}

@@ -51,6 +51,19 @@ it('cuts a lost machine off by a reason and the password, and says who has heard
   expect(revoke).toHaveBeenCalledWith({ machine: 'Máy hai', reason: 'mất trên xe', password: 'sai' })
 })
 
+it('tells a main machine from its replacement by when each was certified, in the list and the dialog', async () => {
+  const machines = [2, 20].map((day) => ({
+    ...machine('Máy chính'),
+    device: `d${day}`,
+    main: true,
+    certified_ms: Date.UTC(2026, 10, day),
+  }))
+  await draw(<LostPage />, { api: fakeApi({ provinceMachines: () => Promise.resolve(machines) }) })
+  expect(await screen.findByText(/^chứng nhận lúc .*20\/11\/2026/)).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: /^Thay máy.*02\/11\/2026/ }))
+  expect(await screen.findByRole('dialog', { name: /Máy chính, Xã Bảo Lâm, chứng nhận lúc .*02\/11/ })).toBeDefined()
+})
+
 it('finds an act of the log without accents', async () => {
   const act = (vi: string, about: string) => ({
     at_ms: Date.UTC(2026, 10, 2),

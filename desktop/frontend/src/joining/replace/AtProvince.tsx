@@ -5,6 +5,7 @@ import { useApi, useWrite } from '../../base/api/queries'
 import type { ProvinceMachine, Revoked } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { CutForm } from '../province/CutForm'
+import { machineName } from '../province/machineName'
 import { printHtml } from '../../base/ui/print'
 import { Note } from '../../base/ui/Note'
 import { ProblemNote } from '../../base/ui/ProblemNote'
@@ -45,7 +46,7 @@ export function ReplaceAtProvince({ machine, close }: { machine: ProvinceMachine
   return (
     <ReplaceDialog
       joined
-      name={`${machine.name}, ${machine.office}`}
+      name={machineName(machine, t)}
       main={machine.main === true}
       revoked={machine.cut !== null}
       controls={{ revoke, retire: retiring ? revoke : retire, letter: print }}
