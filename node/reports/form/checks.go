@@ -30,6 +30,7 @@ type relation struct {
 	whole    Ref
 	parts    []Ref
 	equation string // as the form prints it; empty for a part
+	total    bool   // whole is a typed total under its parts
 }
 
 var (
@@ -77,6 +78,50 @@ func (f *Form) addRelations(b *block, cells []*Input) {
 			f.relations = append(f.relations, r)
 		}
 	}
+}
+
+// addTypedTotals notes the sums in a table's last row, if that is its only row of totals and has no formula for them.
+func (f *Form) addTypedTotals(b *block, t *Table, cells []*Input) {
+	if t.Shape != Fixed || !b.totals(t.Last) {
+		return
+	}
+	byRef := map[Ref]*Input{}
+	for _, in := range cells {
+		byRef[in.Ref] = in
+	}
+	for _, in := range cells {
+		if in.Row != t.Last || in.Kind != Number || b.at(in.Row, in.Col).formula != "" {
+			continue
+		}
+		if parts := b.addends(t, in.Col, byRef); parts != nil {
+			f.relations = append(f.relations, relation{whole: in.Ref, parts: parts, total: true})
+		}
+	}
+}
+
+// addends returns the cells of a column that its last row adds up, without those that are part of a row above. It
+// returns nil if the rows have subtotals or several units, hold other things than amounts, or are different communes'.
+func (b *block) addends(t *Table, col int, inputs map[Ref]*Input) (parts []Ref) {
+	outer, units := math.MaxInt, map[string]bool{} // outer is the depth of the row that was last added
+	for row := t.First; row < t.Last; row++ {
+		c, l := b.at(row, col), b.line(row)
+		if l.depth > outer {
+			continue
+		}
+		outer = math.MaxInt
+		in := inputs[b.ref(c)]
+		if b.totals(row) || in != nil && (in.Kind != Number || in.Commune != "") {
+			return nil
+		}
+		if (in != nil || c.number) && c.top == row {
+			parts, outer = append(parts, b.ref(c)), l.depth
+			units[Plain(cmp.Or(in, &Input{Unit: l.unit}).Unit)] = true
+		}
+	}
+	if len(units) > 1 {
+		return nil
+	}
+	return parts
 }
 
 // wholeBeside returns the cell of a row of which another is a part: the one before "Trong đó" (of which), or else the
@@ -136,7 +181,7 @@ func (b *block) equations() map[int][]equation {
 }
 
 // Findings returns the cells that are outside the limits of their validation, counts below zero, larger than the whole
-// of which they are a part, or not the sum that their column's number states.
+// of which they are a part, or not the sum that their column's number or their row of totals states.
 func (b *Book) Findings() (all []Finding) {
 	cells := map[Ref]*Input{}
 	for _, in := range append(b.form.expand(b.form.sums, b.values), b.form.Inputs(b.values)...) {
@@ -186,7 +231,8 @@ func (b *Book) Uncounted() (cells []string) {
 
 func (b *Book) test(rel relation, whole *Input, point func(r Ref, vi, en string)) {
 	n, known := b.stored(rel.whole).(float64)
-	sum, part := 0.0, Ref{}
+	empty := rel.total && b.values[rel.whole] == ""
+	sum, part, known := 0.0, Ref{}, known || empty
 	for _, part = range rel.parts {
 		part.Extra = rel.whole.Extra
 		value, _ := b.stored(part).(float64)
@@ -195,6 +241,13 @@ func (b *Book) test(rel relation, whole *Input, point func(r Ref, vi, en string)
 	x, y := FormatNumber(sum), FormatNumber(n)
 	switch {
 	case !known || whole == nil || b.atLeast[rel.whole]:
+	case rel.total && (whole.Kind != Number || math.Abs(sum-n) <= 1e-6):
+	case empty:
+		point(rel.whole, "ô tổng còn trống, các dòng trên cộng lại là "+x,
+			"the total is empty, and the rows above add up to "+x)
+	case rel.total:
+		point(rel.whole, fmt.Sprintf("ô tổng ghi %s, nhưng các dòng trên cộng lại là %s", y, x),
+			fmt.Sprintf("the total is %s, but the rows above add up to %s", y, x))
 	case rel.equation != "" && math.Abs(sum-n) > 1e-6:
 		point(rel.whole, fmt.Sprintf("biểu ghi %s, nhưng %s khác %s", rel.equation, y, x),
 			fmt.Sprintf("the form says %s, but %s isn't %s", rel.equation, y, x))

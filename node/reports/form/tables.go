@@ -320,6 +320,7 @@ func (f *Form) addTable(b *block, overwrite bool) {
 	if len(f.inputs) > before {
 		f.Tables, f.idle = append(f.Tables, t), append(f.idle, idle...)
 		f.addRelations(b, cells)
+		f.addTypedTotals(b, t, cells)
 	}
 }
 

@@ -171,6 +171,35 @@ func TestFindingsAndDoubts(t *testing.T) {
 	}
 }
 
+func TestTypedTotalIsComparedWithItsRows(t *testing.T) {
+	const cattle = "!STT|Loại|Số con chết|Thiệt hại (triệu đồng)\n|1|Trâu||\n|2|Bò||\n|3|Dê||\n||Tổng cộng||"
+	says := func(b *Book) (all []string) {
+		for _, found := range b.Findings() {
+			all = append(all, found.Cell()+": "+found.Says.EN)
+		}
+		return all
+	}
+	const typed = "C2=3;2;4;7|D2=1500;2,5"
+	for _, c := range []struct{ name, sketch, values, want string }{
+		{"wrong and empty", cattle, typed, "[C5: the total is 7, but the rows above add up to 9 " +
+			"D5: the total is empty, and the rows above add up to 1502,5]"},
+		{"right, and not begun", cattle, "C2=3;2;4;9", "[]"},
+		{"a row isn't known yet", cattle, "C2=3;Đang thống kê;4;9", "[]"},
+		{"a part of a row", "!TT|Loại|Số\n|1|Trâu|\n||Trong đó: nghé|\n|2|Bò|\n||Cộng|", "C2=5;2;1;6", "[]"},
+		{"several units", "!Loại|ĐVT|Số\n|Trâu|con|\n|Cỏ|ha|\n|Cộng||", "C2=5;2", "[]"},
+		{"rates", "!Loại|Tỷ lệ\n|Trâu|\n|Bò|\n|Cộng|", "B2=50;70;60", "[]"},
+		{"subtotals", "!Loại|Số\n|Trâu|\n|Cộng|\n|Gà|\n|Tổng cộng|", "B2=5;5;1;6", "[]"},
+	} {
+		b := must(must(Read(drawn(c.sketch), nil)).Fill("", day, must(Decode(c.values))))
+		if got := fmt.Sprint(says(b)); got != c.want {
+			t.Errorf("%s: got %s, want %s", c.name, got, c.want)
+		}
+	}
+	if got := says(total(must(Read(drawn(cattle), nil)), typed)); len(got) != 2 {
+		t.Errorf("the province is shown %q, want both totals", got)
+	}
+}
+
 func TestPrintedTargetsInAHalfFilledColumnAreNotAsked(t *testing.T) {
 	const plan = "!Cây|Kế hoạch|Gieo\n|Lúa|120|\n|Ngô|80|\n|Sắn||\n|Chè||"
 	for _, c := range []struct {
