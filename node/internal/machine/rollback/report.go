@@ -145,6 +145,9 @@ func (s *Service) usualChecks(state *State) (checks []Check) {
 	}
 	if s.cfg.Server && s.cfg.Level == level.Province {
 		checks = append(checks, Check{Text: node.Textf(
+			"Kiểm tra việc sáp nhập xã và các dòng tỉnh đã chia cho xã: phần xã chưa nhận có thể đã mất.",
+			"Check mergers and the rows that were handed out: what a commune hadn't received may be lost.")})
+		checks = append(checks, Check{Text: node.Textf(
 			"Có thể thiếu bản phát hành. Hãy chạy lệnh “vungxa update status”, rồi thêm lại bản còn thiếu.",
 			"Some releases may be missing. Run “vungxa update status”, and add those again.")})
 	}

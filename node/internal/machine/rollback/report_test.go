@@ -55,6 +55,7 @@ func TestAServerIsIncompleteUntilEveryCommuneWasHeard(t *testing.T) {
 	wantWords(t, r.Finding.EN, "restored from a backup", "have come back from the backups")
 	equal(t, "incomplete", r.Incomplete, false)
 	wantWords(t, fmt.Sprintf("%#v", r.Checks), "Repeat any decisions made after", "admission", "releases", "tokens")
+	wantWords(t, fmt.Sprintf("%#v", r.Checks), "mergers", "handed out")
 }
 
 func TestTheCentreCountsProvinces(t *testing.T) {

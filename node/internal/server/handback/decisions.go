@@ -28,6 +28,7 @@ type ReturnedDecision struct {
 	Holders      []HandBackCommune `json:"holders" nullable:"false" doc:"The communes that have handed it back."`
 	Lacking      []HandBackCommune `json:"lacking" nullable:"false" doc:"Those to which it can be passed on."`
 	Withdrawable bool              `json:"withdrawable"`
+	Note         *node.Text        `json:"note,omitempty" doc:"What confirming recovers, and what is left to check."`
 }
 
 // HandBackCommune names a commune.
@@ -77,6 +78,9 @@ func (m *message) describe(communes []province.Standing) ReturnedDecision {
 	}
 	for _, c := range m.lacking(communes) {
 		d.Lacking = append(d.Lacking, HandBackCommune{c.Code, c.Name})
+	}
+	if m.note != nil && !m.isWithdrawn() {
+		d.Note = new(m.note(newest.Values, d.Holders))
 	}
 	return d
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/rules"
 )
 
@@ -20,6 +21,8 @@ type kind struct {
 	title []string
 	// titleOf, unless nil, is used instead.
 	titleOf func(values) string
+	// note, unless nil, says what confirming recovers, for a decision of which a part may stay lost.
+	note func(v values, holders []HandBackCommune) node.Text
 	// key returns the key that all communes' copies of one decision have. If it is nil, nothing is passed on.
 	key func(values) string
 	// own names the fields that differ between the copies.
@@ -55,7 +58,7 @@ var kinds = map[string]kind{
 		title: []string{"PhienBan"}, key: keyOf("PhienBan"), own: []string{"Luot"}, withdrawal: flag("DaRut"),
 	},
 	"province_asks":      {title: []string{"NoiDung", "Han"}, key: keyOf("Dot"), withdrawal: flag("DaRut")},
-	"province_registers": {title: []string{"Ten"}, key: keyOf("So", "Ban"), everyone: true},
+	"province_registers": {title: []string{"Ten"}, key: keyOf("So", "Ban"), everyone: true, note: registerNote},
 	"server_addresses":   {title: []string{"DiaChi"}, key: keyOf("MayChu", "Luc")},
 	"protection_policy":  {key: func(values) string { return "policy" }, everyone: true},
 	"officer_proposals":  {withdrawal: flag("DaRut")},
@@ -63,7 +66,7 @@ var kinds = map[string]kind{
 	"province_catalogues": {title: []string{"CanCu"}, key: keyOf("TuNgay"), everyone: true},
 
 	// These have a Source, which passes them on. Their key only tells which copies belong together.
-	"commune_successors": {title: []string{"Ten"}, key: keyOf("TuNgay", "MaXa")},
+	"commune_successors": {title: []string{"Ten"}, key: keyOf("TuNgay", "MaXa"), note: successorNote},
 	"lookup_address":     {title: []string{"DiaChi"}, key: keyOf("DiaChi")},
 
 	"report_forms":               {noDecision: true},
@@ -73,6 +76,38 @@ var kinds = map[string]kind{
 	"roadmap_phases":             {noDecision: true},
 	"rollout_news":               {noDecision: true},
 	"restore_probes":             {noDecision: true},
+}
+
+func registerNote(values, []HandBackCommune) node.Text {
+	return node.Text{
+		VI: "Việc này chỉ khôi phục mẫu sổ. Các dòng tỉnh đã chia mà xã chưa nhận có thể đã mất: hãy kiểm tra, " +
+			"và gửi lại tệp nếu thiếu.",
+		EN: "This recovers only the register's definition. Rows that were handed out to a commune that hadn't " +
+			"received them may be lost: check them, and send the file again if some are missing.",
+	}
+}
+
+// successorNote says what the holders know of a change. Each knows only its own part, so the commune that continues
+// hands a merger back as a mere new name.
+func successorNote(v values, holders []HandBackCommune) node.Text {
+	var vi, en []string
+	for _, c := range holders {
+		if c.Code == v["MaXa"] {
+			vi = append(vi, fmt.Sprint(c.Name, " mang tên ", v["Ten"]))
+			en = append(en, fmt.Sprint(c.Name, " is called ", v["Ten"]))
+		} else {
+			vi = append(vi, fmt.Sprint(c.Name, " thuộc ", v["Ten"]))
+			en = append(en, fmt.Sprint(c.Name, " is part of ", v["Ten"]))
+		}
+	}
+	return node.Text{
+		VI: "Chỉ khôi phục được: " + strings.Join(vi, "; ") + ". Việc sáp nhập một xã chưa nhận được quyết định " +
+			"sẽ không tự về. Sau khi xác nhận, hãy kiểm tra các lần sáp nhập trong Cài đặt, và các dòng tỉnh đã " +
+			"chia cho xã.",
+		EN: "Only this is recovered: " + strings.Join(en, "; ") + ". The merger of a commune that hadn't received " +
+			"it doesn't come back. After confirming, check the mergers under Settings, and the rows that were " +
+			"handed out to communes.",
+	}
 }
 
 // keyOf returns a function that joins the values of some fields with slashes.

@@ -77,6 +77,21 @@ func TestMergerIsCompletedByAnOfficeThatIsHeardLater(t *testing.T) {
 	}
 }
 
+func TestReturnedMergerSaysWhichPartIsRecovered(t *testing.T) {
+	for holder, want := range map[string]string{a: " is called Xã Mới. ", b: " is part of Xã Mới. "} {
+		s := newServer(t)
+		restore := s.backUp()
+		s.merge("2027-01-01", a, "Xã Mới", b)
+		s.contact(holder)
+		restore()
+		s.publish(holder)
+		d := testkit.Must(s.decisions())[0]
+		if want = "Only this is recovered: " + d.Holders[0].Name + want; !strings.HasPrefix(d.Note.EN, want) {
+			t.Errorf("got %q, want it to begin with %q", d.Note.EN, want)
+		}
+	}
+}
+
 func TestNewMergerDoesNotWipeOneThatWaits(t *testing.T) {
 	s := newServer(t)
 	restore := s.backUp()

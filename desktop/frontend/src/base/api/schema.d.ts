@@ -11362,6 +11362,8 @@ export interface components {
             kind: components["schemas"]["Text"];
             /** @description Those to which it can be passed on. */
             lacking: components["schemas"]["HandBackCommune"][];
+            /** @description What confirming recovers, and what is left to check. */
+            note?: components["schemas"]["Text"];
             title: string;
             withdrawable: boolean;
         };

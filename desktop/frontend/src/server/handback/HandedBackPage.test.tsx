@@ -20,6 +20,7 @@ const waiting: HandedBack = {
       holders: [first],
       lacking: [second, third],
       withdrawable: true,
+      note: { vi: 'Chỉ khôi phục được một phần.', en: '' },
     },
   ],
 }
@@ -42,6 +43,12 @@ test('a confirmed decision goes only to the communes that stay ticked', async ()
   await user.click(screen.getByRole('button', { name: 'Xác nhận' }))
   const verdict = { id: 'd1', accept: true, communes: [second.code] }
   await waitFor(() => expect(api.decideHandedBack).toHaveBeenCalledWith(verdict))
+})
+
+test('the confirmation says what it recovers', async () => {
+  const { user } = await open()
+  await user.click(screen.getByRole('button', { name: 'Xác nhận: Tỉnh hỏi: Cầu?' }))
+  expect(await screen.findByText('Chỉ khôi phục được một phần.')).toBeTruthy()
 })
 
 test('a withdrawal asks first, and passes nothing on', async () => {

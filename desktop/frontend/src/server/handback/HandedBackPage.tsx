@@ -7,6 +7,7 @@ import { useApi, useWrite } from '../../base/api/queries'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
 import { FormDialog } from '../../base/ui/Form'
+import { Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { paths } from '../../base/ui/router'
@@ -142,7 +143,7 @@ function Decisions({ decisions }: { decisions: ReturnedDecision[] }) {
 }
 
 function Decide({ decision, action, onClose }: Verdict & { onClose: () => void }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const nameOf = useNameOf()
   const accept = action === 'confirm'
   const all = accept ? decision.lacking.map(({ code }) => code) : []
@@ -158,6 +159,7 @@ function Decide({ decision, action, onClose }: Verdict & { onClose: () => void }
     >
       <b>{nameOf(decision)}</b>
       <p>{t(`handback.${action}Hint`)}</p>
+      {accept && decision.note && <Note tone="wait">{label(decision.note)}</Note>}
       {all.length > 0 && (
         <Checkbox.Group
           label={t('handback.passOn')}
