@@ -74,7 +74,7 @@ export const signInVi = {
     signInName: 'tên đăng nhập: {{name}}',
     how: 'Ở một máy thường của văn phòng, hãy gõ họ tên, gõ mã trên vào ô Mật khẩu, rồi đặt mật khẩu của mình. Phiếu dùng một lần, trước ngày {{day}}. Đừng cho ai xem; dùng xong hãy hủy phiếu.',
     choice: 'Mọi máy thường (phiếu đăng nhập)',
-    replaces: 'Mật khẩu chung hiện có vẫn dùng được cho tới khi phiếu mới được dùng.',
+    replaces: 'Nếu cán bộ đã có mật khẩu chung, mật khẩu đó vẫn dùng được cho tới khi dùng phiếu mới.',
     own: {
       main: '{{name}} (máy chính, mật khẩu riêng)',
       marked: '{{name}} (đã đánh dấu, mật khẩu riêng)',
@@ -205,7 +205,7 @@ export const signInEn: typeof signInVi = {
     signInName: 'sign-in name: {{name}}',
     how: 'At one of the office’s ordinary PCs, type your name, type this code as the password, and set your own password. The slip works once, before {{day}}. Show it to nobody, and destroy it afterwards.',
     choice: 'All ordinary PCs (a sign-in slip)',
-    replaces: 'Her present shared password works until the new slip is used.',
+    replaces: 'If the officer already has a shared password, it works until the new slip is used.',
     own: {
       main: '{{name}} (main machine, own password)',
       marked: '{{name}} (marked, own password)',

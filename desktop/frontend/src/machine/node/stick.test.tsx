@@ -181,6 +181,7 @@ it('certifies a request to join in a folder that the server does not find by its
   expect(await screen.findByText(/Đã chứng nhận 1 văn phòng/)).toBeDefined()
   expect(certify).toHaveBeenCalledExactlyOnceWith({ passphrase: '', stick: '/srv/usb' })
   await waitFor(() => expect(screen.queryByRole('button', { name: 'Chứng nhận' })).toBeNull())
+  expect(screen.getByText('USB chưa có tệp đồng bộ nào.')).toBeDefined() // It does carry the answer.
 })
 
 it('proposes no commune’s ordinary PC at a province', async () => {

@@ -84,6 +84,12 @@ it('prints slips for those who have neither a password nor a slip', async () => 
   expect(paper.getAllByText(/^CODE-/).map((code) => code.textContent)).toEqual(['CODE-minh', 'CODE-thang'])
 })
 
+it('doesn’t claim that an officer has a shared password', async () => {
+  await draw(<OfficersPage schema={schema} />, { api: office('Hộp') })
+  await userEvent.click((await screen.findAllByRole('button', { name: /^Cấp mã đăng nhập/ }))[0] as HTMLElement)
+  expect(await screen.findByText(/^Nếu cán bộ đã có mật khẩu chung/)).toBeDefined()
+})
+
 it('tells namesakes apart by their posts, in the choice and on paper', async () => {
   const namesakes = [officer('lan2', 'Lan', { post: 'Văn thư' }), officer('lan3', 'Lan', { post: 'Kế toán' })]
   const api = office('Hộp', { officeOfficers: () => Promise.resolve(namesakes) })
