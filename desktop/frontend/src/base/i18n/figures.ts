@@ -45,6 +45,8 @@ export const figuresVi = {
     nextRows: 'Trang sau',
     tooManyRows: 'Danh sách có hơn {{n}} dòng. Hãy thu hẹp lại, hoặc xuất từ trang của sổ.',
     communes: 'So sánh các xã',
+    unheard:
+      'Xã chưa từng liên lạc được ghi là “chưa biết”. Nếu tỉnh đã chia dòng cho xã đó, các dòng ấy vẫn được tính vào số toàn tỉnh.',
     commune: 'Xã',
     findCommune: 'Tìm xã',
     wholeProvince: 'Xem cả tỉnh',
@@ -245,6 +247,8 @@ export const figuresEn = {
     nextRows: 'Next',
     tooManyRows: 'The list has more than {{n}} rows. Narrow it, or export from the register’s page.',
     communes: 'Communes compared',
+    unheard:
+      'A commune that has never been in touch shows “unknown”. Any rows that the province has handed out to it still count in the province’s total.',
     commune: 'Commune',
     findCommune: 'Find a commune',
     wholeProvince: 'Whole province',

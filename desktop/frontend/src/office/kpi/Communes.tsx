@@ -29,6 +29,9 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     const gap = gapOf(commune)
     return gap === undefined ? covers(commune.reach) : gapText(gap, t)
   }
+  const unheard = communes.data?.some(
+    (commune) => gapOf(commune)?.reason === 'never' && commune.values.some(({ state }) => state === 'unknown'),
+  )
   const worstFirst = (card: Card) => (card.better === 'high' ? 'asc' : 'desc')
   const figureColumn = (card: Card, i: number): Column<CommuneFigures> => ({
     id: card.id,
@@ -95,6 +98,7 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
           rowProps={({ code }) => ({ 'data-commune': code })}
         />
       </div>
+      {unheard && <p>{t('figures.unheard')}</p>}
     </Panel>
   )
 }

@@ -65,7 +65,14 @@ export function CoverageLine({ coverage: { communes, gaps }, cards, unsure }: Li
     { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },
     { id: 'reason', header: t('offices.column.reason'), value: ({ reason }) => t(`figures.coverage.reason.${reason}`) },
     { id: 'last', header: t('offices.column.last'), kind: 'moment', value: (gap) => gap.last_ms, sortable: 'asc' },
-    { id: 'unsent', header: t('offices.column.unsent'), kind: 'number', value: (gap) => gap.unsent, sortable: 'desc' },
+    {
+      id: 'unsent',
+      header: t('offices.column.unsent'),
+      kind: 'number',
+      value: ({ reason, unsent }) => (reason === 'never' && unsent === 0 ? t('figures.unknown') : unsent),
+      sortValue: ({ unsent }) => unsent,
+      sortable: 'desc',
+    },
   ]
   const title = t('figures.coverage.title')
   return (

@@ -1,9 +1,11 @@
 import { fireEvent, screen } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
-import type { About, Amount, Effect, Explanation, LeaderRow } from '../../base/api/figures'
+import type { About, Amount, Effect, Explanation, Gap, LeaderRow } from '../../base/api/figures'
 import { verdict } from '../directives/verdict'
 import { draw, fakeApi } from '../../testkit/render'
 import { Value } from './Cards'
+import { Communes } from './Communes'
+import { CoverageLine } from './Coverage'
 import { FigurePage } from './FigurePage'
 import { beside, showPeriod } from './periods'
 import { ReachLine } from './Reach'
@@ -50,6 +52,25 @@ it('names the machines that are missing, and what they declared', async () => {
   expect(screen.getByText(/4 of 5 machines/).textContent).toMatch(
     /Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/,
   )
+})
+
+const never: Gap = { code: '1', name: 'Lũng Cú', reason: 'never', last_ms: null, unsent: 0 }
+
+it('doesn’t count the unsent saves of a commune that was never in touch as 0', async () => {
+  await draw(<CoverageLine coverage={{ communes: 3, gaps: [never] }} cards={[]} unsure={false} />, { language: 'en' })
+  fireEvent.click(screen.getByRole('button', { name: /see the other/ }))
+  expect((await screen.findByRole('row', { name: /Lũng Cú/ })).textContent).toMatch(/unknown$/)
+})
+
+it('says that the total includes the rows handed out to a commune whose figures are unknown', async () => {
+  const coverage = { communes: 1, gaps: [never] }
+  const reach = { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0, coverage }
+  const api = fakeApi({
+    figuresByCommune: () => Promise.resolve([{ code: '1', name: 'Lũng Cú', reach, values: [none('unknown')] }]),
+  })
+  const period = { from: '2026-12-01', to: '2026-12-31' }
+  await draw(<Communes cards={[]} period={period} ask={() => {}} />, { api, language: 'en' })
+  expect(await screen.findByText(/handed out to it still count/)).toBeDefined()
 })
 
 function Verdict({ early, after }: { early: boolean; after: Amount }) {
