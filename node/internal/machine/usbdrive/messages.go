@@ -121,7 +121,7 @@ func (s *Service) describeFiles(files []bundle.File) []payload.StickFile {
 	for i, f := range files {
 		view := payload.StickFile{
 			Name: f.Name, Size: f.Size, ModifiedMS: f.Modified.UnixMilli(),
-			State: string(f.State), Says: payload.Label(stateTexts[f.State]),
+			State: string(f.State), Says: payload.Label(s.stateText(f.State)),
 			To: s.names(f.To), Readers: f.Readers, Last: f.Last, Entries: f.Entries,
 		}
 		if f.By != (crdt.Device{}) {
@@ -138,6 +138,21 @@ func (s *Service) describeFiles(files []bundle.File) []payload.StickFile {
 		views[i] = view
 	}
 	return views
+}
+
+// stateText explains a file's state. An office encrypts its files only for the members that it has heard of, so a
+// server that isn't the only one also says how to introduce itself.
+func (s *Service) stateText(state bundle.State) node.Text {
+	text, self := stateTexts[state], s.cfg.Self
+	isOther := func(c identity.Claims) bool { return c.Role == identity.RoleHub && c.Device != self.Claims.Device }
+	if state == bundle.Foreign && self.Claims.Role == identity.RoleHub &&
+		slices.ContainsFunc(self.Directory.All(), isOther) {
+		text.VI += " Nếu nơi gửi chưa biết máy chủ này, hãy ghi USB cho nơi đó tại đây trước. Nơi đó nhận xong rồi " +
+			"ghi lại USB thì máy chủ này đọc được."
+		text.EN += " If its office doesn't know this server yet, write a drive for that office here first. Once the " +
+			"office has received it and written the drive again, this server can read it."
+	}
+	return text
 }
 
 // stateTexts explain each state of a file, and what to do about it.

@@ -175,3 +175,14 @@ func TestNoticeOfRevocationIsWrittenOnlyWithAnAnswer(t *testing.T) {
 	}
 	testkit.Check(t, drive.Close())
 }
+
+func TestOnlyAServerAmongSeveralSaysHowToGetAReadableDrive(t *testing.T) {
+	advises := func(self *home.Self) bool {
+		files := New(Config{Self: self}).describeFiles([]bundle.File{{State: bundle.Foreign}})
+		return strings.Contains(files[0].Says.EN, "write a drive for that office here first")
+	}
+	authority := testkit.NewAuthority(t)
+	testkit.Equal(t, "the only server", advises(authority.Certify("1", identity.RoleHub, testkit.CommuneScope)), false)
+	testkit.Equal(t, "a new member", advises(authority.Certify("2", identity.RoleHub, testkit.CommuneScope)), true)
+	testkit.Equal(t, "an office", advises(authority.Certify("Box", identity.RoleBox, testkit.CommuneScope)), false)
+}
