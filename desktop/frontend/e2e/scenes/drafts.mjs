@@ -50,6 +50,31 @@ async function signInWithPassword({ page }, name) {
 
 export const scenes = [
   [
+    'a dossier gets another procedure, also from a draft',
+    async ({ box }) => {
+      const desk = await openAs(box, 'van-thu')
+      const { page } = desk
+      await page.goto(`${desk.base}/c/dossiers`)
+      await as.receive(desk, { what: 'khai sinh', name: 'Giàng Thị Đổi' })
+      const dossier = page.url()
+      await page.getByRole('link', { name: 'Đổi thủ tục' }).click()
+      await page.locator('#field-MaTTHC').fill('khai tu')
+      await page.keyboard.press('Enter')
+      const newDue = page.locator('[data-follows="due"]', { hasText: /\d\/\d{4}/ })
+      await newDue.waitFor()
+
+      await page.goto(dossier)
+      await page.getByRole('button', { name: 'Sửa', exact: true }).click()
+      await newDue.waitFor()
+      await page.keyboard.press('Control+Enter')
+      await page.getByRole('heading', { level: 1, name: /^Giàng Thị Đổi.*khai tử/i }).waitFor()
+      if ((await toToday(desk)).length > 0) throw new Error('a saved form has left its draft')
+      if (desk.faults.length > 0) throw new Error(desk.faults.join('\n'))
+      await page.context().close()
+    },
+  ],
+
+  [
     'a half-written petition outlasts a reload, a lock and a change of officer, and only its officer reads it',
     async ({ box }) => {
       const desk = await openAs(box, 'nong-nghiep')

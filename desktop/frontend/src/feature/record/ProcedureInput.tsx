@@ -1,6 +1,6 @@
 // The procedure of a dossier, chosen as at the reception. Correcting it brings the right one's term and papers.
 import { useQuery } from '@tanstack/react-query'
-import { useEffect, useState } from 'react'
+import { useEffect, useEffectEvent, useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Collection, Procedure, Values } from '../../base/api/types'
 import { inputId } from '../fields/FieldInput'
@@ -76,12 +76,12 @@ function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
   const held = splitLines(form.typed(fields.papers))
   const missing = procedure === null ? [] : stillNeeded(procedure, held)
   const filled = JSON.stringify({ ...opened, ...dates, [fields.missing]: missing.join('\n') })
-  const { type } = form
+  // `form.type` is another function at each render, and calling it renders. An effect that depended on it would loop.
+  const write = useEffectEvent((values: Draft) => following.forEach((name) => form.type(name, values[name] ?? '')))
   useEffect(() => {
-    const write = (values: Draft) => following.forEach((name) => type(name, values[name] ?? ''))
     write(JSON.parse(filled) as Draft)
     return () => write(opened)
-  }, [filled, opened, type])
+  }, [filled, opened])
   const until = dates[fields.due] ?? ''
   return (
     <div className={css.offers}>

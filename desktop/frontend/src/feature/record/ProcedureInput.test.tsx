@@ -1,0 +1,99 @@
+import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../../base/api/client'
+import type { Collection, Field, Procedure } from '../../base/api/types'
+import { fields } from '../../office/reception/state'
+import { fakeDrafts, reopen } from '../../testkit/drafts'
+import { boat, boats, field, schema } from '../../testkit/pack'
+import { draw, fakeApi } from '../../testkit/render'
+import { RecordForm } from './RecordForm'
+
+const types: Record<string, Field['type']> = {
+  [fields.received]: 'datetime',
+  [fields.due]: 'datetime',
+  [fields.papers]: 'list',
+  [fields.missing]: 'list',
+}
+const dossiers: Collection = {
+  ...boats,
+  id: 'dossiers',
+  sections: [],
+  fields: [...Object.values(fields), 'ThoiHan', 'CachTinhHan', 'Ai'].map((name) => field(name, types[name] ?? 'text')),
+  person: { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' },
+}
+const birth = boat({
+  [fields.code]: '1.1',
+  [fields.what]: 'Khai sinh',
+  [fields.received]: '2026-11-23T03:00:00.000Z',
+  [fields.due]: '2026-11-23T10:00:00.000Z',
+})
+const death: Procedure = {
+  code: '1.2',
+  name: 'Khai tử',
+  short: '',
+  field: 'Hộ tịch',
+  most_used: true,
+  own: false,
+  province: false,
+  who: [],
+  term: null,
+  other_terms: [],
+  fees: [],
+  cases: [],
+  asks: [],
+  result: '',
+  help: '',
+  seen_with: [],
+  sources: {},
+  replaced_by: null,
+}
+const later = '2026-11-25T10:00:00.000Z'
+
+/** Changes the procedure, and opens the form again on the draft that this leaves. */
+async function changeProcedure() {
+  const { calls, kept } = fakeDrafts()
+  const change = vi.fn<Api['change']>(() => Promise.resolve(birth))
+  const api = fakeApi({
+    ...calls,
+    change,
+    procedures: (text) => Promise.resolve(text === 'khai tu' ? [death] : []),
+    procedure: () => Promise.resolve(death),
+    due: () =>
+      Promise.resolve({
+        due_ms: Date.parse(later),
+        provisional: false,
+        steps: [],
+        term: null,
+        values: { [fields.due]: later },
+      }),
+  })
+  const open = () =>
+    draw(<RecordForm schema={schema} collection={dossiers} record={birth} onSaved={vi.fn()} onCancel={vi.fn()} />, {
+      api,
+    })
+  await open()
+  const input = screen.getByDisplayValue('Khai sinh')
+  await userEvent.clear(input)
+  await userEvent.type(input, 'khai tu{Enter}')
+  await screen.findByDisplayValue(/25\/11\/2026/)
+  await reopen(kept, open)
+  await screen.findByDisplayValue(/25\/11\/2026/)
+  return { change, kept }
+}
+
+it('saves another procedure with its due date, also from a draft', async () => {
+  const { change, kept } = await changeProcedure()
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(change.mock.lastCall?.[2].values).toMatchObject({ [fields.code]: '1.2', [fields.what]: 'Khai tử' })
+  expect(Date.parse(change.mock.lastCall?.[2].values[fields.due] as string)).toBe(Date.parse(later))
+})
+
+it('returns to the first procedure and its due date when the draft is discarded', async () => {
+  const { kept } = await changeProcedure()
+  await userEvent.click(screen.getByRole('button', { name: 'Bỏ bản nháp' }))
+  screen.getByDisplayValue('Khai sinh')
+  expect(screen.queryByDisplayValue(/25\/11\/2026/)).toBeNull()
+  expect(kept).toEqual([])
+})
