@@ -20,6 +20,8 @@ export type DraftOptions<T> = {
   worthKeeping?: (typed: T) => boolean
   /** The first value is unsaved typing from elsewhere. It is kept at once, and no earlier draft replaces it. */
   begun?: boolean
+  /** Which of the form's earlier drafts it may continue. By default, any. */
+  continues?: (kept: Partial<T>) => boolean
 }
 
 export type DraftState<T> = {
@@ -89,7 +91,8 @@ export class Keeper<T extends object | string> {
 
   private async restore(): Promise<void> {
     const drafts = await this.api.drafts().catch(() => []) // She can type all the same, and the drafts stay.
-    const found = await pickDraft(this.name, drafts)
+    const fitting = drafts.filter(({ form }) => this.options.continues?.(form as Partial<T>) ?? true)
+    const found = await pickDraft(this.name, fitting)
     if (found === undefined || this.revision > 0 || !this.isOpen) return this.update({ ready: true })
     this.continued = { key: found.key, revision: found.revision }
     this.claims.push(claimDraft(found.key))

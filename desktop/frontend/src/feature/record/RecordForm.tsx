@@ -38,8 +38,8 @@ type Props = {
   again?: string[] | undefined
   /** `initial` is unsaved typing from elsewhere, which no earlier draft replaces. */
   begun?: boolean
-  /** `initial` was read from a file. No earlier draft replaces that either. */
-  filled?: boolean
+  /** Names the file that `initial` was read from. Only a draft that began with the same file replaces it. */
+  file?: string
   onSaved: (record: Rec) => void
   onCancel: () => void
   cancelLabel?: string

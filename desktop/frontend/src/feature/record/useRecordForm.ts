@@ -46,6 +46,8 @@ type Typing = {
   version: Rec['version'] | null
   /** A new record's idempotency key, so that a draft which comes back after its save makes no second record. */
   key: string
+  /** The file that the typing began with. */
+  file?: string
 }
 
 type Beginning = {
@@ -54,8 +56,8 @@ type Beginning = {
   again?: string[] | undefined
   /** `initial` is the officer's own unsaved typing, so it is a draft from the start. */
   begun?: boolean | undefined
-  /** `initial` was read from a file. No earlier draft replaces it, and only her corrections make it a draft. */
-  filled?: boolean | undefined
+  /** Names the file that `initial` was read from. Only corrections make it a draft, which returns with that file. */
+  file?: string | undefined
 }
 
 /** `record` is what the form was opened on (null for a new one); later versions don't touch it. */
@@ -64,7 +66,7 @@ export function useRecordForm(
   collection: Collection,
   record: Rec | null,
   onSaved: (record: Rec) => void,
-  { initial = {}, again = [], begun = false, filled = false }: Beginning = {},
+  { initial = {}, again = [], begun = false, file }: Beginning = {},
 ): FormState & { draft: FormDraft; version: Rec['version'] | null } {
   const { t, label } = useWords()
   const api = useApi()
@@ -79,6 +81,7 @@ export function useRecordForm(
     edits: editsIn(typeIn(collection, initial)),
     version: record?.version ?? null,
     key: newKey(),
+    ...(file === undefined ? {} : { file }),
   }))
   const [typing, setTyping, kept] = useKeptDraft(first, {
     name: `record.${collection.id}.${record?.id ?? 'new'}`,
@@ -86,7 +89,8 @@ export function useRecordForm(
     title: ({ edits }) => dotted(label(collection.label), record?.title ?? edits[collection.title]),
     worthKeeping: ({ edits }) =>
       begun || changedFields(first.edits, edits).length + changedFields(edits, first.edits).length > 0,
-    begun: begun || filled,
+    begun,
+    continues: (earlier) => file === undefined || earlier.file === file,
   })
   const draft = { ...opened.draft, ...typing.edits }
   const setDraft = (next: (last: Draft) => Draft) =>

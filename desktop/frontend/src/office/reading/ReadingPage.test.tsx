@@ -6,6 +6,7 @@ import type { Api } from '../../base/api/client'
 import { Problem } from '../../base/api/problem'
 import type { Signature, SignatureCheck } from '../../base/api/signatures'
 import type { Collection, Rec, RecordFile } from '../../base/api/types'
+import { fakeDrafts, keptDraft, reopen } from '../../testkit/drafts'
 import { boat, boats, field, schema } from '../../testkit/pack'
 import { letter, pdfOf, stampsOf } from '../../testkit/pdf'
 import { draw, fakeApi } from '../../testkit/render'
@@ -71,12 +72,30 @@ it('saves each file’s values, the file and its text, and never the deadline', 
   expect(api.create).toHaveBeenCalledOnce()
 })
 
-it('neither restores an earlier draft over the values nor leaves one behind', async () => {
-  const { api } = await drop([signed('11'), signed('12')])
+it('neither restores another document’s draft over the values nor leaves one behind', async () => {
+  const other = keptDraft(`record.${incoming}.new~1`, { edits: { SoVanBan: '99/KH' }, file: '1 99.pdf' })
+  const { calls, kept } = fakeDrafts(other)
+  await drop([signed('11'), signed('12')], calls)
   await press('Bỏ qua tệp này')
   await screen.findByDisplayValue('12/SXD-GT')
-  expect(api.drafts).not.toHaveBeenCalled()
-  expect(api.keepForm).not.toHaveBeenCalled()
+  expect(kept).toEqual([other])
+})
+
+it('continues a draft when its file is chosen again, and removes it on saving', async () => {
+  const { calls, kept } = fakeDrafts()
+  const switches = { ...boats, id: 'suggestions' }
+  const { api } = await drop([signed('11')], {
+    ...calls,
+    schema: () => Promise.resolve({ ...schema, collections: [switches] }),
+  })
+  await userEvent.type(await screen.findByDisplayValue('11/SXD-GT'), '2')
+  await reopen(kept, () => draw(<NewPage schema={schema} collection={documents} />, { api }))
+  await userEvent.upload(await screen.findByLabelText('Chọn tệp PDF'), signed('11'), { applyAccept: false })
+  await screen.findByRole('button', { name: 'Bỏ qua tệp này' })
+  await screen.findByDisplayValue('11/SXD-GT2')
+  await press('Lưu')
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(vi.mocked(api.create).mock.lastCall?.[1]).toMatchObject({ SoVanBan: '11/SXD-GT2' })
 })
 
 it('recognises another copy of a registered document by its number', async () => {

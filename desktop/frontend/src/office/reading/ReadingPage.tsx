@@ -147,7 +147,7 @@ function OneFile({ schema, collection, file, reading, last, next }: FileProps) {
           {...{ schema, collection }}
           record={null}
           initial={valuesOf(reading.head)}
-          filled
+          file={`${file.size} ${file.name}`}
           onSaved={attaching.mutate}
           onCancel={() => next(null)}
           cancelLabel={t('reading.skip')}
