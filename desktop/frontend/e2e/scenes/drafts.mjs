@@ -162,6 +162,26 @@ export const scenes = [
 
       await page.getByRole('button', { name: 'Đổi người' }).click()
       await tab.locator('body[data-locked]').waitFor()
+
+      // Whoever signs in last has the desk: the colleague's tab locks, and her own goes on working.
+      for (const [window, officer] of [
+        [page, 'nong-nghiep'],
+        [tab, 'van-thu'],
+      ]) {
+        await window.locator('input[name="code"]').fill(await codeFor(box, officer))
+        await window.keyboard.press('Enter')
+        await window.getByRole('button', { name: 'Đổi người' }).waitFor()
+      }
+      await page.locator('body[data-locked]').waitFor()
+      await applicant(tab).fill('Vàng A Thử')
+      await tab.getByText('Đã lưu nháp.').waitFor()
+      await tab.getByRole('button', { name: 'Nhập lại từ đầu' }).click()
+      await as.until(
+        'drafts',
+        () => toToday({ ...desk, page: tab }),
+        (drafts) => drafts.length === 0,
+        20_000,
+      )
       await page.context().close()
     },
   ],

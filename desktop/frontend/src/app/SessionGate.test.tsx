@@ -68,6 +68,16 @@ it('ends its session and keeps its typing when the officer leaves the desk in an
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
 })
 
+it('locks when another officer signs in in another tab, but not when its own does', async () => {
+  const { api } = await gate({ kind: 'in', session })
+  const signOut = vi.spyOn(api, 'signOut').mockResolvedValue()
+  fireEvent(window, new StorageEvent('storage', { key: 'vungxa.signedIn', newValue: hoa.id }))
+  expect(signOut).not.toHaveBeenCalled()
+  fireEvent(window, new StorageEvent('storage', { key: 'vungxa.signedIn', newValue: pao.id }))
+  expect(signOut).toHaveBeenCalledOnce()
+  expect(screen.queryByRole('textbox', { name: 'draft' })).toBeNull()
+})
+
 it.each([
   [false, 'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục.'],
   [true, 'Máy đang khóa'],

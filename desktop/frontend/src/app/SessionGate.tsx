@@ -11,7 +11,7 @@ import {
   writeSession,
   type StoredSession,
 } from '../base/api/session'
-import { announceLeaving, onLeavingElsewhere } from '../base/api/tabs'
+import { announceLeaving, announceSignIn, onLeavingElsewhere, onOtherOfficer } from '../base/api/tabs'
 import type { SignedIn } from '../base/api/types'
 import { sendUnsentTyping } from '../base/drafts/leaving'
 import { LockGate } from '../machine/protection/LockGate'
@@ -79,6 +79,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       byCode: signedIn.by_code,
     }
     writeSession(session)
+    announceSignIn(session.officer.id)
     if (resumes) void client.invalidateQueries()
     else client.clear()
     if (!resumes) setTyped(false)
@@ -120,6 +121,9 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }, [lockThisTab])
   const inside = phase.kind === 'in'
   useEffect(() => (inside ? onLeavingElsewhere(lockThisTab) : undefined), [inside, lockThisTab])
+  // Unlocking a tab changes the officer too, if a colleague has been working in another.
+  const officer = inside ? phase.session.officer.id : null
+  useEffect(() => (officer === null ? undefined : onOtherOfficer(officer, lockThisTab)), [officer, lockThisTab])
   // An idle tab locks only itself, since she may be working in another.
   useIdle(api, inside && phase.session.passwordSet, lockThisTab)
 

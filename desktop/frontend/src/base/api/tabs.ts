@@ -40,3 +40,20 @@ export function onLeavingElsewhere(listener: () => void): () => void {
   window.addEventListener('storage', hear)
   return () => window.removeEventListener('storage', hear)
 }
+
+const signInKey = 'vungxa.signedIn'
+
+/** Tells the browser's other tabs who is at the desk now. */
+export function announceSignIn(officer: string): void {
+  localStorage.setItem(signInKey, officer)
+  localStorage.removeItem(signInKey)
+}
+
+/** Calls `listener` when somebody other than `officer` signs in in another tab. Returns how to stop listening. */
+export function onOtherOfficer(officer: string, listener: () => void): () => void {
+  const hear = ({ key, newValue }: StorageEvent) => {
+    if (key === signInKey && newValue !== null && newValue !== officer) listener()
+  }
+  window.addEventListener('storage', hear)
+  return () => window.removeEventListener('storage', hear)
+}
