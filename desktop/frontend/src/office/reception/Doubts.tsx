@@ -4,6 +4,7 @@ import type { Api } from '../../base/api/client'
 import type { Collection, Label } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { bringIntoView, Note } from '../../base/ui/Note'
+import { questionInput } from './AnswerInputs'
 import { questionsOf, unanswered, unreadable } from './answers'
 import { TickAll } from './PapersCard'
 import { slipsOf, type Slip } from './person'
@@ -51,6 +52,22 @@ const keysOf = (doubts: Doubts) => [
 ]
 
 export const hasNew = (doubts: Doubts, shown: Doubts) => keysOf(doubts).some((key) => !keysOf(shown).includes(key))
+
+/** Where a slip is corrected. */
+const inputOfSlip: Partial<Record<Slip, string>> = {
+  number: 'person-number',
+  otherName: 'person-number',
+  phone: 'person-phone',
+  born: 'person-born',
+  noDay: 'person-born',
+}
+
+/** Returns the input of the first new slip, or else that of the first newly open question. */
+export function inputOfNew({ slips, open }: Doubts, shown: Doubts): string | undefined {
+  const mistyped = slips.filter((slip) => !shown.slips.includes(slip)).flatMap((slip) => inputOfSlip[slip] ?? [])
+  const unseen = open.filter((name) => !shown.open.includes(name)).map(questionInput)
+  return mistyped[0] ?? unseen[0]
+}
 
 export function DoubtsNote({ doubts }: { doubts: Doubts }) {
   const { t, label } = useWords()

@@ -25,11 +25,10 @@ import { bringIntoView, Note } from '../../base/ui/Note'
 import { Card, Page } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
-import { questionInput } from './AnswerInputs'
 import { questionsOf, unanswered, type Said } from './answers'
 import { roleOf, rolesOf } from './applicant'
 import { AsksCard } from './AsksCard'
-import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, MissingNote, noDoubts } from './Doubts'
+import { doubtsAbout, DoubtsHint, DoubtsNote, hasNew, inputOfNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
 import { FeeCard } from './FeeInputs'
 import { feeText } from './fees'
@@ -146,9 +145,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
     ])
     if (otherThan(draft.person.name, holders).length > 0) found.slips.push('otherName')
     if (hasNew(found, doubts)) {
-      const unseen = found.open.find((name) => !doubts.open.includes(name))
+      const input = inputOfNew(found, doubts)
       setDoubts({ ...found, print })
-      return unseen === undefined ? undefined : focus(questionInput(unseen))
+      return input === undefined ? undefined : focus(input)
     }
     // A payment needs its amount, which the node may not know.
     if (lacksAmount(draft.fee, preview?.fee ?? null)) return focus('fee-amount')
@@ -231,7 +230,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, openWhole }:
       )}
       <Form
         ref={form}
-        draft={kept}
+        draft={{ ...kept, discard: startOver }}
         onSubmit={() => submit(true)}
         enterSubmits={false}
         submitLabel={

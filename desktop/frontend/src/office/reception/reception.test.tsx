@@ -2,6 +2,7 @@ import { act, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Collection, DueAnswer, Procedure, ProcedureFound, Values } from '../../base/api/types'
+import { fakeDrafts, reopen } from '../../testkit/drafts'
 import { boat, boats, field } from '../../testkit/pack'
 import { draw, fakeApi } from '../../testkit/render'
 import { ReceptionPage } from './ReceptionPage'
@@ -168,4 +169,25 @@ it('says that the term and the papers of a procedure are unknown', async () => {
   await open(() => Promise.resolve({ ...due, due_ms: null, values: {} }))
   expect(await screen.findByText(/^Chưa rõ thủ tục này cần giấy tờ gì/)).toBeDefined()
   expect(screen.getByText(/chưa có thời hạn/i)).toBeDefined()
+})
+
+it('puts the focus on a date of birth that is not in the calendar', async () => {
+  await open(() => Promise.resolve(due), whole, {}, asking)
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
+  const born = screen.getByLabelText('Ngày sinh', { selector: 'input' })
+  await userEvent.type(born, '31/2/1990')
+  await userEvent.type(screen.getByLabelText(/Tên trẻ/), 'Lò Văn An{Control>}{Enter}{/Control}')
+  await screen.findByText(/Ngày sinh không có trên lịch/)
+  expect(document.activeElement).toBe(born)
+})
+
+it('forgets its warnings when the draft is discarded', async () => {
+  const { calls, kept } = fakeDrafts()
+  await open(() => Promise.resolve(due), whole, calls)
+  await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai{Tab}123')
+  await reopen(kept, () => draw(<ReceptionPage collection={dossiers} openWhole={vi.fn()} />, { api: fakeApi(calls) }))
+  await userEvent.click(screen.getByRole('button', { name: 'Chỉ lưu' }))
+  await screen.findByText('Hãy kiểm tra lại:')
+  await userEvent.click(screen.getByRole('button', { name: 'Bỏ bản nháp' }))
+  expect(screen.queryByText('Hãy kiểm tra lại:')).toBeNull()
 })
