@@ -1,6 +1,6 @@
 // The buttons in a dossier's heading: its slips, editing, one button for the next step, and a menu with the rest.
 import { Button, Menu } from '@mantine/core'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { Move, Rec } from '../../base/api/types'
 import { navigate, paths } from '../../base/ui/router'
 import { useShortcuts } from '../../base/ui/shortcuts'
@@ -10,6 +10,7 @@ import { useDeletion } from '../../feature/record/Deletion'
 import { singleClick } from '../../feature/record/NextSteps'
 import { receipt, usePrintSlip } from '../../feature/record/SlipsCard'
 import { useTakeBack } from '../../feature/record/TakeBack'
+import { focusHeading, whenUncovered } from '../../base/ui/focus'
 import { Icon } from '../../base/ui/icons'
 import { MoreMenu } from '../../base/ui/MoreMenu'
 import { useRecordWord } from '../word/WordDialog'
@@ -28,6 +29,12 @@ export function Actions({ record, take }: { record: Rec; take: (move: Move) => v
   const edit = () => navigate(paths.edit(record.collection, record.id))
   useShortcuts({ e: edit })
   const next = movesOf(record).find((move) => move.next === true)
+  const ended = next === undefined
+  // After the last step its button is gone, and the focus with it.
+  useEffect(
+    () => (ended ? whenUncovered(() => document.activeElement === document.body && focusHeading()) : undefined),
+    [ended],
+  )
   const others = movesOf(record).filter((move) => move !== next)
   const step = (move: Move) => ({ label: label(move.label), run: () => take(move), move: move.id })
   const more = [

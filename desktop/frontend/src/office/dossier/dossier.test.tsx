@@ -103,6 +103,16 @@ it('asks before handing over with required answers open', async () => {
   expect(api.move).toHaveBeenCalledTimes(1)
 })
 
+it('gives the focus to the heading when the last step has taken its button away', async () => {
+  const page = (moves: Move[]) => (
+    <DossierPage schema={schema} collection={collection} record={dossier({}, { moves })} readOnly={false} />
+  )
+  const { rerender } = await draw(page([move('hand-over', 'Trả kết quả', { next: true })]))
+  screen.getByRole('button', { name: 'Trả kết quả' }).focus()
+  rerender(page([]))
+  expect(document.activeElement).toBe(screen.getByRole('heading', { level: 1 }))
+})
+
 it('claims no signature for a dossier that was just finished', async () => {
   await open(dossier({ [fields.status]: statuses.finished, [fields.finished]: '2026-11-23T03:00:00Z' }))
   screen.getByText('Xử lý xong', { selector: 'li' })
