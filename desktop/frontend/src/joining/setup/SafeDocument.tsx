@@ -49,6 +49,7 @@ export function SafeDocument({ api, secret, province, found, onBack }: Props) {
           <DigitsInput
             label={t('foundProvince.typeBack')}
             name="sheet"
+            code={code}
             value={typed}
             onChange={setTyped}
             focus={false}

@@ -35,7 +35,7 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   expect(api.found).not.toHaveBeenCalled()
   await userEvent.keyboard('{Tab}{Enter}')
   expect(screen.queryByText('006697')).toBeNull()
-  await userEvent.keyboard('000014 006697{Control>}{Enter}{/Control}')
+  await userEvent.keyboard('000014{Enter}006697{Enter}') // Only the Enter after the last digit sends it.
   await waitFor(() => expect(onFounded).toHaveBeenCalledWith(signedIn))
   expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', {
     commune: '01290',
@@ -43,7 +43,7 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
     letter: '',
     backups: '',
     officer: { name: 'Nông Thị Hoa', password: 'mùa lúa chín vàng' },
-    sheet: { code: '000014-006697', typed: '000014 006697' },
+    sheet: { code: '000014-006697', typed: '000014\n006697' },
   })
   expect(api.signIn).toHaveBeenCalledWith({ officer: 'nong-thi-hoa', password: 'mùa lúa chín vàng' })
 })

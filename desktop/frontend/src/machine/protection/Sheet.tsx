@@ -77,7 +77,7 @@ export function SheetForm({ sheet, machine, shared = false, onSubmit, children, 
     )
   return (
     <Form key="type" {...form} onSubmit={() => onSubmit({ code, typed })}>
-      <DigitsInput label={t('protect.sheet.typeBack')} name="sheet" value={typed} onChange={setTyped} />
+      <DigitsInput label={t('protect.sheet.typeBack')} name="sheet" code={code} value={typed} onChange={setTyped} />
       <div>
         <Button variant="subtle" size="compact-sm" onClick={() => setPrinted(false)}>
           {t('protect.sheet.showAgain')}
@@ -98,10 +98,21 @@ export function Digits({ code }: { code: string }) {
   )
 }
 
-type InputProps = { label: string; name: string; value: string; onChange: (value: string) => void; focus?: boolean }
+type InputProps = {
+  label: string
+  name: string
+  /** The code that is typed back. Enter sends the form once there are as many digits, and until then begins a line. */
+  code?: string
+  value: string
+  onChange: (value: string) => void
+  focus?: boolean
+}
 
-export function DigitsInput({ label, name, value, onChange, focus = true }: InputProps) {
+const countDigits = (text: string) => text.replace(/\D/g, '').length
+
+export function DigitsInput({ label, name, code, value, onChange, focus = true }: InputProps) {
   const { t } = useWords()
+  const complete = code !== undefined && countDigits(value) >= countDigits(code)
   return (
     <Textarea
       label={label}
@@ -109,6 +120,11 @@ export function DigitsInput({ label, name, value, onChange, focus = true }: Inpu
       name={name}
       value={value}
       onChange={(event) => onChange(event.currentTarget.value)}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' || !complete) return
+        event.preventDefault()
+        event.currentTarget.form?.requestSubmit()
+      }}
       rows={3}
       inputMode="numeric"
       autoComplete="off"
