@@ -22,6 +22,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -89,13 +90,33 @@ func (b Box) Secrets() ([]keyring.Secret, error) {
 		return []keyring.Secret{secret}, nil
 	case slices.ContainsFunc(slots.Slots, isDrive):
 		for _, drive := range b.Drives() {
-			if secret, err := readKey(filepath.Join(drive, driveFile(slots))); err == nil && b.opens(secret) {
+			if secret, ok := b.keyIn(drive, slots); ok {
 				return []keyring.Secret{secret}, nil
 			}
 		}
 		return nil, errNoDrive
 	}
 	return nil, nil
+}
+
+// keyIn returns the box's key if a directory holds it. It tries other stores' files too, because a restored box has a
+// new store ID, and its key still has the name of the old one.
+func (b Box) keyIn(dir string, slots keyring.Protection) (keyring.Secret, bool) {
+	names := []string{driveFile(slots)}
+	entries, _ := os.ReadDir(dir) // A directory that can't be listed may still have the usual name.
+	for _, entry := range entries {
+		// FAT can be mounted so that it shows short names in lower case.
+		isKey, _ := filepath.Match("VX??????.KEY", strings.ToUpper(entry.Name()))
+		if isKey && entry.Type().IsRegular() {
+			names = append(names, entry.Name())
+		}
+	}
+	for _, name := range names {
+		if secret, err := readKey(filepath.Join(dir, name)); err == nil && b.opens(secret) {
+			return secret, true
+		}
+	}
+	return keyring.Secret{}, false
 }
 
 func (b Box) opens(secret keyring.Secret) bool {
@@ -115,7 +136,7 @@ func (b Box) CheckBackupPlace(place string) error {
 		return nil
 	}
 	for dir := filepath.Clean(place); ; dir = filepath.Dir(dir) {
-		if secret, err := readKey(filepath.Join(dir, driveFile(slots))); err == nil && b.opens(secret) {
+		if _, ok := b.keyIn(dir, slots); ok {
 			return node.Errorf(node.Invalid,
 				"%s giữ khóa của máy này, nên ai nhặt được sẽ đọc được bản sao lưu trên đó. Hãy chọn một USB khác.",
 				"%s holds this machine's key, so whoever finds it could read a backup on it; choose another drive", dir)

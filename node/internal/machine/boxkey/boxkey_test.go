@@ -114,3 +114,20 @@ func TestLockedBoxOpensWhenItsDriveIsPluggedIn(t *testing.T) {
 		}
 	})
 }
+
+func TestDriveOpensABoxThatWasRestoredWithIt(t *testing.T) {
+	old, sheet := newBox(t)
+	other, otherSheet := newBox(t)
+	drive := t.TempDir()
+	old.Drives, other.Drives = drives(drive), drives(drive)
+	give(t, other, otherSheet, func() (Key, error) { return other.WriteToDrive(drive) })
+	give(t, old, sheet, func() (Key, error) { return old.WriteToDrive(drive) })
+	restored := Box{Dir: t.TempDir(), Drives: drives(drive), Rand: rand.Reader}
+	testkit.Must(keyring.Create(restored.Dir, testkit.Must(old.Secrets())[0], labelDrive, rand.Reader))
+	if !startsAlone(restored) {
+		t.Error("the restored box doesn't start with the drive")
+	}
+	if err := restored.CheckBackupPlace(filepath.Join(drive, "backups")); node.CodeOf(err) != node.Invalid {
+		t.Errorf("a backup to the key's drive: %v", err)
+	}
+}
