@@ -92,6 +92,12 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		return nil
 	}
 	adviseAfterRestore(c, done.Dir)
+	if order.Secret.Kind == keyring.KeyFile {
+		c.say("Máy này mở bằng chính USB hoặc tệp khóa vừa mở bản sao lưu. Khi thiếu nó, hãy dùng tờ khôi phục, "+
+			"hoặc mật khẩu của cán bộ đã đăng nhập ở đây sau khi khôi phục.",
+			"It opens with the USB drive or key file that opened the backup. Without that, use the recovery sheet, "+
+				"or the password of an officer who has signed in here since the restore.")
+	}
 	if !r.NewPassword && !protected {
 		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s",
 			"%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()),

@@ -67,24 +67,34 @@ func (r restoreCmd) openKeyFile(ask *asker, order *daemon.RestoreOrder) (more []
 	if code, ok := ring.ByOfficeCode(secrets...); ok {
 		secrets = []keyring.Secret{code}
 	}
-	opened := 0
+	return carrySlots(ring, secrets, order)
+}
+
+// carrySlots makes the first secret that opens a ring the order's, and returns the other slots that the new node can
+// have: those of the other secrets that were given, and those that need only a public key.
+func carrySlots(ring *keyring.Ring, secrets []keyring.Secret, order *daemon.RestoreOrder) (more []newSlot, err error) {
+	first, given := 0, map[int]keyring.Secret{}
 	for _, secret := range secrets {
-		if opened, err = ring.SlotOf(secret); err != nil {
+		opened, err := ring.SlotOf(secret)
+		switch {
+		case err != nil:
 			return nil, err
-		}
-		if opened != 0 && secret.Kind == keyring.Escrow {
+		case opened == 0:
+		case first != 0:
+			given[opened] = secret
+		case secret.Kind == keyring.Escrow:
 			return nil, nil
-		}
-		if opened != 0 {
-			order.Secret = secret
-			break
+		default:
+			first, order.Secret = opened, secret
 		}
 	}
 	for _, slot := range ring.Protection().Slots {
-		if recipient, ok := ring.Recipient(slot.Number); slot.Number == opened {
+		if recipient, ok := ring.Recipient(slot.Number); slot.Number == first {
 			order.Label = slot.Label
 		} else if ok {
 			more = append(more, newSlot{recipient, slot.Label})
+		} else if secret, ok := given[slot.Number]; ok {
+			more = append(more, newSlot{secret, slot.Label})
 		}
 	}
 	return more, nil
