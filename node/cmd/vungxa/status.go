@@ -76,7 +76,7 @@ func (r doctorCmd) Run(ctx context.Context, c *console) error {
 func (f inspectFlags) diagnose(
 	ctx context.Context, c *console, job string, run func(*diagnostics.Service, context.Context) diagnostics.Diagnosis,
 ) (d diagnostics.Diagnosis, err error) {
-	running, err := daemon.Running(f.Dir)
+	running, err := awaitStart(ctx, f.Dir)
 	if err != nil {
 		return d, err
 	}
@@ -111,6 +111,39 @@ func (f inspectFlags) diagnose(
 		return d, errors.Join(err, public.Unopened)
 	}
 	return run(service, ctx), nil
+}
+
+// `systemctl start` returns before the node has taken its directory, and long before it answers.
+const (
+	takeDirWait = 2 * time.Second
+	answerWait  = 30 * time.Second
+	startPoll   = 250 * time.Millisecond
+)
+
+// awaitStart is like [daemon.Running], but gives a node that has just been started the time to come up.
+func awaitStart(ctx context.Context, dir string) (*daemon.Control, error) {
+	for waited := time.Duration(0); ; {
+		running, err := daemon.Running(dir)
+		pause := startPoll
+		switch isTaken := err != nil && node.CodeOf(err) == node.Unavailable; {
+		case err == nil && running == nil && waited == 0:
+			pause = takeDirWait // Each look takes the directory for a moment, and could keep the node from starting.
+		case !isTaken:
+			return running, err
+		case waited >= answerWait:
+			return nil, node.Errorf(node.Unavailable,
+				"Nút trong %s chưa trả lời: nó còn đang khởi động, hoặc một lệnh khác đang dùng thư mục này. "+
+					"Hãy thử lại sau ít phút.",
+				"the node in %s doesn't answer yet: it is still starting, or another command is using the directory; "+
+					"try again in a few minutes", dir)
+		}
+		select {
+		case <-time.After(pause):
+			waited += pause
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
 }
 
 // version returns that of the program which runs the node: an update may have replaced this one.
