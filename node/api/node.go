@@ -25,6 +25,7 @@ type Info struct {
 	Province string   // the province that this server belongs to or this office has joined; "" if none
 	ReadOnly bool
 	Lost     bool // the province has revoked this machine
+	Main     bool // it holds its office's key
 	Peers    []Peer
 	Stuck    []Stuck // logs that a peer refuses
 

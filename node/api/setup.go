@@ -43,6 +43,7 @@ type setupAnswer struct {
 
 	NamesHidden bool   `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
 	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`
+	RevokedMain bool   `json:"revoked_main,omitempty" doc:"The revoked machine was its office's main machine."`
 	Locked      bool   `json:"locked,omitempty" doc:"The machine is protected, and waits for /unlock."`
 	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
 	Demo        bool   `json:"demo,omitempty" doc:"The node is a demo's, so its page follows the browser's language."`
@@ -89,7 +90,8 @@ func (s *server) registerSetup() {
 				}
 			}
 			if err := s.whyRevoked(); err != nil {
-				out.Revoked = reasonOf(err)
+				why := node.Reason(err)
+				out.Revoked, out.RevokedMain = &label{VI: sentence(why.VI), EN: sentence(why.EN)}, s.Node.Info().Main
 			}
 			if s.Arriving != nil {
 				out.Arriving = s.Arriving()

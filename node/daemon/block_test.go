@@ -125,6 +125,11 @@ func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
 			t.Errorf("with the token %q, a record is answered with %d", token, status)
 		}
 	}
+	_, setup := call(t, "GET", thief.url+"setup", "", nil)
+	if said := fmt.Sprint(setup); !strings.Contains(said, "en:The province") || !strings.Contains(said, "sent.") ||
+		strings.Contains(said, "revoked_main") || !office.Info().Main {
+		t.Errorf("the laptop's page is told %s, and the first machine is the main one: %t", said, office.Info().Main)
+	}
 	link, err := laptop.SignIn("")
 	if err != nil {
 		t.Fatal(err)

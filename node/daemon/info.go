@@ -46,6 +46,7 @@ func (d *Daemon) BasicInfo() api.Info {
 	c := d.self.Claims
 	info := api.Info{
 		Name: c.Name, Role: roleNames[c.Role], Device: c.Device.String(), Scope: string(d.self.Config.Scopes[0]),
+		Main:     d.self.Keys.Office != nil,
 		ReadOnly: c.Role == identity.RoleHub,
 	}
 	if commune := d.self.Config.Commune; commune != nil {

@@ -128,7 +128,10 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       return [office, machine].filter((name) => name !== '').join(' · ')
     },
     /** Why nobody can sign in on a machine that the province has revoked; null on any other. */
-    revoked: async () => (await knock(anonymous.GET('/api/v0/setup'))).revoked ?? null,
+    revoked: async () => {
+      const { revoked, revoked_main: main = false, office } = await knock(anonymous.GET('/api/v0/setup'))
+      return revoked ? { why: revoked, main, inOffice: office !== undefined } : null
+    },
     /** How far the records have come of an office that this machine has joined; null: all are here. */
     arriving: async () => (await knock(anonymous.GET('/api/v0/setup'))).arriving ?? null,
     enterOffice: (secret: string, body: EnterOrder) =>

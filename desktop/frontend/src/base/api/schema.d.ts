@@ -12139,6 +12139,8 @@ export interface components {
             proxied?: boolean;
             /** @description Why nobody can sign in: the province has revoked this machine. */
             revoked?: components["schemas"]["Label"];
+            /** @description The revoked machine was its office's main machine. */
+            revoked_main?: boolean;
         };
         SetupAddressee: {
             /** @description Empty: it isn't known, and a person has to choose. */

@@ -42,9 +42,17 @@ it('says what to do instead where this machine cannot block', async () => {
   expect(screen.queryByRole('button', { name: 'Chặn máy này' })).toBeNull()
 })
 
-it('shows the reason instead of the sign-in form on a revoked machine', async () => {
-  const api = fakeApi({ revoked: () => Promise.resolve({ vi: 'Tỉnh đã cắt máy này.', en: '' }) })
-  await draw(<SignInPage api={api} code={null} reason="expired" officer={null} onEnter={vi.fn()} />, { api })
-  expect(await screen.findByText('Tỉnh đã cắt máy này.')).toBeDefined()
-  expect(screen.queryByRole('button', { name: 'Đăng nhập' })).toBeNull()
-})
+it.each([
+  { main: true, inOffice: true, steps: ['letter', 'found', 'certify', 'officers', 'rescue'] },
+  { main: false, inOffice: true, steps: ['rescue', 'add'] },
+  { main: false, inOffice: false, steps: [] },
+])(
+  'shows the reason and the steps $steps instead of the sign-in form on a revoked machine',
+  async ({ steps, ...kind }) => {
+    const api = fakeApi({ revoked: () => Promise.resolve({ why: { vi: 'Tỉnh đã cắt máy này.', en: '' }, ...kind }) })
+    await draw(<SignInPage api={api} code={null} reason="expired" officer={null} onEnter={vi.fn()} />, { api })
+    expect(await screen.findByText('Tỉnh đã cắt máy này.')).toBeDefined()
+    expect(screen.queryByRole('button', { name: 'Đăng nhập' })).toBeNull()
+    expect(screen.queryAllByRole('listitem').map((item) => item.dataset['step'])).toEqual(steps)
+  },
+)

@@ -6,10 +6,10 @@ import { Steps } from '../../joining/replace/Guide'
 import { Note } from '../../base/ui/Note'
 import { Entrance } from './Entrance'
 
-type Reason = { vi: string; en: string }
+type Revocation = NonNullable<Awaited<ReturnType<Api['revoked']>>>
 
 /** Why nobody can sign in here, or null. */
-export function useRevoked(api: Api): Reason | null {
+export function useRevoked(api: Api): Revocation | null {
   const query = useQuery({
     queryKey: ['revoked'],
     queryFn: api.revoked,
@@ -20,16 +20,19 @@ export function useRevoked(api: Api): Reason | null {
   return query.data ?? null
 }
 
-export function RevokedPage({ why }: { why: Reason }) {
+export function RevokedPage({ why, main, inOffice }: Revocation) {
   const { t, language } = useWords()
   return (
     <Entrance wide topic="office/lost-machine" title={t('app.name')} tabTitle={t('block.revoked')}>
       <Note tone="bad" title={t('block.revoked')} alert>
         {pick(why, language)}
       </Note>
-      <p>{t('replace.trapped')}</p>
-      <Steps steps={['letter', 'found', 'certify', 'officers', 'rescue']} />
-      <p>{t('replace.trappedPC')}</p>
+      {inOffice && (
+        <>
+          <p>{t(main ? 'replace.trapped' : 'replace.trappedPC')}</p>
+          <Steps steps={main ? ['letter', 'found', 'certify', 'officers', 'rescue'] : ['rescue', 'add']} />
+        </>
+      )}
     </Entrance>
   )
 }

@@ -49,7 +49,7 @@ export function SignInPage(props: Props) {
   const whose = useWhose(api)
   const arriving = useArriving(api)
   const revoked = useRevoked(api)
-  if (revoked !== null) return <RevokedPage why={revoked} />
+  if (revoked !== null) return <RevokedPage {...revoked} />
   return (
     <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
       {whose !== undefined && whose !== '' && <p>{whose}</p>}
