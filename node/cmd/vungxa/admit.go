@@ -131,7 +131,7 @@ func (c *console) admit(
 		case admission.Needs == cmdguard.NeedsSecondFactor:
 			r.SecondFactor, err = c.askSecondFactor()
 		default:
-			r.Password, err = c.askAdministrator(admission.NoSheet)
+			r.Password, err = c.askCredential(administratorQuestion(job, admission.NoSheet))
 			r.Unlocked, c.typedPassword = false, r.Password
 		}
 		if err != nil {
@@ -140,13 +140,20 @@ func (c *console) admit(
 	}
 }
 
-func (c *console) askAdministrator(noSheet bool) (string, error) {
-	if noSheet {
-		return c.askCredential("Mật khẩu của người quản trị (đừng gõ tờ khôi phục của văn phòng ở đây): ",
-			"An administrator's password (never the office's recovery sheet): ")
+// administratorQuestion names what admits a job. On a PC, it may be that no administrator has ever signed in.
+func administratorQuestion(job string, noSheet bool) (vi, en string) {
+	switch {
+	case noSheet && cmdguard.MayUseOfficeCode(job):
+		return "Mật khẩu của người quản trị, hoặc mã do lệnh vungxa sheet code ở máy chính cấp " +
+				"(đừng gõ tờ khôi phục của văn phòng ở đây): ",
+			"An administrator's password, or a code from vungxa sheet code on the main machine " +
+				"(never the office's recovery sheet): "
+	case noSheet:
+		return "Mật khẩu của người quản trị (đừng gõ tờ khôi phục của văn phòng ở đây): ",
+			"An administrator's password (never the office's recovery sheet): "
 	}
-	return c.askCredential("Mật khẩu của người quản trị (hoặc mã trên tờ khôi phục): ",
-		"An administrator's password (or the recovery sheet's code): ")
+	return "Mật khẩu của người quản trị (hoặc mã trên tờ khôi phục): ",
+		"An administrator's password (or the recovery sheet's code): "
 }
 
 func (c *console) askSecondFactor() (string, error) {

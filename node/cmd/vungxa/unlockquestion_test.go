@@ -23,3 +23,10 @@ func TestUnlockQuestionWarnsOffTheOfficesSheetOnlyOnAPCThatTakesIt(t *testing.T)
 	testkit.Check(t, ring.SetOfficeSheet(sheet, ""))
 	testkit.Equal(t, "on the main machine", warns(), false)
 }
+
+func TestAPCOffersTheMainMachinesCodeOnlyWhereItAdmits(t *testing.T) {
+	for job, want := range map[string]bool{"rescue": true, "signin": false} {
+		vi, en := administratorQuestion(job, true)
+		testkit.Equal(t, job, strings.Contains(vi, "sheet code") && strings.Contains(en, "sheet code"), want)
+	}
+}
