@@ -84,8 +84,13 @@ var groupStates = map[string]node.Text{
 		VI: "Tỉnh có một máy chủ. Với ba máy, hỏng một máy vẫn không gián đoạn: vungxa province member add.",
 		EN: "The province has one member. With three, one may fail and offices go on: vungxa province member add.",
 	},
-	"whole":    {VI: "Mọi máy chủ đều làm việc.", EN: "All members are at work."},
-	"changing": {VI: "Một máy đang được thêm hoặc bỏ. Máy mới cần được chạy (vungxa run) để tự lấy dữ liệu.", EN: "A member is being added or removed. A new one has to run (vungxa run) to fill itself."},
+	"whole": {VI: "Mọi máy chủ đều làm việc.", EN: "All members are at work."},
+	"changing": {
+		VI: "Một máy đang được thêm hoặc bỏ. Máy mới tự lấy dữ liệu khi nó chạy và các máy chủ gọi thẳng được nhau. " +
+			"Nếu nó đang chạy mà không tiến triển, hãy chạy vungxa doctor ở đó.",
+		EN: "A member is being added or removed. A new one fills itself once it runs and the members reach each " +
+			"other directly. If it runs and makes no progress, run vungxa doctor there.",
+	},
 	"short": {
 		VI: "Có máy chủ không làm việc; các máy khác vẫn phục vụ các xã. Hãy bật nó lại; nếu đã mất hẳn: vungxa province member remove, rồi add.",
 		EN: "A member isn't at work; the others serve the offices. Bring it back; if it is gone for good: vungxa province member remove, then add.",
@@ -97,8 +102,13 @@ var groupStates = map[string]node.Text{
 			"or enlarge the disk. The server then goes on by itself.",
 	},
 	"lost": {
-		VI: "Từ máy này không thấy đa số máy chủ, nên nó không nhận gì; các xã vẫn giữ những gì đã lưu. Hãy bật lại các máy kia; nếu đã mất hẳn: vungxa province member recover.",
-		EN: "This machine reaches no majority, so it takes nothing; offices keep what they save. Bring the others back; if they are gone for good: vungxa province member recover.",
+		VI: "Từ máy này không thấy đa số máy chủ, nên nó không nhận gì; các xã vẫn giữ những gì đã lưu. " +
+			"Hãy xem các máy kia có chạy không, và tường lửa có chặn cổng TCP ghi ở trên không: vungxa doctor. " +
+			"Chỉ khi chúng đã mất hẳn, và chỉ ở máy đã có dữ liệu của tỉnh: vungxa province member recover.",
+		EN: "This machine reaches no majority, so it takes nothing; offices keep what they save. " +
+			"Check that the others run, and that no firewall blocks their TCP ports above: vungxa doctor. " +
+			"Only if they are gone for good, and only on a member that already holds the province's data: " +
+			"vungxa province member recover.",
 	},
 	"removed": {VI: "Máy này không còn là máy chủ của tỉnh. Hãy dừng nó và xóa thư mục của nó.", EN: "This machine is no member any more. Stop it, and remove its directory."},
 }

@@ -14,3 +14,12 @@ func TestMembersPortIsNotWrittenAsAQuantity(t *testing.T) {
 		}
 	}
 }
+
+func TestMembersAdviceAllowsForABlockedPort(t *testing.T) {
+	for _, state := range []string{"lost", "changing"} {
+		advice := groupStates[state]
+		if !strings.Contains(advice.VI, "vungxa doctor") || !strings.Contains(advice.EN, "vungxa doctor") {
+			t.Errorf("%s: nothing leads to a check of the network: %s", state, advice.EN)
+		}
+	}
+}

@@ -336,3 +336,11 @@ func TestStatusHasTheCommunesPresentName(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyTheWayUpwardIsAdvisedToUseHTTPS(t *testing.T) {
+	for source, want := range map[ways.Source]bool{ways.Configured: true, "": false} {
+		p := &probe{Way: ways.Way{Address: otherMember, Kind: ways.TCP, Source: source}, err: webport.ErrUnreachable}
+		advice := adviseOnPort(HealthCheck{}, p).Advice.EN
+		testkit.Equal(t, advice, strings.Contains(advice, "https://"), want)
+	}
+}

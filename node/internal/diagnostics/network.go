@@ -187,6 +187,13 @@ func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
 				"người quản trị mạng xem cơ quan có phải dùng proxy không, và báo người quản trị máy chủ.",
 			"TCP port %s doesn't answer: a firewall blocks it, the network is down, or the server is off. If the Internet "+
 				"works here, ask whether this network needs a proxy, and tell the server's administrator.", port)
+	case p.Source == "": // Another member, or a machine of the same office.
+		return found.advise(
+			"Cổng TCP %s không trả lời: tường lửa chặn, mất mạng, hoặc máy kia tắt. Nếu máy kia đang chạy, hãy nhờ "+
+				"người quản trị mạng mở cổng này giữa hai máy. Chúng phải gọi thẳng được nhau.",
+			"TCP port %s doesn't answer: a firewall blocks it, the network is down, or that machine is off. "+
+				"If it runs, have the network's administrator open this port between the two. "+
+				"They have to reach each other directly.", port)
 	}
 	return found.advise(
 		"Cổng TCP %s không trả lời: tường lửa chặn, mất mạng, hoặc máy kia tắt. Nếu vẫn vào được Internet, hãy nhờ "+
