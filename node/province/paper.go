@@ -60,13 +60,33 @@ func ReadPaper(text string) (ed25519.PrivateKey, error) {
 	}
 	var seed []byte
 	for n := range paperLines {
-		b, ok := decode(plain[n*lineLetters:(n+1)*lineLetters], 1+lineBytes)
-		if !ok || b[0] != lineCheck(n, b[1:]) {
-			return nil, node.Errorf(node.Invalid, "Dòng %d gõ sai một chữ. Hãy so lại với tờ giấy.", "line %d has a wrong letter; compare it with the paper", n+1)
+		part, err := readLine(n, plain[n*lineLetters:(n+1)*lineLetters])
+		if err != nil {
+			return nil, err
 		}
-		seed = append(seed, b[1:]...)
+		seed = append(seed, part...)
 	}
 	return ed25519.NewKeyFromSeed(seed), nil
+}
+
+// CheckPaperLine returns the typing mistake in one line of a key on paper, or nil. The first line has the number 0.
+func CheckPaperLine(n int, text string) error {
+	plain := Plain(text)
+	if typed := len([]rune(plain)); typed != lineLetters {
+		return node.Errorf(node.Invalid, "Dòng %d có %d chữ; bạn đã gõ %d.",
+			"line %d has %d letters; you have typed %d", n+1, lineLetters, typed)
+	}
+	_, err := readLine(n, plain)
+	return err
+}
+
+func readLine(n int, plain string) ([]byte, error) {
+	b, ok := decode(plain, 1+lineBytes)
+	if !ok || b[0] != lineCheck(n, b[1:]) {
+		return nil, node.Errorf(node.Invalid, "Dòng %d gõ sai một chữ. Hãy so lại với tờ giấy.",
+			"line %d has a wrong letter; compare it with the paper", n+1)
+	}
+	return b[1:], nil
 }
 
 func lineCheck(n int, part []byte) byte {

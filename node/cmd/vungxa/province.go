@@ -401,19 +401,15 @@ type provinceKeyEnter struct {
 // Run puts the key back.
 func (k provinceKeyEnter) Run(c *console) error {
 	ask := newAsker(c, k.PasswordStdin)
-	var typed []string
-	for n := range 4 {
-		line, err := ask.line(fmt.Sprintf("Dòng %d trên giấy: ", n+1), fmt.Sprintf("Line %d of the paper: ", n+1))
-		if err != nil {
-			return err
-		}
-		typed = append(typed, line)
+	paper, err := k.askPaper(c, ask.line)
+	if err != nil {
+		return err
 	}
 	passphrase, err := ask.newPassphrase()
 	if err != nil {
 		return err
 	}
-	if err := daemon.EnterProvinceKey(k.Dir, strings.Join(typed, "\n"), passphrase, rand.Reader); err != nil {
+	if err := daemon.EnterProvinceKey(k.Dir, paper, passphrase, rand.Reader); err != nil {
 		return err
 	}
 	c.say("Khóa của {tỉnh} đã ở lại trong %s, niêm phong bằng câu mật khẩu mới.",
@@ -421,4 +417,22 @@ func (k provinceKeyEnter) Run(c *console) error {
 	c.say("Các bản khác của khóa (trên USB, ở máy chủ khác, trong bản sao lưu cũ) vẫn dùng câu mật khẩu cũ.",
 		"Other copies of the key (on USB drives, at other members, in earlier backups) keep their old passphrase.")
 	return nil
+}
+
+// askPaper asks for the key's four lines. At a terminal it asks again at once for one that is mistyped.
+func (k provinceKeyEnter) askPaper(c *console, ask func(vi, en string) (string, error)) (string, error) {
+	var typed []string
+	for len(typed) < 4 {
+		n := len(typed)
+		line, err := ask(fmt.Sprintf("Dòng %d trên giấy: ", n+1), fmt.Sprintf("Line %d of the paper: ", n+1))
+		if err != nil {
+			return "", err
+		}
+		if err := province.CheckPaperLine(n, line); err != nil && !k.PasswordStdin {
+			c.warn("%s", "%s", c.text(node.Reason(err)))
+			continue
+		}
+		typed = append(typed, line)
+	}
+	return strings.Join(typed, "\n"), nil
 }
