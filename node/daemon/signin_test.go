@@ -224,7 +224,7 @@ func TestCommandsOnAProtectedNodeNeedAnAdministrator(t *testing.T) {
 	noError(t, do("signin", object{"officer": "thang"}))
 	noError(t, admit("dump", cmdguard.Credentials{Password: adminPassword}))
 	noError(t, do("dump", object{}))
-	box.chairman.wantText("notices", "Lan ran “vungxa dump”")
+	box.chairman.wantText("notices", "Lan asked to run “vungxa dump”")
 	box.lan.wantText("office/acts", `"by":"Lan"`, "vungxa signin: Thắng", "A command was refused")
 
 	// Someone who has left can use neither her session nor her token, even after she has come back.
@@ -270,7 +270,7 @@ func TestCommandsOnAProtectedNodeNeedAnAdministrator(t *testing.T) {
 	restarted, _ := runMember(t, box.dir)
 	chairman := newTab(t, restarted.URL())
 	chairman.signIn(object{"officer": "Thắng", "password": otherPassword})
-	chairman.wantText("notices", "Lan ran “vungxa dump”")
+	chairman.wantText("notices", "Lan asked to run “vungxa dump”")
 }
 
 func TestAProvincesOfficersWorkAtEveryMember(t *testing.T) {

@@ -261,15 +261,16 @@ func (g *Guard) administrators() (handles []string) {
 	return handles
 }
 
+// copyNotice is posted before the command runs, so it can't say that anything was copied.
 func (g *Guard) copyNotice(o Operator, command string) notices.Notice {
 	who := node.Text{VI: o.Name, EN: o.Name}
 	if o == recoverySheet {
 		who = node.Text{VI: "Người giữ tờ khôi phục", EN: "Someone with the recovery sheet"}
 	}
 	return notices.Notice{Leaders: true, Text: node.Text{
-		VI: fmt.Sprintf("%s đã chạy lệnh “vungxa %s” tại %s. Lệnh này chép được cả hồ sơ hạn chế.",
+		VI: fmt.Sprintf("%s đã yêu cầu chạy lệnh “vungxa %s” tại %s. Lệnh này chép được cả hồ sơ hạn chế.",
 			who.VI, command, g.cfg.Machine),
-		EN: fmt.Sprintf("%s ran “vungxa %s” on %s. That command can copy restricted records too.",
+		EN: fmt.Sprintf("%s asked to run “vungxa %s” on %s. That command can copy restricted records too.",
 			who.EN, command, g.cfg.Machine),
 	}}
 }
