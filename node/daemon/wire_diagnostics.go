@@ -98,16 +98,17 @@ func (d *Daemon) networks() []diagnostics.Network {
 func (d *Daemon) peerStatuses() (peers []diagnostics.PeerStatus) {
 	if d.replica == nil {
 		lastContacts, _ := d.lastContacts() // Listing the machines reports the error.
-		return diagnostics.IdlePeers(d.self, lastContacts)
+		peers = diagnostics.IdlePeers(d.self, lastContacts)
+	} else {
+		for _, s := range d.cluster.VisiblePeers() {
+			peers = append(peers, d.peerStatus(s))
+		}
 	}
-	var inUse map[string]string
 	if d.hub == nil {
-		inUse, _ = d.router.InUse() // The address in node.json stands in.
-	}
-	for _, s := range d.cluster.VisiblePeers() {
-		peer := d.peerStatus(s)
-		peer.Address = cmp.Or(inUse[peer.Device], peer.Address)
-		peers = append(peers, peer)
+		inUse, _ := d.router.InUse() // The address in node.json stands in.
+		for i, peer := range peers {
+			peers[i].Address = cmp.Or(inUse[peer.Device], peer.Address)
+		}
 	}
 	return peers
 }

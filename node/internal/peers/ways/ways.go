@@ -8,6 +8,7 @@
 package ways
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"log/slog"
 	"slices"
@@ -108,14 +109,14 @@ func (r *Router) List() ([]Way, error) {
 }
 
 // InUse returns the servers that this machine calls, each with the address at which it was last reached since the
-// start, or "".
+// start, or else the one that it tries first.
 func (r *Router) InUse() (map[string]string, error) {
 	all, err := r.List()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	inUse := map[string]string{}
 	for _, way := range all {
-		inUse[way.Server] = r.inUse[way.Server]
+		inUse[way.Server] = cmp.Or(inUse[way.Server], r.inUse[way.Server], way.Address)
 	}
 	return inUse, err
 }

@@ -252,3 +252,9 @@ func TestProbeTellsTheServerFromOthersAndNoticesARefusal(t *testing.T) {
 		testkit.Refused(t, "a way that isn't listed", err, node.NotFound)
 	}
 }
+
+func TestAServerThatWasNeverReachedIsListedAtTheFirstAddressTried(t *testing.T) {
+	o := newOffice(t)
+	o.announced = [][]string{{"https://new"}}
+	equal(t, "in use", testkit.Must(o.router.InUse())[o.server.Claims.Device.String()], "https://new")
+}
