@@ -1,4 +1,7 @@
 // Package passhash is the one place where a password or a short code is hashed.
+//
+// The hash is argon2id (RFC 9106). Each caller chooses its own cost, because that is part of the format that it stores
+// or sends. Tests of rules that don't depend on the cost lower it here, for all callers at once.
 package passhash
 
 import "golang.org/x/crypto/argon2"
