@@ -105,7 +105,7 @@ func (d *Daemon) peerStatuses() (peers []diagnostics.PeerStatus) {
 		}
 	}
 	if d.hub == nil {
-		inUse, _ := d.router.InUse() // The address in node.json stands in.
+		inUse, _ := d.router.InUseOrFirst() // The address in node.json stands in.
 		for i, peer := range peers {
 			peers[i].Address = cmp.Or(inUse[peer.Device], peer.Address)
 		}

@@ -109,16 +109,28 @@ func (r *Router) List() ([]Way, error) {
 }
 
 // InUse returns the servers that this machine calls, each with the address at which it was last reached since the
-// start, or else the one that it tries first.
+// start, or "".
 func (r *Router) InUse() (map[string]string, error) {
 	all, err := r.List()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	inUse := map[string]string{}
 	for _, way := range all {
-		inUse[way.Server] = cmp.Or(inUse[way.Server], r.inUse[way.Server], way.Address)
+		inUse[way.Server] = r.inUse[way.Server]
 	}
 	return inUse, err
+}
+
+// InUseOrFirst is like [Router.InUse], but gives a server that hasn't been reached the address that is tried first.
+func (r *Router) InUseOrFirst() (map[string]string, error) {
+	all, err := r.List()
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	addresses := map[string]string{}
+	for _, way := range all {
+		addresses[way.Server] = cmp.Or(addresses[way.Server], r.inUse[way.Server], way.Address)
+	}
+	return addresses, err
 }
 
 // routes reports whether a peer is a server above this node.

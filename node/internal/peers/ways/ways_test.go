@@ -256,5 +256,8 @@ func TestProbeTellsTheServerFromOthersAndNoticesARefusal(t *testing.T) {
 func TestAServerThatWasNeverReachedIsListedAtTheFirstAddressTried(t *testing.T) {
 	o := newOffice(t)
 	o.announced = [][]string{{"https://new"}}
-	equal(t, "in use", testkit.Must(o.router.InUse())[o.server.Claims.Device.String()], "https://new")
+	server := o.server.Claims.Device.String()
+	equal(t, "listed", testkit.Must(o.router.InUseOrFirst())[server], "https://new")
+	// The office would tell the province that it has reached this address.
+	equal(t, "in use", testkit.Must(o.router.InUse())[server], "")
 }
