@@ -19,6 +19,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
@@ -238,7 +239,10 @@ func compareNames(a, b string) int {
 }
 
 // Findings returns today's findings. It checks nobody's rights.
-func (s *Service) Findings(ctx context.Context) (Findings, error) {
+func (s *Service) Findings(ctx context.Context) (Findings, error) { return s.findings(ctx, noneHidden) }
+
+// findings doesn't mention the death registrations that are hidden.
+func (s *Service) findings(ctx context.Context, hidden func(request) bool) (Findings, error) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	survey, requests, err := s.read(ctx)
@@ -248,7 +252,7 @@ func (s *Service) Findings(ctx context.Context) (Findings, error) {
 	all := survey.summary
 	all.Findings = []Finding{}
 	for _, e := range survey.entitled {
-		all.Findings = append(all.Findings, e.findings(requests, &all)...)
+		all.Findings = append(all.Findings, e.findings(requests, &all, hidden)...)
 	}
 	for _, row := range survey.rows {
 		all.Findings = append(all.Findings, row.Finding)
@@ -269,8 +273,15 @@ func (s *Service) read(ctx context.Context) (*survey, []request, error) {
 	return survey, requests, err
 }
 
-func (s *Service) list(ctx context.Context, _ route.Caller, _ *struct{}) (Findings, error) {
-	return s.Findings(ctx)
+func (s *Service) list(ctx context.Context, caller route.Caller, _ *struct{}) (Findings, error) {
+	// A death registration may be outside the officer's fields of work.
+	return s.findings(ctx, func(death request) bool {
+		id, err := crdt.ParseRecordID(death.ID)
+		if err == nil {
+			_, err = caller.Records.Get(ctx, dossierCollection, id)
+		}
+		return err != nil
+	})
 }
 
 var errChanged error = node.Errorf(node.Conflict, "Mục này vừa thay đổi, nên chưa ghi gì. Hãy xem lại danh sách.",

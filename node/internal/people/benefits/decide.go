@@ -75,7 +75,7 @@ func (s *Service) DecidePension(
 		return BenefitDecided{}, errChanged
 	}
 	e := survey.entitled[i]
-	switch state := e.findings(requests, &survey.summary)[0]; {
+	switch state := e.findings(requests, &survey.summary, noneHidden)[0]; {
 	case wanted.Action == "prepare" && (state.Kind == InHand || state.Kind == DoubleRequest):
 		return BenefitDecided{Dossier: state.Dossiers[0].ID, Existed: true}, nil
 	case wanted.Action == "prepare" && state.Kind == Due:

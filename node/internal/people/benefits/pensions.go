@@ -102,7 +102,7 @@ func (e entitled) hasLapsed() bool {
 }
 
 // findings returns how her case stands. That is one finding, except that each row which may be hers is a question.
-func (e entitled) findings(requests []request, summary *Findings) (all []Finding) {
+func (e entitled) findings(requests []request, summary *Findings, hidden func(request) bool) (all []Finding) {
 	f := Finding{
 		Kind: Due, Resident: e.ID.String(), Name: e.Name, Year: e.Born.Year(), Hamlet: e.Hamlet, From: e.From,
 		Head: e.head, Note: e.Note, Reason: e.ageReason(),
@@ -125,6 +125,7 @@ func (e entitled) findings(requests []request, summary *Findings) (all []Finding
 		}
 		return all
 	default:
+		hers.deaths = slices.DeleteFunc(hers.deaths, hidden)
 		f.Detail = e.dueReason(hers, summary.HasPayments)
 		f.Dossiers = dossiersOf(slices.Concat(hers.finished, hers.namesakes, hers.deaths))
 	}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"math"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -283,4 +284,17 @@ func TestADeathRegistrationIsMentionedBesideAProposal(t *testing.T) {
 	testkit.Equal(t, "dossiers", len(m.expectWords(Due, "có hồ sơ khai tử").Dossiers), 1)
 	m.Service = New(m.cfg)
 	testkit.Equal(t, "dossiers after a restart", len(m.expectWords(Due, "có hồ sơ khai tử").Dossiers), 1)
+
+	for records, want := range map[route.Records]bool{m.Engine: true, otherFields{}: false} {
+		f := testkit.Must(m.list(t.Context(), route.Caller{Records: records}, nil)).Findings[0]
+		testkit.Equal(t, "linked", len(f.Dossiers) > 0, want)
+		testkit.Equal(t, "mentioned", strings.Contains(f.Detail.VI, "khai tử"), want)
+	}
+}
+
+// otherFields are the records of an officer who is limited to other fields of work.
+type otherFields struct{ route.Records }
+
+func (otherFields) Get(context.Context, string, crdt.RecordID) (*engine.View, error) {
+	return nil, node.Errorf(node.NotFound, "Không có.", "no such record")
 }

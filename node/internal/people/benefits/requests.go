@@ -80,6 +80,8 @@ type request struct {
 	death              bool // it asks for no pension, but registers the death of the person named
 }
 
+func noneHidden(request) bool { return false }
+
 func requestOf(pack *schema.Pack, id crdt.RecordID, v map[string]any) (r request, ok bool) {
 	c, _ := pack.Collection(dossierCollection)
 	procedure := dossiers.Procedure.Get(v)
