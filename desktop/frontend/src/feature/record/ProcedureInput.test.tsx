@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
@@ -51,7 +51,7 @@ const death: Procedure = {
 const later = '2026-11-25T10:00:00.000Z'
 
 /** Changes the procedure, and opens the form again on the draft that this leaves. */
-async function changeProcedure() {
+async function changeProcedure(typedDue?: string) {
   const { calls, kept } = fakeDrafts()
   const change = vi.fn<Api['change']>(() => Promise.resolve(birth))
   const api = fakeApi({
@@ -76,9 +76,10 @@ async function changeProcedure() {
   const input = screen.getByDisplayValue('Khai sinh')
   await userEvent.clear(input)
   await userEvent.type(input, 'khai tu{Enter}')
-  await screen.findByDisplayValue(/25\/11\/2026/)
+  const due = await screen.findByDisplayValue(/25\/11\/2026/)
+  if (typedDue !== undefined) fireEvent.change(due, { target: { value: typedDue } })
   await reopen(kept, open)
-  await screen.findByDisplayValue(/25\/11\/2026/)
+  await screen.findByText(/25\/11\/2026/, { selector: '[data-follows=due]' })
   return { change, kept }
 }
 
@@ -88,6 +89,13 @@ it('saves another procedure with its due date, also from a draft', async () => {
   await waitFor(() => expect(kept).toEqual([]))
   expect(change.mock.lastCall?.[2].values).toMatchObject({ [fields.code]: '1.2', [fields.what]: 'Khai tử' })
   expect(Date.parse(change.mock.lastCall?.[2].values[fields.due] as string)).toBe(Date.parse(later))
+})
+
+it('keeps a due date that was typed after the change when the draft is opened again', async () => {
+  const { change, kept } = await changeProcedure('27/11/2026 09:00')
+  await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+  await waitFor(() => expect(kept).toEqual([]))
+  expect(Date.parse(change.mock.lastCall?.[2].values[fields.due] as string)).toBe(Date.parse('2026-11-27T02:00:00Z'))
 })
 
 it('returns to the first procedure and its due date when the draft is discarded', async () => {

@@ -19,9 +19,8 @@ type Props = { collection: Collection; form: FormState }
 
 export function ProcedureInput({ collection, form }: Props) {
   const { t } = useWords()
-  const [opened] = useState<Draft>(() =>
-    Object.fromEntries([fields.code, ...following].map((name) => [name, form.typed(name)])),
-  )
+  const [opened] = useState(() => typedIn(form, [fields.code, ...following]))
+  const [picked, setPicked] = useState(false)
   const [asked, setAsked] = useState<string | null>(null)
   const code = form.typed(fields.code)
   const name = form.typed(fields.what)
@@ -37,18 +36,22 @@ export function ProcedureInput({ collection, form }: Props) {
         onText={setAsked}
         onPick={(choice) => {
           setAsked(null)
+          setPicked(true)
           form.type(fields.code, choice.code === '' ? unlisted : choice.code)
           form.type(fields.what, choice.name)
         }}
         error={form.errors[fields.code] ?? form.errors[fields.what]}
       />
-      {corrected && <OtherTerms collection={collection} form={form} opened={opened} />}
+      {corrected && <OtherTerms collection={collection} form={form} opened={opened} fromDraft={!picked} />}
     </div>
   )
 }
 
 /** The fields that follow from the procedure. */
 const following = [fields.due, 'ThoiHan', 'CachTinhHan', fields.missing]
+
+const typedIn = (form: FormState, names: string[]): Draft =>
+  Object.fromEntries(names.map((name) => [name, form.typed(name)]))
 
 /** The required papers that the office keeps and doesn't hold yet. */
 function stillNeeded(procedure: Procedure, held: string[]): string[] {
@@ -58,7 +61,7 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
 }
 
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
-function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
+function OtherTerms({ collection, form, opened, fromDraft }: Props & { opened: Draft; fromDraft: boolean }) {
   const { t } = useWords()
   const api = useApi()
   const code = form.typed(fields.code)
@@ -75,7 +78,11 @@ function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
   const dates = extended || leftToNode ? {} : typeIn(collection, (due?.values ?? {}) as Values)
   const held = splitLines(form.typed(fields.papers))
   const missing = procedure === null ? [] : stillNeeded(procedure, held)
-  const filled = JSON.stringify({ ...opened, ...dates, [fields.missing]: missing.join('\n') })
+  // She may have corrected a draft's date and papers, so they stay until something changes that they follow from.
+  const basis = JSON.stringify([code, received, held])
+  const [first] = useState(() => ({ basis, values: typedIn(form, following) }))
+  const stays = fromDraft && basis === first.basis
+  const filled = JSON.stringify(stays ? first.values : { ...opened, ...dates, [fields.missing]: missing.join('\n') })
   // `form.type` is another function at each render, and calling it renders. An effect that depended on it would loop.
   const write = useEffectEvent((values: Draft) => following.forEach((name) => form.type(name, values[name] ?? '')))
   useEffect(() => {
