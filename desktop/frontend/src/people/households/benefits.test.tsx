@@ -182,7 +182,10 @@ it('counts the rows that match nobody, and gives one to a household only once so
     finding('unmatched_review', 'Ama Sen', { review: 'r1' }),
     finding('unmatched_payment', 'Ama Sen', { payment: 'p3' }),
   ]
-  await open({ findings: [], unmatched }, { decideReview, findResidents: () => Promise.resolve({ residents }) })
+  // An option found for half of the words would be replaced while it is clicked.
+  const findResidents: Api['findResidents'] = (text) =>
+    Promise.resolve({ residents: text === 'co lau' ? residents : [] })
+  await open({ findings: [], unmatched }, { decideReview, findResidents })
   await screen.findByRole('heading', { name: '2 dòng trong các danh sách chưa khớp với ai' })
   expect(screen.queryByText(/không có trợ cấp nào cần xử lý/)).toBeNull()
   await userEvent.click(screen.getByRole('button', { name: 'Chọn hộ: Ama Sen' }))
