@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/alecthomas/kong"
 
@@ -136,6 +137,7 @@ func TestStatusAndDoctorOnAStoppedNode(t *testing.T) {
 	run := func(line string) (string, error) {
 		var out bytes.Buffer
 		c := &console{out: &out, english: true, log: slog.New(slog.DiscardHandler)}
+		c.after = func(time.Duration) <-chan time.Time { return time.After(0) }
 		parsed := mustParse(t, c, line+" --dir "+dir)
 		parsed.BindTo(t.Context(), (*context.Context)(nil))
 		err := parsed.Run(c)

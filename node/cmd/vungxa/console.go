@@ -24,6 +24,8 @@ type console struct {
 	level   level.Level     // fills the placeholders in its sentences
 	stopped <-chan struct{} // closed when someone stops the command
 
+	after func(time.Duration) <-chan time.Time // time.After, except in tests
+
 	stdin         *os.File      // what lines reads from
 	lines         *bufio.Reader // see input
 	typedPassword string        // the last one typed, which isn't asked for a second time

@@ -12,6 +12,7 @@ import (
 	"runtime/debug"
 	"strings"
 	"syscall"
+	"time"
 	_ "time/tzdata" // mappings name time zones; a bare machine has no database of them
 
 	"github.com/alecthomas/kong"
@@ -57,7 +58,7 @@ func run() int {
 	english, err := tongue(os.Args[1:], os.Getenv)
 	var logLevel slog.LevelVar
 	log := logthrottle.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
-	c := &console{out: os.Stdout, english: english, log: slog.New(log)}
+	c := &console{out: os.Stdout, english: english, log: slog.New(log), after: time.After}
 	if len(os.Args) > 1 && os.Args[1] == completeArgument {
 		printCompletions(c, os.Args[2:])
 		return 0

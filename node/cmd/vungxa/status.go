@@ -76,7 +76,7 @@ func (r doctorCmd) Run(ctx context.Context, c *console) error {
 func (f inspectFlags) diagnose(
 	ctx context.Context, c *console, job string, run func(*diagnostics.Service, context.Context) diagnostics.Diagnosis,
 ) (d diagnostics.Diagnosis, err error) {
-	running, err := awaitStart(ctx, f.Dir)
+	running, err := c.awaitStart(ctx, f.Dir)
 	if err != nil {
 		return d, err
 	}
@@ -121,7 +121,7 @@ const (
 )
 
 // awaitStart is like [daemon.Running], but gives a node that has just been started the time to come up.
-func awaitStart(ctx context.Context, dir string) (*daemon.Control, error) {
+func (c *console) awaitStart(ctx context.Context, dir string) (*daemon.Control, error) {
 	for waited := time.Duration(0); ; {
 		running, err := daemon.Running(dir)
 		pause := startPoll
@@ -138,7 +138,7 @@ func awaitStart(ctx context.Context, dir string) (*daemon.Control, error) {
 					"try again in a few minutes", dir)
 		}
 		select {
-		case <-time.After(pause):
+		case <-c.after(pause):
 			waited += pause
 		case <-ctx.Done():
 			return nil, ctx.Err()

@@ -19,20 +19,21 @@ func TestStatusWaitsForANodeThatIsStarting(t *testing.T) {
 	dir := t.TempDir()
 	founding := daemon.Founding{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}
 	testkit.Must(daemon.Found(t.Context(), dir, founding, daemon.Options{Rand: rand.Reader}))
+	c := &console{after: time.After}
 	synctest.Test(t, func(t *testing.T) {
-		if running, err := awaitStart(t.Context(), dir); running != nil || err != nil {
+		if running, err := c.awaitStart(t.Context(), dir); running != nil || err != nil {
 			t.Errorf("a stopped node: %v, %v", running, err)
 		}
 		unlock := make(chan func() error, 1)
 		time.AfterFunc(time.Second, func() { unlock <- testkit.Must(daemon.Lock(dir)) })
 		defer func() { testkit.Check(t, (<-unlock)()) }()
-		if _, err := awaitStart(t.Context(), dir); err == nil || !strings.Contains(node.Reason(err).EN, "starting") {
+		if _, err := c.awaitStart(t.Context(), dir); err == nil || !strings.Contains(node.Reason(err).EN, "starting") {
 			t.Errorf("a node that takes long: %v", err)
 		}
 		time.AfterFunc(10*time.Second, func() {
 			testkit.Check(t, os.WriteFile(filepath.Join(dir, home.FileControl), []byte("{}"), 0o600))
 		})
-		if running, err := awaitStart(t.Context(), dir); running == nil || err != nil {
+		if running, err := c.awaitStart(t.Context(), dir); running == nil || err != nil {
 			t.Errorf("a node that comes up: %v, %v", running, err)
 		}
 	})
