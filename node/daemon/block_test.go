@@ -111,6 +111,9 @@ func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
 		t.Errorf("what the laptop saved before it was lost: %v", err)
 	}
 
+	// The laptop asks for its notice when a call is refused. The refusals since the block have lengthened its backoff,
+	// up to 15 seconds, so the next call may be further away than eventually waits.
+	laptop.Redial()
 	eventually(t, "the laptop's notice", func() error {
 		if !laptop.Info().Lost {
 			return errors.New("it knows nothing")

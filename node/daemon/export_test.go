@@ -128,6 +128,9 @@ func (d *Daemon) Checkpoints(scope crdt.Scope, after crdt.Hash) ([]byte, error) 
 // AskProvince is what an office that waits for its province does every few minutes.
 func (d *Daemon) AskProvince(ctx context.Context) error { return d.provinceJoiner().Retry(ctx) }
 
+// Redial calls every disconnected peer now, without waiting for the backoff to end.
+func (d *Daemon) Redial() { d.replica.Kick() }
+
 // Decided says what a hub still lacks of checkpoints that its present group has signed.
 func (d *Daemon) Decided() error {
 	for _, scope := range d.self.Config.Scopes {
