@@ -2,6 +2,7 @@ package engine
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -59,6 +60,9 @@ func (e *Engine) settlePartings() error {
 		if err := e.makeAnew(); err != nil {
 			return err
 		}
+		if err := e.retryLates(p); err != nil {
+			return fmt.Errorf("merge the edits made on another history of log %v: %w", p.LogID(), err)
+		}
 		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(ledger.KindParting, p.LogID().String()) }); err != nil {
 			return err
 		}
@@ -92,12 +96,50 @@ func (e *Engine) makeAnew() error {
 	return nil
 }
 
+// retryLates rebuilds the records of the late operations whose entries pin a log past its fork point. They were
+// compared with the history that has now been removed, and may belong to the one that takes its place.
+func (e *Engine) retryLates(p ledger.Parting) error {
+	var lates []written
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		return ledger.EachLateEntry(tx, p.LogID().Scope, func(entry *crdt.Entry, i int) {
+			lates = append(lates, written{entry, i})
+		})
+	})
+	if err != nil {
+		return err
+	}
+	pastFork := func(pin crdt.Pin) bool { return pin.Log == p.LogID() && pin.Seq > p.At }
+	for _, w := range lates {
+		err := e.transact(func(b *batch) error {
+			b.authority(w.entry.Log.Scope).Complete(w.entry)
+			if !slices.ContainsFunc(w.entry.Pins, pastFork) {
+				return b.failed
+			}
+			op := &w.entry.Ops[w.index]
+			t, err := b.record(w.entry.Log.Scope, op.Collection, op.Record) // It may not be stored yet.
+			if err != nil {
+				return err
+			}
+			return b.remakeLoaded(t)
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // remake rebuilds a record from its entries, and removes it if no entry writes it any more.
 func (b *batch) remake(place []byte) error {
 	t, err := b.at(place)
 	if err != nil || t == nil {
 		return err
 	}
+	return b.remakeLoaded(t)
+}
+
+// remakeLoaded is remake for a record that is already in the batch.
+func (b *batch) remakeLoaded(t *touched) error {
 	ops, whole, err := b.engine.allWritten(b.tx, t.record.Collection, t.record.Ref.ID(), true)
 	if err != nil || !whole {
 		return err

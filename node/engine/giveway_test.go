@@ -116,6 +116,62 @@ func TestGivingWayAcrossACrashDropsReceipts(t *testing.T) {
 	}
 }
 
+// A machine whose disk was put back may get an edit before the entries that show its own history to be the losing one.
+func TestGivingWayMergesEditsMadeOnTheWinningHistory(t *testing.T) {
+	for _, c := range []struct {
+		name                  string
+		madeBefore, dismissed bool
+	}{
+		{name: "a record made after the fork"},
+		{name: "a record made before the fork", madeBefore: true},
+		{name: "an edit dismissed in the inbox", dismissed: true},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			others := map[crdt.Device]identity.Role{}
+			box := testEngine(t, "box", identity.RoleBox, others)
+			laptop := testEngine(t, "laptop", identity.RoleLaptop, others)
+			id, unrelated := box.create(map[string]any{"subject": "Cũ"}), box.create(map[string]any{"subject": "Khác"})
+			putBack := box.twin()
+			if c.madeBefore {
+				box.edit(id, "", map[string]any{"note": "một"})
+			} else {
+				id = box.create(map[string]any{"subject": "Mới", "note": "một"})
+			}
+			laptop.pull(box)
+			laptop.edit(id, "", map[string]any{"note": "hai"})
+			putBack.edit(unrelated, "", map[string]any{"note": "ba"})
+
+			putBack.pull(laptop) // Both histories have the same length, so only the laptop's log comes.
+			items := putBack.inbox()
+			if len(items) != 1 || items[0].Kind != InboxLate {
+				t.Fatalf("inbox %+v; want the laptop's edit", items)
+			}
+			if c.dismissed {
+				if err := putBack.Dismiss(items[0].ID); err != nil {
+					t.Fatal(err)
+				}
+			}
+			winning, err := box.Segment(box.ownLog(crdt.ClassRecords), 2, 0)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if err := putBack.GiveWay(winning); err != nil {
+				t.Fatal(err)
+			}
+			putBack.sound()
+			putBack.pull(laptop)
+			laptop.pull(putBack)
+			if note := putBack.get(id).Values["note"]; note != "hai" || putBack.stateHash() != laptop.stateHash() {
+				t.Errorf("the note is %v; want the laptop's, and the same records on both", note)
+			}
+			if items := putBack.inbox(); len(items) > 0 {
+				t.Errorf("inbox %+v; want it empty", items)
+			}
+			putBack.sound()
+		})
+	}
+}
+
 // An edit made on top of a history that doesn't stand reads the same whether it arrives before
 // or after the entries that show this.
 func TestAnEditOnAnotherHistoryReadsTheSameInAnyOrder(t *testing.T) {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -105,6 +106,29 @@ func EachLate(tx *store.Tx, f func(name string, item Late) error) error {
 			return err
 		}
 		return f(name, item)
+	})
+}
+
+// EachLateEntry calls f with the entry and the index of each late operation in a scope, dismissed or not. It skips
+// those whose entries are damaged or compacted.
+func EachLateEntry(tx *store.Tx, scope crdt.Scope, f func(entry *crdt.Entry, i int)) error {
+	return tx.Locals(KindLate, func(name string, _ []byte) error {
+		at, index, ok := parseLateName(name)
+		if !ok || at.Log.Scope != scope {
+			return nil
+		}
+		l, err := tx.Log(at.Log)
+		if err != nil {
+			return err
+		}
+		entry, err := Read(tx, l, at.Seq)
+		if node.CodeOf(err) == node.Damaged || errors.Is(err, store.ErrDropped) {
+			return nil
+		}
+		if err == nil && int(index) < len(entry.Ops) {
+			f(entry, int(index))
+		}
+		return err
 	})
 }
 
