@@ -235,6 +235,11 @@ func (y *year) revokeLaptop() {
 	lost.do("POST", "collections/petitions/records", values{"values": values{"NoiDung": word}}, nil)
 	y.settle(o)
 	lost.do("POST", "demo/lines/"+o.main().device(), values{"cut": false}, nil)
+	if main := o.main(); main.yearsOff != 0 { // A laptop refuses to join a machine whose clock differs from its own.
+		y.say("%s has its clock put right", main.name)
+		main.yearsOff = 0
+		main.clock.set(y.today)
+	}
 	laptop := y.addLaptop(o)
 	y.settle(o)
 	lost.kill()
