@@ -77,6 +77,9 @@ type yearOffice struct {
 	code       string
 	machines   []*yearMachine // the main one first
 	mergedInto *yearOffice
+	// needsProvince is set from a rollback of the office's only machine until the office has settled. Meanwhile the
+	// province may have the only copy of some saves.
+	needsProvince bool
 
 	saves   []*acknowledgedSave
 	erased  map[string]bool // by the records' words

@@ -78,6 +78,7 @@ func (y *year) settle(offices ...*yearOffice) {
 			}
 			return y.agree(o)
 		})
+		o.needsProvince = false
 		for _, m := range o.machines {
 			y.awaitRegister(m)
 		}

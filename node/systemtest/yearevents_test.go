@@ -144,6 +144,7 @@ func (y *year) copyOf(dir string) string {
 
 // rollBack replaces a machine's data with older ones. Nothing could bring back what only that disk held, so an office
 // syncs first. Half of the time it then works before any other machine can tell it what it has forgotten.
+// Before the province is rolled back, only those offices sync whose forgotten saves may be on no other disk.
 func (y *year) rollBack(m *yearMachine, replace func()) {
 	var others []*yearMachine
 	if m.office != nil {
@@ -155,6 +156,9 @@ func (y *year) rollBack(m *yearMachine, replace func()) {
 				return other == m || other.office != nil && other.office != m.office
 			})
 		}
+		m.office.needsProvince = len(m.office.machines) == 1
+	} else {
+		y.settle(slices.DeleteFunc(slices.Clone(y.communes), func(o *yearOffice) bool { return !o.needsProvince })...)
 	}
 	m.shutDown()
 	for _, other := range others {
