@@ -40,7 +40,7 @@ if [ "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" != linux/amd64 ]; then
 fi
 export CGO_ENABLED=0 GOOS=linux GOARCH=386
 if [ -z "${WHOLE:-}" ]; then
-  go build -trimpath -ldflags "-s -w -funcalign=16" -o bin/cross/refusing "$1"
+  go build -trimpath -ldflags "-s -w -funcalign=8" -o bin/cross/refusing "$1"
   if said=$(bin/cross/refusing --lang en version 2>&1) || [[ $said != *"use the 64-bit build"* ]]; then
     echo "a 32-bit build should refuse to start, and says: $said" >&2
     exit 1

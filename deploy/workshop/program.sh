@@ -7,6 +7,6 @@ tag=
 [ ! -e desktop/frontend/dist/index.html ] || tag=builtpage
 CGO_ENABLED=0 GOFLAGS="$(go env GOFLAGS) $(deploy/workshop/compiler-flags.sh "$tag")"
 export CGO_ENABLED GOFLAGS
-# Aligning functions to 16 bytes instead of 32 makes the program smaller.
+# Aligning functions to 8 bytes instead of 32 makes the program smaller.
 exec deploy/workshop/go.sh build -trimpath \
-  -ldflags "-s -w -funcalign=16 -buildid= -X main.version=$2" -o "$1" "${@:3}" ./node/cmd/vungxa
+  -ldflags "-s -w -funcalign=8 -buildid= -X main.version=$2" -o "$1" "${@:3}" ./node/cmd/vungxa
