@@ -158,3 +158,20 @@ func TestAnAttachmentThatCouldNotBeKept(t *testing.T) {
 		}
 	}
 }
+
+// A large attachment or an update fills parts to their last byte, which must stay within what a bundle may hold.
+func TestAttachmentLargerThanAPartOfTheUsualSize(t *testing.T) {
+	office, province, there := withPhotos(t, 0)
+	large := bytes.Repeat([]byte{7}, bundle.MaxFile+1000)
+	office.shelves(string(large))
+	there.wanted[sha256.Sum256(large)] = true
+	office.save(1)
+	s := stick(t, t.TempDir())
+	if out := office.export(s, bundle.Order{}, province); len(out.Files) != 2 || out.Whole != 1 {
+		t.Fatalf("%+v; want the whole attachment in two parts", out)
+	}
+	province.imports(s)
+	if got := there.held[sha256.Sum256(large)]; !bytes.Equal(got, large) {
+		t.Errorf("%d bytes have arrived; want %d", len(got), len(large))
+	}
+}

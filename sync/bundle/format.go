@@ -32,6 +32,7 @@ const (
 	tagSize   = 16
 	headSize  = 9 + keySize                 // with the first reader
 	moreSize  = keySize + keySize + tagSize // for each further reader
+	bodyFrame = 64                          // the most that a body takes besides messages, scopes and a certificate
 	bodyInfo  = "vungxa bundle 1"           // HPKE info, and the signature's domain
 	keyInfo   = "vungxa bundle 1 key"       // HPKE exporter context
 	minCipher = ed25519.SignatureSize + tagSize
@@ -76,7 +77,7 @@ type body struct {
 
 // Overhead returns the most bytes that a file for this many readers needs besides messages, scopes and a certificate.
 func Overhead(readers int) int {
-	return headSize + (readers-1)*moreSize + 64 + ed25519.SignatureSize + tagSize
+	return headSize + (readers-1)*moreSize + bodyFrame + ed25519.SignatureSize + tagSize
 }
 
 // Seal signs a bundle and encrypts it to its readers. sign uses the seal key of c.By. Randomness comes from the

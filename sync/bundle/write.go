@@ -104,7 +104,9 @@ func (b *Bundles) room(s *Stick, o Order, readers int) int {
 		most = min(most, int64(o.Part))
 	}
 	most = min(most, s.Free()-answerRoom)
-	return max(0, int(most)-Overhead(readers)-len(b.cfg.Certificate)-identity.MaxScopes)
+	// A body has a limit of its own, however few readers there are, and Seal refuses a larger one.
+	const inBody = maxBody - bodyFrame - identity.MaxScopes*(crdt.MaxScope+reconcile.MessageFrame)
+	return max(0, min(int(most)-Overhead(readers)-identity.MaxScopes, inBody)-len(b.cfg.Certificate))
 }
 
 // readers sorts and deduplicates the recipients in o.To, and returns the public keys to encrypt the bundle to.
