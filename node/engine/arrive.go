@@ -37,23 +37,49 @@ func (b *batch) arrivals() error {
 			return err
 		}
 		for _, place := range places {
-			t, err := b.at(place)
-			if node.CodeOf(err) == node.Damaged {
-				continue // once repaired, it is rebuilt from its entries
-			}
-			if err != nil {
+			if err := b.arrived(log, place); err != nil {
 				return err
 			}
-			if t == nil {
-				continue
-			}
-			if b.refuted(t.record, log) {
-				b.doubt = append(b.doubt, place)
-			}
-			t.dirty = t.record.Arrived(log, b.held) || t.dirty
 		}
 	}
 	return b.failed
+}
+
+// arrived re-evaluates a record that was waiting for entries of a log.
+func (b *batch) arrived(log crdt.LogID, place []byte) error {
+	t, err := b.at(place)
+	if node.CodeOf(err) == node.Damaged {
+		return nil // once repaired, it is rebuilt from its entries
+	}
+	if err != nil || t == nil {
+		return err
+	}
+	if b.refuted(t.record, log) {
+		b.doubt = append(b.doubt, place)
+	}
+	t.dirty = t.record.Arrived(log, b.held) || t.dirty
+	return b.failed
+}
+
+// arriveSingly is arrivals for a log's stored entries after a position, with one transaction for each waiting record.
+func (e *Engine) arriveSingly(log crdt.LogID, after uint64) error {
+	var places [][]byte
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		l, err := tx.Log(log)
+		if err == nil {
+			places, err = tx.Waiting(log, after, l.Head.Seq)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	for _, place := range places {
+		if err := e.transact(func(b *batch) error { return b.arrived(log, place) }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // refuted reports whether a write in a record was waiting for a different history of a log than the one that arrived.

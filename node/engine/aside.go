@@ -147,6 +147,9 @@ func (b *batch) remakeLoaded(t *touched) error {
 	t.record, t.dirty = crdt.NewRecord(t.record.Scope, t.record.Collection, t.record.Ref), true
 	for _, w := range ops {
 		b.authority(w.entry.Log.Scope).Complete(w.entry)
+		if err := b.awaitPins(w.entry); err != nil { // What it pins may have been removed with a losing history.
+			return err
+		}
 		late, err := b.lateNow(w)
 		if err != nil {
 			return err

@@ -24,7 +24,7 @@ func (e *Engine) Ingest(ctx context.Context, segments []*wire.Segment) error {
 			return fmt.Errorf("take in %v from %d: %w", s.Log, s.First, err)
 		}
 	}
-	return e.ledger.Regained()
+	return e.finishIngest()
 }
 
 // Applied returns the last raft index that was durably applied here, or 0.
@@ -77,7 +77,7 @@ func (e *Engine) ApplySegments(index uint64, segments []*wire.Segment) error {
 			return err
 		}
 	}
-	return e.ledger.Regained()
+	return e.finishIngest()
 }
 
 // misfit reports whether err means that a segment doesn't continue the stored log. All members agree on that.

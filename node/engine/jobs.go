@@ -13,6 +13,7 @@ const (
 	jobCheckpoints
 	jobStaged
 	jobPartings
+	jobPins
 	jobSaveAgain
 	jobErasures
 	jobJoined
@@ -21,7 +22,7 @@ const (
 	allJobs jobs = 1<<iota - 1
 	// urgentJobs come before any other write, and run with Engine.write held. The others take
 	// the lock themselves.
-	urgentJobs = jobCheckpoints | jobStaged | jobPartings | jobSaveAgain
+	urgentJobs = jobCheckpoints | jobStaged | jobPartings | jobPins | jobSaveAgain
 )
 
 type job struct {
@@ -36,6 +37,7 @@ func (e *Engine) jobTable() []job {
 		{jobCheckpoints, e.obeyCheckpoints}, // "flip": the last record reread under a checkpoint
 		{jobStaged, e.completeStaged},       // "staged": entries too large for one transaction
 		{jobPartings, e.settlePartings},     // "parting", "anew": a log that gives way, and its records
+		{jobPins, e.checkPins},              // "pin", "anew": saves that came before the entries that they pin
 		{jobSaveAgain, e.saveAsideAgain},    // "givenup": this device's entries that gave way
 		{jobErasures, e.finishErasures},     // "erasure", "erasure-rule", "erasedfile": unfinished orders
 		{jobJoined, e.finishJoining},        // "joined": records to recompute after jobForks

@@ -45,7 +45,11 @@ func (e *Engine) completeStaged() error {
 		return err
 	}
 	for _, s := range all {
-		if err := e.complete(&taking{Staged: s, down: true}); err != nil {
+		err := e.arriveSingly(s.LogID(), s.First-1) // applyLong may have been interrupted in this.
+		if err == nil {
+			err = e.complete(&taking{Staged: s, down: true})
+		}
+		if err != nil {
 			return fmt.Errorf("complete entries %d to %d of %v: %w", s.First, s.Last(), s.LogID(), err)
 		}
 	}
@@ -193,8 +197,8 @@ func (b *batch) appendOnce(t *taking, i int) (*crdt.Entry, error) {
 	return entry, b.append(entry, raw, t.hash(i))
 }
 
-// applyLong applies the next entry when it is too large for one transaction: it appends the entry first, and then
-// merges it into its records one by one.
+// applyLong applies the next entry when it is too large for one transaction, or too many records wait for it. It
+// appends the entry first. Then it re-evaluates the waiting records, and merges the entry into its own, one by one.
 func (e *Engine) applyLong(t *taking) error {
 	if !t.down {
 		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return t.begin(tx, true) }); err != nil {
@@ -204,10 +208,15 @@ func (e *Engine) applyLong(t *taking) error {
 	}
 	var entry *crdt.Entry
 	err := e.transact(func(b *batch) (err error) {
-		entry, err = b.appendOnce(t, t.at)
+		if entry, err = b.appendOnce(t, t.at); err == nil {
+			b.from[entry.Log] = b.logs[entry.Log].Head.Seq // The waiting records get transactions of their own.
+		}
 		return err
 	})
 	if err != nil {
+		return err
+	}
+	if err := e.arriveSingly(entry.Log, entry.Seq-1); err != nil {
 		return err
 	}
 	for _, id := range ledger.RecordsOf(entry) {

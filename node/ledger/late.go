@@ -14,8 +14,8 @@ import (
 // KindLate is the kind of the local items that store a [Late].
 const KindLate = "late"
 
-// Late identifies an operation that arrived after its record was deleted and compacted away. It is left out of the
-// record and shown in the inbox.
+// Late identifies an operation that was made on the losing side of a fork, or arrived after its record was deleted and
+// compacted away. It is left out of the record and shown in the inbox.
 type Late struct {
 	_          struct{} `cbor:",toarray"`
 	Collection string

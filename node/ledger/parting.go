@@ -119,9 +119,9 @@ func (led *Ledger) takeOffLast(tx *store.Tx, l *store.Log, p Parting) error {
 		if err := tx.DeleteHistory(name.ID, *l, entry.Seq); err != nil {
 			return err
 		}
-		if err := tx.PutLocal(KindAnew, string(name.Place()), []byte{}); err != nil {
-			return err
-		}
+	}
+	if err := markAnew(tx, RecordsOf(entry)); err != nil {
+		return err
 	}
 	if err := DropLates(tx, entry); err != nil {
 		return err

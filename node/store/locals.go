@@ -73,6 +73,7 @@ var localKinds = map[string]LocalKind{
 	"dispatch": {false, Dropped, NoValues},
 
 	// What follows from the entries.
+	"pin":          {true, Dropped, NoValues},
 	"ahead":        {true, Dropped, NoValues},
 	"cited":        {true, Dropped, NoValues},
 	"equal-number": {true, Dropped, NoValues},
