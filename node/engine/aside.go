@@ -1,11 +1,13 @@
 package engine
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -70,7 +72,8 @@ func (e *Engine) settlePartings() error {
 	return nil
 }
 
-// makeAnew rebuilds the records that are marked for it from the stored entries.
+// makeAnew rebuilds the records that are marked for it from the stored entries. One that is damaged, or too large to be
+// rebuilt, keeps its mark and is tried again when entries arrive.
 func (e *Engine) makeAnew() error {
 	var places []string
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
@@ -89,6 +92,9 @@ func (e *Engine) makeAnew() error {
 			}
 			return b.tx.DeleteLocal(ledger.KindAnew, place)
 		})
+		if node.CodeOf(err) == node.Damaged || errors.Is(err, store.ErrTooBig) {
+			e.awaitsPins, err = true, nil
+		}
 	}
 	if err != nil {
 		return fmt.Errorf("make a record anew: %w", err)

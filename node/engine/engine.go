@@ -100,7 +100,7 @@ type Engine struct {
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // estimated entry bytes that fill a transaction; 0: unknown; guarded by write
 
-	awaitsPins bool // the store may hold pins that are still to be checked; guarded by write
+	awaitsPins bool // the store may hold pins to check, or records to rebuild for them; guarded by write
 
 	surveying sync.Mutex // held from the start of a survey until its checkpoint is in effect; taken before write
 	survey    *survey    // guarded by write

@@ -2,22 +2,16 @@ package engine
 
 import (
 	"fmt"
-	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
 )
 
-// An entry that arrives before the one that it pins is merged at once, and judged again when that one comes. For a
-// single record, its pending claim sees to that (refuted). But a save has one pin for all its records, and a write into
-// an empty field makes no claim. So the pins of a save of several records are stored until they can be checked.
+// An entry that arrives before the one that it pins is merged at once, and must be judged again when that one comes.
+// Pending claims aren't enough for that, because a write into an empty field makes none. So the pin itself is stored.
 
-// awaitPins stores the pins of an entry that can't be checked yet, if it writes several records.
+// awaitPins stores the pins of an entry that can't be checked yet.
 func (b *batch) awaitPins(entry *crdt.Entry) error {
-	another := func(op crdt.Op) bool { return op.Record != entry.Ops[0].Record }
-	if len(entry.Pins) == 0 || !slices.ContainsFunc(entry.Ops, another) {
-		return nil
-	}
 	for _, pin := range entry.Pins {
 		if _, held := b.held(pin.Log, pin.Seq); held {
 			continue
@@ -30,9 +24,10 @@ func (b *batch) awaitPins(entry *crdt.Entry) error {
 	return b.failed
 }
 
-// checkPins rebuilds the records of the saves whose pins have turned out to name another history.
+// checkPins rebuilds the records of the saves whose pins have turned out to name another history. Damage only puts
+// that off, since the engine must go on working to mend it.
 func (e *Engine) checkPins() (err error) {
-	if e.awaitsPins, err = e.ledger.CheckPins(); err != nil {
+	if e.awaitsPins, err = e.ledger.CheckPins(); unlessDamaged(err) != nil {
 		return fmt.Errorf("check the pins of earlier saves: %w", err)
 	}
 	return e.makeAnew()

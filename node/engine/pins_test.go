@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -98,6 +99,56 @@ func TestSaveOfSeveralRecordsOnALosingHistoryReadsTheSameEverywhere(t *testing.T
 			t.Errorf("where %s, %d pins still wait for entries that have come", name, n)
 		}
 		p.sound()
+	}
+}
+
+// forkedKey returns the maker of a record with a key, and an editor who has filled an empty field of it on another
+// history of the maker's log.
+func forkedKey(at func(string) *peer) (maker, editor *peer, id crdt.RecordID) {
+	maker, editor = at("maker"), at("editor")
+	maker.create(map[string]any{"subject": "Chung"})
+	putBack := maker.twin()
+	maker.saveAll(Change{Key: "A1", Values: map[string]any{"subject": "Một"}})
+	id = putBack.saveAll(Change{Key: "A1", Values: map[string]any{"subject": "Hai"}})[0]
+	editor.pull(putBack)
+	editor.saveAll(setNote(id, "ba"))
+	return maker, editor, id
+}
+
+func TestFillingAnEmptyFieldOnALosingHistoryReadsTheSameInAnyOrder(t *testing.T) {
+	at := laptops(t)
+	before, after := at("before"), at("after")
+	maker, editor, id := forkedKey(at)
+	before.pullOwn(editor, maker)
+	after.pullOwn(maker, editor)
+	if before.stateHash() != after.stateHash() {
+		t.Errorf("the record has %v or %v, by the order of arrival", before.get(id).Values, after.get(id).Values)
+	}
+	before.sound()
+}
+
+func TestADamagedRecordOnlyPutsItsRebuildOff(t *testing.T) {
+	at := laptops(t)
+	before, after := at("before"), at("after")
+	maker, editor, id := forkedKey(at)
+	before.pullOwn(editor)
+	spoil := func(tx *store.Tx) error { return tx.Put(recordKey(id), []byte("hỏng")) }
+	if err := before.Store.Update(spoil); err != nil {
+		t.Fatal(err)
+	}
+	before.pullOwn(maker)
+	before.close()
+	before.open()
+	before.create(map[string]any{"subject": "Vẫn lưu được"})
+
+	before.verify() // It notes the damage.
+	if err := before.Mend(); err != nil {
+		t.Fatal(err)
+	}
+	after.pullOwn(maker, editor, before)
+	before.pullOwn(maker)
+	if before.stateHash() != after.stateHash() {
+		t.Errorf("the mended record has %v; want %v", before.get(id).Values, after.get(id).Values)
 	}
 }
 

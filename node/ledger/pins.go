@@ -33,6 +33,11 @@ func AwaitPin(tx *store.Tx, by crdt.Pos, pin crdt.Pin) error {
 		Scope: string(by.Log.Scope), Log: stored(pin.Log), Seq: pin.Seq, Hash: pin.Hash,
 		ByLog: stored(by.Log), BySeq: by.Seq,
 	}
+	// A rebuild passes through a record's whole history, and repeated writes would fill its transaction.
+	noted, err := tx.Local(kindPin, p.name())
+	if noted != nil || err != nil && node.CodeOf(err) != node.Damaged {
+		return err
+	}
 	raw, err := wire.Marshal(p)
 	if err != nil {
 		return err
