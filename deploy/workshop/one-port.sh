@@ -140,8 +140,11 @@ letter() {
 
 found_office() { quietly at "$1" "$2" new --commune "$3" --officer Hoa --machine "$2" --password-stdin <<<"$password"; }
 has() { "${@:2}" | grep -F -- "$1"; }
+# has_state COMMUNE PATTERN prints how far a commune is with the server's address, and compares that with a pattern.
 has_state() {
-  at server server province address --json | jq -e ".communes[] | select(.code == \"$1\") | .state == \"$2\""
+  local state
+  state=$(at server server province address --json | jq -r ".communes[] | select(.code == \"$1\") | .state")
+  echo "$state" && [[ $state =~ ^($2)$ ]]
 }
 uses() { at "$1" "$2" connection --json | jq -e ".ways[] | select(.worked) | [.address, .proxy // \"\"] == $3"; }
 
@@ -274,6 +277,8 @@ if [ "$older" != "" ]; then
   vungxa=$older start open older
   vungxa=$older quietly at open older join --yes "$code"
   vungxa=$older quietly at open older join
-  await 'it joins by the old ports with a new letter, and takes the announcement in' has_state 01304 arrived
+  # A program from before port 443 only signs for the announcement. A later one also says that it has learned it.
+  await 'it joins with a new letter, and takes the announcement in' has_state 01304 'arrived|learned|reached'
+  cat await.log
 fi
 echo PASSED
