@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -292,6 +293,13 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	}
 	testkit.Check(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
 	wantProtection(t, g.page, true, "")
+	eventually(t, "the province's slot, which a loop makes once the machine is protected", func() error {
+		request, err := keyring.EscrowRequest(g.dir)
+		if err == nil && request == "" {
+			err = errors.New("there is none")
+		}
+		return err
+	})
 	g.startLocked()
 	var request struct{ Request string }
 	testkit.Check(t, g.page.ask("GET", "recovery/request", nil, &request))
