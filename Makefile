@@ -173,9 +173,9 @@ CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat up
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
-# Some checks want an older program: the latest release, or the first one, which had no members yet.
+# Some checks want an older program: the latest release, or the last commit whose provinces had no members yet.
 LATEST := bin/releases/2a19d50
-FIRST := bin/releases/c76b1ab
+WITHOUT_MEMBERS := bin/releases/8c2db706
 bin/releases/%:
 	@echo "Building the release $*..."
 	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && git archive $* | tar -x -C "$$source" && \
@@ -261,9 +261,9 @@ submissions: ## kill a province around each request of a submission, and N times
 
 .PHONY: members bench-members
 FAULTS ?= 25
-members: build $(or $(OLDER),$(FIRST)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root
+members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root
 	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
-	  -older-member '$(abspath $(or $(OLDER),$(FIRST)))' -earlier-member '$(abspath $(or $(EARLIER),$(LATEST)))'
+	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' -earlier-member '$(abspath $(or $(EARLIER),$(LATEST)))'
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 SAVES ?= 500

@@ -19,7 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/places"
 )
 
-var earlierMember = flag.String("earlier-member", "", "a program that can be a member, but doesn't exchange contacts")
+var earlierMember = flag.String("earlier-member", "", "an earlier program that can be a member")
 
 const directivesPath = "directives?limit=20"
 
@@ -303,18 +303,23 @@ func TestMembersAgreeAfterFaults(t *testing.T) {
 }
 
 // TestMembersAgreeBesideEarlier has one member run an earlier program, also while it is filled from the others.
-// It goes on serving, the others agree, and so does it once it is updated.
+// It goes on serving, the others agree, and so does it once it is updated. It is there from the start, because members
+// that all run this program share their passwords, and none of them can go back afterwards.
 func TestMembersAgreeBesideEarlier(t *testing.T) {
 	if *earlierMember == "" {
 		t.Skip("SKIPPED a member that runs an earlier program: make members EARLIER=its path")
 	}
 	p := newBusyProvince(t)
-	p.grow()
-	p.agree("with three members")
-	all, earlier := p.members, p.members[2]
-	earlier.kill()
+	earlier := p.place()
 	earlier.program = *earlierMember
-	p.back(earlier) // on what this program has stored
+	p.join(earlier, p.code(p.members[0])).says(t, 0, "is being added")
+	earlier.begun(t)
+	p.members = append(p.members, earlier)
+	p.whole()
+	p.add(p.members[0])
+	p.known()
+	p.served("with three members")
+	all := []*place{p.members[0], p.members[2], earlier}
 	p.wipe(earlier)
 	p.back(earlier)
 	p.must(os.Remove(filepath.Join(all[0].dir, "roadmap.yaml")))
