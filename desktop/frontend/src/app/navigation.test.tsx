@@ -1,6 +1,6 @@
 import { act, render, renderHook, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { gather } from './live'
 import { Link, navigate, paths, useLeaveGuard } from '../base/ui/router'
 import { useMatchedRoute } from './routes'
@@ -111,6 +111,7 @@ describe('shortcuts', () => {
 
 it('reads a burst of changes once', () => {
   vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
   const run = vi.fn()
   const { ask } = gather(run)
   for (let i = 0; i < 50; i++) ask(['records'])
@@ -118,11 +119,11 @@ it('reads a burst of changes once', () => {
   expect(run).not.toHaveBeenCalled()
   vi.runAllTimers()
   expect(run).toHaveBeenCalledExactlyOnceWith(['records', 'node'])
-  vi.useRealTimers()
 })
 
 it('reads again only when the last reading has its answer', async () => {
   vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
   const answers: (() => void)[] = []
   const run = vi.fn(() => new Promise<void>((resolve) => answers.push(resolve)))
   const { ask } = gather(run)
@@ -134,7 +135,6 @@ it('reads again only when the last reading has its answer', async () => {
   answers[0]?.()
   await vi.advanceTimersByTimeAsync(399) // changes keep coming, so it waits longer
   expect(run).toHaveBeenCalledTimes(1)
-  await vi.runAllTimersAsync()
+  await vi.advanceTimersByTimeAsync(1) // Not all timers: files share modules, and another's polling may never end.
   expect(run).toHaveBeenCalledTimes(2)
-  vi.useRealTimers()
 })
