@@ -42,7 +42,7 @@ it('follows the node again once the officer whose session had ended is back on t
   const fetch = vi.spyOn(globalThis, 'fetch').mockImplementation(() => (answers.shift() ?? open)())
   const { rerender } = await draw(as('old'))
   await screen.findByText('lost')
-  await vi.waitFor(() => expect(fetch).toHaveBeenCalledTimes(2), 5_000)
+  await waitFor(() => expect(fetch).toHaveBeenCalledTimes(2))
   rerender(as('new'))
   await screen.findByText('live')
   expect(fetch.mock.lastCall?.[1]?.headers).toMatchObject({ 'X-Vungxa-Session': 'new' })

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../base/api/client'
 import type { Right } from '../base/api/types'
@@ -125,7 +125,7 @@ it.each([
   const search = vi.fn<Api['search']>(() => Promise.resolve({ items: [], total } as never))
   const hers = may('read', 'write', 'figures', 'residents')
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve(all), search, ...hers }) })
-  await vi.waitFor(() => expect(search.mock.calls[0]?.[1].filters?.[0]?.field).toBe('NguoiVaoSo'))
+  await waitFor(() => expect(search.mock.calls[0]?.[1].filters?.[0]?.field).toBe('NguoiVaoSo'))
   expect(await screen.findByText(want)).toBeDefined()
 })
 
@@ -137,5 +137,5 @@ it("starts a province's supervisor on the first entry of her menu", async () => 
   history.replaceState(null, '', paths.home)
   const node = () => Promise.resolve({ ...nodeState, role: 'province' as const, province: '04' })
   await draw(<Start />, { api: fakeApi({ ...may('read', 'figures'), node }) })
-  await vi.waitFor(() => expect(location.pathname).toBe(paths.reports))
+  await waitFor(() => expect(location.pathname).toBe(paths.reports))
 })

@@ -1,3 +1,4 @@
+import { waitFor } from '@testing-library/react'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createApi } from './client'
 import { asProblem, errorsByField, Problem, problemFrom } from './problem'
@@ -74,7 +75,7 @@ describe('the client', () => {
     let answer: (response: Response) => void = () => undefined
     const { api, requests, onSignedOut } = apiOver(() => new Promise((resolve) => (answer = resolve)))
     const asked = failure(api.node())
-    await vi.waitFor(() => expect(requests.length).toBe(1))
+    await waitFor(() => expect(requests.length).toBe(1))
     writeSession({ secret: 'another.secret', officer: { id: 'o1', name: 'Hòa' }, passwordSet: true, byCode: false })
     answer(json(401, { code: 'unauthenticated', detail: 'Chưa đăng nhập.' }))
     expect(await asked).toMatchObject({ code: 'unauthenticated' })

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../../base/api/client'
@@ -24,9 +24,8 @@ it('says of a step only what an officer has changed, so that the node works out 
   await userEvent.click(screen.getByRole('button', { name: 'Đã về' }))
   await userEvent.type(await screen.findByLabelText(/GhiChu/), 'muộn')
   await userEvent.keyboard('{Tab}{Enter}')
-  await vi.waitFor(
-    () => expect(taken).toHaveBeenCalledWith('boats', 'b1', 'back', { version: 'v1', values: { GhiChu: 'muộn' } }),
-    5000,
+  await waitFor(() =>
+    expect(taken).toHaveBeenCalledWith('boats', 'b1', 'back', { version: 'v1', values: { GhiChu: 'muộn' } }),
   )
 })
 
@@ -53,7 +52,7 @@ async function expectOneWarning(button: string, name: string, typed: string, war
   expect(screen.getByText(warning)).toBeDefined()
   expect(save).not.toHaveBeenCalled()
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
-  await vi.waitFor(() => expect(save).toHaveBeenCalledOnce(), 5000)
+  await waitFor(() => expect(save).toHaveBeenCalledOnce())
 }
 
 it.each([

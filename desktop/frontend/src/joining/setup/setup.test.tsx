@@ -100,7 +100,7 @@ it('joins an office by its code once the four words are the same, and keeps what
   await userEvent.type(screen.getByLabelText('Mã'), '{Enter}')
   await screen.findByText('chuông gió')
   await userEvent.click(screen.getByRole('button', { name: 'Giống hệt' }))
-  await waitFor(() => expect(onJoined).toHaveBeenCalled(), { timeout: 5000 })
+  await waitFor(() => expect(onJoined).toHaveBeenCalled())
   expect(api.enterOffice).toHaveBeenLastCalledWith('xyz', { code: 'HD3Z-M5FG', machine: 'Máy số 2', address: '' })
   expect(api.sameWords).toHaveBeenCalledWith('xyz', true)
 })

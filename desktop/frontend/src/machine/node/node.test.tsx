@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Diagnosis, HealthCheck } from '../../base/api/diagnosis'
@@ -50,7 +50,7 @@ it.each<[string, Partial<NodeState>]>([
 ])('says in a sentence how the line is and what waits: %s', async (words, more) => {
   const api = fakeApi()
   await draw(<Standing node={{ ...nodeState, ...more }} />, { api })
-  await vi.waitFor(() =>
+  await waitFor(() =>
     expect(screen.getByRole('link').textContent.replace('.', '. ').replace(/ +/g, ' ').trim()).toBe(words),
   )
 })

@@ -74,5 +74,5 @@ it('shows a new PC’s code, calls a typed address, and goes on when its node ha
   await screen.findByText('ABCD-EFGH')
   await userEvent.type(screen.getByLabelText('Địa chỉ máy chính'), ' 192.168.1.5{Enter}')
   expect(api.joinCode).toHaveBeenCalledWith('s', '192.168.1.5')
-  await waitFor(() => expect(onJoined).toHaveBeenCalledOnce(), { timeout: 5000 })
+  await waitFor(() => expect(onJoined).toHaveBeenCalledOnce())
 })

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { FirewallStatus } from '../../base/api/firewall'
@@ -16,7 +16,7 @@ it('offers to open the firewall where it blocks the program, and says when that 
   await userEvent.click(screen.getByRole('button', { name: 'Mở tường lửa' }))
   expect(await screen.findByText(/Chưa mở được tường lửa.*tcp\/8790, udp\/5353/)).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Mở tường lửa' }))
-  await vi.waitFor(() => expect(screen.queryByText(/tường lửa/i)).toBeNull())
+  await waitFor(() => expect(screen.queryByText(/tường lửa/i)).toBeNull())
 })
 
 it('warns above every page when the build does not write saves to the disk', async () => {

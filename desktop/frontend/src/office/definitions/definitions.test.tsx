@@ -123,6 +123,6 @@ test('the list of a register that has just arrived waits for its index without a
   const api = fakeApi()
   vi.mocked(api.search).mockRejectedValueOnce(new Problem('unavailable', 503, 'indexing'))
   await draw(<List />, { api })
-  await screen.findByText('ready', {}, { timeout: 5_000 })
+  await screen.findByText('ready')
   expect(errors).toEqual([])
 })

@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { ListMenu } from '../../feature/list/ListMenu'
@@ -46,7 +46,7 @@ it("prints a register's list by hamlet, without identity numbers", async () => {
   await draw(<ListMenu schema={withHamlets} collection={collection} state={firstState()} />, { api })
   await userEvent.click(await screen.findByRole('button', { name: 'In, Excel' }))
   await userEvent.click(await screen.findByRole('menuitem', { name: 'In theo thôn, để ký nhận' }))
-  await vi.waitFor(() => expect(print).toHaveBeenCalled())
+  await waitFor(() => expect(print).toHaveBeenCalled())
   const sheets = [...document.querySelectorAll('[data-hamlet]')].map((sheet) => sheet.textContent)
   expect(sheets).toHaveLength(2)
   expect(sheets[0]).toMatch(/Đông.*Lò Thị 0.*Chủ hộ/)

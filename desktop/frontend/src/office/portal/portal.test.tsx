@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
-import { expect, it, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
 import type { Task } from '../../base/api/types'
 import { boat, boats, nodeState, schema } from '../../testkit/pack'
@@ -51,6 +51,10 @@ it('copies by Enter alone, goes to the code, and on to the next dossier; a refus
   Object.defineProperty(window, 'isSecureContext', { value: true, configurable: true })
   const user = userEvent.setup()
   Object.defineProperty(navigator, 'clipboard', { value: { writeText }, configurable: true })
+  onTestFinished(() => {
+    Reflect.deleteProperty(window, 'isSecureContext')
+    Reflect.deleteProperty(navigator, 'clipboard')
+  })
   const register = {
     ...boats,
     id: 'portal_form',

@@ -1,4 +1,4 @@
-import { fireEvent, screen } from '@testing-library/react'
+import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import { Problem } from '../../base/api/problem'
@@ -43,7 +43,7 @@ it('repeats a lost request with the key of its draft, and takes a new key after 
   const { create, save } = await open([new Problem('unreachable', 0, ''), new Problem('conflict', 409, 'đã lưu')])
   for (const times of [1, 2, 3]) {
     await userEvent.click(save)
-    await vi.waitFor(() => expect(create).toHaveBeenCalledTimes(times))
+    await waitFor(() => expect(create).toHaveBeenCalledTimes(times))
   }
   expect(create.mock.calls.map(([, , key]) => key === 'kept')).toEqual([true, true, false])
   expect(create.mock.calls[1]).toEqual(create.mock.calls[0])
@@ -58,7 +58,7 @@ it('stops once for a number that is recorded under another name', async () => {
   expect(save.closest('form')?.textContent).toContain('ở đầu trang. Nếu vẫn muốn lưu, bấm lưu lần nữa.')
   expect(create).not.toHaveBeenCalled()
   await userEvent.click(save)
-  await vi.waitFor(() => expect(create).toHaveBeenCalledTimes(1))
+  await waitFor(() => expect(create).toHaveBeenCalledTimes(1))
 })
 
 it("doesn't call a fee unknown before the node has answered", async () => {

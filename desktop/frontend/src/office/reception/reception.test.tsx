@@ -1,4 +1,4 @@
-import { act, screen } from '@testing-library/react'
+import { act, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Collection, DueAnswer, Procedure, ProcedureFound, Values } from '../../base/api/types'
@@ -98,7 +98,7 @@ it('promises no date of a procedure that was chosen by mistake', async () => {
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   expect(screen.queryByText(/17:00/)).toBeNull()
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
-  await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
+  await waitFor(() => expect(create).toHaveBeenCalled())
   expect(create.mock.calls[0]?.[1]).toMatchObject({ MaTTHC: 'KHAC', TenTTHC: 'việc riêng' })
   expect(create.mock.calls[0]?.[1]).not.toHaveProperty('NgayHenTra')
 })
@@ -123,10 +123,10 @@ it('waits for the due date, however fast one saves', async () => {
   const create = await open(() => new Promise((resolve) => waiting.push(resolve)))
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
-  await vi.waitFor(() => {
+  await waitFor(() => {
     for (const answer of waiting) answer(due)
     expect(create).toHaveBeenCalled()
-  }, 5000)
+  })
   expect(create.mock.calls[0]?.[1]).toMatchObject({ MaTTHC: '1.1', NgayHenTra: '2026-11-23T10:00:00.000Z' })
 })
 
@@ -134,11 +134,11 @@ it('asks once for what the procedure has to know, and keeps what is left for lat
   const create = await open(() => Promise.resolve(due), whole, {}, asking)
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
-  await vi.waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText(/^Tên trẻ/)))
+  await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText(/^Tên trẻ/)))
   await userEvent.keyboard('Lò Văn Páo')
   expect(create).not.toHaveBeenCalled()
   await userEvent.click(screen.getByRole('button', { name: 'Để sau, lưu và in' }))
-  await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
+  await waitFor(() => expect(create).toHaveBeenCalled())
   expect(create.mock.calls[0]?.[1]).toMatchObject({ TenTre: 'Lò Văn Páo', NoiDungKhai: ['Nơi sinh: để sau'] })
 })
 
@@ -148,7 +148,7 @@ it('prints nothing where one only saves and leaves questions for later', async (
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.click(screen.getByRole('button', { name: 'Chỉ lưu' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Để sau, chỉ lưu' }))
-  await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
+  await waitFor(() => expect(create).toHaveBeenCalled())
   await screen.findByText(/^Đã lưu/)
   expect(printSlip).not.toHaveBeenCalled()
 })
