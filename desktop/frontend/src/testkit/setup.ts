@@ -1,12 +1,17 @@
-// What jsdom lacks and Mantine asks for.
+// Tidies up after each test, and adds what jsdom lacks and Mantine asks for. This file runs again for each test file,
+// but what it imports runs only once in a process.
 import { afterEach, vi } from 'vitest'
 import { cleanup, configure } from '@testing-library/react'
+import { stopTimers } from './timers'
 
 configure({ asyncUtilTimeout: 20_000 })
 
-afterEach(() => {
+afterEach(async () => {
   cleanup()
+  await stopTimers()
   sessionStorage.clear()
+  localStorage.clear()
+  history.replaceState(null, '', '/')
   document.querySelector('iframe[data-slip]')?.remove()
 })
 
