@@ -45,6 +45,8 @@ export default defineConfig({
     // test puts back what it changes of a module.
     isolate: false,
     maxWorkers: '100%',
+    // Drawing makes much short-lived garbage, and a larger young generation is collected less often.
+    execArgv: ['--max-semi-space-size=64', '--min-semi-space-size=64'],
     // A guard against hanging, not a measure: the machine may be busy with other tests.
     testTimeout: 60_000,
   },

@@ -2,6 +2,7 @@
 // but what it imports runs only once in a process.
 import { afterEach, vi } from 'vitest'
 import { cleanup, configure } from '@testing-library/react'
+import './thrift'
 import { stopTimers } from './timers'
 
 configure({ asyncUtilTimeout: 20_000 })
