@@ -15,6 +15,7 @@ import (
 // When this device's side of a forked log loses, the device saves those entries again in its current logs, with their
 // original values, times and authors. A record created on the losing side gets a new id, because the winning side may
 // have created one at the same position. The id is that of its dot in a log that nobody can write (crdt.BranchName).
+// Links from the same history follow it to that id (relink.go).
 
 // again indexes this device's set-aside entries by their original position.
 type again map[crdt.Pos][]*ledger.Aside
@@ -35,9 +36,13 @@ func (e *Engine) saveAsideAgain() error {
 			return nil
 		})
 	})
+	moved := movedIDs{}
+	if err == nil && len(due) > 0 { // A crash may have come between a record and a link to it.
+		err = e.eachCreatedAgain(func(former, now crdt.Ref, _ int64) { moved.add(former, now) })
+	}
 	for _, a := range due { // by log and place, as the items are named
 		if err == nil {
-			err = e.saveAgain(places, a)
+			err = e.saveAgain(places, moved, a)
 		}
 	}
 	if err != nil {
@@ -46,11 +51,12 @@ func (e *Engine) saveAsideAgain() error {
 	return nil
 }
 
-func (e *Engine) saveAgain(places again, a *ledger.Aside) error {
+func (e *Engine) saveAgain(places again, moved movedIDs, a *ledger.Aside) error {
 	entry, err := wire.DecodeEntry(a.Entry)
 	if err != nil {
 		return err
 	}
+	moved.relink(entry, crdt.BranchName(a.LogID(), a.First))
 	done := *a
 	done.Entry = nil
 	err = e.compose(entry.Officer, entry.Log.Class, func(w *writer) error {
@@ -131,6 +137,10 @@ func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 // EachSavedAgain calls f with each record that this device created on the losing side of a fork and has saved again:
 // with the id that it had there, the time of its creation, and its id now.
 func (e *Engine) EachSavedAgain(f func(former crdt.RecordID, madeMS int64, now crdt.RecordID)) error {
+	return e.eachCreatedAgain(func(former, now crdt.Ref, madeMS int64) { f(former.ID(), madeMS, now.ID()) })
+}
+
+func (e *Engine) eachCreatedAgain(f func(former, now crdt.Ref, madeMS int64)) error {
 	return e.cfg.Store.View(func(tx *store.Tx) error {
 		return ledger.EachAside(tx, func(a *ledger.Aside) error {
 			at := a.SavedAt()
@@ -150,7 +160,7 @@ func (e *Engine) EachSavedAgain(f func(former crdt.RecordID, madeMS int64, now c
 				former.Dot.Log = a.LogID()
 				madeHere := op.Record.Dot.Log == crdt.BranchName(a.LogID(), a.First) && op.Record.Dot.Seq == a.Seq
 				if madeHere && op.Field == crdt.FieldExistence {
-					f(former.ID(), entry.Stamp.Millis(), op.Record.ID())
+					f(former, op.Record, entry.Stamp.Millis())
 				}
 			}
 			return nil
