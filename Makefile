@@ -76,7 +76,7 @@ SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
 .PHONY: test test-slow test-all fresh $(QUICK_STEPS) $(SLOW_STEPS)
 
 test test-slow: export WHOLE := 1
-test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in about 10 minutes
+test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in under 10 minutes
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so after `test` this summary covers the steps of both.
@@ -348,7 +348,7 @@ update-cuts: ## cut the power under a machine that changes its program, CUTS tim
 updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes from the latest release, or a build of the checkout OLDER, to this one: by line, by stick, and as root at 40 kbit/s
 	@$(if $(OLDER),go build -C $(OLDER) -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN),cp $(LATEST) bin/vungxa-1.0.0)
 	@go build -ldflags "-s -w -X main.version=1.1.0" -o bin/vungxa-1.1.0 $(MAIN)
-	@go test -count=1 -timeout 0 -run '^TestUpdates$$' -v ./node/systemtest -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
+	@go test -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$' -v ./node/systemtest -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
 machines: ## read a kept backup on other kinds of machine, under qemu (Debian: qemu-user)
 	@go test -count=1 -v -run '^TestOtherMachines$$' ./node/store/backup -machines

@@ -41,9 +41,16 @@ type rollout struct {
 	looks       *time.Ticker // each look at a node is a process
 }
 
-// do runs a command of the installed program at a place, or of the newer one where releases are made.
+// do runs a command that must succeed.
 func (r *rollout) do(p *place, input string, args ...string) string {
 	r.t.Helper()
+	out, err := r.try(p, input, args...)
+	r.must(err)
+	return out
+}
+
+// try runs a command of the installed program at a place, or of the newer one where releases are made.
+func (r *rollout) try(p *place, input string, args ...string) (string, error) {
 	words := append([]string{*older, "--lang", "en"}, args...)
 	if p == nil {
 		words[0] = *newer
@@ -57,18 +64,23 @@ func (r *rollout) do(p *place, input string, args ...string) string {
 	cmd.Stdin, cmd.Stderr = strings.NewReader(input), said
 	out, err := cmd.Output()
 	if err != nil {
-		r.t.Logf("%v: %v: %s", args, err, said)
+		return "", fmt.Errorf("%v: %w: %s", args, err, said)
 	}
-	return string(out)
+	return string(out), nil
 }
 
-func (r *rollout) sign(version, file string, more ...string) {
-	if !isAbsent(filepath.Join(r.releases, version, "release.json")) {
-		return
+// sign makes a release of a program, unless an earlier run has left it.
+func (r *rollout) sign(version, file string, more ...string) error {
+	folder := filepath.Join(r.releases, version)
+	if !isAbsent(filepath.Join(folder, "release.json")) {
+		return nil
 	}
-	r.t.Log(r.do(nil, passphrase, append([]string{
-		"update", "sign", "--key", r.key, "--password-stdin", "--version", version, "--out", filepath.Join(r.releases, version), runtime.GOOS + "/" + runtime.GOARCH + "=" + file,
-	}, more...)...))
+	out, err := r.try(nil, passphrase, append([]string{
+		"update", "sign", "--key", r.key, "--password-stdin", "--version", version, "--out", folder,
+		runtime.GOOS + "/" + runtime.GOARCH + "=" + file,
+	}, more...)...)
+	r.t.Log(out)
+	return err
 }
 
 func isAbsent(path string) bool {
@@ -78,7 +90,8 @@ func isAbsent(path string) bool {
 
 // in makes the nodes for a test.
 func (r rollout) in(t *testing.T) *rollout {
-	r.commune = communeIn(t, t.TempDir())
+	r.commune, r.looks = communeIn(t, t.TempDir()), time.NewTicker(time.Second)
+	t.Cleanup(r.looks.Stop)
 	r.must(demo.Empty(t.Context(), r.dir, time.Now(), rand.Reader))
 	r.must(demo.Address(r.dir, "127.0.0.1:0"))
 	for _, p := range r.places() {
@@ -103,7 +116,10 @@ func (r *rollout) open(always bool) {
 
 func (r *rollout) status(p *place) (a daemon.UpdateAnswer, err error) {
 	<-r.looks.C
-	err = json.Unmarshal([]byte(r.do(p, "", "update", "status", "--json")), &a)
+	out, err := r.try(p, "", "update", "status", "--json")
+	if err == nil {
+		err = json.Unmarshal([]byte(out), &a)
+	}
 	return a, err
 }
 
@@ -150,20 +166,38 @@ func TestUpdates(t *testing.T) {
 	if *older == "" || *newer == "" {
 		t.Skip("needs two more builds of the program: make updates")
 	}
-	r := rollout{commune: &commune{t: t}, releases: cmp.Or(*kept, t.TempDir()), looks: time.NewTicker(time.Second)}
+	r := rollout{commune: &commune{t: t}, releases: cmp.Or(*kept, t.TempDir())}
 	r.key = filepath.Join(r.releases, "key")
-	defer r.looks.Stop()
 	r.public = strings.TrimSpace(r.do(nil, passphrase, "update", "key", "--key", r.key, "--password-stdin"))
-	if r.sign("1.0.9", *older); !isAbsent(filepath.Join(r.releases, "1.0.9")) {
+	if r.sign("1.0.9", *older) == nil || !isAbsent(filepath.Join(r.releases, "1.0.9")) {
 		t.Error("a program was signed as a version that it isn't")
 	}
-	r.sign("1.0.0", *older)
-	r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "1.0.0"))
+	r.must(r.sign("1.0.0", *older))
+	r.must(r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "1.0.0")))
+	t.Run("size", func(t *testing.T) { r.in(t).weighDelta() })
 	t.Run("line", func(t *testing.T) { r.in(t).byLine() })
 	t.Run("waves", func(t *testing.T) { r.in(t).byWaves() })
 	t.Run("stick", func(t *testing.T) { r.in(t).byStick() })
-	t.Run("40kbit", func(t *testing.T) { r.in(t).bySlowLine(false) })
-	t.Run("40kbit-thin-killed", func(t *testing.T) { r.in(t).bySlowLine(true) })
+	// Each slow line has its own network, and waits nearly all the time.
+	for name, thin := range map[string]bool{"40kbit": false, "40kbit-thin-killed": true} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			r.in(t).bySlowLine(thin)
+		})
+	}
+}
+
+// weighDelta holds the delta that the province would send to a tenth of the program.
+func (r *rollout) weighDelta() {
+	r.run(r.province, r.box)
+	r.open(false)
+	a, err := r.status(r.province)
+	r.must(err)
+	program, err := os.Stat(*newer)
+	r.must(err)
+	if size := a.Releases[0].DeltaBytes; size > program.Size()/10 {
+		r.t.Errorf("the delta has %d bytes; want at most a tenth of the program's %d", size, program.Size())
+	}
 }
 
 // byLine goes up, is sent a broken release, and goes back, and loses nothing on the way.
@@ -189,7 +223,7 @@ func (r *rollout) byLine() {
 
 	broken := filepath.Join(t.TempDir(), "broken")
 	r.must(os.WriteFile(broken, []byte("#!/bin/sh\n[ $1 = version ] && echo vungxa 1.2.0 || kill -SEGV $$\n"), 0o700))
-	r.sign("1.2.0", broken)
+	r.must(r.sign("1.2.0", broken))
 	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "1.2.0"))
 	r.do(r.province, "", "update", "offer", "1.2.0", "--all", "--now")
 	r.hears("1.2.0", "failed/start failed/start")
@@ -282,6 +316,9 @@ func (r *rollout) bySlowLine(thin bool) {
 	r.must(err)
 	size, began := a.Releases[0].DeltaBytes, time.Now()
 	_, before := e.Counts()
+	if size > 1_000_000 {
+		r.looks.Reset(10 * time.Second) // it takes minutes
+	}
 	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
 	// A delta that the line carries within a few seconds can't be caught half way. The kill would hit the new program's
 	// trial instead, and an interrupted trial is repeated only much later.
@@ -304,7 +341,7 @@ func (r *rollout) bySlowLine(thin bool) {
 	_, after := e.Counts()
 	sent := int64(after.Sub(before).Bytes)
 	t.Logf("a delta of %d bytes: %v from the offer until the province has heard, %d bytes down the line", size, time.Since(began).Round(time.Second), sent)
-	if info, err := os.Stat(*newer); err != nil || size > info.Size()/10 || sent > size*13/10+50_000 {
-		t.Errorf("want a delta of at most a tenth of the program, sent once (%v)", err)
+	if sent > size*13/10+50_000 {
+		t.Error("want the delta sent once")
 	}
 }
