@@ -36,8 +36,10 @@ flags() {
 
 # Inlining is off where speed hardly matters, and stays on for saving, syncing, searching and suggesting. The last
 # pattern that matches a package counts. Long type arguments in the names of generic functions are replaced by a hash.
-inlined() { flags -d=maxshapelen=64 "$@"; }
-plain() { flags "-l -d=maxshapelen=64" "$@"; }
+# Neither the program nor a test is linked with DWARF, so making it would only slow down the compiler and the linker.
+common="-d=maxshapelen=64 -dwarf=false"
+inlined() { flags "$common" "$@"; }
+plain() { flags "-l $common" "$@"; }
 plain all
 inlined std
 plain net/... text/... html/... go/... debug/... archive/... mime/... database/... encoding/{gob,asn1} crypto/{tls,x509}
