@@ -187,10 +187,13 @@ func newOffice(t *testing.T, change ...func(*Config)) *office {
 	for _, f := range change {
 		f(&o.cfg)
 	}
-	o.doc = describeRoutes(Config{})
+	o.doc = usualRoutes()
 	o.listen(done)
 	return o
 }
+
+// usualRoutes describes the routes once for all tests, which only read the description.
+var usualRoutes = sync.OnceValue(func() *huma.OpenAPI { return describeRoutes(Config{}) })
 
 func (o *office) openEngine() {
 	o.t.Helper()

@@ -201,8 +201,19 @@ func copyTree(from, to string) error {
 			return err
 		}
 		name := filepath.Join(to, rel)
-		return errors.Join(os.WriteFile(name, bytes.TrimRight(b, "\x00"), 0o600), os.Truncate(name, int64(len(b))))
+		return errors.Join(os.WriteFile(name, withoutEmptyPages(b), 0o600), os.Truncate(name, int64(len(b))))
 	})
+}
+
+// withoutEmptyPages cuts off the zeros that make up most of a write-ahead log. It leaves at least a page of them, since
+// the last entry may end in a zero.
+func withoutEmptyPages(b []byte) []byte {
+	const page = 4096
+	twoPages := make([]byte, 2*page)
+	for bytes.HasSuffix(b, twoPages) {
+		b = b[:len(b)-page]
+	}
+	return b
 }
 
 // isLock reports whether a file is Badger's lock or ours. Windows lets nobody read one that is held.

@@ -46,7 +46,7 @@ func versions(t *testing.T, dir string) (all []byte) {
 		for _, name := range names {
 			b, err := os.ReadFile(name)
 			if err == nil {
-				err = read(b)
+				err = read(withoutEmptyPages(b))
 			}
 			if err != nil {
 				t.Fatalf("%s: %v", name, err)
