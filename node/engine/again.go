@@ -148,7 +148,7 @@ func (e *Engine) eachCreatedAgain(f func(former, now crdt.Ref, madeMS int64)) er
 				return nil
 			}
 			l, err := tx.Log(at.Log)
-			if err != nil || l.Head.Seq < at.Seq { // That log has lost a fork too.
+			if err != nil || l.Head.Seq < at.Seq || at.Seq <= l.Dropped.Seq { // It lost a fork too, or was compacted.
 				return err
 			}
 			entry, err := ledger.Read(tx, l, at.Seq)

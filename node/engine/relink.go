@@ -28,18 +28,11 @@ func (moved movedIDs) relink(entry *crdt.Entry, history crdt.LogID) {
 			moved.add(op.Record, now)
 		}
 	}
-	for i := range entry.Ops {
-		op := &entry.Ops[i]
-		op.Value, op.Elem = moved.current(history, op.Value), moved.current(history, op.Elem)
+	for i, op := range entry.Ops {
+		if now, found := moved[formerID{history, string(op.Value)}]; found {
+			entry.Ops[i].Value = now
+		}
 	}
-}
-
-// current returns the new id if a value is a former one, and otherwise the value.
-func (moved movedIDs) current(history crdt.LogID, value []byte) []byte {
-	if now, found := moved[formerID{history, string(value)}]; found {
-		return now
-	}
-	return value
 }
 
 // encodeLink encodes an id as a link field holds it, which is a CBOR text of 32 digits.

@@ -3,6 +3,7 @@ package engine
 import (
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -122,4 +123,25 @@ func TestALinkToTheWinnerOfAnEarlierForkStays(t *testing.T) {
 		t.Fatal("the second fork wasn't lost")
 	}
 	loser.wantLinks(map[string]string{"Conclusion": "First meeting"})
+}
+
+func TestSavingAgainGoesOnAfterAnEarlierForkWasCompacted(t *testing.T) {
+	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	loser, oldDisk := winner.twin(), winner.twin()
+	winner.create(map[string]any{"subject": "First meeting"})
+	loser.create(map[string]any{"subject": "Second meeting"})
+	oldDisk.createLinked("Conclusion", oldDisk.create(map[string]any{"subject": "Third meeting"}))
+	loser.giveWayTo(winner)
+	loser.pull(winner)
+	loser.checkpoint((&province{}).floor(loser))
+	loser.now = testNow.Add(Retention + time.Hour)
+	if n := loser.compact(); n != 2 {
+		t.Fatalf("%d entries were dropped; want both", n)
+	}
+
+	if err := loser.SetAside(must(oldDisk.segmentsAll())[0]); err != nil {
+		t.Fatal(err)
+	}
+	loser.create(map[string]any{"subject": "Fourth meeting"})
+	loser.wantLinks(map[string]string{"Conclusion": "Third meeting"})
 }
