@@ -82,10 +82,16 @@ func (s *Session) takeHave(m *have) {
 	}
 }
 
+// attachmentsMayGo reports whether attachments can be asked for, or about, without delaying records. Two hub members
+// don't wait for a current view: while offices keep saving, a stored receipt outdates each view at once.
+func (s *Session) attachmentsMayGo() bool {
+	return s.inStep() && !s.busy && (!s.stale || s.config.SharesRaft) && !s.overBudget()
+}
+
 // seek looks for an attachment to fetch once the records are in sync. It reports whether it did anything.
 func (s *Session) seek() bool {
 	c := &s.content
-	if !s.inStep() || c.waiting || c.done || s.busy || s.stale || s.overBudget() {
+	if c.waiting || c.done || !s.attachmentsMayGo() {
 		return false
 	}
 	s.question(Seek{Scopes: s.scopes, Except: c.except}, nil)

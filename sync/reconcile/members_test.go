@@ -126,6 +126,28 @@ func TestMembersFetchAttachmentsAlthoughTheyNeverHoldTheSame(t *testing.T) {
 	}
 }
 
+// A member reads its store again only once a second. While offices keep saving, a waiting receipt is stored right after
+// each reading, so the session's view is outdated nearly all the time.
+func TestMembersFetchAttachmentsAlthoughTheirViewIsAlwaysOutdated(t *testing.T) {
+	m := newTwoMembers(t)
+	m.connect()
+	far := m.ends[1]
+	save(t, m.box, crdt.ClassRecords, 1)
+	m.apply(m.near) // Its receipt now waits at the other member.
+	m.ends = nil
+	m.apply(m.far)
+
+	sought := false
+	far.seeking = func() { sought = true }
+	far.notice()
+	far.s.MoreContent()
+	for far.ask() || far.work() || far.write() {
+	}
+	if !far.dirty || !sought {
+		t.Errorf("the receipt is stored: %v; an attachment is sought: %v; want both", far.dirty, sought)
+	}
+}
+
 func TestAnOlderMemberGetsSavesByRaftAndKeepsTheReceipts(t *testing.T) {
 	m := newTwoMembers(t)
 	onlyNear := func(c *reconcile.Config) { c.SharesRaft = c.Peer == m.far.Claims.Device }
