@@ -101,7 +101,7 @@ func (t *Table) skip(position, count int) int {
 		return position
 	}
 	for ; ; position += windowBits {
-		ends := uint64(read(t.buckets, position, windowBits) ^ (1<<windowBits - 1))
+		ends := uint64(read(t.buckets, position, windowBits)) ^ (1<<windowBits - 1)
 		if here := bits.OnesCount64(ends); here < count {
 			count -= here
 			continue
