@@ -1,6 +1,8 @@
 package reconcile_test
 
 import (
+	"crypto/sha256"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -160,5 +162,35 @@ func TestAnOlderMemberGetsSavesByRaftAndKeepsTheReceipts(t *testing.T) {
 		settle(t, x, y)
 		same(t, m.near, m.far)
 		hangUp(x, y)
+	}
+}
+
+func TestMembersAskWhetherAttachmentsArrivedAlthoughTheirViewIsOutdated(t *testing.T) {
+	m := newTwoMembers(t)
+	m.connect()
+	near, far := m.ends[0], m.ends[1]
+	save(t, m.box, crdt.ClassRecords, 1)
+	m.apply(m.near) // Its receipt now waits at the other member.
+	m.ends = nil
+	m.apply(m.far)
+
+	hashes := [][sha256.Size]byte{sha256.Sum256([]byte("a scan"))}
+	far.notice()
+	far.s.Wonder(hashes)
+	for far.ask() || far.work() || far.write() {
+	}
+	if !far.dirty {
+		t.Fatal("the receipt wasn't stored, so the view is current and this test proves nothing")
+	}
+
+	var asked [][sha256.Size]byte
+	for near.read() || near.work() || near.write() {
+		if tell, ok := near.todo.(reconcile.Tell); ok {
+			asked = append(asked, tell.Hashes...)
+			near.s.Told(nil)
+		}
+	}
+	if !slices.Equal(asked, hashes) {
+		t.Errorf("the other member is asked about %x; want %x", asked, hashes)
 	}
 }
