@@ -79,14 +79,14 @@ func problemOf(err error, lang tongue) Problem {
 	return p
 }
 
-// sentence capitalizes an error message and ends it with a full stop.
+// sentence capitalizes an error message and ends it with a full stop, unless a colon leads on to its fields.
 func sentence(s string) string {
 	r := []rune(s)
 	if len(r) == 0 {
 		return s
 	}
 	s = strings.ToUpper(string(r[0])) + string(r[1:])
-	if !strings.ContainsAny(s[len(s)-1:], ".?!") {
+	if !strings.ContainsAny(s[len(s)-1:], ".?!:") {
 		s += "."
 	}
 	return s

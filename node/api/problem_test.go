@@ -1,0 +1,18 @@
+package api
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+func TestProblemThatIntroducesAListEndsWithItsColon(t *testing.T) {
+	several := node.Errorf(node.Invalid, "Hãy dùng mã của máy:", "use the number of the one that you mean:")
+	for lang, want := range map[tongue]string{
+		vietnamese: "Hãy dùng mã của máy:", english: "Use the number of the one that you mean:",
+	} {
+		if got := problemOf(several, lang).Detail; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
