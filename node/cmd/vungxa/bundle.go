@@ -7,9 +7,12 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/base/level"
+	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -53,7 +56,23 @@ type bundleImportCmd struct {
 // Run takes a stick in.
 func (b bundleImportCmd) Run(ctx context.Context, c *console) error {
 	o := daemon.StickOrder{Path: b.From, Answer: !b.NoAnswer}
-	return b.swapped(ctx, c, "bundle-import", o, func(ctx context.Context, d *daemon.Daemon) (api.StickSwapped, error) { return d.ImportStick(ctx, o) })
+	err := b.swapped(ctx, c, "bundle-import", o, func(ctx context.Context, d *daemon.Daemon) (api.StickSwapped, error) {
+		return d.ImportStick(ctx, o)
+	})
+	server := serverIn(b.Dir)
+	if server == "" || len(provincejoin.RequestsOn(b.From)) == 0 {
+		return err
+	}
+	c.level = level.Of(server)
+	advice := level.Errorf(node.NotFound,
+		"USB có yêu cầu tham gia, mà lệnh này không nhận. Hãy chạy: vungxa {province} certify --dir %s --stick %s",
+		"the USB drive has a request to join, which this command doesn't take; run: "+
+			"vungxa {province} certify --dir %s --stick %s", osfile.Quote(b.Dir), osfile.Quote(b.From))
+	if errors.Is(err, errNothingOnDrive) {
+		return advice
+	}
+	c.warn("vungxa: %s", "vungxa: %s", explain(c, c.level.Select(advice)))
+	return err
 }
 
 type bundleInspectCmd struct {
@@ -187,5 +206,8 @@ func notTaken(files []api.StickFile) error {
 	case any(stickTaken):
 		return nil
 	}
-	return node.Errorf(node.NotFound, "USB không mang gì cho máy này.", "the stick has nothing for this device")
+	return errNothingOnDrive
 }
+
+var errNothingOnDrive = node.Errorf(node.NotFound,
+	"USB không mang gì cho máy này.", "the stick has nothing for this device")

@@ -3,9 +3,12 @@ package main
 import (
 	"encoding/json"
 	"errors"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 )
@@ -70,6 +73,23 @@ func TestWhatIsSaidOfAStick(t *testing.T) {
 		err := notWritten(api.StickSwapped{Written: []api.StickWritten{w}}, m.imported)
 		if out.String() != m.says || (err != nil) != m.fails {
 			t.Errorf("%s: %q, %v", m.written, out.String(), err)
+		}
+	}
+}
+
+func TestImportOfARequestToJoinNamesCertify(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	command := bundleImportCmd{From: t.TempDir(), carrying: carrying{Dir: p.dir}}
+	if err := command.Run(t.Context(), p.console); !errors.Is(err, errNothingOnDrive) {
+		t.Fatalf("an empty drive: %v", err)
+	}
+	p.output(os.WriteFile(filepath.Join(command.From, "VXABCD.ASK"), []byte("a request"), 0o600))
+	err := command.Run(t.Context(), p.console)
+	want := "vungxa province certify --dir " + osfile.Quote(p.dir) + " --stick " + osfile.Quote(command.From)
+	for _, p.english = range []bool{true, false} {
+		if node.CodeOf(err) != node.NotFound || !strings.Contains(explain(p.console, err), want) {
+			t.Errorf("got %v, want an error that names %s", err, want)
 		}
 	}
 }
