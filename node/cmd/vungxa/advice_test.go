@@ -147,3 +147,17 @@ func TestTokenListGivesVietnamsTime(t *testing.T) {
 		t.Errorf("it says %q, want the time %s", said, want)
 	}
 }
+
+func TestCertifySaysThatThePassphraseWasEmpty(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	certify := provinceCertify{atProvince: atProvince{Dir: p.dir}}
+	certify.PasswordStdin = true
+	for typed, want := range map[string]bool{"\n": true, "a long passphrase 2\n": false} {
+		p.types(typed)
+		said := p.output(certify.Run(t.Context(), p.console))
+		if strings.Contains(said, "The passphrase was empty") != want {
+			t.Errorf("after %q it says:\n%s", typed, said)
+		}
+	}
+}
