@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
@@ -141,6 +142,17 @@ func TestBlockedLaptopIsRefusedThenRevokedAndLocked(t *testing.T) {
 	status, problem := call(t, "POST", thief.url+"session", "", map[string]any{"code": code})
 	if status != http.StatusForbidden || !strings.Contains(fmt.Sprint(problem), "vungxa rescue") {
 		t.Errorf("signing in: %d, %v", status, problem)
+	}
+	control, err := daemon.Running(laptop.DataDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	door := client.Door{Page: control.URL, Secret: control.Secret, English: true}
+	for _, request := range []daemon.SignInOrder{{}, {Elsewhere: true}} {
+		err := door.Do(t.Context(), "signin", request, nil, &link)
+		if err == nil || !strings.Contains(err.Error(), "has revoked this machine") {
+			t.Errorf("vungxa signin with %+v: %v", request, err)
+		}
 	}
 	if err := checkpoints.CheckRevoked(laptop.Store()); !errors.Is(err, checkpoints.ErrRevoked) {
 		t.Errorf("the guard on commands is told %v", err)

@@ -140,3 +140,6 @@ func (d *Daemon) Decided() error {
 	}
 	return nil
 }
+
+// DataDir returns the node's data directory.
+func (d *Daemon) DataDir() string { return d.dir }

@@ -83,6 +83,7 @@ func (d *Daemon) signInPart() part.Part {
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
 		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
 		Shares:   func() bool { return d.officeSheet.Shares() },
+		Revoked:  func() error { return d.revocation.Err() },
 	})
 	return d.signIn.Part()
 }

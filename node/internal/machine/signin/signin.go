@@ -52,7 +52,9 @@ type Config struct {
 	// IsMarked reports whether a machine of this office may read restricted records.
 	IsMarked func(crdt.Device) bool
 	// Shares reports whether the office shares its access. It must not block, and may be nil.
-	Shares  func() bool
+	Shares func() bool
+	// Revoked returns why nobody can sign in on this machine any more, or nil.
+	Revoked func() error
 	Notices *notices.Board
 	Acts    *acts.Log
 	Now     func() time.Time
@@ -91,6 +93,9 @@ func (s *Service) Part() part.Part {
 
 // serveCommand does the work of `vungxa signin`. On a protected machine it records who asked, and for whom.
 func (s *Service) serveCommand(ctx context.Context, r Request) (Link, error) {
+	if err := s.cfg.Revoked(); err != nil {
+		return Link{}, err
+	}
 	if operator := cmdguard.OperatorOf(ctx); operator.Name != "" {
 		who, err := s.Office.Console(ctx, cmp.Or(r.Officer, operator.ID))
 		if err != nil {
