@@ -99,13 +99,27 @@ func (r *Router) List() ([]Way, error) {
 			continue
 		}
 		if p.Address != "" {
-			all = append(all, r.fastWays(device, p.Address)...)
+			all = append(all, r.listedFastWays(device, p.Address)...)
 		}
 		if p.Thin != "" {
 			all = append(all, r.thinWays(device, p.Thin)...)
 		}
 	}
 	return all, nil
+}
+
+// listedFastWays marks no way as having worked while none of the server's fast ways answers. The server may be gone,
+// and the office may be syncing with another member or over the thin link.
+func (r *Router) listedFastWays(server crdt.Device, configured string) []Way {
+	ways := r.fastWays(server, configured)
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	if r.failedRounds[server].count > 0 {
+		for i := range ways {
+			ways[i].Worked = false
+		}
+	}
+	return ways
 }
 
 // InUse returns the servers that this machine calls, each with the address at which it was last reached since the

@@ -119,6 +119,16 @@ func TestWaysAreTriedInTurnAndTheOneThatWorkedComesFirstAfterARestart(t *testing
 	equal(t, "marked", testkit.Must(o.router.List())[0].Worked, true)
 }
 
+func TestWayIsNotMarkedWhileItDoesNotAnswer(t *testing.T) {
+	o := newOffice(t)
+	old := map[string]error{"old:8740": nil}
+	o.call(t, old)
+	o.call(t, nil)
+	equal(t, "while it is dead", testkit.Must(o.router.List())[0].Worked, false)
+	o.call(t, old)
+	equal(t, "when it is back", testkit.Must(o.router.List())[0].Worked, true)
+}
+
 func TestNewAddressIsTriedOnceWhileTheOldStillAnswers(t *testing.T) {
 	o := newOffice(t)
 	old := map[string]error{"old:8740": nil}
