@@ -20,12 +20,14 @@ import (
 // again indexes this device's set-aside entries by their original position.
 type again map[crdt.Pos][]*ledger.Aside
 
-// saveAsideAgain saves each of this device's set-aside entries again, once and in order.
+// saveAsideAgain saves each of this device's set-aside entries again, once and in order. It also notes the
+// losing histories of all devices, for the versions of records.
 func (e *Engine) saveAsideAgain() error {
-	places := again{}
+	places, lost := again{}, lostHistories{}
 	var due []*ledger.Aside
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
 		return ledger.EachAside(tx, func(a *ledger.Aside) error {
+			lost.add(a)
 			if a.Log.Device != e.cfg.Device {
 				return nil
 			}
@@ -36,6 +38,7 @@ func (e *Engine) saveAsideAgain() error {
 			return nil
 		})
 	})
+	e.lost.Store(&lost)
 	moved := movedIDs{}
 	if err == nil && len(due) > 0 { // A crash may have come between a record and a link to it.
 		err = e.eachCreatedAgain(func(former, now crdt.Ref, _ int64) { moved.add(former, now) })

@@ -81,7 +81,7 @@ func (e *Engine) deleted(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (
 	if is != crdt.Deleted && is != crdt.EditedAfter {
 		return nil, cmp.Or(x.err, notFound())
 	}
-	seen, err := version(r)
+	seen, err := e.version(r)
 	if err != nil {
 		return nil, err
 	}

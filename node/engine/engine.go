@@ -89,7 +89,8 @@ type Engine struct {
 	arrival *ticks.Tracker
 	inbox   *inbox.Inbox
 	files   *refs.Index
-	cipher  atomic.Pointer[Cipher] // nil until UseCipher
+	cipher  atomic.Pointer[Cipher]        // nil until UseCipher
+	lost    atomic.Pointer[lostHistories] // renewed by saveAsideAgain
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock

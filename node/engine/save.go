@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/base32"
-	"encoding/base64"
 	"errors"
 	"fmt"
 	"io"
@@ -289,6 +288,10 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return crdt.RecordID{}, err
 	}
 	id := t.record.Ref.ID()
+	seen, err := w.engine.parseVersionOf(t.record.Ref, c.Seen)
+	if err != nil {
+		return id, err
+	}
 	if creating && collection.Retired {
 		return id, collection.RetiredError()
 	}
@@ -309,10 +312,6 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return id, err
 	}
 	if err := w.refuseNamesake(collection, t, values); err != nil {
-		return id, err
-	}
-	seen, err := parseVersion(c.Seen)
-	if err != nil {
 		return id, err
 	}
 	w.entry.Ops = slices.Grow(w.entry.Ops, len(values)+1)
@@ -400,14 +399,14 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 	if c.Record == nil {
 		return crdt.RecordID{}, notFound()
 	}
-	seen, err := parseVersion(c.Seen)
-	if err != nil {
-		return *c.Record, err
-	}
 	stored, err := w.tx.Record(c.Collection, *c.Record)
 	if err == nil && stored == nil {
 		err = notFound()
 	}
+	if err != nil {
+		return *c.Record, err
+	}
+	seen, err := w.engine.parseVersionOf(stored.Ref, c.Seen)
 	if err != nil {
 		return *c.Record, err
 	}
@@ -568,30 +567,3 @@ func (w *writer) visible(t *touched, f *schema.Field) []crdt.Write {
 }
 
 func (w *writer) add(op crdt.Op) { w.entry.Ops = append(w.entry.Ops, op) }
-
-// version encodes the positions that a reader of the record has seen.
-func version(r *crdt.Record) (string, error) {
-	b, err := wire.EncodePositions(r.Known())
-	if err != nil {
-		return "", fmt.Errorf("name the version of record %v: %w", r.Ref.ID(), err)
-	}
-	return base64.RawURLEncoding.EncodeToString(b), nil
-}
-
-func parseVersion(s string) ([]crdt.Pos, error) {
-	if s == "" {
-		return nil, nil
-	}
-	b, err := base64.RawURLEncoding.DecodeString(s)
-	if err != nil {
-		return nil, node.Errorf(node.Invalid, "Phiên bản hồ sơ không đọc được: %w", "the record's version can't be read: %w", err)
-	}
-	seen, err := wire.DecodePositions(b)
-	if err != nil {
-		return nil, node.Errorf(node.Invalid, "Phiên bản hồ sơ không đọc được: %w", "the record's version can't be read: %w", err)
-	}
-	if seen == nil {
-		seen = []crdt.Pos{}
-	}
-	return seen, nil
-}

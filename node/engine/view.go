@@ -101,7 +101,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	if !read.Shown() && read.Existence != crdt.EditedAfter {
 		return nil, notFound()
 	}
-	seen, err := version(r)
+	seen, err := e.version(r)
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,69 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// wantOtherRecord checks that a version of a losing record can neither edit nor delete the record that has its id now.
+func (p *peer) wantOtherRecord(stale *View) {
+	p.t.Helper()
+	before := p.get(stale.ID).Version
+	for _, change := range []Change{{Values: map[string]any{"subject": "Corrected"}}, {Delete: true}} {
+		change.Collection, change.Record, change.Seen = "cases", &stale.ID, stale.Version
+		_, err := p.Save(context.Background(), Save{Officer: "a", Class: crdt.ClassRecords, Changes: []Change{change}})
+		if !errors.Is(err, errOtherRecord) {
+			p.t.Errorf("the change %+v gave %v; want it refused", change, err)
+		}
+	}
+	if p.get(stale.ID).Version != before {
+		p.t.Error("the winning record was changed")
+	}
+}
+
+func TestAFormOfALosingRecordDoesNotChangeTheWinner(t *testing.T) {
+	roles := map[crdt.Device]identity.Role{}
+	winner, colleague := testEngine(t, "box", identity.RoleBox, roles), testEngine(t, "pc", identity.RoleBox, roles)
+	old := winner.get(winner.create(map[string]any{"subject": "Old meeting"}))
+	loser := winner.twin()
+	won := winner.create(map[string]any{"subject": "First meeting"})
+	stale := loser.get(loser.create(map[string]any{"subject": "Second meeting"}))
+	if stale.ID != won || stale.Version != winner.get(won).Version {
+		t.Fatal("the two histories must give one id and one version twice")
+	}
+	colleague.pull(loser)
+
+	for _, p := range []*peer{loser, colleague} {
+		p.giveWayTo(winner)
+		p.pull(winner)
+		p.wantOtherRecord(stale)
+		fresh := p.get(won)
+		p.close()
+		p.open()
+		p.wantOtherRecord(stale)
+
+		p.edit(old.ID, old.Version, map[string]any{"note": "From before the fork"})
+		p.edit(won, fresh.Version, map[string]any{"subject": "First meeting, corrected"})
+		if v := p.get(won); v.Values["subject"] != "First meeting, corrected" || len(v.Conflicts) > 0 {
+			t.Errorf("an edit of the winning record gave %v, with the conflicts %v", v.Values, v.Conflicts)
+		}
+	}
+}
+
+func TestAVersionFromALosingMachineHoldsOnTheWinner(t *testing.T) {
+	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	loser := winner.twin()
+	won := winner.create(map[string]any{"subject": "First meeting"})
+	loser.create(map[string]any{"subject": "Second meeting"})
+	loser.giveWayTo(winner)
+	loser.pull(winner)
+
+	winner.edit(won, loser.get(won).Version, map[string]any{"subject": "Corrected"})
+	if v := winner.get(won); v.Values["subject"] != "Corrected" || len(v.Conflicts) > 0 {
+		t.Errorf("the edit gave %v, with the conflicts %v", v.Values, v.Conflicts)
+	}
+}
