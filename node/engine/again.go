@@ -38,7 +38,9 @@ func (e *Engine) saveAsideAgain() error {
 			return nil
 		})
 	})
-	e.lost.Store(&lost)
+	if err == nil {
+		e.lost.Store(&lost)
+	}
 	moved := movedIDs{}
 	if err == nil && len(due) > 0 { // A crash may have come between a record and a link to it.
 		err = e.eachCreatedAgain(func(former, now crdt.Ref, _ int64) { moved.add(former, now) })
