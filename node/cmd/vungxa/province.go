@@ -340,7 +340,7 @@ func (p provinceCertify) Run(ctx context.Context, c *console) (err error) {
 		c.say("Câu mật khẩu để trống, nên chỉ các yêu cầu không cần tới nó được trả lời. "+
 			"Để chứng nhận các {văn phòng} đang chờ, hãy chạy lại lệnh này và gõ câu mật khẩu của khóa {tỉnh}.",
 			"The passphrase was empty, so only requests that need none were answered. "+
-				"To certify {offices} that wait, run this again with the passphrase of the {province}'s key.")
+				"To certify the waiting {offices}, run this again with the passphrase of the {province}'s key.")
 	}
 	return nil
 }

@@ -48,7 +48,7 @@ type Way struct {
 	Kind    Kind   `json:"kind" enum:"tcp,websocket,thin"`
 	Proxy   string `json:"proxy,omitempty" doc:"The host and port of the HTTP proxy that it goes through."`
 	Source  Source `json:"source" enum:"typed,announced,configured,earlier"`
-	Worked  bool   `json:"worked" doc:"The latest connection to this server took this way."`
+	Worked  bool   `json:"worked" doc:"The latest connection to this server took this way, and it answers."`
 }
 
 // Config is what a Router needs.

@@ -13067,7 +13067,7 @@ export interface components {
             server: string;
             /** @enum {string} */
             source: "typed" | "announced" | "configured" | "earlier";
-            /** @description The latest connection to this server took this way. */
+            /** @description The latest connection to this server took this way, and it answers. */
             worked: boolean;
         };
         WayProbe: {
