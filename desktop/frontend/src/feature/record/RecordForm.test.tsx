@@ -135,6 +135,18 @@ describe('an edit', () => {
     )
   })
 
+  it('no longer says that it can be saved once the node has refused it', async () => {
+    const change = vi.fn(() => Promise.reject(new Problem('conflict', 409, 'Trang này nay trỏ tới hồ sơ khác.', [])))
+    const { rerender } = await draw(form(boat()), { api: fakeApi({ change }) })
+    const user = userEvent.setup()
+    await user.type(input('Ten'), '!')
+    rerender(form(boat({}, { version: 'v2' })))
+    expect(screen.getByText(/vẫn lưu được/)).toBeDefined()
+    await user.keyboard('{Control>}{Enter}{/Control}')
+    await screen.findByText(/trỏ tới hồ sơ khác/)
+    expect(screen.queryByText(/vẫn lưu được/)).toBeNull()
+  })
+
   it('leaves the status to its own panel', async () => {
     await draw(form(boat()))
     expect(screen.queryByLabelText('TinhTrang (vi)')).toBeNull()
