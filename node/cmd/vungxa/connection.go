@@ -53,9 +53,18 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 		c.say("Máy này hiện không tự gọi tới {tỉnh}.", "This machine doesn't call {a province} itself now.")
 		return nil
 	}
-	c.say("Các đường tới {tỉnh}, theo thứ tự thử (* là đường dùng gần nhất):",
-		"The ways to the {province}, in the order of trying (* was used last):")
-	for _, way := range distinctWays(now.Ways) {
+	c.listWays(now.Ways)
+	return nil
+}
+
+func (c *console) listWays(all []ways.Way) {
+	if slices.ContainsFunc(all, func(w ways.Way) bool { return w.Worked }) {
+		c.say("Các đường tới {tỉnh}, theo thứ tự thử (* là đường dùng gần nhất):",
+			"The ways to the {province}, in the order of trying (* was used last):")
+	} else {
+		c.say("Các đường tới {tỉnh}, theo thứ tự thử:", "The ways to the {province}, in the order of trying:")
+	}
+	for _, way := range distinctWays(all) {
 		mark, through := " ", ""
 		if way.Worked {
 			mark = "*"
@@ -65,7 +74,6 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 		}
 		c.say("%s %-10s %s%s", "%s %-10s %s%s", mark, way.Kind, way.Address, through)
 	}
-	return nil
 }
 
 // distinctWays lists a way once, although it may lead to each of a province's servers.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
@@ -15,5 +16,17 @@ func TestAddressThatMembersShareIsListedOnce(t *testing.T) {
 	got := distinctWays([]ways.Way{proxied, direct, toOther})
 	if direct.Worked = true; !slices.Equal(got, []ways.Way{proxied, direct}) {
 		t.Errorf("got %+v", got)
+	}
+}
+
+func TestLegendIsPrintedOnlyWithAStar(t *testing.T) {
+	p := newTypist(t)
+	for _, p.english = range []bool{true, false} {
+		for worked, stars := range map[bool]int{false: 0, true: 2} {
+			p.listWays([]ways.Way{{Kind: ways.WebSocket, Address: "https://tinh.example", Worked: worked}})
+			if said := p.output(nil); strings.Count(said, "*") != stars {
+				t.Errorf("want %d stars:\n%s", stars, said)
+			}
+		}
 	}
 }
