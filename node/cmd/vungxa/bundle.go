@@ -90,7 +90,14 @@ func (b bundleInspectCmd) Run(ctx context.Context, c *console) error {
 	if b.JSON {
 		return json.NewEncoder(c.out).Encode(found)
 	}
-	if len(found.Files) == 0 {
+	requests, answers := provincejoin.RequestsOn(b.From), provincejoin.AnswersOn(b.From)
+	for _, name := range requests {
+		c.say("%s: yêu cầu tham gia.", "%s: a request to join.", name)
+	}
+	for _, name := range answers {
+		c.say("%s: câu trả lời cho một yêu cầu tham gia.", "%s: an answer to a request to join.", name)
+	}
+	if len(found.Files)+len(requests)+len(answers) == 0 {
 		c.say("USB không mang gì của chương trình này. Còn trống %s.", "The stick has no files from this program. %s are free.", c.bytes(uint64(found.Free)))
 	}
 	c.stickFiles(found.Files)

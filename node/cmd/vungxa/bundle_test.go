@@ -93,3 +93,20 @@ func TestImportOfARequestToJoinNamesCertify(t *testing.T) {
 		}
 	}
 }
+
+func TestInspectListsRequestsToJoinAndAnswers(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	for name, want := range map[string]string{
+		"VXABCD.ASK": "VXABCD.ASK: a request to join.",
+		"vxabcd.ans": "vxabcd.ans: an answer to a request to join.",
+		"letter.txt": "The stick has no files from this program.",
+	} {
+		command := bundleInspectCmd{From: t.TempDir(), carrying: carrying{Dir: p.dir}}
+		p.output(os.WriteFile(filepath.Join(command.From, name), []byte("content"), 0o600))
+		said := p.output(command.Run(t.Context(), p.console))
+		if !strings.HasPrefix(said, want) || strings.Count(said, "\n") != 1 {
+			t.Errorf("with %s: got %q, want only %q", name, said, want)
+		}
+	}
+}

@@ -17,7 +17,10 @@ import (
 
 // On a USB drive, the request and the answer are small files in the root, named after the public part of the code.
 // They hold public keys and certificates, and no secrets.
-var requestPattern = regexp.MustCompile(`^VX[A-Z2-9]{4}\.ASK$`)
+var (
+	requestPattern = regexp.MustCompile(`^VX[A-Z2-9]{4}\.ASK$`)
+	answerPattern  = regexp.MustCompile(`^VX[A-Z2-9]{4}\.ANS$`)
+)
 
 func requestFile(id [4]byte) string { return "VX" + string(id[:]) + ".ASK" }
 
@@ -96,6 +99,12 @@ func (j *Joiner) answerOnDrives(p *pending, code join.Code) []byte {
 		}
 	}
 	return nil
+}
+
+// AnswersOn returns the names of the answers on a drive, whichever office they are for.
+func AnswersOn(path string) []string {
+	names, _ := usbdrive.Files(path, answerPattern) // The error is reported when the drive is opened.
+	return names
 }
 
 // The rest of this file is the province's half of the exchange of files.
