@@ -60,6 +60,14 @@ func (b bundleImportCmd) Run(ctx context.Context, c *console) error {
 		return d.ImportStick(ctx, o)
 	})
 	server := serverIn(b.Dir)
+	if server == "" && errors.Is(err, errNothingOnDrive) && len(provincejoin.AnswersOn(b.From)) > 0 {
+		return node.Errorf(node.NotFound,
+			"USB có câu trả lời cho một yêu cầu tham gia, mà lệnh này không nhận. "+
+				"Nếu văn phòng này đang chờ nó, hãy chạy: vungxa join --stick %s --dir %s",
+			"the USB drive has an answer to a request to join, which this command doesn't take; "+
+				"if this office is waiting for it, run: vungxa join --stick %s --dir %s",
+			osfile.Quote(b.From), osfile.Quote(b.Dir))
+	}
 	if server == "" || len(provincejoin.RequestsOn(b.From)) == 0 {
 		return err
 	}

@@ -110,3 +110,22 @@ func TestInspectListsRequestsToJoinAndAnswers(t *testing.T) {
 		}
 	}
 }
+
+func TestImportOfAnAnswerNamesJoin(t *testing.T) {
+	p := newTypist(t)
+	p.types("a long password 1\n")
+	office := newCmd{Dir: p.dir, Commune: "01290", Officer: "Lò Thị Mẫu", PasswordStdin: true}
+	p.output(office.Run(t.Context(), p.console))
+	command := bundleImportCmd{From: t.TempDir(), carrying: carrying{Dir: p.dir}}
+	if err := command.Run(t.Context(), p.console); !errors.Is(err, errNothingOnDrive) {
+		t.Fatalf("an empty drive: %v", err)
+	}
+	p.output(os.WriteFile(filepath.Join(command.From, "VXABCD.ANS"), []byte("an answer"), 0o600))
+	err := command.Run(t.Context(), p.console)
+	want := "vungxa join --stick " + osfile.Quote(command.From) + " --dir " + osfile.Quote(p.dir)
+	for _, p.english = range []bool{true, false} {
+		if node.CodeOf(err) != node.NotFound || !strings.Contains(explain(p.console, err), want) {
+			t.Errorf("got %v, want an error that names %s", err, want)
+		}
+	}
+}
