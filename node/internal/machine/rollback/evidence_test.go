@@ -50,6 +50,24 @@ func TestOwnEntriesThatComeBackRevealAnImage(t *testing.T) {
 	equal(t, "saves that came back, after a restart", start(t, laptop.world, laptop.Node).State().CameBack, 2)
 }
 
+func TestSecondRollbackUnderAnOpenNoticeKeepsTheCount(t *testing.T) {
+	laptop, box, log, toMS := forgetful(t, true)
+	laptop.receive(box, log)
+	laptop.save()
+	putBack := laptop.Image()
+	log.Incarnation = laptop.Incarnation()
+	for range 3 {
+		laptop.save()
+	}
+	laptop.world.Push(laptop.Node, box)
+	laptop.world.Advance(time.Hour)
+
+	laptop = start(t, laptop.world, putBack())
+	laptop.receive(box, log)
+	laptop.wantState(rollback.PeerKnowsMore, toMS)
+	equal(t, "saves that came back after both rollbacks", laptop.State().CameBack, 2+3)
+}
+
 func TestAForkOfItsOwnLogRevealsAnImage(t *testing.T) {
 	laptop, box, log, toMS := forgetful(t, true)
 	for range 3 { // Its log is now longer than the box's.

@@ -58,10 +58,11 @@ func (s *State) noticed(cause Cause, toMS, nowMS int64) *State {
 		proved.Cause = cause
 		return &proved
 	}
-	if s.IsOpen() && s.Recovery == nil { // The earlier gap is still there.
-		toMS = min(toMS, s.ToMS)
+	next := &State{Cause: cause, ToMS: toMS, NoticedMS: max(nowMS, 1)}
+	if s.IsOpen() && s.Recovery == nil { // The earlier gap is still there, and so is what has come back from it.
+		next.ToMS, next.CameBack = min(toMS, s.ToMS), s.CameBack
 	}
-	return &State{Cause: cause, ToMS: toMS, NoticedMS: max(nowMS, 1)}
+	return next
 }
 
 // Record is [Service.Notice] for a node of which only the store is open.
