@@ -6,8 +6,11 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
+	"maps"
 	"os"
 	"os/exec"
+	"slices"
 	"strings"
 
 	"github.com/dgraph-io/badger/v4"
@@ -89,14 +92,32 @@ func try(b []byte) error {
 		return err
 	}
 	opts := badgerOptions(o.Directory, o.Key, Options{Without: o.Without, ServerMemory: o.Memory})
-	if o.ReadOnly {
+	var named manifest
+	if o.ReadOnly { // That includes every store with a damaged table. Without compaction, no table may go missing.
 		opts = opts.WithNumCompactors(0)
+		var err error
+		if named, _, err = readManifest(o.Directory, 0); ignore(err, errManifest, fs.ErrNotExist) != nil {
+			return err
+		}
 	}
 	db, err := openAnyway(opts)
 	if err != nil {
 		return err
 	}
-	return errors.Join(touch(db), db.Close())
+	return errors.Join(requireTables(db, named), touch(db), db.Close())
+}
+
+// requireTables fails unless Badger has opened every table that a MANIFEST names. A goroutine that panics over a table
+// first reports it as done, so Badger goes on without the table, and may finish before the panic ends the process.
+func requireTables(db *badger.DB, named manifest) error {
+	missing := maps.Clone(named.live)
+	for _, opened := range db.Tables() {
+		delete(missing, opened.ID)
+	}
+	if len(missing) > 0 {
+		return fmt.Errorf("the tables %v could not be opened", slices.Sorted(maps.Keys(missing)))
+	}
+	return nil
 }
 
 // touch reads every key and value of a Badger database, so that any damage that crashes Badger does so now.
