@@ -7,10 +7,14 @@ installed wine x86_64-w64-mingw32-gcc:gcc-mingw-w64-x86-64-win32
 start_wine() {
   export LC_ALL=C.UTF-8 WINEPREFIX=$1/prefix WINEDEBUG=-all PATH=$PATH:/usr/lib/wine
   export WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe=' # no downloads, and no entries in the user's menus
-  mkdir "$WINEPREFIX"
+  mkdir "$WINEPREFIX" "$1/launcher"
+  # Wine exits at once if Linux happens to put its heap at an address that Windows fixes, so addresses aren't random.
+  printf '#!/bin/sh\nexec setarch --addr-no-randomize %s "$@"\n' "$(command -v wine)" >"$1/launcher/wine"
+  chmod +x "$1/launcher/wine"
+  PATH=$1/launcher:$PATH
   # Started now and kept, Wine's own processes inherit no pipe from a program under test.
   wineserver --persistent
-  wineboot --init >/dev/null 2>&1
+  wine wineboot --init >/dev/null 2>&1
   # Wine 8 lacks the one function that Go takes its randomness from.
   x86_64-w64-mingw32-gcc -shared -O1 -o "$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll" -xc - -ladvapi32 <<'C'
 #include <windows.h>
