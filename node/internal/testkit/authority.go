@@ -18,7 +18,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
-	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
@@ -90,7 +89,7 @@ func EngineWith(t testing.TB, self *home.Self, pack *schema.Pack) *engine.Bare {
 func Replica(t testing.TB, self *home.Self, e *engine.Engine, peers ...replica.Peer) *replica.Replica {
 	r, err := replica.New(replica.Config{
 		Root: self.Authority, Certificate: self.Certificate, Directory: self.Directory, Scopes: self.Config.Scopes,
-		Peers: peers, Log: e, Ingest: e.Ingest, Hear: e, Notes: e, Carrier: replica.Over((*link.Host)(nil)),
+		Peers: peers, Log: e, Ingest: e.Ingest, Hear: e, Notes: e, Carrier: noNetwork{},
 		Sign: func(context.Context, crdt.Scope, []identity.LogHead) (*identity.Receipt, error) {
 			return nil, errors.ErrUnsupported
 		},
@@ -99,6 +98,16 @@ func Replica(t testing.TB, self *home.Self, e *engine.Engine, peers ...replica.P
 	Check(t, err)
 	return r
 }
+
+// noNetwork is the carrier of a replica that doesn't run. Importing sync/link here would link libp2p into the tests of
+// a hundred packages.
+type noNetwork struct{}
+
+func (noNetwork) Dial(context.Context, string, ed25519.PublicKey) (replica.Conn, error) {
+	return nil, errors.ErrUnsupported
+}
+
+func (noNetwork) Accept(context.Context) (replica.Conn, error) { return nil, errors.ErrUnsupported }
 
 // Petition returns what a new machine sends when it syncs after saving one petition.
 func Petition(t testing.TB, self *home.Self) (segments []*wire.Segment) {
