@@ -6,7 +6,9 @@
 
 SHELL := /bin/bash
 .SHELLFLAGS := -eu -o pipefail -c
+ifndef TOGETHER
 .NOTPARALLEL:
+endif
 .DEFAULT_GOAL := help
 
 UI := desktop/frontend
@@ -71,12 +73,17 @@ clean: ## remove what was built, not var/ (that is data)
 
 # ---- tests: each step is a target of its own; quick ones first
 
-QUICK_STEPS := format tidy ui-install ui-check vet ui-test ui-build unit api story
+SHORT_STEPS := format tidy ui-install ui-check vet ui-build api
+# These often wait for a timer, a browser or their last file, so two of them run at once.
+LONG_STEPS := unit ui-test story
 SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
-.PHONY: test test-slow test-all fresh $(QUICK_STEPS) $(SLOW_STEPS)
+.PHONY: test test-slow test-all fresh unit-tools $(SHORT_STEPS) $(LONG_STEPS) $(SLOW_STEPS)
 
 test test-slow: export WHOLE := 1
-test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in under 10 minutes
+test: tools fresh $(SHORT_STEPS) unit-tools ## run the checks for every change, in under 10 minutes
+	@printf '\nRunning two at a time, for some minutes: $(LONG_STEPS). Each reports when it has ended.\n'
+	@GOFLAGS='$(BASE_GOFLAGS)' $(MAKE) --no-print-directory --jobs=2 --output-sync=target \
+	  --assume-old=build --assume-old=unit-tools TOGETHER=1 WHOLE= $(LONG_STEPS) || $(WORKSHOP)/step.sh --failed
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so after `test` this summary covers the steps of both.
@@ -117,9 +124,11 @@ NOT_SYSTEM := grep -v $(SYSTEM:%=-e /%$$)
 # Many tests wait for timers or sockets, so more packages than cores run at once.
 JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
-unit: bin/testsum ## the Go tests, except for `system`, `campaigns` and the Go names of `compat`
+unit-tools:
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3 swtpm" || true # without them, the tests that need them are skipped
 	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
+
+unit: bin/testsum unit-tools ## the Go tests, except for `system`, `campaigns` and the Go names of `compat`
 	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -skip "^($(CAMPAIGNS)|TestReleasedGoNames)$$" \
 	  $$(go list ./... | grep -v /deploy/ | $(NOT_SYSTEM)) | bin/testsum -o bin/test/unit)
 

@@ -5,8 +5,9 @@
 #                             set: the step is one of all), and NAME last
 #   step.sh --skip NAME WHY   note that a part could not run
 #   step.sh --sum             the sum: times, skips, counts on a line of its own
+#   step.sh --failed          print the sum and then the steps that failed, and fail
 #
-# What the steps leave lies in bin/test: `steps` (seconds, name, verdict), and
+# What the steps leave lies in bin/test: `steps` (seconds, name, verdict, start), and
 # from testsum NAME.count and NAME.skips.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
@@ -16,8 +17,10 @@ mkdir -p "$kept"
 summary() {
   echo
   echo "Each step's share:"
-  awk '{ all += $1; row[NR] = $0 }
-    END { for (i = 1; i <= NR; i++) { split(row[i], f, " "); printf "  %7.1f s %3.0f %%  %-14s %s\n", f[1], 100*f[1]/(all ? all : 1), f[2], f[3] }
+  # Steps may overlap, so the whole is the time from the first start to the last end.
+  awk '{ row[NR] = $0; if (NR == 1 || $4 < first) first = $4; if ($4 + $1 > last) last = $4 + $1 }
+    END { all = last - first
+          for (i = 1; i <= NR; i++) { split(row[i], f, " "); printf "  %7.1f s %3.0f %%  %-14s %s\n", f[1], 100*f[1]/(all ? all : 1), f[2], f[3] }
           printf "  %7.1f s        all\n", all }' "$kept/steps"
   local skips
   skips=$(cat "$kept"/*.skips 2>/dev/null || true)
@@ -31,6 +34,10 @@ summary() {
 
 case "$1" in
   --sum) summary; exit 0 ;;
+  --failed)
+    summary
+    awk '$3 == "FAILED" { print "FAILED: " $2 }' "$kept/steps"
+    exit 1 ;;
   --skip)
     printf '0 0 1\n' >"$kept/$2.count"
     printf '%s: %s\n' "$2" "$3" >"$kept/$2.skips"
@@ -47,11 +54,11 @@ verdict=0
 "$@" || verdict=$?
 seconds=$(awk -v a="$begin" -v b="$(date +%s.%N)" 'BEGIN { printf "%.1f", b - a }')
 if [ "$verdict" = 0 ]; then
-  echo "$seconds $name ok" >>"$kept/steps"
+  echo "$seconds $name ok $begin" >>"$kept/steps"
   echo "   $name: ok, $seconds s"
   exit 0
 fi
-echo "$seconds $name FAILED" >>"$kept/steps"
+echo "$seconds $name FAILED $begin" >>"$kept/steps"
 [ -z "${WHOLE:-}" ] || summary
 echo "FAILED: $name"
 exit 1
