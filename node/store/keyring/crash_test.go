@@ -10,6 +10,8 @@ import (
 	"path/filepath"
 	"strconv"
 	"testing"
+
+	"github.com/vungxa/vungxa/internal/passhash"
 )
 
 // The child of a crash test changes slots and kills itself at the n-th step.
@@ -27,6 +29,7 @@ func TestMain(m *testing.M) {
 		}
 		return
 	}
+	passhash.Key = hashForTest(passhash.Key)
 	os.Exit(m.Run())
 }
 

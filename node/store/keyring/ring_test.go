@@ -11,6 +11,7 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
@@ -74,6 +75,7 @@ func TestKindsAreApart(t *testing.T) {
 }
 
 func TestPasswordsAreNFC(t *testing.T) {
+	quickPasswords(t)
 	dir := t.TempDir()
 	must(Create(dir, must(PasswordSecret("m\u1ead t kh\u1ea9u")), "", rand.Reader))
 	if _, err := Open(dir, rand.Reader, must(PasswordSecret("ma\u0323\u0302 t kha\u0302\u0309u"))); err != nil {
@@ -89,6 +91,7 @@ func TestPasswordsAreNFC(t *testing.T) {
 // A password that is given to open is right or wrong; how long a new one must be is no
 // matter of it.
 func TestATooShortPasswordIsAWrongOne(t *testing.T) {
+	quickPasswords(t)
 	dir := t.TempDir()
 	must(Create(dir, secret(t, Password), "", rand.Reader))
 	for _, typed := range []string{"", "ngắn", strings.Repeat("x", MaxPassword+1), "xin ch\xffo nhé"} {
@@ -127,6 +130,7 @@ func TestKeyText(t *testing.T) {
 
 // Slots come and go; the data key stays, and never the last slot goes.
 func TestSlots(t *testing.T) {
+	quickPasswords(t)
 	dir := t.TempDir()
 	file, env, pass := secret(t, KeyFile), secret(t, Environment), secret(t, Password)
 	r := must(Create(dir, BesideSecret(), "", rand.Reader))
@@ -393,7 +397,7 @@ func TestMemoryOfAnUnlock(t *testing.T) {
 				return
 			default:
 				peak = max(peak, held())
-				runtime.Gosched()
+				time.Sleep(time.Millisecond) // A hash holds its memory for a hundred times as long.
 			}
 		}
 	}()
@@ -403,6 +407,9 @@ func TestMemoryOfAnUnlock(t *testing.T) {
 	t.Logf("%d MiB held before, %d MiB after, %d MiB at most", before>>20, after>>20, peak>>20)
 	if peak > before+(64+16)<<20 {
 		t.Errorf("unlocking took %d MiB at a time; argon2 takes 64", (peak-before)>>20)
+	}
+	if peak < before+48<<20 {
+		t.Errorf("the samples missed the hash: they saw only %d MiB", (peak-before)>>20)
 	}
 	if after > before+16<<20 {
 		t.Errorf("an unlock keeps %d MiB", (after-before)>>20)

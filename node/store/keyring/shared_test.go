@@ -53,6 +53,7 @@ func onStep(t *testing.T, f func(string)) {
 }
 
 func TestSharedPasswordAndSlipOpenAStoreWhereTheyWereNeverTyped(t *testing.T) {
+	quickPasswords(t)
 	slip := Holder{Names: [2]string{"hoa"}, IsSlip: true}
 	slip.Key = KeysOfSlip("01AB-CDEF-GHJK-MNPQ", slip.Salt).Public()
 	ring := sharingRing(t, passwordHolder(), slip)
@@ -76,6 +77,7 @@ func TestSharedPasswordAndSlipOpenAStoreWhereTheyWereNeverTyped(t *testing.T) {
 }
 
 func TestNameSavesTheHashesOfTwoHundredOfficers(t *testing.T) {
+	quickPasswords(t)
 	var holders []Holder
 	for i := range 199 {
 		_, holder := slipHolder(fmt.Sprint("can-bo-", i))
