@@ -4,6 +4,7 @@ import (
 	"crypto/ed25519"
 	"fmt"
 	"slices"
+	"sync"
 	"testing"
 	"time"
 
@@ -33,15 +34,29 @@ func signedBy(key ed25519.PrivateKey, b body) *credential {
 	return c
 }
 
+// derivedKeys holds what keysOf has returned, by salt and password.
+var derivedKeys sync.Map
+
+// keysOf derives a password's keys only once, because each derivation ends with a full garbage collection.
+func keysOf(password string, salt [16]byte) keyring.PasswordKeys {
+	name := string(salt[:]) + password
+	keys, known := derivedKeys.Load(name)
+	if !known {
+		keys = keyring.KeysOfPassword(password, salt)
+		derivedKeys.Store(name, keys)
+	}
+	return keys.(keyring.PasswordKeys)
+}
+
 func slipBody(generation uint64) body {
 	b := body{Scope: string(scope), Officer: "lan", Generation: generation, Salt: [16]byte{byte(generation)}}
 	b.Machine = mainDevice
-	return b.withKeys(keyring.KeysOfPassword("slip", b.Salt))
+	return b.withKeys(keysOf("slip", b.Salt))
 }
 
 // change returns the password that a machine makes which knows h.
 func (h history) change(signer *credential, old, next string) *credential {
-	key, keys := keyring.KeysOfPassword(old, signer.Salt).Sign, keyring.KeysOfPassword(next, signer.Salt)
+	key, keys := keysOf(old, signer.Salt).Sign, keysOf(next, signer.Salt)
 	c, _ := parse(testkit.Must(h["lan"].successor(signer, key, keys)))
 	return c
 }
@@ -82,9 +97,9 @@ func TestSlipEndsOlderPasswordsOnlyWhenItIsUsed(t *testing.T) {
 	equal(t, "the slip that counts", h["lan"].slip.id, newest.id)
 
 	second := h.change(newest, "slip", "b")
-	sabotage := first.body.withKeys(keyring.KeysOfPassword("c", first.Salt))
+	sabotage := first.body.withKeys(keysOf("c", first.Salt))
 	sabotage.Replaces = []id{first.id, second.id}
-	h = h.learn(second, signedBy(keyring.KeysOfPassword("a", first.Salt).Sign, sabotage))
+	h = h.learn(second, signedBy(keysOf("a", first.Salt).Sign, sabotage))
 	equal(t, "afterwards", h.working("a", "b", "c"), []string{"b"})
 	equal(t, "no slip is left", h["lan"].slip == nil, true)
 }
@@ -100,7 +115,7 @@ func TestForgedCredentialsAreIgnored(t *testing.T) {
 	first := history{}.change(slip, "slip", "a")
 	h := history{}.learn(slip, first)
 	next, thief := h.change(first, "a", "b").body, testkit.Key("a PC")
-	key := keyring.KeysOfPassword("a", first.Salt).Sign
+	key := keysOf("a", first.Salt).Sign
 	altered := func(b body, alter func(*body)) body { alter(&b); return b }
 	forgeries := map[string][]byte{
 		"a slip signed by a PC": signedBy(thief, slipBody(2)).raw,

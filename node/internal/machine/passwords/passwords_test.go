@@ -4,6 +4,7 @@ import (
 	"crypto/rand"
 	"fmt"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -311,12 +312,19 @@ func TestLargestOfficeGetsItsSlipsAndPasswords(t *testing.T) {
 	slips := testkit.Must(main.NewSlips(t.Context(), hoa, handles))
 	meet(main, a)
 	equal(t, "slips that unlock", len(a.ring.SharedKeys()), auth.MaxOfficers)
+	// Each derivation ends with a full garbage collection, which those that run at the same time share.
+	keys := make([]keyring.PasswordKeys, len(slips))
+	var deriving sync.WaitGroup
+	for i, slip := range slips {
+		salt := a.account(slip.Officer).slip.Salt
+		deriving.Go(func() { keys[i] = keyring.KeysOfPassword(first, salt) })
+	}
+	deriving.Wait()
 	var passwords [][]byte
-	for _, slip := range slips {
+	for i, slip := range slips {
 		her := a.account(slip.Officer)
 		key := keyring.KeysOfSlip(slip.Code, her.slip.Salt).Sign
-		keys := keyring.KeysOfPassword(first, her.slip.Salt)
-		passwords = append(passwords, testkit.Must(her.successor(her.slip, key, keys)))
+		passwords = append(passwords, testkit.Must(her.successor(her.slip, key, keys[i])))
 	}
 	check(t, a.save(t.Context(), program, passwords...))
 	meet(a, main)
