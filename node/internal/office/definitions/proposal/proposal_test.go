@@ -2,8 +2,12 @@ package proposal
 
 import (
 	"fmt"
+	"io/fs"
+	"maps"
+	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/xuri/excelize/v2"
@@ -13,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
@@ -46,20 +51,40 @@ func describe(fields []definitions.Field) string {
 	return strings.Join(all, ", ")
 }
 
-func province(t *testing.T) Config {
-	book := &definitions.Book{Engine: testkit.NewWorld(t).Province(), Scope: testkit.ProvinceScope, Packs: packs.Commune}
+// smallPacks is like packs.Commune, but adds overlays only to the files that a register needs, which load in a tenth of
+// the time. It keeps all the code lists, because an import looks at them.
+func smallPacks(overlays ...fs.FS) (*schema.Pack, error) {
+	whole, err := packs.Commune()
+	if err != nil || len(overlays) == 0 {
+		return whole, err
+	}
+	base := fstest.MapFS{"lists.yaml": {Data: []byte(`code_lists:
+  Thon: {label: {vi: Thôn, en: Hamlets}, open: true}
+  CanBo: {label: {vi: Cán bộ, en: Officers}, open: true}
+`)}}
+	for _, name := range []string{"00-pack.yaml", "84-province-registers.yaml", "86-acts.yaml"} {
+		base[name] = &fstest.MapFile{Data: testkit.Must(os.ReadFile("../../../../packs/commune/" + name))}
+	}
+	pack := testkit.Must(schema.Load(base, overlays...))
+	maps.Copy(pack.CodeLists, whole.CodeLists)
+	return pack, nil
+}
+
+func province(t *testing.T, packs definitions.Packs) Config {
+	book := &definitions.Book{Engine: testkit.NewWorld(t).Province(), Scope: testkit.ProvinceScope, Packs: packs}
 	return Config{Check: book.Check, Now: func() time.Time { return testkit.Start.AddDate(1, 0, 0) }}
 }
 
+// proposalOf uses the small pack, because a proposal loads a pack for each of its trials. try uses the whole one.
 func proposalOf(t *testing.T, content []byte) Proposal {
 	t.Helper()
-	return testkit.Must(province(t).Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
+	return testkit.Must(province(t, smallPacks).Propose(t.Context(), sheet.Bytes(content), "Rà soát.xlsx", ""))
 }
 
 // try checks a definition as a province does, and imports the content into it.
 func try(t *testing.T, d definitions.Definition, content []byte) Trial {
 	t.Helper()
-	d, problems, pack, err := province(t).Check(d)
+	d, problems, pack, err := province(t, packs.Commune).Check(d)
 	if err != nil || len(problems) > 0 {
 		t.Fatalf("the definition is refused: %v, %v", problems, err)
 	}
@@ -164,7 +189,7 @@ func TestAFileWithoutAUsableListIsRefused(t *testing.T) {
 		"empty": "", "a PDF": "%PDF-1.7", "no header": "1,Lò Văn Thử,14/12/2026\n", "only a serial": "STT\n1\n",
 		"too long": "Họ tên,Thôn\n" + strings.Repeat("a,b\n", maxRows+1),
 	} {
-		_, err := province(t).Propose(t.Context(), sheet.Bytes([]byte(content)), name, "")
+		_, err := province(t, packs.Commune).Propose(t.Context(), sheet.Bytes([]byte(content)), name, "")
 		testkit.Refused(t, name, err, node.Invalid)
 	}
 }
