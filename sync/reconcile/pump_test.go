@@ -8,6 +8,7 @@ import (
 	"maps"
 	"math/rand/v2"
 	"slices"
+	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -80,10 +81,14 @@ func holding(t check, n *memlog.Node, scope crdt.Scope) reconcile.Holding {
 	return reconcile.Holding{Heads: heads, Receipts: receipts, Checkpoint: newest, Group: n.Directory.GroupCertificate(scope), Writes: n.Incarnation()}
 }
 
+// predictors lets sessions reuse their compression models, of 1.5 MB each, as those of a replica do.
+var predictors sync.Pool
+
 func config(n, peer *memlog.Node) reconcile.Config {
 	return reconcile.Config{
 		Root: identity.Public(root), Authorities: n.Directory.Authorities(), Own: n.Certificate, Scopes: n.Claims.Scopes,
 		PeerKey: peer.Claims.PeerKey, Peer: peer.Claims.Device, Known: n.Directory.Certificate, Writer: n.Directory.Writer, Cut: n.Ended,
+		Codec: wire.Codec{Pool: &predictors},
 	}
 }
 
