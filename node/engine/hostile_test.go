@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -58,7 +59,11 @@ func (f *forger) sealed(first uint64, entries ...[]byte) *wire.Segment {
 	if err != nil {
 		f.t.Fatal(err)
 	}
-	b, err := wire.EncodeSegment(&wire.Segment{Log: f.log, First: first, Entries: entries, Seal: seal})
+	encode := wire.EncodeSegment
+	if slices.ContainsFunc(entries, func(entry []byte) bool { return len(entry) > 32<<10 }) {
+		encode = wire.EncodeSegmentQuickly // It decodes to the same entries, and the best coding of long ones is slow.
+	}
+	b, err := encode(&wire.Segment{Log: f.log, First: first, Entries: entries, Seal: seal})
 	if err != nil {
 		f.t.Fatal(err)
 	}
