@@ -3,9 +3,13 @@ package engine
 import (
 	"context"
 	"errors"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -65,5 +69,55 @@ func TestAVersionFromALosingMachineHoldsOnTheWinner(t *testing.T) {
 	winner.edit(won, loser.get(won).Version, map[string]any{"subject": "Corrected"})
 	if v := winner.get(won); v.Values["subject"] != "Corrected" || len(v.Conflicts) > 0 {
 		t.Errorf("the edit gave %v, with the conflicts %v", v.Values, v.Conflicts)
+	}
+}
+
+// afterLostFork returns a machine whose first record lost a fork, that record as it was read before, and the winning
+// record's Ref.
+func afterLostFork(t *testing.T) (loser *peer, stale *View, won crdt.Ref) {
+	t.Helper()
+	winner := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	loser = winner.twin()
+	winner.create(map[string]any{"subject": "First meeting"})
+	stale = loser.get(loser.create(map[string]any{"subject": "Second meeting"}))
+	loser.giveWayTo(winner)
+	loser.pull(winner)
+	return loser, stale, crdt.Ref{Dot: crdt.Dot{Log: winner.ownLog(crdt.ClassRecords), Seq: 1}}
+}
+
+func TestAFailedReadKeepsTheLosingHistories(t *testing.T) {
+	loser, stale, _ := afterLostFork(t)
+	damage := func(tx *store.Tx) error { // Its name sorts first, so the read fails before any sound entry.
+		return tx.PutLocal(ledger.KindGivenUp, "!", []byte("damaged"))
+	}
+	if err := loser.cfg.Store.Update(damage); err != nil {
+		t.Fatal(err)
+	}
+	if err := loser.saveAsideAgain(); node.CodeOf(err) != node.Damaged {
+		t.Fatalf("reading the entries that were set aside gave %v; want damage", err)
+	}
+	loser.wantOtherRecord(stale)
+}
+
+// The record is made by hand: in an entry that arrives, a claim on a log that nobody writes would only wait.
+func TestAVersionNamesALosingHistoryOnce(t *testing.T) {
+	loser, _, won := afterLostFork(t)
+	rivals := loser.rivalsOf(won)
+	if len(rivals) != 1 {
+		t.Fatalf("the record has the rivals %v; want one", rivals)
+	}
+	r := crdt.NewRecord(testScope, "cases", won)
+	r.Cells[crdt.FieldExistence] = crdt.Cell{
+		Writes: []crdt.Write{{Dot: won.Dot}},
+		Over:   []crdt.Pos{{Log: rivals[0].Log, Seq: rivals[0].Seq + 1}},
+	}
+
+	version, err := loser.version(r)
+	if err != nil {
+		t.Fatal(err)
+	}
+	seen, err := loser.parseVersionOf(won, version)
+	if made := (crdt.Pos{Log: won.Dot.Log, Seq: won.Dot.Seq}); err != nil || !slices.Contains(seen, made) {
+		t.Errorf("the version gave %v and the error %v; want it accepted, with %v", seen, err, made)
 	}
 }
