@@ -143,6 +143,9 @@ func TestCentre(t *testing.T) {
 	command(t, "province", "send", "--list", stale, "--dir", north.dir, "--lang", "en").says(t, 1, "nothing was sent")
 	told(t, "", "province", "send", "--list", code, "--dir", north.dir)
 	centre.holdsSent(t, 1)
+	if !strings.Contains(centre.logsWithoutSecrets(t), "PA-public") {
+		t.Error("the centre's logs lack the petition that was sent")
+	}
 
 	// The centre cuts both off, one of them while it is away. Each notices.
 	south.kill()
@@ -173,16 +176,27 @@ func TestCentre(t *testing.T) {
 	const last = "75% in 2/3321; Tỉnh Cao Bằng 3, 100% in 1/56, silent %d; Tỉnh Cà Mau 1, 0% in 1/64, silent 1"
 	centre.shows(t, strings.Replace(last, "%d", "0", 1))
 
-	// It has its figures after a crash, and in all its logs nothing but what was agreed to.
+	// It has its figures after a crash, and what was withdrawn is erased from its logs.
 	north.kill()
 	centre.kill()
 	centre.begun(t)
 	centre.shows(t, strings.Replace(last, "%d", "1", 1))
-	logs := command(t, "dump", "--log", "--dir", centre.dir)
-	logs.says(t, 0, "PA-public")
-	for _, never := range []string{"PA-restricted", "PA-unpublished", "PA-never-agreed", "Hoàng Văn Kín", "lời riêng tư", "c/01290", "c/31825", "p/04"} {
+	if strings.Contains(centre.logsWithoutSecrets(t), "PA-public") {
+		t.Error("the centre's logs still have the petition that was withdrawn")
+	}
+}
+
+// logsWithoutSecrets returns the centre's logs, and fails the test if they have what nobody agreed to send.
+func (p *place) logsWithoutSecrets(t *testing.T) string {
+	t.Helper()
+	logs := command(t, "dump", "--log", "--dir", p.dir)
+	logs.says(t, 0, "province_records")
+	for _, never := range []string{
+		"PA-restricted", "PA-unpublished", "PA-never-agreed", "Hoàng Văn Kín", "lời riêng tư", "c/01290", "c/31825", "p/04",
+	} {
 		if strings.Contains(logs.out.String(), never) {
 			t.Errorf("the centre's logs have %q", never)
 		}
 	}
+	return logs.out.String()
 }

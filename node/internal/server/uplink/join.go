@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/province"
 )
 
@@ -31,7 +32,7 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state payload.
 	if n != nil {
 		state, err = u.forward(ctx, n, r)
 	}
-	if errors.Is(err, province.ErrCut) {
+	if errors.Is(err, province.ErrCut) || errors.Is(err, checkpoints.ErrRevoked) {
 		return state, u.unusable(errRevoked)
 	}
 	if err == nil && state.SinceMS == nil { // No code is waiting, so the user needs to hear of any other trouble.

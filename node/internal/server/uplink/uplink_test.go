@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/node/internal/joining/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/peers/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/members"
@@ -37,6 +38,7 @@ type scriptedNode struct {
 	state      payload.JoiningState
 	connection Connection
 	runs       int
+	refusal    error // of every request to join
 }
 
 func (n *scriptedNode) Engine() *engine.Engine { return n.engine }
@@ -61,7 +63,7 @@ func (n *scriptedNode) Do(_ context.Context, r provincejoin.Request) (payload.Jo
 	if r.Code != "" {
 		n.state.SinceMS = new(int64)
 	}
-	return n.state, nil
+	return n.state, n.refusal
 }
 
 type fixture struct {
@@ -236,6 +238,17 @@ func TestRejectedNodeIsReportedWithItsDirectory(t *testing.T) {
 		if (err != nil) != rejected || rejected && !strings.Contains(node.Reason(err).VI, f.dir()) {
 			t.Errorf("%+v: got %v", connection, err)
 		}
+	}
+}
+
+func TestRevokedNodeGetsTheAdviceForAProvinceAndNotThatForAnOffice(t *testing.T) {
+	f := newFixture(t)
+	f.enterCode()
+	f.inner.accept()
+	f.inner.refusal = checkpoints.ErrRevoked
+	_, err := f.Joining()
+	if err == nil || !strings.Contains(err.Error(), "join again") || strings.Contains(err.Error(), "vungxa rescue") {
+		t.Errorf("got %v", err)
 	}
 }
 
