@@ -9,6 +9,7 @@ start_wine() {
   export WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe=' # no downloads, and no entries in the user's menus
   mkdir "$WINEPREFIX" "$1/launcher"
   # Wine exits at once if Linux happens to put its heap at an address that Windows fixes, so addresses aren't random.
+  setarch --addr-no-randomize true # A container may forbid it, and this says so.
   printf '#!/bin/sh\nexec setarch --addr-no-randomize %s "$@"\n' "$(command -v wine)" >"$1/launcher/wine"
   chmod +x "$1/launcher/wine"
   PATH=$1/launcher:$PATH
