@@ -16,7 +16,7 @@ MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # Without paths in what is compiled, a fresh clone finds it in Go's cache. Tests are compiled as the program is.
-BASE_GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
+export BASE_GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
 export GOFLAGS := $(BASE_GOFLAGS) $(shell $(WORKSHOP)/compiler-flags.sh)
 # The same for the steps that load many tests, in a form that the go tool reads faster.
 tidy vet staticcheck unit campaigns race coverage races: export GOFLAGS := \
@@ -82,7 +82,7 @@ SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
 test test-slow: export WHOLE := 1
 test: tools fresh $(SHORT_STEPS) unit-tools ## run the checks for every change, in under 10 minutes
 	@printf '\nRunning two at a time, for some minutes: $(LONG_STEPS). Each reports when it has ended.\n'
-	@GOFLAGS='$(BASE_GOFLAGS)' $(MAKE) --no-print-directory --jobs=2 --output-sync=target \
+	@GOFLAGS="$$BASE_GOFLAGS" $(MAKE) --no-print-directory --jobs=2 --output-sync=target \
 	  --assume-old=build --assume-old=unit-tools TOGETHER=1 WHOLE= $(LONG_STEPS) || $(WORKSHOP)/step.sh --failed
 	@$(WORKSHOP)/step.sh --sum
 
