@@ -178,7 +178,8 @@ scenes: build bin/testsum ## each feature's scenes in a real browser, or only th
 # ---- beyond `make test-all`
 
 .PHONY: release-check
-CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres image-test office-files
+CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres image-test office-files \
+  centre monitoring object-store open-data stock-templates
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
@@ -314,6 +315,8 @@ office-files: ## validate each kind of Word and Excel file that we write with th
 
 .PHONY: stock-templates
 stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
+	@bash -c '. $(WORKSHOP)/install.sh && installed soffice:libreoffice-writer pdftohtml:poppler-utils && \
+	  { [ -n "$$(fc-list "Liberation Serif:lang=vi")" ] || packages fonts-liberation2; }'
 	@go test ./node/internal/office/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
 
 .PHONY: compare-signatures
@@ -340,6 +343,7 @@ comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute;
 	@go test -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'
 
 monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
+	@bash -c '. $(WORKSHOP)/install.sh && installed prometheus'
 	@go test -count=1 -run '^TestPrometheus$$' -v ./node/systemtest -prometheus
 
 LAPSED ?= 10000
