@@ -44,7 +44,8 @@ export default defineConfig({
     // Files share what they import: to load it anew for each took most of the time. So a
     // test puts back what it changes of a module.
     isolate: false,
-    maxWorkers: '100%',
+    // Each worker loads and optimises React, Mantine and jsdom for itself, and `make test` runs a second step beside.
+    maxWorkers: '50%',
     // Drawing makes much short-lived garbage, and a larger young generation is collected less often.
     execArgv: ['--max-semi-space-size=64', '--min-semi-space-size=64'],
     // A guard against hanging, not a measure: the machine may be busy with other tests.
