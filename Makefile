@@ -74,8 +74,8 @@ clean: ## remove what was built, not var/ (that is data)
 # ---- tests: each step is a target of its own; quick ones first
 
 SHORT_STEPS := format tidy ui-install ui-check vet ui-build api
-# These often wait for a timer, a browser or their last file, so two of them run at once.
-LONG_STEPS := unit ui-test story
+# Two of these run at once, because neither of the first two fills two cores.
+LONG_STEPS := story ui-test unit
 SLOW_STEPS := staticcheck compat scenes system campaigns race cross windows
 .PHONY: test test-slow test-all fresh unit-tools $(SHORT_STEPS) $(LONG_STEPS) $(SLOW_STEPS)
 
