@@ -147,6 +147,17 @@ describe('an edit', () => {
     expect(screen.queryByText(/vẫn lưu được/)).toBeNull()
   })
 
+  it('still says that a colleague has changed it after a save that can be tried again', async () => {
+    const change = vi.fn(() => Promise.reject(new Problem('unavailable', 503, 'Máy đang bận.', [])))
+    const { rerender } = await draw(form(boat()), { api: fakeApi({ change }) })
+    const user = userEvent.setup()
+    await user.type(input('Ten'), '!')
+    rerender(form(boat({}, { version: 'v2' })))
+    await user.keyboard('{Control>}{Enter}{/Control}')
+    await screen.findByText(/Máy đang bận/)
+    expect(screen.getByText(/vẫn lưu được/)).toBeDefined()
+  })
+
   it('leaves the status to its own panel', async () => {
     await draw(form(boat()))
     expect(screen.queryByLabelText('TinhTrang (vi)')).toBeNull()

@@ -72,7 +72,7 @@ export function RecordForm({ schema, collection, record, onSaved, onCancel, canc
         </span>
       }
     >
-      {record !== null && record.version !== form.version && form.problem === null && (
+      {record !== null && record.version !== form.version && form.problem?.code !== 'conflict' && (
         <Note tone="wait" title={t('record.changedElsewhere')}>
           {t('record.changedElsewhereHint')}
         </Note>
