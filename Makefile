@@ -184,7 +184,7 @@ release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ON
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
 # Some checks want an older program: the latest release, or the last commit whose provinces had no members yet.
-LATEST := bin/releases/2a19d50
+LATEST := bin/releases/a8faf07
 WITHOUT_MEMBERS := bin/releases/8c2db706
 bin/releases/%:
 	@echo "Building the release $*..."
