@@ -20,8 +20,6 @@ import (
 	"slices"
 
 	"golang.org/x/mod/semver"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Hash is the SHA-256 of a file.
@@ -91,7 +89,7 @@ func (m *Manifest) Parts() (all []Part) {
 // For returns the downloads from which f can be built on a machine whose current file has the hash has, smallest first.
 func (f File) For(has Hash) []Part {
 	fit := slices.DeleteFunc(slices.Clone(f.Parts), func(p Part) bool { return !p.Whole() && p.From != has })
-	order.Sort(fit, func(a, b Part) int { return int(a.Size - b.Size) })
+	slices.SortFunc(fit, func(a, b Part) int { return int(a.Size - b.Size) })
 	return fit
 }
 

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
@@ -119,7 +118,7 @@ func (l *Log) List() (all []Act, err error) {
 		})
 		return nil
 	})
-	order.Sort(all, func(a, b Act) int {
+	slices.SortFunc(all, func(a, b Act) int {
 		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), slices.Compare(b.Record[:], a.Record[:]))
 	})
 	return all, err

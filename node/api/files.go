@@ -17,7 +17,6 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
@@ -80,7 +79,7 @@ func kept(c *schema.Collection, values map[string]any) (f *schema.Field, files [
 			files = append(files, file)
 		}
 	}
-	order.Stable(files, func(a, b schema.File) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(files, func(a, b schema.File) int { return strings.Compare(a.Name, b.Name) })
 	return f, files
 }
 

@@ -8,7 +8,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/office/saving"
@@ -187,7 +186,7 @@ func (s *server) workFields(context.Context, route.Caller, *struct{}) (list[work
 	for _, item := range s.Pack().CodeLists[fieldsOfWork].Items {
 		byName[schema.Fold(item.Label.VI)] = workField{item.Code, item.Label.VI}
 	}
-	fields := order.Sorted(maps.Values(byName), func(a, b workField) int {
+	fields := slices.SortedFunc(maps.Values(byName), func(a, b workField) int {
 		return cmp.Compare(schema.Fold(a.Name), schema.Fold(b.Name))
 	})
 	return fields, err

@@ -10,7 +10,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/holidays"
@@ -206,7 +205,7 @@ func (s *server) listOfficers(context.Context, route.Caller, *struct{}) (list[of
 	}
 	if c, ok := s.Pack().Collection(officers.Collection); ok {
 		name, _ := c.Field(c.TitleField)
-		order.Stable(all, func(a, b officers.Officer) int {
+		slices.SortStableFunc(all, func(a, b officers.Officer) int {
 			return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name))
 		})
 	}

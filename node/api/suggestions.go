@@ -3,9 +3,9 @@ package api
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
@@ -156,6 +156,6 @@ func (s *server) byRisk(ctx context.Context, views []*engine.View) error {
 			chances[v] = 1 + chance.Score
 		}
 	}
-	order.Stable(views, func(a, b *engine.View) int { return cmp.Compare(chances[b], chances[a]) })
+	slices.SortStableFunc(views, func(a, b *engine.View) int { return cmp.Compare(chances[b], chances[a]) })
 	return nil
 }

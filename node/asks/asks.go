@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -124,7 +123,7 @@ func (r Reader) Asks(commune string) ([]*Ask, error) {
 	for _, copies := range downlink.Group(records, requests.Batch.Get) {
 		all = append(all, askOf(copies, replied, r.today()))
 	}
-	order.Sort(all, func(a, b *Ask) int {
+	slices.SortFunc(all, func(a, b *Ask) int {
 		return cmp.Or(trueFirst(a.Open, b.Open), cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
@@ -171,7 +170,7 @@ type replyKey struct {
 // replies returns all replies, the oldest first.
 func (r Reader) replies() (map[replyKey][]AskReply, error) {
 	records, err := replies.List(r.Records)
-	order.Sort(records, func(a, b engine.Placed) int { return cmp.Compare(a.MadeMS, b.MadeMS) })
+	slices.SortFunc(records, func(a, b engine.Placed) int { return cmp.Compare(a.MadeMS, b.MadeMS) })
 	all := map[replyKey][]AskReply{}
 	for _, p := range records {
 		v := p.Values

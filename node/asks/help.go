@@ -3,8 +3,8 @@ package asks
 import (
 	"cmp"
 	"context"
+	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -33,7 +33,7 @@ func (r Reader) helps(keep func(engine.Placed) bool) (all []HelpRequest, err err
 	for _, p := range records {
 		all = append(all, helpOf(p))
 	}
-	order.Sort(all, func(a, b HelpRequest) int {
+	slices.SortFunc(all, func(a, b HelpRequest) int {
 		return cmp.Or(trueFirst(a.Answer == "", b.Answer == ""),
 			cmp.Compare(b.AnsweredMS, a.AnsweredMS), cmp.Compare(b.AtMS, a.AtMS))
 	})

@@ -38,7 +38,6 @@ import (
 	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -201,7 +200,7 @@ func (a *Auth) follow(officers func() []Officer) error {
 	if len(next) > MaxOfficers {
 		return node.Errorf(node.TooLarge, "Một văn phòng có tối đa %d cán bộ.", "an office has at most %d officers", MaxOfficers)
 	}
-	order.Sort(next, func(a, b account) int { return strings.Compare(a.ID, b.ID) })
+	slices.SortFunc(next, func(a, b account) int { return strings.Compare(a.ID, b.ID) })
 	for i, c := range next {
 		if at, ok := a.find(c.ID); ok {
 			next[i].Hash, next[i].SeenMS = a.accounts[at].Hash, a.accounts[at].SeenMS

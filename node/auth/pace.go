@@ -2,9 +2,9 @@ package auth
 
 import (
 	"maps"
+	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -98,7 +98,7 @@ func (p pacer) undo(marks ...mark) {
 // shrink drops the least recently used quarter of the marks, so that a flood of sources doesn't cause a sort at every
 // attempt.
 func (p pacer) shrink() {
-	oldest := order.Sorted(maps.Keys(p), func(a, b mark) int { return p[a].last.Compare(p[b].last) })
+	oldest := slices.SortedFunc(maps.Keys(p), func(a, b mark) int { return p[a].last.Compare(p[b].last) })
 	for _, m := range oldest[:len(oldest)/4] {
 		delete(p, m)
 	}

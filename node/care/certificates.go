@@ -13,7 +13,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
@@ -70,7 +69,7 @@ func (n *Node) verifyCertificates(count func(Finding)) error {
 	if node.CodeOf(err) == node.Damaged {
 		err = nil // the store's list of damage has it
 	}
-	for _, device := range order.Sorted(maps.Keys(wanted), func(a, b crdt.Device) int {
+	for _, device := range slices.SortedFunc(maps.Keys(wanted), func(a, b crdt.Device) int {
 		return slices.Compare(a[:], b[:])
 	}) {
 		if _, known := now.Directory.ByDevice(device); !known {

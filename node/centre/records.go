@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -125,7 +124,7 @@ func (p *Post) waiting() (items []Item, sent int, err error) {
 			return nil
 		})
 	}
-	order.Sort(items, func(a, b Item) int { return cmp.Or(cmp.Compare(b.madeMS, a.madeMS), strings.Compare(a.Mark, b.Mark)) })
+	slices.SortFunc(items, func(a, b Item) int { return cmp.Or(cmp.Compare(b.madeMS, a.madeMS), strings.Compare(a.Mark, b.Mark)) })
 	return items, len(copies), err
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
@@ -72,7 +71,7 @@ func (d *Daemon) Info() api.Info {
 		if status.Why != nil {
 			peer.WhyNot = &status.Why.VI
 		}
-		for _, log := range order.Sorted(maps.Keys(s.Held), crdt.LogID.Compare) {
+		for _, log := range slices.SortedFunc(maps.Keys(s.Held), crdt.LogID.Compare) {
 			info.Stuck = append(info.Stuck, api.Stuck{
 				Stuck: engine.Stuck{Log: log, UpTo: s.Held[log].UpTo},
 				Peer:  d.displayName(other), Why: node.Text(s.Held[log].Reason),

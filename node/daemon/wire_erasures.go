@@ -9,7 +9,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -60,6 +59,6 @@ func (d *Daemon) machinesHolding(scope crdt.Scope) (machines []erasures.Machine)
 		}
 		machines = append(machines, m)
 	}
-	order.Sort(machines, func(a, b erasures.Machine) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(machines, func(a, b erasures.Machine) int { return cmp.Compare(a.Name, b.Name) })
 	return machines
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
@@ -40,7 +39,7 @@ func (r *replay) add(records ...sample.Record) {
 		}
 		r.pending = append(r.pending, replayedSave{record, id})
 	}
-	order.Stable(r.pending, func(a, b replayedSave) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(r.pending, func(a, b replayedSave) int { return a.At.Compare(b.At) })
 }
 
 // until makes the saves that are due by the time end, and leaves the clock there.

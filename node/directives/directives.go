@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
@@ -156,7 +155,7 @@ func (b *Book) all() (all []*Directive, err error) {
 	for _, copies := range downlink.Group(sent, ofProvince.Batch.Get) {
 		all = append(all, b.read(OfProvince, copies))
 	}
-	order.Stable(all, func(x, y *Directive) int {
+	slices.SortStableFunc(all, func(x, y *Directive) int {
 		return cmp.Or(cmp.Compare(y.issued, x.issued), cmp.Compare(y.records[0].MadeMS, x.records[0].MadeMS))
 	})
 	return all, nil

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
@@ -71,7 +70,7 @@ func (b *Book) follow(ctx context.Context, d *Directive, all []*Directive) error
 	after := d.after(b.Clock.Today())
 	q := b.Within(figures.Query{Range: after, By: d.By, Keys: d.keys}, d.communes())
 	d.Before, d.After, d.Early, d.Reach = overview.PeriodOf(d.before()), overview.PeriodOf(after), after.To >= b.Clock.Today(), b.Reach(q)
-	order.Sort(d.Copies, func(x, y Copy) int { return cmp.Compare(x.Commune, y.Commune) })
+	slices.SortFunc(d.Copies, func(x, y Copy) int { return cmp.Compare(x.Commune, y.Commune) })
 	for i := range d.Copies {
 		if err := b.countTasks(ctx, d.Collection, &d.Copies[i]); err != nil {
 			return err

@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -131,7 +130,7 @@ func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 		into := a.SavedAt() // zero if not saved again yet, so that write stays concurrent
 		furthest[into.Log] = max(furthest[into.Log], into.Seq)
 	}
-	for _, log := range order.Sorted(maps.Keys(furthest), crdt.LogID.Compare) {
+	for _, log := range slices.SortedFunc(maps.Keys(furthest), crdt.LogID.Compare) {
 		if furthest[log] > 0 {
 			all = append(all, crdt.Pos{Log: log, Seq: furthest[log]})
 		}

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
@@ -105,7 +104,7 @@ func waitsOf(r *crdt.Record) []store.Wait {
 			waits = append(waits, store.Wait{For: crdt.Pos{Log: p.Over.Log, Seq: max(p.Over.Seq, p.Pin.Seq)}, Place: place})
 		}
 	})
-	order.Sort(waits, compareWaits)
+	slices.SortFunc(waits, compareWaits)
 	return slices.Compact(waits)
 }
 

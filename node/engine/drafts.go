@@ -5,10 +5,10 @@ import (
 	"crypto/ecdh"
 	"encoding/binary"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -73,7 +73,7 @@ func (e *Engine) Drafts(officer string, keys []*ecdh.PrivateKey) (drafts []Store
 			drafts = append(drafts, StoredDraft{d.Key, form, d.AtMS})
 		}
 	}
-	order.Sort(drafts, func(a, b StoredDraft) int { return cmp.Compare(b.AtMS, a.AtMS) })
+	slices.SortFunc(drafts, func(a, b StoredDraft) int { return cmp.Compare(b.AtMS, a.AtMS) })
 	return drafts, nil
 }
 
@@ -123,7 +123,7 @@ func forgetDrafts(tx *store.Tx, officer, written string, now int64) error {
 		}
 		return nil
 	})
-	order.Sort(own, func(a, b draft) int { return cmp.Compare(b.atMS, a.atMS) })
+	slices.SortFunc(own, func(a, b draft) int { return cmp.Compare(b.atMS, a.atMS) })
 	for i, d := range own {
 		if i >= draftsEach-1 {
 			gone = append(gone, d.name)

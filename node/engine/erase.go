@@ -10,7 +10,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
@@ -93,7 +92,7 @@ func (e *Engine) erase(er Erasure) (damage, err error) {
 	for _, o := range er.Ops {
 		byEntry[entryName{o.Pos(), o.Entry}] = append(byEntry[entryName{o.Pos(), o.Entry}], o)
 	}
-	for _, at := range order.Sorted(maps.Keys(byEntry), entryName.compare) {
+	for _, at := range slices.SortedFunc(maps.Keys(byEntry), entryName.compare) {
 		met, err := e.eraseEntry(byEntry[at])
 		if err != nil {
 			return nil, fmt.Errorf("erase in entry %d of %v: %w", at.Seq, at.Log, err)

@@ -9,7 +9,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -182,7 +181,7 @@ func (h *history) cursor() (string, error) {
 	if len(ends) == 0 {
 		return "", nil
 	}
-	order.Sort(ends, func(a, b crdt.Pos) int { return a.Log.Compare(b.Log) })
+	slices.SortFunc(ends, func(a, b crdt.Pos) int { return a.Log.Compare(b.Log) })
 	b, err := wire.EncodePositions(ends)
 	return base64.RawURLEncoding.EncodeToString(b), err
 }

@@ -3,9 +3,9 @@ package engine
 import (
 	"bytes"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -115,7 +115,7 @@ func (e *Engine) ticked(tx *store.Tx, collection string, tick Tick) (ids []crdt.
 			ids = append(ids, id)
 		}
 	}
-	order.Sort(ids, func(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) })
+	slices.SortFunc(ids, func(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) })
 	return ids, but, nil
 }
 

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"iter"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -209,7 +209,7 @@ func (s *snapshot) batch(tx *store.Tx) (*batch, error) {
 		}
 		b.floor = append(b.floor, crdt.Pos{Log: id, Seq: base.Head.Seq})
 	}
-	order.Sort(b.floor, func(a, b crdt.Pos) int { return a.Log.Compare(b.Log) })
+	slices.SortFunc(b.floor, func(a, b crdt.Pos) int { return a.Log.Compare(b.Log) })
 	return b, nil
 }
 

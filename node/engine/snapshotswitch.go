@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -37,7 +36,7 @@ func (s *snapshot) noteFloor(tx *store.Tx) error {
 		furthest[id] = max(furthest[id], base.Head.Seq)
 	}
 	all = all[:0]
-	for _, id := range order.Sorted(maps.Keys(furthest), crdt.LogID.Compare) {
+	for _, id := range slices.SortedFunc(maps.Keys(furthest), crdt.LogID.Compare) {
 		if furthest[id] > 0 {
 			all = append(all, crdt.Pos{Log: id, Seq: furthest[id]})
 		}
@@ -103,7 +102,7 @@ func (s *snapshot) finish(ctx context.Context) error {
 
 // arrivals rechecks the snapshot's records that waited for entries, and stores which entries they still lack.
 func (s *snapshot) arrivals() error {
-	order.Sort(s.waiting, func(a, b ledger.RecordName) int { return slices.Compare(a.ID[:], b.ID[:]) })
+	slices.SortFunc(s.waiting, func(a, b ledger.RecordName) int { return slices.Compare(a.ID[:], b.ID[:]) })
 	s.waiting = slices.Compact(s.waiting)
 	for block := range slices.Chunk(s.waiting, maxBlock) {
 		err := s.engine.cfg.Store.Update(func(tx *store.Tx) error {
@@ -153,7 +152,7 @@ func (s *snapshot) commit(tx *store.Tx) error {
 	if g.Build.Number != s.number {
 		return fmt.Errorf("generation %d was given up", s.number)
 	}
-	for _, id := range order.Sorted(maps.Keys(s.floor), crdt.LogID.Compare) {
+	for _, id := range slices.SortedFunc(maps.Keys(s.floor), crdt.LogID.Compare) {
 		l, err := tx.Log(id)
 		if err != nil {
 			return err

@@ -13,7 +13,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -365,7 +364,7 @@ func (k *Keeper) Beats(d crdt.Device) (all []fleet.Heard, err error) {
 			all = append(all, h)
 		}
 	}
-	order.Sort(all, func(a, b fleet.Heard) int {
+	slices.SortFunc(all, func(a, b fleet.Heard) int {
 		return cmp.Or(cmp.Compare(a.Number, b.Number), fleet.Earlier(b, a))
 	})
 	return slices.CompactFunc(all, func(a, b fleet.Heard) bool { return a.Number == b.Number }), err

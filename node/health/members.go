@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/fleet"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -286,7 +285,7 @@ func (k *Keeper) summaries() (all []summary) {
 		}
 		all = append(all, summary{d.String(), m.TouchMS, k.digests[d]})
 	}
-	order.Sort(all, func(a, b summary) int { return strings.Compare(a.Device, b.Device) })
+	slices.SortFunc(all, func(a, b summary) int { return strings.Compare(a.Device, b.Device) })
 	return all
 }
 

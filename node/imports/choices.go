@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -34,7 +33,7 @@ func (v *converter) choose() error {
 	for i, p := range v.proposed {
 		if c := v.cellOf(p.Field); c != nil {
 			c.name, c.from = c.name+"+"+p.Heading, append(c.from, i)
-			order.Stable(c.from, func(a, b int) int { return v.proposed[a].place - v.proposed[b].place })
+			slices.SortStableFunc(c.from, func(a, b int) int { return v.proposed[a].place - v.proposed[b].place })
 		} else if f, ok := v.Collection.Field(p.Field); ok {
 			c = v.newCell(f)
 			c.name, c.from = p.Heading, []int{i}
@@ -143,7 +142,7 @@ func (j Job) Look() (*Preview, error) {
 
 // examples returns up to three distinct cells to show in a column's preview, converted ones first.
 func examples(cells []sheet.Cell) (few []sheet.Cell) {
-	order.Stable(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
+	slices.SortStableFunc(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
 	for _, c := range cells {
 		c.Text = cmp.Or(c.Shown, shownText(c))
 		same := func(other sheet.Cell) bool { return other.Text == c.Text && other.Was == c.Was }

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -101,7 +100,7 @@ func (l lexicon) headed(row, above sheet.Row, basic bool) *table {
 // settle assigns each wanted column to the file's column whose heading matches it best.
 func (t *table) settle(claims []claim) {
 	t.columns, t.unsure, t.twice = map[string]int{}, map[string]bool{}, ""
-	order.Stable(claims, func(a, b claim) int { return a.rank - b.rank })
+	slices.SortStableFunc(claims, func(a, b claim) int { return a.rank - b.rank })
 	ranks, taken := map[string]int{}, map[int]bool{}
 	for _, c := range claims {
 		if rank, found := ranks[c.wanted]; !found && !taken[c.column] {

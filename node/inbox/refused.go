@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/shown"
@@ -33,7 +32,7 @@ const localRefused = "refused"
 // eachRefused visits the inbox items, after a cursor, for the saves that a peer refuses to accept.
 func (in *Inbox) eachRefused(tx *store.Tx, stuck []Stuck, after string, f visit) error {
 	stuck = slices.Clone(stuck)
-	order.Sort(stuck, func(a, b Stuck) int { return strings.Compare(a.Log.String(), b.Log.String()) })
+	slices.SortFunc(stuck, func(a, b Stuck) int { return strings.Compare(a.Log.String(), b.Log.String()) })
 	for _, s := range stuck {
 		l, err := tx.Log(s.Log)
 		if err != nil {
@@ -85,7 +84,7 @@ func (in *Inbox) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f
 		return err
 	}
 	records := ledger.RecordsOf(entry)
-	order.Sort(records, func(a, b ledger.RecordName) int { return strings.Compare(a.ID.String(), b.ID.String()) })
+	slices.SortFunc(records, func(a, b ledger.RecordName) int { return strings.Compare(a.ID.String(), b.ID.String()) })
 	for _, ref := range records {
 		at := refusedPlace(s.ID, seq) + "#" + ref.ID.String()
 		if at <= after {
@@ -154,7 +153,7 @@ func (in *Inbox) unlessSeen(tx *store.Tx, out *Item, dots []crdt.Dot) (*Item, er
 }
 
 func refusedID(collection string, id crdt.RecordID, dots []crdt.Dot) string {
-	order.Sort(dots, crdt.Dot.Compare)
+	slices.SortFunc(dots, crdt.Dot.Compare)
 	h := sha256.New()
 	for _, d := range dots {
 		fmt.Fprintln(h, d.Log, d.Seq, d.Index)
@@ -163,7 +162,7 @@ func refusedID(collection string, id crdt.RecordID, dots []crdt.Dot) string {
 }
 
 func sortSaid(all []shown.Said) {
-	order.Sort(all, func(a, b shown.Said) int {
+	slices.SortFunc(all, func(a, b shown.Said) int {
 		if a.FieldID != b.FieldID {
 			return int(a.FieldID) - int(b.FieldID)
 		}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -52,7 +51,7 @@ func (in *Inbox) Twins() (all []Twin, err error) {
 		}
 		return nil
 	})
-	order.Sort(all, func(a, b Twin) int { return slices.Compare(a.Device[:], b.Device[:]) })
+	slices.SortFunc(all, func(a, b Twin) int { return slices.Compare(a.Device[:], b.Device[:]) })
 	return all, err
 }
 
@@ -130,7 +129,7 @@ func stampAt(tx *store.Tx, l store.Log, seq uint64) (int64, error) {
 
 // together returns when two of the spans last overlapped, or 0 if none did.
 func together(spans []span) (ms int64) {
-	order.Sort(spans, func(a, b span) int { return cmp.Compare(a.first, b.first) })
+	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.first, b.first) })
 	before := int64(0) // until when those were in use that began before
 	for _, s := range spans {
 		if before > s.first+TwinMargin.Milliseconds() {

@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -64,7 +64,7 @@ func (led *Ledger) JoinForks() (joined bool, err error) {
 		return false, err
 	}
 	// What left a branch comes before the branch itself.
-	order.Sort(forks, func(a, b oldFork) int { return int(b.At) - int(a.At) })
+	slices.SortFunc(forks, func(a, b oldFork) int { return int(b.At) - int(a.At) })
 	for _, f := range forks {
 		if err := led.joinFork(f); err != nil {
 			return false, fmt.Errorf("join the histories of log %v: %w", f.log(), err)

@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -154,7 +153,7 @@ func (r *Roster) Certify(key ed25519.PrivateKey, known *identity.Directory, g id
 		}
 		g.Members = append(g.Members, claims.SealKey)
 	}
-	order.Sort(g.Members, func(a, b ed25519.PublicKey) int { return bytes.Compare(a, b) })
+	slices.SortFunc(g.Members, func(a, b ed25519.PublicKey) int { return bytes.Compare(a, b) })
 	if _, err := io.ReadFull(rand, g.ID[:]); err != nil {
 		return fmt.Errorf("name a certificate: %w", err)
 	}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -208,7 +207,7 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 		}
 		return Officer{}, errUnknown
 	}
-	order.Stable(all, func(a, b Officer) int { return o.place(a) - o.place(b) })
+	slices.SortStableFunc(all, func(a, b Officer) int { return o.place(a) - o.place(b) })
 	if i := slices.IndexFunc(all, func(f Officer) bool {
 		return f.works(today) && slices.Contains(o.Pack().Rights(f.Roles), schema.Manage)
 	}); i >= 0 {

@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -111,7 +110,7 @@ func (o *Office) List() ([]Officer, error) {
 	if err != nil {
 		return nil, err
 	}
-	order.Sort(found, func(a, b aged) int {
+	slices.SortFunc(found, func(a, b aged) int {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), slices.Compare(a.record[:], b.record[:]))
 	})
 	var all []Officer

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -50,7 +49,7 @@ func (d *Desk) coverageOf(machines []Machine) *Coverage {
 			c.Gaps = append(c.Gaps, Gap{code, OfficeName(d.Pack, code), reason, contact.LastMS, saves})
 		}
 	}
-	order.Sort(c.Gaps, func(a, b Gap) int {
+	slices.SortFunc(c.Gaps, func(a, b Gap) int {
 		return cmp.Or(cmp.Compare(orZero(a.LastMS), orZero(b.LastMS)), cmp.Compare(a.Code, b.Code))
 	})
 	// A merged commune has several offices, and the one that has been silent the longest stands for it.

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
@@ -157,7 +156,7 @@ func (d *Desk) readTargets(records Records) error {
 		d.targets = append(d.targets, t)
 		return nil
 	})
-	order.Stable(d.targets, func(a, b target) int { return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(b.madeMS, a.madeMS)) })
+	slices.SortStableFunc(d.targets, func(a, b target) int { return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(b.madeMS, a.madeMS)) })
 	return err
 }
 

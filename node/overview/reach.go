@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -50,7 +49,7 @@ func (d *Desk) Reach(q figures.Query) Reach {
 			r.Missing = append(r.Missing, m)
 		}
 	}
-	order.Stable(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
+	slices.SortStableFunc(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
 	r.Coverage, r.Mergers = d.coverageOf(machines), d.mergersIn(q)
 	return r
 }
@@ -153,7 +152,7 @@ func AddRevoked(working, revoked []Machine, successor func(commune string) strin
 	for _, m := range working {
 		present[successor(m.Commune)] = true
 	}
-	order.Stable(revoked, func(a, b Machine) int { return cmp.Compare(orZero(b.HeardMS), orZero(a.HeardMS)) })
+	slices.SortStableFunc(revoked, func(a, b Machine) int { return cmp.Compare(orZero(b.HeardMS), orZero(a.HeardMS)) })
 	for _, m := range revoked {
 		if !present[successor(m.Commune)] {
 			present[successor(m.Commune)], m.Connected = true, false

@@ -10,7 +10,6 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -117,7 +116,7 @@ func Search(text string, most int) []Commune {
 			found = append(found, hit{c, far})
 		}
 	}
-	order.Stable(found, func(a, b hit) int { return a.far - b.far })
+	slices.SortStableFunc(found, func(a, b hit) int { return a.far - b.far })
 	out := make([]Commune, 0, most)
 	for _, h := range found[:min(most, len(found))] {
 		out = append(out, h.Commune)

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -57,7 +56,7 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 				found = append(found, m)
 			}
 		}
-		order.Stable(found, func(a, b match) int { return cmp.Compare(b.points, a.points) })
+		slices.SortStableFunc(found, func(a, b match) int { return cmp.Compare(b.points, a.points) })
 		found = slices.DeleteFunc(found, func(m match) bool { return m.points < found[0].points })
 		matches[row.Number] = found[:min(len(found), mostProposed)]
 		for _, m := range matches[row.Number] {

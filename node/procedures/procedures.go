@@ -32,7 +32,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
@@ -422,7 +421,7 @@ func (l *List) Find(text string, own []Own, limit int) []Found {
 			all = append(all, scored{f, score})
 		}
 	}
-	order.Stable(all, func(a, b scored) int { return a.score - b.score })
+	slices.SortStableFunc(all, func(a, b scored) int { return a.score - b.score })
 	out := make([]Found, 0, min(limit, len(all)))
 	for _, s := range all[:min(limit, len(all))] {
 		out = append(out, s.Found)

@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/level"
 	"github.com/vungxa/vungxa/node/places"
@@ -136,7 +135,7 @@ func (d *Desk) invitations() (all []*Invitation, err error) {
 		all = append(all, i)
 		return err
 	})
-	order.Stable(all, func(a, b *Invitation) int { return int(a.MadeMS - b.MadeMS) })
+	slices.SortStableFunc(all, func(a, b *Invitation) int { return int(a.MadeMS - b.MadeMS) })
 	return all, err
 }
 

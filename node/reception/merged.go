@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -143,7 +142,7 @@ func (d *Desk) whole(
 		whole.fill(other)
 	}
 	whole.Times = len(views)
-	order.Stable(views, newestFirst)
+	slices.SortStableFunc(views, newestFirst)
 	return whole, views, nil
 }
 

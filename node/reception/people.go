@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -97,7 +96,7 @@ func (d *Desk) ownRecords(ctx context.Context, of Person) (views []*engine.View,
 			return nil, err
 		}
 	}
-	order.Stable(views, newestFirst)
+	slices.SortStableFunc(views, newestFirst)
 	return views, nil
 }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
@@ -61,7 +60,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 			}
 		}
 	}
-	order.Stable(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
+	slices.SortStableFunc(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
 	return found, nil
 }
 

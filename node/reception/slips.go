@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -48,7 +47,7 @@ func Printed(c *schema.Collection, v *engine.View) (all []slips.Slip) {
 			all = append(all, s)
 		}
 	}
-	order.Stable(all, func(a, b slips.Slip) int { return b.Printed.Compare(a.Printed) })
+	slices.SortStableFunc(all, func(a, b slips.Slip) int { return b.Printed.Compare(a.Printed) })
 	return all
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -34,7 +33,7 @@ func Items(records rules.Records, p *schema.Pack, day string) (all []schema.List
 			return nil, fmt.Errorf("read the list %s: %w", id, err)
 		}
 		title, _ := c.Field(c.TitleField)
-		order.Sort(items, func(a, b schema.Item) int {
+		slices.SortFunc(items, func(a, b schema.Item) int {
 			return slices.Compare(title.SortKey(a.Label.VI), title.SortKey(b.Label.VI))
 		})
 		for _, item := range items {

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -67,7 +66,7 @@ func (o *Office) Children(ctx context.Context, link schema.Backlink, of crdt.Rec
 	views, _, err := o.all(ctx, engine.Query{
 		Collection: link.Collection.ID, Filters: []engine.Filter{{Field: link.Field.Name, Op: engine.Equal, Value: of.String()}},
 	}, maxChildren)
-	order.Stable(views, func(a, b *engine.View) int {
+	slices.SortStableFunc(views, func(a, b *engine.View) int {
 		return cmp.Or(cmp.Compare(Ordinal(link, a), Ordinal(link, b)), cmp.Compare(a.CreatedMS, b.CreatedMS))
 	})
 	return views, err

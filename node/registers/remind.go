@@ -6,7 +6,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
@@ -84,7 +83,7 @@ func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, 
 			}
 		}
 	}
-	order.Stable(all, func(a, b Reminder) int {
+	slices.SortStableFunc(all, func(a, b Reminder) int {
 		return cmp.Or(cmp.Compare(o.rank(a), o.rank(b)), cmp.Compare(a.SinceMS, b.SinceMS))
 	})
 	return all, partial, nil

@@ -2,10 +2,10 @@ package registers
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/reception"
@@ -33,7 +33,7 @@ func termsAt(desk *reception.Desk) (t terms, err error) {
 	if t.rows, err = rules.Words(desk.Engine, t.pack, termsCollection); err != nil {
 		return t, err
 	}
-	order.Stable(t.rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
+	slices.SortStableFunc(t.rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
 	t.calendar, err = desk.Calendar()
 	return t, err
 }

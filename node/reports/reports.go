@@ -13,7 +13,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -160,10 +159,10 @@ func (d *Desk) all() ([]*report, error) {
 		}
 		return nil
 	})
-	all := mergeEvents(order.Sorted(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) }))
+	all := mergeEvents(slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) }))
 	for _, r := range all {
 		for _, p := range r.parts { // by number first, as a clock may be wrong
-			order.Sort(p.answers, func(a, b answer) int {
+			slices.SortFunc(p.answers, func(a, b answer) int {
 				return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.atMS, b.atMS), bytes.Compare(a.id[:], b.id[:]))
 			})
 		}
@@ -262,7 +261,7 @@ func (d *Desk) List() ([]Report, error) {
 	rank := func(r Report) int {
 		return slices.Index([]bool{r.DueMS > 0 && r.Disaster, r.DueMS > 0, true}, true)
 	}
-	order.Stable(list, func(a, b Report) int {
+	slices.SortStableFunc(list, func(a, b Report) int {
 		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.DueMS, b.DueMS), cmp.Compare(max(b.SentMS, b.AskedMS), max(a.SentMS, a.AskedMS)))
 	})
 	return list, err

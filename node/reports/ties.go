@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -124,7 +123,7 @@ func isStock(template []byte, f *form.Form) bool {
 // has most of the same rows and columns gives its choices as proposals.
 func (d *Desk) earlierTies(f *form.Form) (ties []sources.Tie, title string, err error) {
 	all, err := d.all()
-	order.Stable(all, func(a, b *report) int {
+	slices.SortStableFunc(all, func(a, b *report) int {
 		return cmp.Or(cmp.Compare(b.askedMS, a.askedMS), cmp.Compare(b.to, a.to))
 	})
 	keys, lines := map[string]string{}, 0

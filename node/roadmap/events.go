@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -41,7 +40,7 @@ func (p *Province) readRollouts() ([]*rollout, error) {
 	if err != nil {
 		return nil, err
 	}
-	order.Sort(records, func(a, b engine.Placed) int {
+	slices.SortFunc(records, func(a, b engine.Placed) int {
 		first := eventRecords.First
 		return cmp.Or(cmp.Compare(first.Get(a.Values), first.Get(b.Values)), cmp.Compare(a.MadeMS, b.MadeMS))
 	})

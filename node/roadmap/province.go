@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
@@ -142,7 +141,7 @@ func (p *Province) workDays(o *observed, sinceMS int64) (int, error) {
 		if err != nil {
 			return 0, err
 		}
-		order.Sort(beats, func(a, b fleet.Heard) int { return cmp.Compare(a.Number, b.Number) })
+		slices.SortFunc(beats, func(a, b fleet.Heard) int { return cmp.Compare(a.Number, b.Number) })
 		for i := 1; i < len(beats); i++ {
 			if on := dayOf(int64(beats[i].Dated().AtMin) * time.Minute.Milliseconds()); on > first && beats[i].Saves > beats[i-1].Saves {
 				days[on] = true

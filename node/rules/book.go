@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -77,7 +76,7 @@ func (b *Book) List() (all []*Rule, err error) {
 			}
 		}
 	}
-	order.Sort(all, func(a, b *Rule) int {
+	slices.SortFunc(all, func(a, b *Rule) int {
 		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.From, b.From), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -105,7 +104,7 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 		return nil, err
 	}
 	byAge := func(a, b Word) int { return cmp.Compare(a.madeMS, b.madeMS) }
-	order.Stable(all, byAge)
+	slices.SortStableFunc(all, byAge)
 	firstOwn := len(all)
 	err = records.EachRecord(collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		w := kind.own(values, dayOf(pack, madeMS))
@@ -113,8 +112,8 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 		all = append(all, w)
 		return nil
 	})
-	order.Stable(all[firstOwn:], byAge) // of the office's own for one day, the latest counts
-	order.Stable(all, func(a, b Word) int { return cmp.Compare(a.said, b.said) })
+	slices.SortStableFunc(all[firstOwn:], byAge) // of the office's own for one day, the latest counts
+	slices.SortStableFunc(all, func(a, b Word) int { return cmp.Compare(a.said, b.said) })
 	return all, err
 }
 

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -68,7 +67,7 @@ func officeWith(work []Record, seed uint64, now time.Time, pack *schema.Pack, sc
 	o.outgoing()
 	o.number(pack)
 	o.numberConsecutively(pack.Zone())
-	order.Stable(o.records, func(a, b Record) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(o.records, func(a, b Record) int { return a.At.Compare(b.At) })
 	return o.records
 }
 
@@ -175,7 +174,7 @@ func (o *office) number(pack *schema.Pack) {
 	numbered := slices.DeleteFunc(slices.Clone(o.records), func(r Record) bool {
 		return !slices.Contains([]string{"petitions", "tasks", "meetings", "letters", "documents"}, r.Collection)
 	})
-	order.Stable(numbered, func(a, b Record) int { return came(a).Compare(came(b)) })
+	slices.SortStableFunc(numbered, func(a, b Record) int { return came(a).Compare(came(b)) })
 	counts := map[string]int{}
 	for _, r := range numbered {
 		year := came(r).Format("2006")

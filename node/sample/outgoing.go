@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 )
 
@@ -67,7 +66,7 @@ func (o *office) numberConsecutively(zone *time.Location) {
 	numbered := slices.DeleteFunc(slices.Clone(o.records), func(r Record) bool {
 		return r.Collection != "documents" && r.Collection != "outgoing" || dayOf(r) == ""
 	})
-	order.Stable(numbered, func(a, b Record) int { return cmp.Compare(dayOf(a), dayOf(b)) })
+	slices.SortStableFunc(numbered, func(a, b Record) int { return cmp.Compare(dayOf(a), dayOf(b)) })
 	counts := map[string]int{}
 	for _, r := range numbered {
 		series := r.Collection + "/" + dayOf(r)[:4]

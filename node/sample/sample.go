@@ -18,7 +18,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -74,7 +73,7 @@ func generate(seed uint64, now time.Time, pack *schema.Pack) []Record {
 			out = append(out, m.copies(feesOf(pack)))
 		}
 	}
-	order.Stable(out, func(a, b Record) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(out, func(a, b Record) int { return a.At.Compare(b.At) })
 	return out
 }
 

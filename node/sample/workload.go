@@ -2,9 +2,9 @@ package sample
 
 import (
 	"math/rand/v2"
+	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -35,6 +35,6 @@ func (w Workload) Records(seed uint64, now time.Time, pack *schema.Pack) (record
 		r.Values["LinhVuc"] = kindOf(r.Values)
 		records = append(records, r)
 	}
-	order.Stable(records, func(a, b Record) int { return a.At.Compare(b.At) })
+	slices.SortStableFunc(records, func(a, b Record) int { return a.At.Compare(b.At) })
 	return records
 }

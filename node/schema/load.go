@@ -7,12 +7,12 @@ import (
 	"io/fs"
 	"path"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
@@ -186,7 +186,7 @@ func (p *Pack) resolve() {
 			}
 		}
 	}
-	order.Stable(p.Days, func(a, b Day) int { return strings.Compare(a.Day, b.Day) })
+	slices.SortStableFunc(p.Days, func(a, b Day) int { return strings.Compare(a.Day, b.Day) })
 	for _, c := range p.Collections {
 		c.office = p.Zone()
 		c.byName, c.byID = map[string]*Field{}, map[uint32]*Field{}
@@ -207,7 +207,7 @@ func (p *Pack) openLists() []Item {
 			items = append(items, Item{Code: id, Label: l.Label})
 		}
 	}
-	order.Sort(items, func(a, b Item) int { return strings.Compare(a.Code, b.Code) })
+	slices.SortFunc(items, func(a, b Item) int { return strings.Compare(a.Code, b.Code) })
 	return items
 }
 

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
@@ -44,7 +43,7 @@ func verify(p *Pack, files []*source) []*yamlfile.Problem {
 		for i, c := range s.Collections {
 			v.collection(fmt.Sprintf("collections[%d]", i), c, seen)
 		}
-		order.Sort(v.problems, func(a, b *yamlfile.Problem) int {
+		slices.SortFunc(v.problems, func(a, b *yamlfile.Problem) int {
 			return cmp.Or(cmp.Compare(a.Line, b.Line), strings.Compare(a.Key, b.Key))
 		})
 		problems = append(problems, v.problems...)

@@ -3,9 +3,9 @@ package sheet
 import (
 	"cmp"
 	"math"
+	"slices"
 	"strconv"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -69,7 +69,7 @@ func (s *oldWorksheet) index() error {
 			return errBroken
 		}
 		if depth == 0 {
-			order.Stable(s.places, func(a, b place) int { return cmp.Compare(a.row, b.row) })
+			slices.SortStableFunc(s.places, func(a, b place) int { return cmp.Compare(a.row, b.row) })
 			return nil
 		}
 	}

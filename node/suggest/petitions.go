@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/petition"
@@ -140,7 +139,7 @@ func teachers(ctx context.Context, records Records, c *schema.Collection, self c
 		}
 	}
 	delete(byID, self)
-	return order.Sorted(maps.Values(byID), func(a, b *engine.View) int {
+	return slices.SortedFunc(maps.Values(byID), func(a, b *engine.View) int {
 		return cmp.Or(cmp.Compare(b.UpdatedMS, a.UpdatedMS), slices.Compare(a.ID[:], b.ID[:]))
 	}), err
 }

@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -72,7 +71,7 @@ func encodeLoad(c courier) ([]byte, error) {
 	for log, seq := range c.upTo {
 		at = append(at, crdt.Pos{Log: log, Seq: seq})
 	}
-	order.Sort(at, func(a, b crdt.Pos) int { return a.Log.Compare(b.Log) })
+	slices.SortFunc(at, func(a, b crdt.Pos) int { return a.Log.Compare(b.Log) })
 	positions, err := wire.EncodePositions(at)
 	if err != nil {
 		return nil, err
@@ -121,7 +120,7 @@ func (t *Tracker) carriersLocked() (all []carrier) {
 	for name, given := range t.couriers {
 		all = append(all, carrier{Load{Courier: name, SinceMS: given.sinceMS}, given.upTo})
 	}
-	order.Sort(all, func(a, b carrier) int {
+	slices.SortFunc(all, func(a, b carrier) int {
 		if n := slices.Compare(a.Device[:], b.Device[:]); n != 0 {
 			return n
 		}

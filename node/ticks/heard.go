@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
@@ -82,7 +81,7 @@ func (t *Tracker) Devices() ([]Device, error) {
 		})
 	})
 	var out []Device
-	for _, d := range order.Sorted(maps.Keys(devices), func(a, b crdt.Device) int {
+	for _, d := range slices.SortedFunc(maps.Keys(devices), func(a, b crdt.Device) int {
 		return slices.Compare(a[:], b[:])
 	}) {
 		out = append(out, *devices[d])

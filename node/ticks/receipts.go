@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -122,7 +121,7 @@ func (t *Tracker) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 			out = append(out, r)
 		}
 	}
-	order.Sort(out, func(a, b *identity.Receipt) int { return slices.Compare(a.Signer[:], b.Signer[:]) })
+	slices.SortFunc(out, func(a, b *identity.Receipt) int { return slices.Compare(a.Signer[:], b.Signer[:]) })
 	return out, nil
 }
 

@@ -21,7 +21,6 @@ import (
 	"sync"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/machine/rollback"
@@ -219,7 +218,7 @@ func (b *Book) Revoke(ctx context.Context, by, name string) error {
 func (b *Book) List() ([]Token, error) {
 	all := []Token{}
 	err := b.Store.View(func(tx *store.Tx) error { return each(tx, func(_ string, t Token) { all = append(all, t) }) })
-	order.Sort(all, func(a, b Token) int {
+	slices.SortFunc(all, func(a, b Token) int {
 		return cmp.Or(cmp.Compare(min(a.RevokedMS, 1), min(b.RevokedMS, 1)), cmp.Compare(b.RevokedMS, a.RevokedMS), strings.Compare(a.Name, b.Name))
 	})
 	return all, err

@@ -15,7 +15,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 )
 
@@ -130,7 +129,7 @@ func (m *Machine) offers() ([]offer, error) {
 	err = eachAdded(m.Carrier.Shelf, func(r *update.Manifest, signed []byte) {
 		all = append(all, offer{version: r.Version, signed: signed, round: r.MadeMS})
 	})
-	order.Sort(all, func(a, b offer) int { return update.Compare(b.version, a.version) })
+	slices.SortFunc(all, func(a, b offer) int { return update.Compare(b.version, a.version) })
 	return all, err
 }
 

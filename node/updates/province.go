@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -145,7 +144,7 @@ func (p *Province) Add(folder string) (Release, error) {
 // Releases returns the releases that were added, the highest version first.
 func (p *Province) Releases() (all []Release, err error) {
 	err = eachAdded(p.Shelf, func(m *update.Manifest, _ []byte) { all = append(all, releaseOf(m)) })
-	order.Sort(all, func(a, b Release) int { return update.Compare(b.Version, a.Version) })
+	slices.SortFunc(all, func(a, b Release) int { return update.Compare(b.Version, a.Version) })
 	return all, err
 }
 

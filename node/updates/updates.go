@@ -8,10 +8,10 @@ package updates
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -81,7 +81,7 @@ func readOffers(r Records) (all []offer, err error) {
 			round: f.Round.Get(v), atOnce: f.AtOnce.Get(v), withdrawn: f.Withdrawn.Get(v), record: p,
 		})
 	}
-	order.Sort(all, func(a, b offer) int {
+	slices.SortFunc(all, func(a, b offer) int {
 		return cmp.Or(update.Compare(b.version, a.version), cmp.Compare(a.record.Scope, b.record.Scope))
 	})
 	return all, err
@@ -99,7 +99,7 @@ func readReports(r Records) (all []Report, err error) {
 			version: f.Version.Get(v), part: f.Part.Get(v), round: f.Round.Get(v), scope: p.Scope,
 		})
 	}
-	order.Sort(all, func(a, b Report) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Device, b.Device)) })
+	slices.SortFunc(all, func(a, b Report) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Device, b.Device)) })
 	return all, err
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -54,7 +53,7 @@ func (s *survey) history(m Machine, beats []fleet.Heard) officestatus.OfficeMach
 	for _, part := range fleet.Timeline(beats, uint64(m.lastMS(s.Now)/minMS(1)), uint64(s.Now.Unix()/60)) {
 		out.Stretches = append(out.Stretches, officestatus.OfficeStretch{Kind: string(part.Kind), FromMS: minMS(part.FromMin), UntilMS: minMS(part.UntilMin)})
 	}
-	order.Sort(beats, func(a, b fleet.Heard) int { return cmp.Compare(a.Number, b.Number) })
+	slices.SortFunc(beats, func(a, b fleet.Heard) int { return cmp.Compare(a.Number, b.Number) })
 	for some := range slices.Chunk(beats, len(beats)/mostPoints+1) {
 		p := officestatus.OfficePoint{AtMS: minMS(some[len(some)-1].AtMin)}
 		for _, b := range some {

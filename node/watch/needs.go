@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -46,7 +45,7 @@ func (s *survey) findNeeds() {
 				o.Needs = append(o.Needs, need)
 			}
 		}
-		order.Stable(o.Needs, func(a, b officestatus.OfficeNeed) int {
+		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})
 	}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -37,7 +36,7 @@ func (s site) on(now time.Time) officestatus.Site {
 // add records a period in a region, replacing the one that begins on the same day. One without dates replaces all.
 func (s *site) add(p period) {
 	s.Regions = append(slices.DeleteFunc(s.Regions, func(old period) bool { return old.From == p.From || p.From+p.Until == "" }), p)
-	order.Sort(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
+	slices.SortFunc(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
 }
 
 // plain returns a name without accents, case and punctuation.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -116,7 +115,7 @@ func (s *survey) silences() (all []officestatus.Silence) {
 		g.Communes, g.Over = append(g.Communes, o.Code), g.Over && o.over
 		g.FirstMS, g.LastMS = min(g.FirstMS, ms), max(g.LastMS, ms)
 	}
-	order.Stable(all, func(a, b officestatus.Silence) int { return cmp.Compare(len(b.Communes), len(a.Communes)) })
+	slices.SortStableFunc(all, func(a, b officestatus.Silence) int { return cmp.Compare(len(b.Communes), len(a.Communes)) })
 	return all
 }
 

@@ -5,8 +5,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"slices"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Candidate is a commune to be assigned to a wave of a rollout.
@@ -21,7 +19,7 @@ type Candidate struct {
 // one easy one while enough are left. The seed sets the order, so that the same offices don't always take the risk.
 func Plan(p Policy, seed string, all []Candidate) (placed []RolloutEvent) {
 	draw := func(c Candidate) []byte { sum := sha256.Sum256([]byte(seed + c.Code)); return sum[:] }
-	all = order.Sorted(slices.Values(all), func(a, b Candidate) int { return bytes.Compare(draw(a), draw(b)) })
+	all = slices.SortedFunc(slices.Values(all), func(a, b Candidate) int { return bytes.Compare(draw(a), draw(b)) })
 	for _, hard := range []bool{true, false} {
 		sort := slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool { return c.Hard != hard })
 		sizes := p.sizes(len(sort))
@@ -36,7 +34,7 @@ func Plan(p Policy, seed string, all []Candidate) (placed []RolloutEvent) {
 			}
 		}
 	}
-	order.Sort(placed, func(a, b RolloutEvent) int {
+	slices.SortFunc(placed, func(a, b RolloutEvent) int {
 		return cmp.Or(cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Commune, b.Commune))
 	})
 	return placed

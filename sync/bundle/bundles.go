@@ -12,7 +12,6 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -83,7 +82,7 @@ func (b *Bundles) Swap(ctx context.Context, s *Stick, to []crdt.Device, after bo
 			to = append(to, d)
 		}
 	}
-	order.Sort(to, func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
+	slices.SortFunc(to, func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
 	for _, d := range slices.Compact(to) {
 		if err := ctx.Err(); err != nil {
 			return out, err
@@ -111,7 +110,7 @@ func (b *Bundles) removeArrived(s *Stick, out *Both) error {
 			ours = append(ours, &out.Files[i])
 		}
 	}
-	order.Sort(ours, func(a, b *File) int { return cmp.Compare(b.Part, a.Part) })
+	slices.SortFunc(ours, func(a, b *File) int { return cmp.Compare(b.Part, a.Part) })
 	for _, f := range ours {
 		arrived, err := b.arrived(f, out)
 		if err != nil {

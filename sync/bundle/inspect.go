@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -108,7 +107,7 @@ func (b *Bundles) audiences() (all [][]crdt.Device) {
 			devices = append(devices, c.Device)
 		}
 	}
-	order.Sort(devices, func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
+	slices.SortFunc(devices, func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
 	for i, d := range devices {
 		all = append(all, devices[i:i+1])
 		if len(devices) > MaxReaders {

@@ -11,7 +11,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -79,7 +78,7 @@ func (b *Bundles) imports(ctx context.Context, s *Stick) (out Imported, err erro
 // takeAll imports files in the order in which they were written. It retries waiting parts while it makes progress.
 func (b *Bundles) takeAll(ctx context.Context, all []source, out *Imported) error {
 	all = slices.DeleteFunc(all, func(f source) bool { return f.State != Ready })
-	order.Stable(all, func(a, b source) int {
+	slices.SortStableFunc(all, func(a, b source) int {
 		return cmp.Or(bytes.Compare(a.By[:], b.By[:]), cmp.Compare(a.Counter, b.Counter), cmp.Compare(a.Part, b.Part))
 	})
 	for again := true; again; {

@@ -10,7 +10,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -111,7 +110,7 @@ func (b *Bundles) room(s *Stick, o Order, readers int) int {
 
 // readers sorts and deduplicates the recipients in o.To, and returns the public keys to encrypt the bundle to.
 func (b *Bundles) readers(o *Order) (keys []*ecdh.PublicKey, err error) {
-	o.To = order.Sorted(slices.Values(o.To), func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
+	o.To = slices.SortedFunc(slices.Values(o.To), func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
 	o.To = slices.Compact(o.To)
 	if len(o.To) == 0 || len(o.To) > MaxReaders {
 		return nil, fmt.Errorf("a bundle for %d devices; at least 1 and at most %d", len(o.To), MaxReaders)

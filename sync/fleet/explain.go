@@ -5,8 +5,6 @@ import (
 	"maps"
 	"slices"
 	"time"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Cause is the kind of explanation for an office not connecting to the province, such as a power or network outage.
@@ -164,8 +162,8 @@ func busiest(open []Witness) (at time.Time) {
 	for _, w := range open {
 		begins, ends = append(begins, w.Last), append(ends, w.failedBy())
 	}
-	order.Sort(begins, time.Time.Compare)
-	order.Sort(ends, time.Time.Compare)
+	slices.SortFunc(begins, time.Time.Compare)
+	slices.SortFunc(ends, time.Time.Compare)
 	most := 0
 	for i, begin := range begins {
 		ended, _ := slices.BinarySearchFunc(ends, begin, time.Time.Compare)
@@ -190,7 +188,7 @@ func (q inquiry) byProvince() {
 // bySupply attributes offices' silences to a failed power feeder or network link that they share, the best fit first.
 func (q inquiry) bySupply() {
 	found := append(q.outagesBy(CausePower, feederOf), q.outagesBy(CauseLine, lineOf)...)
-	order.Stable(found, func(a, b outage) int { return cmp.Compare(len(b.hit)-b.against, len(a.hit)-a.against) })
+	slices.SortStableFunc(found, func(a, b outage) int { return cmp.Compare(len(b.hit)-b.against, len(a.hit)-a.against) })
 	for _, o := range found {
 		rival := func(other outage) bool {
 			return other.Cause != o.Cause && other.against == o.against && slices.Equal(other.hit, o.hit)

@@ -2,8 +2,6 @@ package fleet
 
 import (
 	"slices"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Span is an inclusive range of heartbeat numbers.
@@ -25,7 +23,7 @@ func (s Spans) Add(first, last uint64) (Spans, bool) {
 		return s, false
 	}
 	all := append(slices.Clone(s), Span{First: first, Last: last})
-	order.Sort(all, func(a, b Span) int { return int(int64(a.First) - int64(b.First)) })
+	slices.SortFunc(all, func(a, b Span) int { return int(int64(a.First) - int64(b.First)) })
 	out := all[:1]
 	for _, x := range all[1:] {
 		if end := &out[len(out)-1]; x.First <= end.Last+1 {

@@ -3,8 +3,6 @@ package fleet
 import (
 	"cmp"
 	"slices"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Kind is what is known of a machine during a Stretch.
@@ -31,7 +29,7 @@ const silentMin = 25 * 60
 // Heartbeats count in the order of their numbers, even if the machine's clock went back.
 func Timeline(beats []Heard, touchMin, nowMin uint64) (all []Stretch) {
 	beats = slices.Clone(beats)
-	order.Sort(beats, func(a, b Heard) int { return cmp.Compare(a.Number, b.Number) })
+	slices.SortFunc(beats, func(a, b Heard) int { return cmp.Compare(a.Number, b.Number) })
 	add := func(kind Kind, from, until uint64) {
 		switch last := len(all) - 1; {
 		case until <= from:

@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 const (
@@ -272,7 +271,7 @@ func (d *Directory) Authorities() (certs [][]byte) {
 	for _, records := range d.authorities {
 		all = append(all, records...)
 	}
-	order.Sort(all, func(a, b authorityRecord) int {
+	slices.SortFunc(all, func(a, b authorityRecord) int {
 		return cmp.Or(cmp.Compare(b.claims.rank(), a.claims.rank()), bytes.Compare(a.cert, b.cert))
 	})
 	for _, r := range all {

@@ -11,7 +11,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Directory is a node's trust store: the certificates it has accepted under one pinned root key and the authorities
@@ -215,7 +214,7 @@ func (d *Directory) All() []Claims {
 	for _, r := range d.byDevice {
 		all = append(all, r[0].claims)
 	}
-	order.Sort(all, func(a, b Claims) int { return bytes.Compare(a.Device[:], b.Device[:]) })
+	slices.SortFunc(all, func(a, b Claims) int { return bytes.Compare(a.Device[:], b.Device[:]) })
 	return all
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // This file checks the invariants that must hold at all times.
@@ -146,6 +145,6 @@ func sortedLogs(heads map[crdt.LogID]crdt.Head) []crdt.LogID {
 	for log := range heads {
 		logs = append(logs, log)
 	}
-	order.Sort(logs, crdt.LogID.Compare)
+	slices.SortFunc(logs, crdt.LogID.Compare)
 	return logs
 }

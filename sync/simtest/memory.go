@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/replica/memlog"
 )
 
@@ -172,7 +172,7 @@ func (s *memory) Aside(proof string) (bool, error) {
 
 func (s *memory) logs(scope crdt.Scope) []crdt.LogID {
 	heads, _ := s.Heads(scope) // a memlog's can't fail but by signing
-	return order.Sorted(maps.Keys(heads), crdt.LogID.Compare)
+	return slices.SortedFunc(maps.Keys(heads), crdt.LogID.Compare)
 }
 
 // Sound checks derived data against the logs. A memlog derives nothing, so it always returns nil.

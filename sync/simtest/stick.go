@@ -13,7 +13,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -144,7 +143,7 @@ func (w *World) readers(m *Machine, self Self) (to []crdt.Device) {
 		}
 		shared, to = both, append(to, c.Device)
 	}
-	order.Sort(to, func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) })
+	slices.SortFunc(to, func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) })
 	return to
 }
 

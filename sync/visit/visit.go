@@ -30,7 +30,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 )
@@ -166,7 +165,7 @@ func (v *Visits) Dial(ctx context.Context, to string) (net.Conn, []Found, error)
 // lines returns the neighbours to try, the target itself first.
 func (v *Visits) lines(to string) []Line {
 	all := v.Lines()
-	order.Stable(all, func(a, b Line) int { return v.rank(a, to) - v.rank(b, to) })
+	slices.SortStableFunc(all, func(a, b Line) int { return v.rank(a, to) - v.rank(b, to) })
 	return all
 }
 

@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"math"
 	"slices"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // beam is the width of the beam search, in readings of the last two words.
@@ -67,7 +65,7 @@ func (m *Model) weigh(sentence [][]reading) (logChance float64) {
 		}
 	}
 	for _, readings := range sentence {
-		order.Stable(readings, func(a, b reading) int { return cmp.Compare(b.chance, a.chance) })
+		slices.SortStableFunc(readings, func(a, b reading) int { return cmp.Compare(b.chance, a.chance) })
 	}
 	return logChance
 }
@@ -84,7 +82,7 @@ func (m *Model) advance(column []*state, readings []reading) (next []*state, tot
 		}
 		m.link(from, next[first:first+len(readings)])
 	}
-	order.Sort(next, func(a, b *state) int { return cmp.Compare(b.forward.dot(anyStyle), a.forward.dot(anyStyle)) })
+	slices.SortFunc(next, func(a, b *state) int { return cmp.Compare(b.forward.dot(anyStyle), a.forward.dot(anyStyle)) })
 	kept := 0
 	for ; kept < min(beam, len(next)) && next[kept].forward.dot(anyStyle) > total*1e-6; kept++ {
 		total += next[kept].forward.dot(anyStyle)

@@ -2,10 +2,9 @@ package extract
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Labels of no field: one ends the value before it, the other begins a part about another person.
@@ -44,7 +43,7 @@ var known = sync.OnceValue(func() (all []spelling) {
 			all = append(all, spelling{field, strings.Fields(bare), colon})
 		}
 	}
-	order.Stable(all, func(a, b spelling) int { return len(b.words) - len(a.words) })
+	slices.SortStableFunc(all, func(a, b spelling) int { return len(b.words) - len(a.words) })
 	return all
 })
 

@@ -7,7 +7,6 @@ import (
 	"sort"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
@@ -90,7 +89,7 @@ func (p *Past) job(c *schema.Collection, values map[string]any, deadline int64) 
 }
 
 func (p *Past) sort() {
-	order.Stable(p.cases, func(a, b job) int { return cmp.Or(a.due-b.due, a.received-b.received) })
+	slices.SortStableFunc(p.cases, func(a, b job) int { return cmp.Or(a.due-b.due, a.received-b.received) })
 	for _, byRegister := range []map[string][]int{p.began, p.ended, p.cameDue, p.missed} {
 		for _, moments := range byRegister {
 			slices.Sort(moments)

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/infer/accents"
 	"github.com/vungxa/vungxa/node/infer/words"
 )
@@ -83,7 +82,7 @@ func (l Lexicon) Features(text string) []Feature {
 	for key, n := range mentions {
 		found[key] = Feature{key, math.Sqrt(n), found[key].Typed}
 	}
-	return order.Sorted(maps.Values(found), func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
+	return slices.SortedFunc(maps.Values(found), func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
 }
 
 // longest returns the longest phrase with which some words begin, so that "đèn đường" isn't

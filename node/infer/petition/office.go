@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -113,7 +112,7 @@ func (o Office) ballot(question int, r reading, all, habit []neighbour) ballot {
 	}
 	learned := map[string]float64{}
 	near := slices.DeleteFunc(slices.Clone(all), func(n neighbour) bool { return n.answer(question) == "" })
-	order.Stable(near, func(a, b neighbour) int { return cmp.Compare(b.votes(), a.votes()) })
+	slices.SortStableFunc(near, func(a, b neighbour) int { return cmp.Compare(b.votes(), a.votes()) })
 	for _, n := range near[:min(nearest, len(near))] {
 		learned[n.answer(question)] += n.votes()
 	}

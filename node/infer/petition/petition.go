@@ -13,7 +13,6 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/models"
@@ -209,7 +208,7 @@ func (r reading) why(question int, answer string) node.Text {
 	terms := slices.DeleteFunc(slices.Clone(r.terms), func(t term) bool {
 		return t.weights == "" || weight(t) <= 0 || t.Key[:1] == KindWord || t.Key[:1] == KindPair
 	})
-	order.Stable(terms, func(a, b term) int { return cmp.Compare(weight(b), weight(a)) })
+	slices.SortStableFunc(terms, func(a, b term) int { return cmp.Compare(weight(b), weight(a)) })
 	var phrases []string
 	for _, t := range terms {
 		if weight(t) > weight(terms[0])/4 {

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/infer/words"
 )
 
@@ -95,6 +94,6 @@ func (n Notions) mentions(words []Word) (found []Feature) {
 }
 
 func distinct(all []Feature) []Feature {
-	order.Stable(all, func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
+	slices.SortStableFunc(all, func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
 	return slices.CompactFunc(all, func(a, b Feature) bool { return a.Key == b.Key })
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
@@ -100,7 +99,7 @@ func Describe(s replica.State, standing Standing) PeerStatus {
 		why = whyNoAnswer
 	}
 	if p.State == Connected || p.State == Down { // A peer that refuses a log still syncs the others.
-		for _, log := range order.Sorted(maps.Keys(s.Held), crdt.LogID.Compare) {
+		for _, log := range slices.SortedFunc(maps.Keys(s.Held), crdt.LogID.Compare) {
 			why = node.Text(s.Held[log].Reason)
 		}
 	}

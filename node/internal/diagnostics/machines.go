@@ -3,9 +3,9 @@ package diagnostics
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -72,7 +72,7 @@ func (s *Service) Machines(context.Context, struct{}) ([]Machine, error) {
 		}
 		all[i] = m
 	}
-	order.Stable(all, func(a, b Machine) int {
+	slices.SortStableFunc(all, func(a, b Machine) int {
 		return cmp.Or(strings.Compare(a.Office, b.Office), strings.Compare(a.Name, b.Name))
 	})
 	return all, nil

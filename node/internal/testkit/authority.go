@@ -12,7 +12,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/schema"
@@ -62,7 +61,7 @@ func (a *Authority) Group(epoch uint64, servers ...*home.Self) []byte {
 	for _, server := range servers {
 		group.Members = append(group.Members, server.Claims.SealKey)
 	}
-	order.Sort(group.Members, slices.Compare)
+	slices.SortFunc(group.Members, slices.Compare)
 	certificate, err := identity.IssueGroup(a.Key, group)
 	Check(a.t, err)
 	return certificate

@@ -7,10 +7,10 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"os"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -86,7 +86,7 @@ func (n *Node) Receipt(scope crdt.Scope) *identity.Receipt {
 	for log, head := range Must(n.Heads(scope)) {
 		receipt.Heads = append(receipt.Heads, identity.LogHead{Log: log, Head: head})
 	}
-	order.Sort(receipt.Heads, func(a, b identity.LogHead) int { return a.Log.Compare(b.Log) })
+	slices.SortFunc(receipt.Heads, func(a, b identity.LogHead) int { return a.Log.Compare(b.Log) })
 	Check(n.world.t, receipt.Sign(n.Sign))
 	return receipt
 }

@@ -11,8 +11,6 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Book is a copy of the template with values in it and its formulas computed.
@@ -313,7 +311,7 @@ func (b *Book) countWordsAsZero(formula string, own int, worded map[Ref]bool) st
 
 func (b *Book) compute() {
 	c := newCalculator(b)
-	for _, r := range order.Sorted(maps.Keys(b.formulas), Ref.compare) { // so that the limits always cut alike
+	for _, r := range slices.SortedFunc(maps.Keys(b.formulas), Ref.compare) { // so that the limits always cut alike
 		result := c.valueAt(r)
 		if truth, is := result.(bool); is {
 			result = strings.ToUpper(strconv.FormatBool(truth))

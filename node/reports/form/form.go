@@ -13,7 +13,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -214,7 +213,7 @@ func (f *Form) correct(marks Values) {
 		f.marks[r] = mark
 	}
 	f.inputs = slices.DeleteFunc(f.inputs, func(in *Input) bool { return in.Mark == MarkFixed })
-	order.Sort(f.inputs, func(a, b *Input) int { return a.compare(b.Ref) })
+	slices.SortFunc(f.inputs, func(a, b *Input) int { return a.compare(b.Ref) })
 }
 
 func (f *Form) writable(r Ref) bool {
@@ -262,7 +261,7 @@ func (f *Form) expand(cells []*Input, v Values) []*Input {
 			all = append(all, &added)
 		}
 	}
-	order.Sort(all, func(a, b *Input) int { return a.compare(b.Ref) })
+	slices.SortFunc(all, func(a, b *Input) int { return a.compare(b.Ref) })
 	return all
 }
 

@@ -10,8 +10,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Part is one commune's latest report.
@@ -87,7 +85,7 @@ func combine(in *Input, parts []Part) string {
 	case in.Kind == Rate:
 		return "xem từng xã"
 	case in.Kind == Moment:
-		order.Sort(values, func(a, b string) int {
+		slices.SortFunc(values, func(a, b string) int {
 			x, _ := parseMoment(a)
 			y, _ := parseMoment(b)
 			return x.Compare(y)

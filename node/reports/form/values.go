@@ -6,6 +6,7 @@ import (
 	"maps"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -14,7 +15,6 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -84,7 +84,7 @@ func (v Values) Encode() string {
 	var out strings.Builder
 	var next Ref
 	byColumn := func(a, b Ref) int { return cmp.Or(a.Sheet-b.Sheet, a.Col-b.Col, a.compare(b)) }
-	for _, r := range order.Sorted(maps.Keys(v), byColumn) {
+	for _, r := range slices.SortedFunc(maps.Keys(v), byColumn) {
 		switch {
 		case v[r] == "":
 			continue

@@ -12,7 +12,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -216,7 +215,7 @@ func (c *counter) finish(t *tally) {
 		return
 	}
 	for _, ids := range t.records {
-		order.Stable(ids, func(a, b crdt.RecordID) int { return cmp.Compare(c.since[a], c.since[b]) })
+		slices.SortStableFunc(ids, func(a, b crdt.RecordID) int { return cmp.Compare(c.since[a], c.since[b]) })
 	}
 	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
 	if t.whole != nil {
@@ -396,7 +395,7 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	if len(rows) > maxListed {
 		return err
 	}
-	order.Sort(rows, func(a, b *record) int {
+	slices.SortFunc(rows, func(a, b *record) int {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), strings.Compare(form.Plain(c.text(s.register, s.shows, a.values)), form.Plain(c.text(s.register, s.shows, b.values))), bytes.Compare(a.id[:], b.id[:]))
 	})
 	_, begun := typed[t.At(0, t.NameColumn)]

@@ -10,7 +10,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -37,7 +36,7 @@ func Bytes(name string, b []byte) File {
 // Node returns the items of a node's backup: its files, followed by the store's items from export. Two files with the
 // same name are an error.
 func Node(files []File, export Items) Items {
-	files = order.Sorted(slices.Values(files), func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
+	files = slices.SortedFunc(slices.Values(files), func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
 	return func(yield func(key, value []byte) error) error {
 		for _, f := range files {
 			if err := f.items(yield); err != nil {

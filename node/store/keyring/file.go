@@ -13,7 +13,6 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -90,7 +89,7 @@ func merge(blocks []*block) *file {
 			f.slots = append(f.slots, b)
 		}
 	}
-	order.Sort(f.slots, func(a, b *block) int { return cmp.Compare(a.Slot, b.Slot) })
+	slices.SortFunc(f.slots, func(a, b *block) int { return cmp.Compare(a.Slot, b.Slot) })
 	return f
 }
 

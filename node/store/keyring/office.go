@@ -7,7 +7,6 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -79,7 +78,7 @@ func (r *Ring) SetOfficeSheet(sheet Secret, label string) error {
 			}
 			slots, used = append(slots, added), used|1<<(number-1)
 		}
-		order.Sort(slots, func(a, b *block) int { return int(a.Slot) - int(b.Slot) })
+		slices.SortFunc(slots, func(a, b *block) int { return int(a.Slot) - int(b.Slot) })
 		return slots, nil
 	})
 }

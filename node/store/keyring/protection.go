@@ -5,7 +5,6 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -117,6 +116,6 @@ func (f *file) protection() Protection {
 	for ; lost != 0; lost &= lost - 1 {
 		p.Slots = append(p.Slots, Slot{Number: bits.TrailingZeros16(lost) + 1, Kind: "damaged", Damaged: true})
 	}
-	order.Sort(p.Slots, func(a, b Slot) int { return cmp.Compare(a.Number, b.Number) })
+	slices.SortFunc(p.Slots, func(a, b Slot) int { return cmp.Compare(a.Number, b.Number) })
 	return p
 }

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -118,7 +117,7 @@ func (f *file) open(secrets []Secret) (map[uint64]Keys, error) {
 		return map[uint64]Keys{secrets[i].number: {StoreID: secrets[i].store, Data: secrets[i].key}}, nil
 	}
 	secrets = append([]Secret{BesideSecret()}, secrets...)
-	order.Stable(secrets, func(a, b Secret) int { return cost(a.Kind) - cost(b.Kind) })
+	slices.SortStableFunc(secrets, func(a, b Secret) int { return cost(a.Kind) - cost(b.Kind) })
 	var best map[uint64]Keys
 	for _, s := range secrets {
 		for _, b := range f.slots {
@@ -241,7 +240,7 @@ func (r *Ring) Swap(s Secret, label string, replaces func(Slot) bool) error {
 		added, err := r.newSlot(number, s, label)
 		slots = append(slots, added)
 		if err == nil {
-			order.Sort(slots, func(a, b *block) int { return int(a.Slot) - int(b.Slot) })
+			slices.SortFunc(slots, func(a, b *block) int { return int(a.Slot) - int(b.Slot) })
 		}
 		return slots, err
 	})

@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -56,7 +55,7 @@ type reading struct {
 
 // Read returns the page of the change feed that a query asks for, without waiting for new changes.
 func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
-	q.Collections = order.Sorted(slices.Values(q.Collections), func(a, b *schema.Collection) int {
+	q.Collections = slices.SortedFunc(slices.Values(q.Collections), func(a, b *schema.Collection) int {
 		return strings.Compare(a.ID, b.ID)
 	})
 	now, err := j.now(tx, of.Pack, q)

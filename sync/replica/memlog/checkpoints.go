@@ -6,10 +6,10 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -124,7 +124,7 @@ func NewProvince(epoch uint64, members int, scopes ...crdt.Scope) *Province {
 	for i := range members {
 		p.Group.Members = append(p.Group.Members, identity.Public(Key(fmt.Sprint("member ", i))))
 	}
-	order.Sort(p.Group.Members, func(a, b ed25519.PublicKey) int { return bytes.Compare(a, b) })
+	slices.SortFunc(p.Group.Members, func(a, b ed25519.PublicKey) int { return bytes.Compare(a, b) })
 	return p
 }
 

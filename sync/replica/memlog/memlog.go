@@ -15,7 +15,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -385,7 +384,7 @@ func (n *Node) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	all := slices.Collect(maps.Values(n.receipts[scope]))
-	order.Sort(all, func(a, b *identity.Receipt) int { return bytes.Compare(a.Signer[:], b.Signer[:]) })
+	slices.SortFunc(all, func(a, b *identity.Receipt) int { return bytes.Compare(a.Signer[:], b.Signer[:]) })
 	return all, nil
 }
 

@@ -10,11 +10,11 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 )
@@ -179,7 +179,7 @@ func interfaceAddresses() (all []netip.Addr) {
 			all = append(all, p.Addr())
 		}
 	}
-	order.Stable(all, func(a, b netip.Addr) int { return rank(a) - rank(b) })
+	slices.SortStableFunc(all, func(a, b netip.Addr) int { return rank(a) - rank(b) })
 	return all
 }
 

@@ -15,7 +15,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
@@ -65,7 +64,7 @@ func lines(f *schema.Field, v *engine.View) (all []string) {
 		list, _ := sibling.Value.([]string)
 		all = append(all, list...)
 	}
-	order.Sort(all, func(a, b string) int {
+	slices.SortFunc(all, func(a, b string) int {
 		x, _ := parse(a)
 		y, _ := parse(b)
 		return cmp.Or(cmp.Compare(x.N, y.N), cmp.Compare(x.AtMS, y.AtMS), cmp.Compare(a, b))

@@ -14,8 +14,6 @@ package succession
 import (
 	"slices"
 	"strings"
-
-	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Forever is later than every day of a change.
@@ -53,7 +51,7 @@ func On(day string, changes []Change, originalName func(code string) string) *Ma
 	if len(changes) == 0 {
 		return nil
 	}
-	order.Stable(changes, func(a, b Change) int { return strings.Compare(a.From, b.From) })
+	slices.SortStableFunc(changes, func(a, b Change) int { return strings.Compare(a.From, b.From) })
 	m := &Map{into: map[string]string{}, names: map[string]string{}}
 	for _, change := range changes {
 		m.apply(change, originalName)

@@ -7,9 +7,9 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -74,7 +74,7 @@ type Archive struct {
 func (a Archive) list() ([]Publication, error) {
 	records, err := publications.Where(a.Records, func(p engine.Placed) bool { return p.Scope == a.Scope })
 	p := publications
-	order.Sort(records, func(x, y engine.Placed) int {
+	slices.SortFunc(records, func(x, y engine.Placed) int {
 		return cmp.Or(cmp.Compare(p.Number.Get(y.Values), p.Number.Get(x.Values)), bytes.Compare(x.ID[:], y.ID[:]))
 	})
 	all := make([]Publication, len(records))

@@ -23,7 +23,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -173,7 +172,7 @@ func (b *Board) Unread(officer string) ([]UnreadNotice, error) {
 		}
 		return nil
 	})
-	order.Stable(unread, func(a, b UnreadNotice) int { return cmp.Compare(b.AtMS, a.AtMS) })
+	slices.SortStableFunc(unread, func(a, b UnreadNotice) int { return cmp.Compare(b.AtMS, a.AtMS) })
 	return unread, err
 }
 

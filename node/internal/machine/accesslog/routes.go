@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
@@ -135,7 +134,7 @@ func (l *Log) digestLines(ctx context.Context, f filter) (lines []AccessLine, er
 				lines = append(lines, line)
 			}
 		}
-		order.Stable(lines, func(a, b AccessLine) int { return cmp.Compare(b.AtMS, a.AtMS) })
+		slices.SortStableFunc(lines, func(a, b AccessLine) int { return cmp.Compare(b.AtMS, a.AtMS) })
 		lines = lines[:min(len(lines), maxLines+1)]
 		return true
 	})

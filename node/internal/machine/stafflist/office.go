@@ -6,7 +6,6 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
@@ -106,7 +105,7 @@ func (o *Office) Proposals() (list StaffList, err error) {
 		}
 	}
 	// Among namesakes, those who were accepted before must find their accounts first.
-	order.Stable(list.Rows, func(a, b StaffRow) int { return strings.Compare(sortKey(a), sortKey(b)) })
+	slices.SortStableFunc(list.Rows, func(a, b StaffRow) int { return strings.Compare(sortKey(a), sortKey(b)) })
 	return list, o.propose(list.Rows)
 }
 

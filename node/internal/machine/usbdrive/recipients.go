@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -48,7 +47,7 @@ func (s *Service) recipients() (all []payload.StickReader, err error) {
 		all = append(all, r)
 	}
 	propose(all)
-	order.Stable(all, func(a, b payload.StickReader) int {
+	slices.SortStableFunc(all, func(a, b payload.StickReader) int {
 		return cmp.Or(-cmp.Compare(a.Role, b.Role), strings.Compare(a.Name, b.Name))
 	})
 	return all, nil

@@ -15,7 +15,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/payload"
@@ -188,7 +187,7 @@ func (s *Service) SwapStick(ctx context.Context, r payload.StickOrder) (result p
 		}
 		s.leaveProof(drive, result.Written)
 		s.leaveNotices(drive, swap.Files, &result)
-		order.Sort(result.Written, func(a, b payload.StickWritten) int { return strings.Compare(a.Name, b.Name) })
+		slices.SortFunc(result.Written, func(a, b payload.StickWritten) int { return strings.Compare(a.Name, b.Name) })
 		return nil
 	})
 	return result, err

@@ -11,7 +11,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -95,12 +94,12 @@ func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period
 			return Cash{}, err
 		}
 	}
-	order.Stable(cash.Payments, func(a, b Payment) int { return cmp.Compare(a.PaidMS, b.PaidMS) })
+	slices.SortStableFunc(cash.Payments, func(a, b Payment) int { return cmp.Compare(a.PaidMS, b.PaidMS) })
 	for _, payment := range cash.Payments {
 		cash.add(payment)
 	}
 	markRepeats(cash.Payments)
-	order.Sort(cash.Takings, func(a, b Takings) int {
+	slices.SortFunc(cash.Takings, func(a, b Takings) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Officer, b.Officer))
 	})
 	return cash, nil

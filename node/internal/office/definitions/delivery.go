@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -115,7 +114,7 @@ func (s *survey) fill(row *Delivery, c roadmap.Commune, sent version) error {
 			row.State = m.State
 		}
 	}
-	order.Sort(row.Machines, func(a, b Machine) int { return strings.Compare(a.Name, b.Name) })
+	slices.SortFunc(row.Machines, func(a, b Machine) int { return strings.Compare(a.Name, b.Name) })
 	return nil
 }
 

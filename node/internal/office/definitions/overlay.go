@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -217,7 +216,7 @@ func isPublic(f Field) bool   { return !f.Personal }
 // people groups the fields that describe persons: the first phone number goes with the first name, and so on. Retired
 // fields come last, so that a field takes the place of the one that it replaces, and old values are still found.
 func (d Definition) people() (people []string) {
-	byID := Definition{Fields: order.Sorted(slices.Values(d.Fields), func(a, b Field) int { return a.ID - b.ID })}
+	byID := Definition{Fields: slices.SortedFunc(slices.Values(d.Fields), func(a, b Field) int { return a.ID - b.ID })}
 	nth := func(t Type, n int) string {
 		names := append(byID.names(func(f Field) bool { return f.Type == t && !f.Retired }),
 			byID.names(func(f Field) bool { return f.Type == t && f.Retired })...)

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -80,7 +79,7 @@ func (f versionFields) list(records fields.Records) (all []version, err error) {
 			Content: f.Content.Get(p.Values), record: p,
 		})
 	}
-	order.Stable(all, newestFirst)
+	slices.SortStableFunc(all, newestFirst)
 	return all, err
 }
 
@@ -100,7 +99,7 @@ func allVersions(records Records) ([]version, error) {
 	own, errOwn := versionRecords.list(records)
 	copies, errCopies := copyRecords.list(records)
 	all := append(own, copies...)
-	order.Stable(all, newestFirst)
+	slices.SortStableFunc(all, newestFirst)
 	all = slices.CompactFunc(all, func(a, b version) bool { return newestFirst(a, b) == 0 })
 	return all, errors.Join(errOwn, errCopies)
 }

@@ -3,11 +3,11 @@ package definitions
 import (
 	"context"
 	"net/http"
+	"slices"
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/jsontype"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
@@ -140,7 +140,7 @@ func (b *Book) list(context.Context, route.Caller, *struct{}) (Catalog, error) {
 		}
 		catalog.Registers = append(catalog.Registers, summarise(r, rows))
 	}
-	order.Sort(catalog.Registers, func(a, b Summary) int { return strings.Compare(a.ID, b.ID) })
+	slices.SortFunc(catalog.Registers, func(a, b Summary) int { return strings.Compare(a.ID, b.ID) })
 	return catalog, nil
 }
 

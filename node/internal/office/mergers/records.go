@@ -14,7 +14,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/succession"
@@ -62,7 +61,7 @@ var periods = fields.Declare[struct {
 // read returns the log's records in the order in which they were made, which is the same on every machine.
 func (l changeLog) read(records fields.Records) ([]engine.Placed, error) {
 	all, err := l.List(records)
-	order.Sort(all, func(a, b engine.Placed) int {
+	slices.SortFunc(all, func(a, b engine.Placed) int {
 		return cmp.Or(cmp.Compare(a.MadeMS, b.MadeMS), bytes.Compare(a.ID[:], b.ID[:]))
 	})
 	return all, err
@@ -190,7 +189,7 @@ func officeNames(records fields.Records, day string) (name string, former []stri
 	if len(begun) == 0 {
 		return "", nil, err
 	}
-	order.Sort(begun, func(a, b engine.Placed) int {
+	slices.SortFunc(begun, func(a, b engine.Placed) int {
 		return cmp.Compare(periods.From.Get(a.Values), periods.From.Get(b.Values))
 	})
 	former = []string{overview.CommuneName(downlink.CommuneOf(begun[0].Scope))}

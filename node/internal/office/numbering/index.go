@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
@@ -92,7 +91,7 @@ func (x *index) isTaken(claims ...string) bool {
 
 // queue returns the documents that wait for a number, the longest wait first.
 func (x *index) queue() []document {
-	return order.Sorted(maps.Values(x.waiting), func(a, b document) int {
+	return slices.SortedFunc(maps.Values(x.waiting), func(a, b document) int {
 		return cmp.Or(cmp.Compare(a.askedMS, b.askedMS), slices.Compare(a.id[:], b.id[:]))
 	})
 }
@@ -101,7 +100,7 @@ func (x *index) queue() []document {
 func (x *index) duplicates() (groups [][]document) {
 	reported := map[string]bool{} // Two documents may share both the printed number and the place.
 	for _, claim := range slices.Sorted(maps.Keys(x.shared)) {
-		group := order.Sorted(slices.Values(x.claims[claim]), func(a, b document) int {
+		group := slices.SortedFunc(slices.Values(x.claims[claim]), func(a, b document) int {
 			return cmp.Or(cmp.Compare(a.number, b.number), slices.Compare(a.id[:], b.id[:]))
 		})
 		members := fmt.Sprint(group)

@@ -14,10 +14,10 @@ import (
 	"cmp"
 	"crypto/x509"
 	"errors"
+	"slices"
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/office/pdfsig/pdf"
 )
 
@@ -106,7 +106,7 @@ func Check(data []byte, trusted []*x509.Certificate, now time.Time) PDFCheck {
 			signed = max(signed, signature.SignedBytes)
 		}
 	}
-	order.Stable(result.Signatures, func(a, b PDFSignature) int { return cmp.Compare(a.SignedBytes, b.SignedBytes) })
+	slices.SortStableFunc(result.Signatures, func(a, b PDFSignature) int { return cmp.Compare(a.SignedBytes, b.SignedBytes) })
 	if signed > 0 && signed < len(data) {
 		result.AddedBytes, result.AddedAnnotations = len(data)-signed, file.AnnotationsFrom(signed)
 	}

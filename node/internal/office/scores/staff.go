@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
@@ -55,7 +54,7 @@ func (o *Office) staff(day string) (s staff, err error) {
 	}
 	c := storedChoices
 	choices, err := c.List(o.Engine)
-	order.Sort(choices, func(a, b engine.Placed) int { return cmp.Compare(c.From.Get(a.Values), c.From.Get(b.Values)) })
+	slices.SortFunc(choices, func(a, b engine.Placed) int { return cmp.Compare(c.From.Get(a.Values), c.From.Get(b.Values)) })
 	for _, record := range choices {
 		if about := c.About.Get(record.Values); s.choices[about] == "" || c.From.Get(record.Values) <= day {
 			s.choices[about] = c.Choice.Get(record.Values)

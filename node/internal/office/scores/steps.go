@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 )
 
@@ -147,7 +146,7 @@ type state struct {
 
 // replay orders a sheet's steps, and applies them. Of two confirmations that were made apart, the first stands.
 func replay(steps []step) state {
-	order.Sort(steps, func(a, b step) int {
+	slices.SortFunc(steps, func(a, b step) int {
 		return cmp.Or(cmp.Compare(a.position, b.position), cmp.Compare(a.record.MadeMS, b.record.MadeMS),
 			slices.Compare(a.record.ID[:], b.record.ID[:]))
 	})

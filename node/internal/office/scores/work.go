@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -92,7 +91,7 @@ func (o *Office) pieces(ctx context.Context, s staff, month formula.Month) (all 
 			}
 		}
 	}
-	order.Sort(all, func(a, b piece) int {
+	slices.SortFunc(all, func(a, b piece) int {
 		return cmp.Or(cmp.Compare(a.Holders[0].Since, b.Holders[0].Since), cmp.Compare(a.key, b.key))
 	})
 	return all, nil
@@ -261,7 +260,7 @@ func (o *Office) changesOfHolder(
 		holder := formula.Holder{Officer: s.idOf(step.To), Since: step.AtMS, Handover: step.Handover != ""}
 		changes = append(changes, change{holder, s.idOf(step.From), s.idOf(step.Officer)})
 	}
-	order.Stable(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
+	slices.SortStableFunc(changes, func(a, b change) int { return cmp.Compare(a.Since, b.Since) })
 	return changes, nil
 }
 

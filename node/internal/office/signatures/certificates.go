@@ -10,7 +10,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
@@ -130,7 +129,7 @@ func (s *Service) trusted() ([]TrustedCertificate, error) {
 			}
 		}
 	}
-	order.Stable(all, func(a, b TrustedCertificate) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortStableFunc(all, func(a, b TrustedCertificate) int { return cmp.Compare(a.Name, b.Name) })
 	return all, nil
 }
 

@@ -10,7 +10,6 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -185,7 +184,7 @@ func fieldValue(pack *schema.Pack, c *schema.Collection, f *schema.Field, values
 			labels[i] = labelOf(pack, f, code)
 		}
 		if f.IsSet() { // A set has no order of its own.
-			order.Sort(labels, func(a, b string) int { return strings.Compare(schema.Fold(a), schema.Fold(b)) })
+			slices.SortFunc(labels, func(a, b string) int { return strings.Compare(schema.Fold(a), schema.Fold(b)) })
 		}
 		if f.List != "" {
 			return strings.Join(labels, ", ")

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/docx"
@@ -105,7 +104,7 @@ func (s *Service) uploaded() (all []WordTemplate, err error) {
 			})
 		}
 	}
-	order.Stable(all, func(a, b WordTemplate) int {
+	slices.SortStableFunc(all, func(a, b WordTemplate) int {
 		return cmp.Or(cmp.Compare(a.Owner, b.Owner), cmp.Compare(schema.Fold(a.Name.VI), schema.Fold(b.Name.VI)))
 	})
 	return all, nil

@@ -19,7 +19,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
@@ -47,7 +46,7 @@ func copiesOf(records fields.Records, server string) ([]engine.Placed, error) {
 	copies, err := announcements.Where(records, func(record engine.Placed) bool {
 		return announcements.Server.Get(record.Values) == server
 	})
-	order.Sort(copies, func(a, b engine.Placed) int {
+	slices.SortFunc(copies, func(a, b engine.Placed) int {
 		return cmp.Compare(announcements.AtMS.Get(b.Values), announcements.AtMS.Get(a.Values))
 	})
 	return copies, err

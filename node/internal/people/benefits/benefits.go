@@ -20,7 +20,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
@@ -228,7 +227,7 @@ func (s *Service) currentSurvey() (*survey, error) {
 		payments := c.rowFindings()
 		found.rows = slices.Concat(payments, c.givenReviews(), c.saidDead(payments))
 		for _, rows := range [][]rowFinding{found.rows, found.unmatched} {
-			order.Stable(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
+			slices.SortStableFunc(rows, func(a, b rowFinding) int { return compareNames(a.Name, b.Name) })
 		}
 		return found, nil
 	})

@@ -9,7 +9,6 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -126,7 +125,7 @@ func (c CommunePensions) with(counts []HamletPensions) CommunePensions {
 			c.Hamlets = append(c.Hamlets, count)
 		}
 	}
-	order.Sort(c.Hamlets, func(a, b HamletPensions) int {
+	slices.SortFunc(c.Hamlets, func(a, b HamletPensions) int {
 		return cmp.Or(cmp.Compare(b.Unserved, a.Unserved), compareNames(a.Name, b.Name), cmp.Compare(a.Name, b.Name))
 	})
 	return c

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
@@ -47,7 +46,7 @@ func (c *commune) entitled() (all []entitled) {
 	for i := range all { // In a loop of its own, so that the copies lie together.
 		all[i].person = all[i].clone()
 	}
-	order.Stable(all, func(a, b entitled) int { return cmp.Compare(a.Birthday, b.Birthday) })
+	slices.SortStableFunc(all, func(a, b entitled) int { return cmp.Compare(a.Birthday, b.Birthday) })
 	return all
 }
 

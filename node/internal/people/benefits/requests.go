@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -144,7 +143,7 @@ func (rc *requestCache) current(ctx context.Context, e *engine.Engine, pack *sch
 	if err != nil {
 		return nil, err
 	}
-	order.Sort(all, func(a, b request) int { return cmp.Or(cmp.Compare(b.finished, a.finished), cmp.Compare(a.ID, b.ID)) })
+	slices.SortFunc(all, func(a, b request) int { return cmp.Or(cmp.Compare(b.finished, a.finished), cmp.Compare(a.ID, b.ID)) })
 	*rc = requestCache{all, revision, true}
 	return all, nil
 }

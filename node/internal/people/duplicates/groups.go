@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
@@ -125,7 +124,7 @@ func resolve(decisions []Decision, people map[Ref]Person) *Groups {
 			g.decisions = append(g.decisions, link{Decision: d, kept: kept.party(), other: other.party()})
 		}
 	}
-	order.Sort(g.decisions, func(a, b link) int { return cmp.Or(cmp.Compare(a.AtMS, b.AtMS), compareIDs(a.ID, b.ID)) })
+	slices.SortFunc(g.decisions, func(a, b link) int { return cmp.Or(cmp.Compare(a.AtMS, b.AtMS), compareIDs(a.ID, b.ID)) })
 	for g.suspendContradictions() {
 	}
 	g.eachGroup(func(members []Person) {
@@ -212,7 +211,7 @@ func (g *Groups) putKeptFirst(members []Person) {
 		}
 		return rank
 	}
-	order.Stable(members, func(a, b Person) int { return cmp.Compare(rank(a), rank(b)) })
+	slices.SortStableFunc(members, func(a, b Person) int { return cmp.Compare(rank(a), rank(b)) })
 	kept := members[0]
 	for _, rival := range members[1:] {
 		if !kept.Deleted && rank(rival) == rank(kept) && rival.party() != kept.party() {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -76,7 +75,7 @@ func coveringLists(from Reader, pack *schema.Pack, kind CopyKind) (lists []cover
 		}
 		lists = append(lists, list)
 	})
-	order.Sort(lists, func(a, b coveringList) int {
+	slices.SortFunc(lists, func(a, b coveringList) int {
 		return cmp.Or(cmp.Compare(b.Date, a.Date), cmp.Compare(b.ImportedMS, a.ImportedMS))
 	})
 	for i := range lists {

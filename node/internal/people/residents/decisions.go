@@ -7,7 +7,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -72,7 +71,7 @@ func (all decisions) since(moment time.Time) (ids []households.ID) {
 			ids = append(ids, id)
 		}
 	}
-	order.Sort(ids, func(a, b households.ID) int {
+	slices.SortFunc(ids, func(a, b households.ID) int {
 		return cmp.Or(cmp.Compare(all[b].atMS, all[a].atMS), slices.Compare(a[:], b[:]))
 	})
 	return ids

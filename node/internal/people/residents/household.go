@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
@@ -126,19 +125,19 @@ func (r reader) members(home households.Household, withEthnicity bool) ([]Reside
 		}
 		return 1
 	}
-	order.Stable(cards, func(a, b ResidentCard) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Born, b.Born)) })
+	slices.SortStableFunc(cards, func(a, b ResidentCard) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Born, b.Born)) })
 	return cards, err
 }
 
 func (r reader) reviews(home households.ID) ([]HouseholdReview, error) {
 	found, err := r.where(households.Reviews, households.FieldHousehold, home)
-	order.Stable(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
+	slices.SortStableFunc(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
 	all, seen := []HouseholdReview{}, map[int]bool{}
 	for _, v := range found {
 		review := households.ReviewOf(v.ID, v.Values)
 		all = append(all, HouseholdReview{v.ID.String(), review.Year, string(review.Class), review.Basis, seen[review.Year]})
 		seen[review.Year] = true
 	}
-	order.Stable(all, func(a, b HouseholdReview) int { return b.Year - a.Year })
+	slices.SortStableFunc(all, func(a, b HouseholdReview) int { return b.Year - a.Year })
 	return all, err
 }

@@ -27,7 +27,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
@@ -309,7 +308,7 @@ func (s *Service) Orders() (orders []Order, err error) {
 		}
 		return nil
 	})
-	order.Sort(orders, func(a, b Order) int {
+	slices.SortFunc(orders, func(a, b Order) int {
 		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), slices.Compare(a.ID[:], b.ID[:]))
 	})
 	return orders, err

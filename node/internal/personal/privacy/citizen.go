@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -84,7 +83,7 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 			"Có thể còn hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ một cửa hoặc lãnh đạo trả lời yêu cầu này.",
 			"there may be records outside your fields of work; ask a one-stop officer or a leader to answer this request")
 	}
-	order.Stable(hits, surerFirst)
+	slices.SortStableFunc(hits, surerFirst)
 	return hits, err
 }
 
@@ -275,6 +274,6 @@ func (s *Service) Requests() ([]ErasureRequest, error) {
 			all = append(all, request)
 		}
 	}
-	order.Sort(all, func(a, b ErasureRequest) int { return cmp.Compare(a.AtMS, b.AtMS) })
+	slices.SortFunc(all, func(a, b ErasureRequest) int { return cmp.Compare(a.AtMS, b.AtMS) })
 	return all, err
 }

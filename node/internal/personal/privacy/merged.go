@@ -3,7 +3,6 @@ package privacy
 import (
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 )
 
@@ -18,7 +17,7 @@ func (s *Service) withMerged(hits []hit, hers string) ([]hit, error) {
 	for {
 		member, found := nextMember(groups, hits, hers, done)
 		if !found {
-			order.Stable(hits, surerFirst)
+			slices.SortStableFunc(hits, surerFirst)
 			return hits, nil
 		}
 		done[member] = true

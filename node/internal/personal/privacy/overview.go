@@ -2,9 +2,9 @@ package privacy
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -87,7 +87,7 @@ func (s *Service) retention() (terms []RetentionTerm, expired []RecordSummary, e
 			terms = append(terms, RetentionTerm{c.Label, p.Keep == schema.KeepForever, p.Years, p.Source, counts[c.ID]})
 		}
 	}
-	order.Stable(expired, func(a, b RecordSummary) int { return cmp.Compare(a.AtMS, b.AtMS) })
+	slices.SortStableFunc(expired, func(a, b RecordSummary) int { return cmp.Compare(a.AtMS, b.AtMS) })
 	return terms, expired[:min(len(expired), maxRecords)], err
 }
 

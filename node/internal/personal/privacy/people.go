@@ -6,7 +6,6 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 	"github.com/vungxa/vungxa/node/schema"
@@ -99,7 +98,7 @@ func (s *Service) recordsOf(p person) (hits []hit, err error) {
 			hits = append(hits, slices.MinFunc(places, surerFirst))
 		}
 	})
-	order.Stable(hits, surerFirst)
+	slices.SortStableFunc(hits, surerFirst)
 	return hits, err
 }
 

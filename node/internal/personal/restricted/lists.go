@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -109,7 +108,7 @@ func (v *Vault) changes(o *office) (all []change) {
 			all = append(all, c)
 		}
 	}
-	order.Sort(all, func(a, b change) int {
+	slices.SortFunc(all, func(a, b change) int {
 		return cmp.Or(cmp.Compare(a.Version, b.Version), cmp.Compare(len(a.Machines), len(b.Machines)),
 			slices.Compare(a.Machines, b.Machines), cmp.Compare(a.signer, b.signer))
 	})

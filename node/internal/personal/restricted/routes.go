@@ -3,10 +3,10 @@ package restricted
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -138,7 +138,7 @@ func (v *Vault) describeOffices() []MarkingOffice {
 				Marked: marked, AllKeys: marked && o.hasAllKeys(c.Device),
 			})
 		}
-		order.Sort(described.Machines, func(a, b MarkingMachine) int { return cmp.Compare(a.Name, b.Name) })
+		slices.SortFunc(described.Machines, func(a, b MarkingMachine) int { return cmp.Compare(a.Name, b.Name) })
 		all = append(all, described)
 	}
 	return all

@@ -7,12 +7,12 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"slices"
 	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
@@ -202,7 +202,7 @@ func nextCheckpoint(
 	if next.At.Compare(signed.Newest) <= 0 {
 		next.At.Index = signed.Newest.Index + 1
 	}
-	for _, log := range order.Sorted(maps.Keys(heads), crdt.LogID.Compare) {
+	for _, log := range slices.SortedFunc(maps.Keys(heads), crdt.LogID.Compare) {
 		head := heads[log]
 		last, current := signed.Head(log)
 		if log.Class > crdt.ClassBulk || current && head.Seq <= last.Seq {
@@ -220,7 +220,7 @@ func nextCheckpoint(
 func revocations(devices []crdt.Device, heads map[crdt.LogID]crdt.Head, epoch uint64) (cuts []crdt.Cut) {
 	for _, device := range devices {
 		cut := crdt.Cut{Subject: crdt.Subject{Kind: crdt.SubjectDevice, Device: device}, Epoch: epoch}
-		for _, log := range order.Sorted(maps.Keys(heads), crdt.LogID.Compare) {
+		for _, log := range slices.SortedFunc(maps.Keys(heads), crdt.LogID.Compare) {
 			if log.Device == device && log.Class <= crdt.ClassBulk {
 				cut.Logs = append(cut.Logs, crdt.Pin{Log: log, Seq: heads[log].Seq, Hash: heads[log].Hash})
 			}

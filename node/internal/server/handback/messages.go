@@ -8,7 +8,6 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/province"
@@ -60,7 +59,7 @@ func (s *Service) messages() (all []*message, err error) {
 			all = append(all, found...)
 		}
 	}
-	order.Stable(all, func(a, b *message) int {
+	slices.SortStableFunc(all, func(a, b *message) int {
 		return cmp.Compare(a.markOf(a.returned[0]).AtMS, b.markOf(b.returned[0]).AtMS)
 	})
 	return all, nil
@@ -89,7 +88,7 @@ func (s *Service) messagesIn(c *schema.Collection, marks map[string]mark) (found
 	})
 	for _, name := range slices.Sorted(maps.Keys(byName)) {
 		if m := byName[name]; len(m.returned) > 0 {
-			order.Stable(m.returned, func(a, b engine.Placed) int { return cmp.Compare(m.markOf(b).AtMS, m.markOf(a).AtMS) })
+			slices.SortStableFunc(m.returned, func(a, b engine.Placed) int { return cmp.Compare(m.markOf(b).AtMS, m.markOf(a).AtMS) })
 			found = append(found, m)
 		}
 	}

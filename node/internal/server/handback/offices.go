@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -106,7 +105,7 @@ func (s *Service) offices() ([]ForgottenOffice, error) {
 			}
 		}
 	}
-	order.Sort(all, func(a, b ForgottenOffice) int {
+	slices.SortFunc(all, func(a, b ForgottenOffice) int {
 		return cmp.Or(cmp.Compare(a.Commune.Code, b.Commune.Code), cmp.Compare(a.JoinedMS, b.JoinedMS), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err

@@ -7,7 +7,6 @@ import (
 	"unicode"
 
 	"github.com/vungxa/vungxa/crdt/normal"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/base/names"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -48,13 +47,13 @@ func choicesIn(cells []sheet.Cell) []choice {
 		return choices
 	}
 	for _, c := range choices {
-		order.Stable(c.spellings, func(a, b string) int { return cmp.Or(shouts(a)-shouts(b), uses[b]-uses[a]) })
+		slices.SortStableFunc(c.spellings, func(a, b string) int { return cmp.Or(shouts(a)-shouts(b), uses[b]-uses[a]) })
 	}
 	// "TB" has only one meaning once "T.bình" has joined "Trung bình", so abbreviations take two rounds.
 	choices = absorb(absorb(absorb(choices, lacksAccentsOf), abbreviates), abbreviates)
 	grade := func(c choice) int { return slices.Index(scale, names.Folded(c.label())) }
 	if !slices.ContainsFunc(choices, func(c choice) bool { return grade(c) < 0 }) {
-		order.Stable(choices, func(a, b choice) int { return grade(a) - grade(b) })
+		slices.SortStableFunc(choices, func(a, b choice) int { return grade(a) - grade(b) })
 	}
 	return choices
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -54,7 +53,7 @@ func (c column) holdsStates(cells []sheet.Cell) bool {
 // one, so that is "unknown" if the list has such rows.
 func (c column) statuses() []definitions.Choice {
 	states := c.choices()
-	order.Stable(states, func(a, b definitions.Choice) int { return stageOf(a.Label) - stageOf(b.Label) })
+	slices.SortStableFunc(states, func(a, b definitions.Choice) int { return stageOf(a.Label) - stageOf(b.Label) })
 	isUnknown := func(state definitions.Choice) bool { return state.Label == "Chưa rõ" }
 	if i := slices.IndexFunc(states, isUnknown); i >= 0 {
 		states[0], states[i] = states[i], states[0]

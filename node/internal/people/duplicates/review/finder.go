@@ -9,7 +9,6 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
@@ -206,9 +205,9 @@ func (f *finder) descriptions() (all []*description) {
 	}
 	byID := func(a, b duplicates.Ref) int { return bytes.Compare(a.ID[:], b.ID[:]) }
 	for _, d := range applicants {
-		order.Sort(d.records, byID)
+		slices.SortFunc(d.records, byID)
 	}
-	order.Sort(all, func(a, b *description) int { return byID(a.records[0], b.records[0]) })
+	slices.SortFunc(all, func(a, b *description) int { return byID(a.records[0], b.records[0]) })
 	return all
 }
 
@@ -225,7 +224,7 @@ func findPairs(all []*description, groups *duplicates.Groups) (found []candidate
 			found = append(found, candidate{a, b, e})
 		}
 	})
-	order.Stable(found, func(x, y candidate) int {
+	slices.SortStableFunc(found, func(x, y candidate) int {
 		if x.evidence.isLikely() != y.evidence.isLikely() {
 			if x.evidence.isLikely() {
 				return -1

@@ -5,7 +5,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/people/households"
 )
@@ -87,7 +86,7 @@ type claim struct {
 
 // strongestFirst orders claims the same way on every machine.
 func strongestFirst(claims []claim) []claim {
-	order.Stable(claims, func(a, b claim) int { return b.score - a.score })
+	slices.SortStableFunc(claims, func(a, b claim) int { return b.score - a.score })
 	return claims
 }
 
