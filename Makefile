@@ -17,10 +17,7 @@ WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # Without paths in what is compiled, a fresh clone finds it in Go's cache. Tests are compiled as the program is.
 export BASE_GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
-export GOFLAGS := $(BASE_GOFLAGS) $(shell $(WORKSHOP)/compiler-flags.sh)
-# The same for the steps that load many tests, in a form that the go tool reads faster.
-tidy vet staticcheck unit campaigns race coverage races: export GOFLAGS := \
-  $(BASE_GOFLAGS) $(shell $(WORKSHOP)/compiler-flags.sh --by-folder)
+export GOFLAGS := $(BASE_GOFLAGS)
 # With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
 # Only the race detector and the desktop window need cgo, and they ask for it.
 export CGO_ENABLED := 0
@@ -280,8 +277,7 @@ SAVES ?= 500
 BACKLOG ?= 2000
 bench-members: build ## what a save costs a province of COMMUNES (168), beside SQLite and etcd: SAVES (500) singly, a BACKLOG (2000), 3 members
 	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server && installed sqlite3:sqlite3 && installed strace:strace'
-	@# It calls etcd by HTTP/2, which the usual tags leave out.
-	@go run -tags= ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
+	@go run ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
 
 .PHONY: province-year
 SIZES ?= 100000,1000000
