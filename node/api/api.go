@@ -227,6 +227,7 @@ type server struct {
 	Config
 	hosts   map[string]string // maps each allowed Host header to its page's origin
 	mux     *http.ServeMux
+	api     huma.API // adds its routes to mux
 	streams streams
 	sight   guarded      // the same value as Config.Engine
 	uploads atomic.Int32 // the number of uploads in progress
@@ -234,15 +235,13 @@ type server struct {
 	answers idempotency.Cache
 	holders sessionHolders
 
-	described   huma.API         // nil unless the routes are described instead of served
-	middlewares huma.Middlewares // of the routes that are added from now on
-
 	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
 
 // New returns the handler for everything that the node serves over HTTP.
 func New(cfg Config) http.Handler {
 	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
+	s.api = newHumaAPI(s.mux)
 	s.sight = guarded{cfg.Engine, s}
 	s.Engine = s.sight
 	for _, h := range cfg.Hosts {
@@ -285,7 +284,7 @@ func (s *server) register() {
 		s.registerParts()
 		return
 	}
-	s.middlewares = huma.Middlewares{s.beginTrail}
+	s.api.UseMiddleware(s.beginTrail)
 	s.registerSession()
 	s.registerNode()
 	s.registerRecords()

@@ -50,9 +50,8 @@ func (s *server) registerFiles() {
 		"What is in a file of a record. Only pictures come as what they are, all else is there to be saved.")
 	op.Slow = true
 	s.add(route.Raw(op, s.content))
-	s.amendDescription(func(doc *huma.OpenAPI) {
-		doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
-	})
+	doc := s.api.OpenAPI()
+	doc.Paths[prefix+"/collections/{c}/records/{id}/files/{hash}"].Get.Responses["200"].Content = anyBytes()
 	s.add(route.New(route.Delete("/collections/{c}/records/{id}/files/{hash}", schema.Write, "detach",
 		"Take a file off a record. Its history still names it."), s.detach))
 }

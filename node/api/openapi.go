@@ -35,20 +35,13 @@ func specOf(cfg Config) ([]byte, error) {
 
 // describeRoutes returns the OpenAPI document of the routes that a node with this configuration serves.
 func describeRoutes(cfg Config) *huma.OpenAPI {
-	s := &server{Config: cfg, described: newHumaAPI(http.NewServeMux())}
+	s := &server{Config: cfg, api: newHumaAPI(http.NewServeMux())}
 	s.register()
-	doc := s.described.OpenAPI()
+	doc := s.api.OpenAPI()
 	// Huma adds its own form of errors to the document; ours is Problem.
 	delete(doc.Components.Schemas.Map(), "ErrorModel")
 	delete(doc.Components.Schemas.Map(), "ErrorDetail")
 	return doc
-}
-
-// amendDescription adds to the OpenAPI document what huma can't tell from a route's types.
-func (s *server) amendDescription(amend func(*huma.OpenAPI)) {
-	if s.described != nil {
-		amend(s.described.OpenAPI())
-	}
 }
 
 func newHumaAPI(mux *http.ServeMux) huma.API {

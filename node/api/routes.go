@@ -4,10 +4,8 @@ import (
 	"cmp"
 	"context"
 	"crypto/ecdh"
-	"net/http"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -27,30 +25,8 @@ func (s *server) registerParts() {
 }
 
 // add serves a route, of this package or of a feature, behind the checks that its operation asks for.
-//
-// A route is set up at its first request. The schemas of all routes would take 6 MB and delay every start, although an
-// office uses few of them. Each route has schemas of its own, because huma reads them without a lock.
 func (s *server) add(r route.Route) {
-	if s.described != nil {
-		s.addTo(s.described, r)
-		return
-	}
-	middlewares := s.middlewares
-	handler := sync.OnceValue(func() http.Handler {
-		mux := http.NewServeMux()
-		api := newHumaAPI(mux)
-		api.UseMiddleware(middlewares...)
-		s.addTo(api, r)
-		return mux
-	})
-	s.mux.HandleFunc(r.Method+" "+prefix+r.Path, func(w http.ResponseWriter, request *http.Request) {
-		handler().ServeHTTP(w, request)
-	})
-}
-
-func (s *server) addTo(api huma.API, r route.Route) {
-	op := s.operationOf(api, r.Operation)
-	r.Register(api, op, func(ctx context.Context, in any, handle route.Handler) (any, error) {
+	r.Register(s.api, s.operationOf(r.Operation), func(ctx context.Context, in any, handle route.Handler) (any, error) {
 		if err := bodyRead(ctx); err != nil {
 			return nil, err // the connection is gone
 		}
@@ -91,8 +67,8 @@ func (s *server) caller(session *auth.Session) route.Caller {
 }
 
 // operationOf gives an operation its checks, its limits and the error response that all operations share.
-func (s *server) operationOf(api huma.API, o route.Operation) huma.Operation {
-	problem := api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
+func (s *server) operationOf(o route.Operation) huma.Operation {
+	problem := s.api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
 	op := huma.Operation{
 		Method: o.Method, Path: prefix + o.Path, OperationID: o.ID, Summary: o.Summary, Description: o.Description,
 		DefaultStatus: o.Status, Hidden: o.Hidden,

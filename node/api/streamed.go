@@ -15,21 +15,20 @@ import (
 // addStream registers an operation that answers in the lines of a job, with a result of type R.
 func addStream[R any](s *server, r route.Route) {
 	s.add(r)
-	s.amendDescription(func(doc *huma.OpenAPI) {
-		of := func(t reflect.Type) *huma.Schema { return doc.Components.Schemas.Schema(t, true, "") }
-		line := &huma.MediaType{Schema: &huma.Schema{
-			Type: huma.TypeObject,
-			Description: "One of these a line. The last has a result or a problem; " +
-				"without one, the answer was cut off.",
-			Properties: map[string]*huma.Schema{
-				"alive": {Type: huma.TypeBoolean}, "line": of(reflect.TypeFor[exports.Piece]()),
-				"result": of(reflect.TypeFor[R]()), "problem": of(problemType),
-			},
-		}}
-		doc.Paths[prefix+r.Path].Post.Responses["200"].Content = map[string]*huma.MediaType{
-			"application/x-ndjson": line,
-		}
-	})
+	doc := s.api.OpenAPI()
+	of := func(t reflect.Type) *huma.Schema { return doc.Components.Schemas.Schema(t, true, "") }
+	line := &huma.MediaType{Schema: &huma.Schema{
+		Type: huma.TypeObject,
+		Description: "One of these a line. The last has a result or a problem; " +
+			"without one, the answer was cut off.",
+		Properties: map[string]*huma.Schema{
+			"alive": {Type: huma.TypeBoolean}, "line": of(reflect.TypeFor[exports.Piece]()),
+			"result": of(reflect.TypeFor[R]()), "problem": of(problemType),
+		},
+	}}
+	doc.Paths[prefix+r.Path].Post.Responses["200"].Content = map[string]*huma.MediaType{
+		"application/x-ndjson": line,
+	}
 }
 
 // streamed runs long work for the page and streams its output, until the client disconnects or the node stops.

@@ -10,7 +10,6 @@ import (
 	"context"
 	"crypto/ecdh"
 	"io"
-	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
 
@@ -62,52 +61,32 @@ type Middleware func(ctx context.Context, in any, handle Handler) (any, error)
 // tagged as path or query parameters, and whose field Body is the request's JSON.
 func New[In, Out any](op Operation, handle func(context.Context, Caller, *In) (Out, error)) Route {
 	type output struct{ Body Out }
-	return newRoute(&op, handle, huma.Register[In, output])
+	return newRoute(op, handle, func(out Out) *output { return &output{out} })
 }
 
 // Raw is like [New], for a handler that returns a huma output: a struct with headers, a stream, or a nil *struct{} for
 // an answer without a body.
 func Raw[In, Output any](op Operation, handle func(context.Context, Caller, *In) (*Output, error)) Route {
-	return newRoute(&op, handle, huma.Register[In, Output])
+	return newRoute(op, handle, func(out *Output) *Output { return out })
 }
 
-// newRoute connects a handler to the instance of huma.Register for its types, which New and Raw have checked. It uses
-// reflection, because as a generic function it would be compiled once for each route and add 1.5 MB.
-func newRoute(op *Operation, handle, register any) Route {
-	handlerType := reflect.TypeOf(register).In(2) // func(context.Context, *In) (*Output, error)
-	return Route{Operation: *op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
-		handler := reflect.MakeFunc(handlerType, func(args []reflect.Value) []reflect.Value {
-			ctx, in := args[0].Interface().(context.Context), args[1].Interface()
-			out, err := serve(ctx, in, func(ctx context.Context, caller Caller) (any, error) {
-				results := call(handle, ctx, caller, in)
-				err, _ := results[1].Interface().(error)
-				return results[0].Interface(), err
+// newRoute registers a handler with huma. The middleware sees the handler's own result, which outputOf then wraps.
+func newRoute[In, Out, Output any](
+	op Operation, handle func(context.Context, Caller, *In) (Out, error), outputOf func(Out) *Output,
+) Route {
+	return Route{Operation: op, Register: func(api huma.API, op huma.Operation, serve Middleware) {
+		huma.Register(api, op, func(ctx context.Context, in *In) (*Output, error) {
+			result, err := serve(ctx, in, func(ctx context.Context, caller Caller) (any, error) {
+				return handle(ctx, caller, in)
 			})
 			if err != nil {
-				return []reflect.Value{reflect.Zero(handlerType.Out(0)), reflect.ValueOf(&err).Elem()}
+				return nil, err
 			}
-			return []reflect.Value{outputOf(out, handlerType.Out(0)), reflect.Zero(handlerType.Out(1))}
+			var out Out
+			if result != nil { // It is nil if Out is an interface and the handler returned nil.
+				out = result.(Out)
+			}
+			return outputOf(out), nil
 		})
-		call(register, api, op, handler.Interface())
 	}}
-}
-
-// outputOf returns a handler's result as a huma output: itself if it is one, and otherwise as the body of one.
-func outputOf(result any, pointer reflect.Type) reflect.Value {
-	if reflect.TypeOf(result) == pointer {
-		return reflect.ValueOf(result)
-	}
-	output := reflect.New(pointer.Elem())
-	if result != nil {
-		output.Elem().FieldByName("Body").Set(reflect.ValueOf(result))
-	}
-	return output
-}
-
-func call(function any, args ...any) []reflect.Value {
-	values := make([]reflect.Value, len(args))
-	for i, arg := range args {
-		values[i] = reflect.ValueOf(arg)
-	}
-	return reflect.ValueOf(function).Call(values)
 }
