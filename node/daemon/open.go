@@ -79,8 +79,6 @@ func (d *Daemon) memoryBusy() bool { return d.limitsMemory() && maintenance.Over
 func (d *Daemon) limitMemory() error {
 	if d.limitsMemory() {
 		maintenance.LimitMemory()
-	} else if !d.isUplink {
-		maintenance.CollectLessOften(d.serverMemory())
 	}
 	return nil
 }

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"bytes"
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
+	"debug/buildinfo"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -134,7 +136,7 @@ func (s updateSign) pack(c *console, pair string) (update.File, error) {
 	if err != nil {
 		return update.File{}, err
 	}
-	if info, found := buildInfoOf(content); found && !store.BuildFlushes(info) {
+	if info, err := buildinfo.Read(bytes.NewReader(content)); err == nil && !store.BuildFlushes(info) {
 		c.warn("ĐỪNG phát hành %s: nó không ghi dữ liệu xuống đĩa ngay. Hãy dựng lại bằng make build-windows VERSION=%s.",
 			"Do NOT hand %s out: it doesn't write saves to the disk. Build it again with make build-windows VERSION=%s.",
 			name, s.Version)

@@ -37,7 +37,7 @@ func (b *Book) setArrayFormula(r Ref, formula string) {
 	sheet, cell := b.place(r)
 	// Given together, these would make the library work out a formula for each cell.
 	kind, cells := excelize.FormulaOpts{Type: new(excelize.STCellFormulaTypeArray)}, excelize.FormulaOpts{Ref: new(a.String())}
-	b.try(b.file().SetCellFormula(sheet, cell, formula, kind, cells))
+	b.try(b.file.SetCellFormula(sheet, cell, formula, kind, cells))
 }
 
 // byElement reports whether an operator or a function is applied to each cell of a range in an array formula.

@@ -16,7 +16,7 @@ import (
 // Book is a copy of the template with values in it and its formulas computed.
 type Book struct {
 	form     *Form
-	workbook workbook
+	file     *excelize.File
 	values   Values
 	extra    map[*Table]int
 	formulas map[Ref]string
@@ -54,31 +54,31 @@ func (f *Form) newBook(v Values) (*Book, error) {
 	if err != nil {
 		return nil, err
 	}
-	b.workbook = workbookOf(file)
+	b.file = file
 	for _, s := range f.sheets {
 		for _, t := range s.tables {
-			b.file().Pkg.Delete(t.name) // Bytes puts it back
+			b.file.Pkg.Delete(t.name) // Bytes puts it back
 		}
 		for row, model := range s.copied {
-			b.try(b.file().UnmergeCell(s.name, address(row, 1), address(row, s.cols)))
+			b.try(b.file.UnmergeCell(s.name, address(row, 1), address(row, s.cols)))
 			for col := 1; col <= s.cols; col++ {
-				b.try(b.file().SetCellValue(s.name, address(row, col), nil))
+				b.try(b.file.SetCellValue(s.name, address(row, col), nil))
 			}
 			b.copyLooks(s, model, model, row, row)
 		}
 		for _, c := range s.cells {
 			if c.formula != "" { // taken out while rows move; compute puts them back, none of them shared
 				b.formulas[s.ref(c)] = b.moved(c, s)
-				b.try(b.file().SetCellValue(s.name, address(c.top, c.left), nil))
+				b.try(b.file.SetCellValue(s.name, address(c.top, c.left), nil))
 			}
 		}
 	}
-	named := b.file().GetDefinedName()
+	named := b.file.GetDefinedName()
 	for _, t := range f.Tables {
 		b.grow(t)
 	}
 	for i, name := range named { // the library leaves a print area such as $A1:$W32 too short
-		b.file().WorkBook.DefinedNames.DefinedName[i].Data = b.moved(&cell{formula: name.RefersTo}, &sheet{})
+		b.file.WorkBook.DefinedNames.DefinedName[i].Data = b.moved(&cell{formula: name.RefersTo}, &sheet{})
 	}
 	return b, b.err
 }
@@ -145,7 +145,7 @@ func (b *Book) grow(t *Table) {
 	if n == 0 {
 		return
 	}
-	b.try(b.file().InsertRows(s.name, last+1, n))
+	b.try(b.file.InsertRows(s.name, last+1, n))
 	b.copyLooks(s, t.Last, last, last+1, last+n)
 	for i := 1; i <= n; i++ {
 		for _, c := range s.row(t.Last) {
@@ -161,18 +161,18 @@ func (b *Book) grow(t *Table) {
 // copyLooks gives the rows first to last the height, styles and merged cells of the template's row model, which is now
 // at row from.
 func (b *Book) copyLooks(s *sheet, model, from, first, last int) {
-	height, err := b.file().GetRowHeight(s.name, from)
+	height, err := b.file.GetRowHeight(s.name, from)
 	b.try(err)
 	for col := 1; col <= s.cols; col++ {
-		style, err := b.file().GetCellStyle(s.name, address(from, col))
+		style, err := b.file.GetCellStyle(s.name, address(from, col))
 		b.try(err)
-		b.try(b.file().SetCellStyle(s.name, address(first, col), address(last, col), style))
+		b.try(b.file.SetCellStyle(s.name, address(first, col), address(last, col), style))
 	}
 	for row := first; row <= last; row++ {
-		b.try(b.file().SetRowHeight(s.name, row, height))
+		b.try(b.file.SetRowHeight(s.name, row, height))
 		for _, c := range s.row(model) {
 			if c.right > c.left {
-				b.try(b.file().MergeCell(s.name, address(row, c.left), address(row, c.right)))
+				b.try(b.file.MergeCell(s.name, address(row, c.left), address(row, c.right)))
 			}
 		}
 	}
@@ -188,7 +188,7 @@ func (b *Book) set(r Ref, value any) {
 		return
 	}
 	sheet, cell := b.place(r)
-	b.try(b.file().SetCellValue(sheet, cell, value))
+	b.try(b.file.SetCellValue(sheet, cell, value))
 	b.shown[r] = value
 	if _, text := value.(string); text && b.form.cell(r).font != (look{}).font {
 		b.restyle(r, func(s *excelize.Style) { s.Font.Family = "Times New Roman" })
@@ -197,7 +197,7 @@ func (b *Book) set(r Ref, value any) {
 
 // hasStyles reports whether styles can be added. A workbook that a script wrote may have none, and stays plain.
 func (b *Book) hasStyles() bool {
-	styles := b.file().Styles
+	styles := b.file.Styles
 	return styles != nil && styles.Fonts != nil && styles.CellXfs != nil
 }
 
@@ -206,9 +206,9 @@ func (b *Book) restyle(r Ref, change func(*excelize.Style)) {
 		return
 	}
 	sheet, cell := b.place(r)
-	id, err := b.file().GetCellStyle(sheet, cell)
+	id, err := b.file.GetCellStyle(sheet, cell)
 	b.try(err)
-	style, err := b.file().GetStyle(id)
+	style, err := b.file.GetStyle(id)
 	if b.try(err); err != nil {
 		return
 	}
@@ -217,9 +217,9 @@ func (b *Book) restyle(r Ref, change func(*excelize.Style)) {
 		style.Border[i].Color = cmp.Or(style.Border[i].Color, "000000")
 	}
 	change(style)
-	id, err = b.file().NewStyle(style)
+	id, err = b.file.NewStyle(style)
 	b.try(err)
-	b.try(b.file().SetCellStyle(sheet, cell, cell, id))
+	b.try(b.file.SetCellStyle(sheet, cell, cell, id))
 }
 
 func (b *Book) name(office string, day time.Time) {

@@ -55,7 +55,7 @@ func (b *Book) callsColumn(t excelTable, heading string) bool {
 			return true
 		}
 	}
-	for _, name := range b.file().GetDefinedName() {
+	for _, name := range b.file.GetDefinedName() {
 		if strings.Contains(name.RefersTo, called) {
 			return true
 		}

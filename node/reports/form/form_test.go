@@ -90,7 +90,7 @@ func TestOldFontsShadingSharedFormulasAndHiddenChecks(t *testing.T) {
 	}), nil))
 	b := must(f.Fill("Phường Thử", day, must(Decode("B3=5;7|C3=5;6"))))
 	shows(t, b, "A1=Phường Thử")
-	font := must(b.file().GetStyle(must(b.file().GetCellStyle(stock.Sheet, "A1")))).Font.Family
+	font := must(b.file.GetStyle(must(b.file.GetCellStyle(stock.Sheet, "A1")))).Font.Family
 	if got := fmt.Sprint(kinds(f), b.Doubts(), font); got != "B3=n;n|C3=n;n[Tử]Times New Roman" {
 		t.Error(got)
 	}
@@ -156,7 +156,7 @@ func TestAGrownListComesBackFromExcelAndOpensNextYear(t *testing.T) {
 	if got := must(f.Take(must(b.Bytes()))); got.Encode() != v.Encode() {
 		t.Errorf("came back as %s", got.Encode())
 	}
-	if got := b.file().GetDefinedName()[0].RefersTo; got != "'Báo cáo'!$A1:$F6" {
+	if got := b.file.GetDefinedName()[0].RefersTo; got != "'Báo cáo'!$A1:$F6" {
 		t.Errorf("prints %s", got)
 	}
 	if got := f.Carry(b, must(Decode("B2=Ba;Mới"))).Encode(); got != "B5=2|C2=26|D2=4" {

@@ -239,7 +239,7 @@ func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
 	for i := 2; slices.ContainsFunc(b.form.sheets, func(s *sheet) bool { return strings.EqualFold(s.name, name) }); i++ {
 		name = fmt.Sprintf("Từng xã %d", i)
 	}
-	_, err := b.file().NewSheet(name)
+	_, err := b.file.NewSheet(name)
 	b.try(err)
 	rows := [][]any{{"Ô", "Chỉ tiêu"}, {nil, "Gửi lúc"}}
 	for _, p := range parts {
@@ -265,19 +265,19 @@ func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
 		}
 	}
 	for i := range rows {
-		b.try(b.file().SetSheetRow(name, address(i+1, 1), &rows[i]))
+		b.try(b.file.SetSheetRow(name, address(i+1, 1), &rows[i]))
 	}
 	if b.hasStyles() {
-		heading, err := b.file().NewStyle(&excelize.Style{
+		heading, err := b.file.NewStyle(&excelize.Style{
 			Font: &excelize.Font{Bold: true}, Alignment: &excelize.Alignment{WrapText: true, Horizontal: "center"},
 		})
 		b.try(err)
-		b.try(b.file().SetCellStyle(name, "A1", address(2, last), heading))
+		b.try(b.file.SetCellStyle(name, "A1", address(2, last), heading))
 	}
-	b.try(b.file().SetColWidth(name, "A", columnName(last), 18))
-	b.try(b.file().SetColWidth(name, "B", "B", 70))
+	b.try(b.file.SetColWidth(name, "A", columnName(last), 18))
+	b.try(b.file.SetColWidth(name, "B", "B", 70))
 	panes := &excelize.Panes{Freeze: true, XSplit: 2, YSplit: 2, TopLeftCell: "C3", ActivePane: "bottomRight"}
-	b.try(b.file().SetPanes(name, panes))
+	b.try(b.file.SetPanes(name, panes))
 }
 
 // makeRoom wraps a text that is wider than its cell, and makes the row high enough.
@@ -288,7 +288,7 @@ func (b *Book) makeRoom(r Ref) {
 	}
 	sheet, c, width, lines := b.form.sheets[r.Sheet].name, b.form.cell(r), 0.0, 0
 	for col := c.left; col <= c.right; col++ {
-		w, _ := b.file().GetColWidth(sheet, columnName(col))
+		w, _ := b.file.GetColWidth(sheet, columnName(col))
 		width += w
 	}
 	for line := range strings.Lines(text) {
@@ -299,7 +299,7 @@ func (b *Book) makeRoom(r Ref) {
 	}
 	b.restyle(r, func(s *excelize.Style) { s.Alignment.WrapText = true })
 	row := b.rowOf(r.Sheet, r.Row) + r.Extra
-	height, err := b.file().GetRowHeight(sheet, row)
+	height, err := b.file.GetRowHeight(sheet, row)
 	b.try(err)
-	b.try(b.file().SetRowHeight(sheet, row, min(max(height, 15*float64(lines)), excelize.MaxRowHeight)))
+	b.try(b.file.SetRowHeight(sheet, row, min(max(height, 15*float64(lines)), excelize.MaxRowHeight)))
 }

@@ -22,7 +22,7 @@ func (b *Book) Bytes() ([]byte, error) {
 	for r, formula := range formulas {
 		sheet, cell := b.place(r)
 		if n, is := b.shown[r].(float64); is {
-			b.try(b.file().SetCellValue(sheet, cell, n))
+			b.try(b.file.SetCellValue(sheet, cell, n))
 		}
 		if b.isTotal && (b.broken[r] || b.left[r]) {
 			formula = `IFERROR(` + strings.TrimPrefix(formula, "=") + `,"")`
@@ -30,12 +30,12 @@ func (b *Book) Bytes() ([]byte, error) {
 		if b.form.cell(r).inArray() {
 			b.setArrayFormula(r, formula)
 		} else {
-			b.try(b.file().SetCellFormula(sheet, cell, formula))
+			b.try(b.file.SetCellFormula(sheet, cell, formula))
 		}
 	}
 	for _, s := range b.form.sheets {
 		for _, t := range s.tables {
-			b.file().Pkg.Store(t.name, b.tablePart(s, t))
+			b.file.Pkg.Store(t.name, b.tablePart(s, t))
 		}
 	}
 	for r, is := range b.atLeast {
@@ -46,8 +46,8 @@ func (b *Book) Bytes() ([]byte, error) {
 			})
 		}
 	}
-	b.try(b.file().SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
-	out, err := b.file().WriteToBuffer()
+	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
+	out, err := b.file.WriteToBuffer()
 	if b.try(err); b.err != nil {
 		return nil, b.err
 	}

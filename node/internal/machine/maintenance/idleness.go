@@ -6,8 +6,7 @@ import (
 )
 
 const (
-	// workBytes are allocated before memory is returned again. That is well above what the background loops read back
-	// into the emptied caches, or each return would cause the next.
+	// workBytes are allocated before memory is returned again.
 	workBytes  = 8 << 20
 	busyBytes  = 2 << 20  // a node that allocates more between two observations isn't idle
 	memoryIdle = 32 << 20 // a node that holds less has nothing worth returning
@@ -49,7 +48,6 @@ func (s *Service) returnMemory() {
 	allocated := []metrics.Sample{{Name: "/gc/heap/allocs:bytes"}}
 	metrics.Read(allocated)
 	if held, _ := memoryHeld(); s.idle.observe(allocated[0].Value.Uint64(), s.cfg.Store.Resting()) && held > memoryIdle {
-		s.cfg.Store.EmptyCaches()
 		debug.FreeOSMemory()
 	}
 }

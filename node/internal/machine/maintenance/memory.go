@@ -35,7 +35,6 @@ func LimitMemory() {
 	if sharedProcess.Load() {
 		return
 	}
-	heapFloor.Store(nil) // The demo runs a server and its offices in one process.
 	if os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(limitFor(MachineMemory()))
 	}

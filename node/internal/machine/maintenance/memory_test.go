@@ -53,3 +53,16 @@ func TestHalfSpeedRestsAsLongAsItWorked(t *testing.T) {
 		}
 	})
 }
+
+func TestFavourSpeedNeedsALimitAndKeepsIt(t *testing.T) {
+	t.Setenv("GOGC", "")
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(-1))
+	defer debug.SetGCPercent(debug.SetGCPercent(100))
+	for limit, want := range map[int64]int{math.MaxInt64: 100, memoryLimit: 200} {
+		debug.SetMemoryLimit(limit)
+		FavourSpeed()
+		if got, kept := debug.SetGCPercent(100), debug.SetMemoryLimit(-1); got != want || kept != limit {
+			t.Errorf("the heap grows by %d %% up to %d; want %d %% up to %d", got, kept, want, limit)
+		}
+	}
+}
