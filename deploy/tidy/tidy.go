@@ -164,13 +164,24 @@ func isGoSource(p string) bool {
 	return true
 }
 
-// Load reads the checkout whose root is given.
-func Load(root string) (*Tree, error) {
-	tracked, err := gitFiles(root, "--cached")
+// Load reads the checkout or the unpacked source archive whose root is given. An archive has no tracked files.
+func Load(root string) (tree *Tree, err error) {
+	repository := ".git"
+	if _, absent := os.Stat(filepath.Join(root, repository)); errors.Is(absent, fs.ErrNotExist) {
+		// With an empty repository elsewhere, git still applies the archive's .gitignore files.
+		if repository, err = os.MkdirTemp("", "tidy-"); err != nil {
+			return nil, err
+		}
+		defer func() { err = errors.Join(err, os.RemoveAll(repository)) }()
+		if out, err := exec.Command("git", "init", "--quiet", "--bare", repository).CombinedOutput(); err != nil {
+			return nil, fmt.Errorf("make an empty git repository: %w: %s", err, out)
+		}
+	}
+	tracked, err := gitFiles(root, repository, "--cached")
 	if err != nil {
 		return nil, err
 	}
-	fresh, err := gitFiles(root, "--others", "--exclude-standard")
+	fresh, err := gitFiles(root, repository, "--others", "--exclude-standard")
 	if err != nil {
 		return nil, err
 	}
@@ -186,13 +197,14 @@ func Load(root string) (*Tree, error) {
 }
 
 // gitFiles asks git for paths, which it separates by NUL.
-func gitFiles(root string, args ...string) ([]string, error) {
-	cmd := exec.Command("git", append([]string{"-C", root, "ls-files", "-z"}, args...)...)
+func gitFiles(root, repository string, args ...string) ([]string, error) {
+	list := []string{"-C", root, "--git-dir", repository, "--work-tree", ".", "ls-files", "-z"}
+	cmd := exec.Command("git", append(list, args...)...)
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	out, err := cmd.Output()
 	if err != nil {
-		return nil, fmt.Errorf("list files with git in %s (the rules need a git checkout): %w: %s", root, err, stderr.String())
+		return nil, fmt.Errorf("list files with git in %s: %w: %s", root, err, stderr.String())
 	}
 	return strings.FieldsFunc(string(out), func(r rune) bool { return r == 0 }), nil
 }

@@ -1,6 +1,7 @@
 package tidy
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
@@ -17,6 +18,12 @@ func TestHouse(t *testing.T) {
 	tree, err := Load(root)
 	if err != nil {
 		t.Fatal(err)
+	}
+	// Go's test cache doesn't see what git reads. Looking at the folders makes it notice a new file.
+	for _, file := range tree.Files {
+		if _, err := os.Stat(filepath.Join(root, file.Dir())); err != nil {
+			t.Fatal(err)
+		}
 	}
 	t.Log(Summary(tree))
 	for _, rule := range Rules(standardLibrary(t)) {
@@ -120,8 +127,14 @@ func TestLoadSeesTrackedAndNewFiles(t *testing.T) {
 	}
 }
 
-func TestLoadSaysThatItNeedsGit(t *testing.T) {
-	if _, err := Load(t.TempDir()); err == nil || !strings.Contains(err.Error(), "git checkout") {
-		t.Errorf("error %v doesn't say what is needed", err)
+func TestLoadReadsASourceArchiveWithoutItsIgnoredFiles(t *testing.T) {
+	dir := t.TempDir()
+	write(t, dir, map[string]string{"kept.go": "package p", ".gitignore": "*.log\n", "x.log": "x"})
+	tree, err := Load(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if len(tree.Files) != 2 || tree.Files[1].Path != "kept.go" {
+		t.Errorf("loaded %v, want .gitignore and kept.go", tree.Files)
 	}
 }
