@@ -51,3 +51,24 @@ func TestRefusalsNameTheirCause(t *testing.T) {
 		}
 	}
 }
+
+func TestClientSpeaksHTTP2(t *testing.T) {
+	server := httptest.NewUnstartedServer(http.NotFoundHandler())
+	server.EnableHTTP2 = true
+	server.StartTLS()
+	defer server.Close()
+	// Clone makes the transport settle its protocols, before the test adds its server's certificate.
+	transport := NewHTTPClient().Transport.(*http.Transport)
+	if transport.Clone().TLSClientConfig == nil {
+		t.Fatal("the client doesn't offer HTTP/2")
+	}
+	transport.TLSClientConfig.RootCAs = server.Client().Transport.(*http.Transport).TLSClientConfig.RootCAs
+	response, err := (&http.Client{Transport: transport}).Get(server.URL)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer response.Body.Close()
+	if response.ProtoMajor != 2 {
+		t.Errorf("the client spoke %s", response.Proto)
+	}
+}
