@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds the binary for every kind of machine of the design, without cgo, and
 # weighs each. What is only built here is not run here.
-# As a step of `make test` (WHOLE is set) it leaves out riscv64, for which nothing is
+# As a step of `make test-slow` (WHOLE is set) it leaves out riscv64, for which nothing is
 # written that isn't for arm64 too, and of 32 bits it builds only the store.
 set -euo pipefail
 cd "$(dirname "$0")/../.."

@@ -13,4 +13,4 @@ if [ -z "$weed" ]; then
   echo "SeaweedFS isn't installed: get conda-forge's package seaweedfs, and run make object-store WEED=PATH" >&2
   exit 1
 fi
-go test -vet=off -count=1 -p 1 -v -run 'Bucket' ./node/internal/server/scanstore ./node/daemon -seaweedfs "$(realpath "$weed")"
+go test -tags integration -vet=off -count=1 -p 1 -v -run 'Bucket' ./node/internal/server/scanstore ./node/daemon -seaweedfs "$(realpath "$weed")"

@@ -4,11 +4,12 @@
 #   step.sh NAME COMMAND...   run it; at a failure print the sum (if WHOLE is
 #                             set: the step is one of all), and NAME last
 #   step.sh --skip NAME WHY   note that a part could not run
+#   step.sh --count NAME      keep the counts that gotestsum passes to its post-run command
 #   step.sh --sum             the sum: times, skips, counts on a line of its own
 #   step.sh --failed          print the sum and then the steps that failed, and fail
 #
 # What the steps leave lies in bin/test: `steps` (seconds, name, verdict, start), and
-# from testsum NAME.count and NAME.skips.
+# NAME.count and NAME.skips. Gotestsum lists the skipped Go tests itself.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 kept=bin/test
@@ -38,6 +39,10 @@ case "$1" in
     summary
     awk '$3 == "FAILED" { print "FAILED: " $2 }' "$kept/steps"
     exit 1 ;;
+  --count)
+    echo "$((TESTS_TOTAL - TESTS_FAILED - TESTS_SKIPPED)) $TESTS_FAILED $TESTS_SKIPPED" >"$kept/$2.count"
+    [ "$TESTS_TOTAL" -gt 0 ] || { echo "no Go test has run" >&2; exit 1; }
+    exit 0 ;;
   --skip)
     printf '0 0 1\n' >"$kept/$2.count"
     printf '%s: %s\n' "$2" "$3" >"$kept/$2.skips"

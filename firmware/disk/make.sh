@@ -73,7 +73,7 @@ modules() {
 }
 
 programs() {
-  local build=(env CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go build -trimpath -buildvcs=false -ldflags "-s -w -buildid= -X main.version=$VERSION")
+  local build=(env CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$VERSION")
   "${build[@]}" -o "$root/init" ./firmware/cmd/boxinit
   if [ -n "${PROGRAM:-}" ]; then
     install "$PROGRAM" "$root/bin/vungxa"

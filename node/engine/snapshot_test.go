@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"iter"
-	"os"
 	"reflect"
 	"testing"
 
@@ -239,60 +238,5 @@ func TestSnapshotAheadOfItsOwnDevice(t *testing.T) {
 	third.sound()
 	if n := third.search(Query{}).Total; n != 1 {
 		t.Errorf("%d records; want what was saved", n)
-	}
-}
-
-const childSnapshot = "VUNGXA_TEST_SNAPSHOT_DIR"
-
-// A process is killed at each step of installing a snapshot. What the next process
-// finds is the state before or the state after, whole, and what was saved is there.
-func TestKilledWhileInstalling(t *testing.T) {
-	if dir := os.Getenv(childSnapshot); dir != "" {
-		installUntilKilled(t, dir)
-		return
-	}
-	if testing.Short() {
-		t.Skip("kills processes: left out of short runs")
-	}
-	for kill := 1; kill <= 15; kill += 2 {
-		laptop := testEngine(t, "laptop", identity.RoleLaptop, map[crdt.Device]identity.Role{})
-		for range 80 {
-			laptop.create(map[string]any{"subject": "Chưa gửi"})
-		}
-		laptop.close()
-		_ = killedAfter(t, childSnapshot, laptop.dir, kill)
-		laptop.open()
-		laptop.sound()
-		laptop.onlyRead()
-		switch n := laptop.search(Query{}).Total; n {
-		case 80, 80 + 150:
-		default:
-			t.Errorf("killed after step %d: %d records; want 80 or 230", kill, n)
-		}
-		laptop.close()
-	}
-}
-
-// installUntilKilled installs a snapshot that is made on the spot, and waits.
-func installUntilKilled(t *testing.T, dir string) {
-	others := map[crdt.Device]identity.Role{}
-	box := testEngine(t, "box", identity.RoleBox, others)
-	box.fill(0, 150)
-	records, floor := box.snapshotOf()
-	laptop := newPeer(t, "laptop", identity.RoleLaptop, dir, others)
-	laptop.onStep = func(_ context.Context, name string) error {
-		if name != "figures" {
-			fmt.Println("step")
-		}
-		return nil
-	}
-	laptop.open()
-	laptop.rebuild.idle()
-	if err := laptop.InstallSnapshot(context.Background(), each(records), floor); err != nil {
-		t.Fatal(err)
-	}
-	laptop.rebuild.idle()
-	for {
-		fmt.Println("step")
 	}
 }

@@ -5,10 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
-	"strconv"
 	"strings"
 	"testing"
 
@@ -126,94 +123,6 @@ func TestADamagedStoreIsNotMigrated(t *testing.T) {
 	if c, err := ReadCurrent(dir); err != nil || c.Format != 1 {
 		t.Errorf("format %d, %v; want 1", c.Format, err)
 	}
-}
-
-const killedStep = "VUNGXA_STORE_KILLED_AT"
-
-// TestKilledWhileMigrating is run by itself in a process that kills itself at a step
-// of the way from format 1 to 3; then a new process has to find everything.
-func TestKilledWhileMigrating(t *testing.T) {
-	if at := os.Getenv(killedStep); at != "" {
-		migrateAndDie(t, os.Getenv("VUNGXA_STORE_DIR"), at)
-		return
-	}
-	const n = 2000
-	pristine := filepath.Join(t.TempDir(), "store")
-	oldStore(t, pristine, n)
-	var names []string
-	for at, whole := 1, false; !whole; at++ {
-		dir := filepath.Join(t.TempDir(), "store")
-		if err := os.CopyFS(dir, os.DirFS(pristine)); err != nil {
-			t.Fatal(err)
-		}
-		name, killed := runKilled(t, dir, at)
-		names = append(names, name)
-		if whole = !killed; !whole && at%2 == 0 {
-			again, _ := runKilled(t, dir, 1) // and again at once
-			names = append(names, again)
-		}
-		withLaterFormats(t)
-		wantMigrated(t, dir, n)
-		newest, migrations = Format, nil
-	}
-	slices.Sort(names)
-	for _, step := range []string{
-		"before the new store", "some items are written", "the new store is built", "the new store is ready",
-		"the old store is aside", "the new store is in its place",
-	} {
-		if _, found := slices.BinarySearch(names, step); !found {
-			t.Errorf("no process was killed at %q", step)
-		}
-	}
-	t.Logf("killed %d times", len(names)-1)
-}
-
-func migrateAndDie(t *testing.T, dir, at string) {
-	laterFormats()
-	last, err := strconv.Atoi(at)
-	if err != nil {
-		t.Fatal(err)
-	}
-	n := 0
-	step = func(name string) {
-		if n++; n == last {
-			fmt.Fprintf(os.Stderr, "step: %s\n", name)
-			self, err := os.FindProcess(os.Getpid())
-			if err = errors.Join(err, self.Kill()); err != nil {
-				t.Error(err)
-			}
-			select {} // until it is dead
-		}
-	}
-	s, err := Open(dir, testOptions())
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := s.Close(); err != nil {
-		t.Fatal(err)
-	}
-}
-
-// runKilled migrates a store in a process that kills itself at a step, if there are
-// so many, and says which it was.
-func runKilled(t *testing.T, dir string, at int) (name string, killed bool) {
-	t.Helper()
-	cmd := exec.Command(os.Args[0], "-test.run", "^TestKilledWhileMigrating$")
-	cmd.Env = append(os.Environ(), fmt.Sprintf("%s=%d", killedStep, at), "VUNGXA_STORE_DIR="+dir)
-	out, err := cmd.CombinedOutput()
-	var exit *exec.ExitError
-	if err != nil && !errors.As(err, &exit) {
-		t.Fatal(err)
-	}
-	if err == nil {
-		return "", false
-	}
-	_, rest, ok := strings.Cut(string(out), "step: ")
-	if !ok {
-		t.Fatalf("the process failed by itself: %v\n%s", err, out)
-	}
-	name, _, _ = strings.Cut(rest, "\n")
-	return name, true
 }
 
 // Whatever lies where the new store is built, and a build that fails, leave the old

@@ -6,7 +6,6 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
-	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -40,41 +39,6 @@ var otherwise = map[string]func(rng *rand.Rand, dir, earlier, name string, kind 
 		}
 		return true, errors.Join(err, os.WriteFile(filepath.Join(dir, name), b, 0o600))
 	},
-}
-
-// TestSpoiledFiles truncates, deletes, swaps and rolls back each file of a store,
-// closed and cut. Each answer is right then, or damage is told of.
-func TestSpoiledFiles(t *testing.T) {
-	t.Logf("seed %d (-seed)", *seed)
-	rng := rand.New(rand.NewPCG(*seed, 3))
-	dir := t.TempDir()
-	stores := makeTimes(t, dir)
-	victim := filepath.Join(dir, "victim")
-	for _, way := range slices.Sorted(maps.Keys(otherwise)) {
-		done, said := 0, 0
-		for _, s := range stores {
-			for _, kind := range storeFiles(t, s.dir) {
-				for _, name := range kind {
-					copyDir(t, s.dir, victim)
-					did, err := otherwise[way](rng, victim, s.earlier, name, kind)
-					if err != nil {
-						t.Fatal(err)
-					}
-					if !did {
-						continue
-					}
-					told, wrong := s.m.verdict(victim, testOptions())
-					if len(told) == 0 && len(wrong) > 0 {
-						t.Errorf("%s %s in silence: %v", way, name, wrong[0])
-					}
-					if done++; len(told) > 0 {
-						said++
-					}
-				}
-			}
-		}
-		t.Logf("%-12s %3d files, %3d told of, the rest without effect", way, done, said)
-	}
 }
 
 // times are one store at two moments, and what it holds at the later one.

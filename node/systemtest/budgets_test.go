@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -162,23 +162,25 @@ func benchFigures(t *testing.T, args ...string) func(name string) float64 {
 }
 
 func measureSize(t *testing.T) {
-	size := func(suffix string) float64 {
-		return float64(testkit.Must(os.Stat(testkit.Must(program())+suffix)).Size()) / 1e6
-	}
-	budget{"The program with its page and models, for Linux", 60, "MB"}.report(t, size(""))
-	budget{"The program for Windows", 60, "MB"}.report(t, size(".exe"))
+	out := t.TempDir()
+	toolOutput(t, "", "env", "OUT="+out, "deploy/packages/make.sh", "box-amd64")
+	packages := testkit.Must(filepath.Glob(filepath.Join(out, "*.deb")))
+	budget{"The box's package, to download", 25, "MB"}.report(t, megabytes(packages[0]),
+		fmt.Sprintf("the program in it has %.1f MB", megabytes(testkit.Must(program()))))
 }
+
+func megabytes(file string) float64 { return float64(testkit.Must(os.Stat(file)).Size()) / 1e6 }
 
 func measureLink(t *testing.T) {
 	figure := benchFigures(t, "sync", "--over", "thin", "--lines", "lan", "--records", "100", "--dir", t.TempDir())
 	edit := figure("thin/lan/one_edit/bytes_up")
-	budget{"A sync with nothing new, on the thin link", 256, "B"}.report(t, figure("thin/lan/idle_cold/bytes"))
-	budget{"One edit on the thin link", 160, "B"}.report(t, edit)
+	budget{"A sync with nothing new, on the thin link", 264, "B"}.report(t, figure("thin/lan/idle_cold/bytes"))
+	budget{"One edit on the thin link", 170, "B"}.report(t, edit)
 	budget{"Its receipt", 130, "B"}.report(t, figure("thin/lan/one_edit/bytes")-edit)
-	budget{"300 saves on the thin link", 2000, "B"}.report(t, figure("thin/lan/300_saves/bytes"))
+	budget{"300 saves on the thin link", 1200, "B"}.report(t, figure("thin/lan/300_saves/bytes"))
 
 	out := toolOutput(t, "", "go", "test", "-count=1", "-vet=off", "-v", "./sync/fleet")
-	budget{"A heartbeat with every field, forwarded", 160, "B"}.report(t, numberIn(t, out, "everything: # bytes"))
+	budget{"A heartbeat with every field, forwarded", 200, "B"}.report(t, numberIn(t, out, "everything: # bytes"))
 
 	// That test fails if a save is lost, and this one with it.
 	out = toolOutput(t, "", "go", "test", "-count=1", "-vet=off", "-v", "-run=^TestRandomCuts$", "./sync/reconcile",

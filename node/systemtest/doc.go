@@ -7,7 +7,10 @@
 // the test disrupts the processes. It then waits until the province has received everything, and checks that nothing
 // acknowledged is missing, nothing is duplicated, and no delivery status has gone backwards.
 //
-// The tests need Linux. A test that the machine can't run, for example because it can't mount a loop device, is skipped
+// The tests need Linux and the build tag integration. Together they take longer than Go's default time-out, so run
+// them with `make system`.
+//
+// A test that the machine can't run, for example because it can't mount a loop device, is skipped
 // with the reason. The flags -kills and -powercuts turn the tests into long campaigns, which `make kill9` and
 // `make powercut` run.
 package systemtest

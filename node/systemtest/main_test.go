@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -56,7 +56,7 @@ var programDir string // set before the tests run
 
 // program is the path of the whole program, built once, when it is first wanted.
 var program = sync.OnceValues(func() (string, error) {
-	build := exec.Command("go", "build", "-o", programDir, "github.com/vungxa/vungxa/node/cmd/vungxa")
+	build := exec.Command("go", "build", "-trimpath", "-o", programDir, "github.com/vungxa/vungxa/node/cmd/vungxa")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("go build: %w\n%s", err, out)

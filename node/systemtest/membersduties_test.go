@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -488,7 +488,7 @@ func withoutTokens(t *testing.T) string {
 	const without = `c.kinds = slices.DeleteFunc(kinds, func(kind string) bool { return kind == "token" })`
 	c.must(os.WriteFile(other, []byte(before+without+after), 0o600))
 	c.must(os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, kinds, other), 0o600))
-	build := exec.Command("go", "build", "-overlay", overlay, "-o", program, "../cmd/vungxa")
+	build := exec.Command("go", "build", "-trimpath", "-overlay", overlay, "-o", program, "../cmd/vungxa")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := build.CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

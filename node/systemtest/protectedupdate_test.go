@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -71,7 +71,7 @@ func TestSignedUpdatesAndTheirRollbacksLeaveAProtectedMachineUnlocked(t *testing
 
 	installBroken("90.0.0")
 	good := filepath.Join(work, "good")
-	build := exec.Command("go", "build", "-ldflags", "-s -w -X main.version=90.1.0", "-o", good,
+	build := exec.Command("go", "build", "-trimpath", "-ldflags", "-s -w -X main.version=90.1.0", "-o", good,
 		"github.com/vungxa/vungxa/node/cmd/vungxa")
 	build.Env, build.Stderr = append(os.Environ(), "CGO_ENABLED=0"), t.Output()
 	testkit.Check(t, build.Run())

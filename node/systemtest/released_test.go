@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -32,7 +32,7 @@ import (
 // later program opens them all. A release makes its own, where it is checked out, once
 // (c76b1ab had no such test, and was given this file and commune_test.go, page_test.go):
 //
-//	go test ./node/systemtest -run TestReleasedOffices -write-office "$(git describe --tags --always)"
+//	go test -tags integration ./node/systemtest -run TestReleasedOffices -write-office VERSION
 var writeOffice = flag.String("write-office", "", "make testdata/THIS.tar.gz, which must not be there")
 
 // What the offices have in common.

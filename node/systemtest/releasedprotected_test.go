@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -22,7 +22,7 @@ import (
 // with an encrypted complaint and an erased dossier, the office's backup, and the secrets that open them. All of its
 // data and keys are invented. A release writes its own, once:
 //
-//	go test ./node/systemtest -run TestReleasedProtectedProvinces -write-protected "$(git describe --tags --always)"
+//	go test -tags integration ./node/systemtest -run TestReleasedProtectedProvinces -write-protected VERSION
 var writeProtected = flag.String("write-protected", "", "make testdata/protected/THIS.tar.gz, which must not exist")
 
 const (

@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -17,7 +17,7 @@ import (
 // Each testdata/provinces/VERSION.tar.gz is a province as a released program left it: two members, one office and the
 // office's backup, with the dump of each. All of its data and keys are invented. A release writes its own, once:
 //
-//	go test ./node/systemtest -run TestReleasedProvinces -write-province "$(git describe --tags --always)"
+//	go test -tags integration ./node/systemtest -run TestReleasedProvinces -write-province VERSION
 //
 // a6da535 had no such test, and was given this file.
 var writeProvince = flag.String("write-province", "", "make testdata/provinces/THIS.tar.gz, which must not exist")

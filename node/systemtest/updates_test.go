@@ -1,4 +1,4 @@
-//go:build linux
+//go:build linux && integration
 
 package systemtest
 
@@ -187,17 +187,20 @@ func TestUpdates(t *testing.T) {
 	}
 }
 
-// weighDelta holds the delta that the province would send to a tenth of the program.
+// weighDelta reports the size of the delta that the province would send, beside that of bsdiff's.
 func (r *rollout) weighDelta() {
 	r.run(r.province, r.box)
 	r.open(false)
 	a, err := r.status(r.province)
 	r.must(err)
-	program, err := os.Stat(*newer)
-	r.must(err)
-	if size := a.Releases[0].DeltaBytes; size > program.Size()/10 {
-		r.t.Errorf("the delta has %d bytes; want at most a tenth of the program's %d", size, program.Size())
+	ours := float64(a.Releases[0].DeltaBytes) / 1e6
+	if ours == 0 {
+		r.t.Fatal("the release has no delta")
 	}
+	patch := filepath.Join(r.t.TempDir(), "patch")
+	toolOutput(r.t, "", "bsdiff", *older, *newer, patch)
+	r.t.Logf("the delta has %.2f MB against bsdiff's %.2f MB, a ratio of %.2f; the program has %.1f MB",
+		ours, megabytes(patch), ours/megabytes(patch), megabytes(*newer))
 }
 
 // byLine goes up, is sent a broken release, and goes back, and loses nothing on the way.

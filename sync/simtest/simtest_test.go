@@ -29,20 +29,6 @@ func options(t *testing.T, n uint64) simtest.Options {
 	return o
 }
 
-// Whatever happens to the machines, the lines and the people of a history, what
-// must hold does.
-func TestHistories(t *testing.T) {
-	for n := range *seeds {
-		t.Run(fmt.Sprint("seed ", *seed+n), func(t *testing.T) {
-			result, err := simtest.Run(options(t, *seed+n))
-			t.Log(result)
-			if err != nil {
-				t.Error(err)
-			}
-		})
-	}
-}
-
 // The same on lines that were recorded: a drive on a UMTS network, rides on buses.
 func TestRecordedLines(t *testing.T) {
 	names, err := filepath.Glob("../../../shared/data/traces/*")

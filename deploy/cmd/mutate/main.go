@@ -151,7 +151,7 @@ func (t tests) build(work string, overlay map[string]string) error {
 	if err != nil {
 		return err
 	}
-	build := exec.Command("go", "test", "-c", "-vet=off", "-overlay", file, "-o", t.binary, dir)
+	build := exec.Command("go", "test", "-c", "-tags=campaign", "-vet=off", "-overlay", file, "-o", t.binary, dir)
 	if out, err := build.CombinedOutput(); err != nil {
 		return fmt.Errorf("build with the faults in it: %w\n%s", err, out)
 	}

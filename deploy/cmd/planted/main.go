@@ -64,7 +64,7 @@ const rapidTests = `"pgregory.net/rapid"`
 // test runs the finder's tests over an overlay (empty: none). failed is the first test
 // that did, and empty if it is no test's fault.
 func (f finder) test(overlay string) (out []byte, failed string, err error) {
-	args := []string{"test", "-vet=off", "-count=1", "-timeout", "10m"}
+	args := []string{"test", "-tags=integration,campaign", "-vet=off", "-count=1", "-timeout", "10m"}
 	if overlay != "" {
 		args = append(args, "-overlay", overlay)
 	}

@@ -1,11 +1,9 @@
-// Command testsum summarises a test runner's report: failures with their output, skipped tests with their reasons, and
-// each package's share of the time. It also saves the counts for the total that `make test` prints at the end.
+// Command testsum counts the page's tests and the browser's, for the total that `make test` prints at the end.
 //
-//	go test -json ./... | testsum -from go -o DIR/unit
 //	testsum -from vitest -o DIR/ui <report.json
 //	node e2e/story.mjs | testsum -from tap -o DIR/e2e
 //
-// It writes DIR/unit.count ("passed failed skipped") and DIR/unit.skips (one line for each skipped test). It exits with
+// It writes DIR/ui.count ("passed failed skipped") and DIR/ui.skips (one line for each skipped test). It exits with
 // status 1 if a test failed or none ran.
 package main
 
@@ -30,13 +28,12 @@ var errNothing = errors.New("no test was reported: the runner stopped before its
 
 // readers turn a report into a Sum, and print failures as they come.
 var readers = map[string]func(io.Reader, io.Writer) (Sum, error){
-	"go":     readGo,
 	"vitest": readVitest,
 	"tap":    readTAP,
 }
 
 func main() {
-	from := flag.String("from", "go", "format of the report on standard input: go, vitest or tap")
+	from := flag.String("from", "tap", "format of the report on standard input: vitest or tap")
 	out := flag.String("o", "", "write counts and skips to `FILE`.count and FILE.skips")
 	flag.Parse()
 	if err := run(*from, *out, os.Stdin, os.Stdout); err != nil {
@@ -49,7 +46,7 @@ func main() {
 func run(from, out string, in io.Reader, to io.Writer) error {
 	read := readers[from]
 	if read == nil {
-		return fmt.Errorf("unknown format %q: use go, vitest or tap", from)
+		return fmt.Errorf("unknown format %q: use vitest or tap", from)
 	}
 	sum, err := read(in, to)
 	if err != nil {

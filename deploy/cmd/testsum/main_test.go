@@ -27,53 +27,6 @@ func check(t *testing.T, from, report string, want Sum, printed ...string) {
 	}
 }
 
-func TestGoCountsLeaves(t *testing.T) {
-	check(t, "go", `{"Action":"start","Package":"p"}
-{"Action":"run","Package":"p","Test":"TestA"}
-{"Action":"run","Package":"p","Test":"TestA/one"}
-{"Action":"output","Package":"p","Test":"TestA/one","Output":"    a_test.go:9: wrong sum\n"}
-{"Action":"fail","Package":"p","Test":"TestA/one"}
-{"Action":"run","Package":"p","Test":"TestA/two"}
-{"Action":"pass","Package":"p","Test":"TestA/two"}
-{"Action":"fail","Package":"p","Test":"TestA"}
-{"Action":"pass","Package":"p","Test":"TestB"}
-{"Action":"output","Package":"p","Test":"TestC","Output":"=== RUN   TestC\n"}
-{"Action":"output","Package":"p","Test":"TestC","Output":"    c_test.go:3: no postgres on the path\n"}
-{"Action":"output","Package":"p","Test":"TestC","Output":"--- SKIP: TestC (0.00s)\n"}
-{"Action":"skip","Package":"p","Test":"TestC"}
-{"Action":"fail","Package":"p","Elapsed":1.5}
-{"Action":"skip","Package":"empty","Elapsed":0}`,
-		Sum{2, 1, []string{"p TestC: c_test.go:3: no postgres on the path"}},
-		"FAIL p TestA/one\n    a_test.go:9: wrong sum\n", "FAIL    1.50 s 100 %     4 tests  p\n")
-}
-
-func TestGoCountsAHeadingThatFailsItself(t *testing.T) {
-	check(t, "go", `{"Action":"pass","Package":"p","Test":"TestA/one"}
-{"Action":"output","Package":"p","Test":"TestA","Output":"left behind\n"}
-{"Action":"fail","Package":"p","Test":"TestA"}
-{"Action":"fail","Package":"p"}`, Sum{1, 1, nil}, "FAIL p TestA\nleft behind\n")
-}
-
-func TestGoCountsWhatDied(t *testing.T) {
-	check(t, "go", `{"Action":"run","Package":"p","Test":"TestA"}
-{"Action":"output","Package":"p","Test":"TestA","Output":"panic: boom\n"}
-{"Action":"run","Package":"p","Test":"TestB"}
-{"Action":"pass","Package":"p","Test":"TestB"}
-{"Action":"output","Package":"p","Output":"exit status 2\n"}
-{"Action":"fail","Package":"p","Elapsed":0.1}`, Sum{1, 1, nil}, "FAIL p\nexit status 2\n", "--- unfinished: TestA\npanic: boom\n")
-}
-
-func TestGoCountsABrokenBuild(t *testing.T) {
-	check(t, "go", `{"ImportPath":"p [p.test]","Action":"build-output","Output":"a.go:1:2: undefined: x\n"}
-{"ImportPath":"p [p.test]","Action":"build-fail"}
-{"Action":"output","Package":"p","Output":"FAIL\tp [build failed]\n"}
-{"Action":"fail","Package":"p","Elapsed":0,"FailedBuild":"p [p.test]"}`, Sum{0, 1, nil}, "a.go:1:2: undefined: x\n")
-}
-
-func TestGoPassesPlainLinesOn(t *testing.T) {
-	check(t, "go", "go: cannot find main module", Sum{}, "go: cannot find main module\n")
-}
-
 func TestVitest(t *testing.T) {
 	check(t, "vitest", `{"testResults":[
 {"name":"a.test.ts","status":"failed","assertionResults":[
@@ -113,7 +66,7 @@ func TestRunKeepsCountsOfFailures(t *testing.T) {
 }
 
 func TestRunRefusesSilence(t *testing.T) {
-	for from, report := range map[string]string{"go": "", "tap": "hello\n", "vitest": `{"testResults":[]}`} {
+	for from, report := range map[string]string{"tap": "hello\n", "vitest": `{"testResults":[]}`} {
 		if err := run(from, "", strings.NewReader(report), &strings.Builder{}); !errors.Is(err, errNothing) {
 			t.Errorf("%s: an empty run gave %v", from, err)
 		}

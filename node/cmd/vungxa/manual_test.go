@@ -146,7 +146,10 @@ func TestManualLabelsAreOnThePage(t *testing.T) {
 }
 
 func TestManualNamesOnlyExistingMakeTargets(t *testing.T) {
-	makefile := textsOf(t, "Makefile")["../../../Makefile"]
+	var makefile string
+	for _, text := range textsOf(t, "Makefile", "deploy/make/*.mk") {
+		makefile += text
+	}
 	for file, page := range manualPages(t) {
 		for _, found := range makeTarget.FindAllStringSubmatch(page, -1) {
 			if !strings.Contains(makefile, "\n"+found[1]+":") {

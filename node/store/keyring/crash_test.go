@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"testing"
@@ -63,40 +62,6 @@ func changeAndDie(dir, do string) error {
 		}
 	}
 	return changes[do](r)
-}
-
-// Killed at any step of any change, the file opens, with the old slots or the new.
-func TestKilledInEveryChange(t *testing.T) {
-	for do := range changes {
-		for kill := 1; ; kill++ {
-			dir := t.TempDir()
-			r := must(Create(dir, testSecret(KeyFile, 1), "", rand.Reader))
-			must(r.Add(testSecret(KeyFile, 2), ""))
-			cmd := exec.CommandContext(t.Context(), os.Args[0])
-			cmd.Env = append(os.Environ(), envDir+"="+dir, envKill+"="+strconv.Itoa(kill), envDo+"="+do)
-			out, err := cmd.CombinedOutput()
-			var exit *exec.ExitError
-			if err != nil && (!errors.As(err, &exit) || exit.ExitCode() == 1) {
-				t.Fatalf("%s: %v: %s", do, err, out)
-			}
-			got, openErr := Open(dir, rand.Reader, testSecret(KeyFile, 1))
-			if openErr != nil || got.Keys() != r.Keys() {
-				t.Fatalf("%s, killed at step %d: %v", do, kill, openErr)
-			}
-			if p := must(Read(dir)); p.Damaged {
-				t.Errorf("%s, killed at step %d: not healed: %+v", do, kill, p)
-			}
-			if left, _ := filepath.Glob(filepath.Join(dir, "*.new-*")); len(left) > 0 {
-				t.Errorf("%s, killed at step %d: %v is left", do, kill, left)
-			}
-			if err == nil {
-				if kill < 4 {
-					t.Errorf("%s has only %d steps", do, kill-1)
-				}
-				break
-			}
-		}
-	}
 }
 
 // Every state that a crash can leave on the disk, byte by byte of what was being

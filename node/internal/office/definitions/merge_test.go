@@ -1,7 +1,6 @@
 package definitions
 
 import (
-	"flag"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -14,8 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/schema"
 )
-
-var histories = flag.Uint64("histories", 12, "how many random histories of versions to try, each from its own seed")
 
 // history is a random life of one register: the province changes it, two machines of an office get the versions late
 // or skip them, and each writes under the version that it has.
@@ -30,13 +27,6 @@ type history struct {
 // value that was written into it, under whichever version.
 func TestRecordsWrittenUnderAnyVersionsMerge(t *testing.T) {
 	playHistory(t, 0)
-}
-
-// TestHistories is the same with further seeds.
-func TestHistories(t *testing.T) {
-	for seed := uint64(1); seed <= *histories; seed++ {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { playHistory(t, seed) })
-	}
 }
 
 func playHistory(t *testing.T, seed uint64) {

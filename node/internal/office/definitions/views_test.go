@@ -47,9 +47,6 @@ func TestOnlyTheRegisterThatChangedIsIndexedAndCountedAgain(t *testing.T) {
 	changeOneRegister(t, crdt.MaxRecords)
 }
 
-// TestManyRecords is the same with enough records for several steps in the background.
-func TestManyRecords(t *testing.T) { changeOneRegister(t, 12*crdt.MaxRecords) }
-
 func changeOneRegister(t *testing.T, n int) {
 	t.Parallel()
 	p := newProvince(t)

@@ -1,7 +1,6 @@
 package numbering
 
 import (
-	"flag"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -13,8 +12,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 )
-
-var seeds = flag.Uint64("seeds", 16, "how many random histories TestHistories plays")
 
 // history is a random sequence of documents, contacts, restores and hand-overs in one series.
 type history struct {
@@ -31,9 +28,6 @@ type history struct {
 }
 
 func TestNoNumberIsGivenTwiceUnreported(t *testing.T) { play(t, 0, 2) }
-
-// TestHistories belongs to "make campaigns".
-func TestHistories(t *testing.T) { play(t, 2, 2+*seeds) }
 
 // play plays the random histories of some seeds. With careful people no number is given twice at all. With careless
 // ones, every machine reports each repeat once it has heard of it, and renumbering ends the reports.

@@ -1,0 +1,58 @@
+# Measurements. Run them on an idle machine; docs/benchmarks.md has their results.
+
+COMMUNES ?= 168
+ROWS ?= 100000
+
+.PHONY: bench budgets bench-sync bench-peers bench-peers-sync bench-members province-year long-list fleet roadmap
+.PHONY: comeback
+
+bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
+	@go test $(ALL_TIERS) -run '^$$' -bench . -benchmem \
+	  $$(git grep -lE '^func Benchmark' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
+	@for what in save kpi start; do ./bin/vungxa bench $$what; done
+
+STORES ?= bin/budgets
+budgets: build ## measure every budget (or the part ONLY), and rewrite their table; keeps 3 GB in STORES; needs root
+	@bash -c '. $(WORKSHOP)/install.sh && installed sqlite3 strace'
+	@go test -tags integration -count=1 -vet=off -timeout 0 -v -run '^TestBudgets$$/$(ONLY)' ./node/systemtest -budgets '$(abspath $(STORES))'
+
+bench-sync: build ## measure a sync on LAN, 2G, satellite and the traces UP and DOWN; needs root and 45 minutes
+	@./bin/vungxa bench sync $(if $(UP),--up $(UP) --down $(DOWN))
+
+# The peers have a module and a package.json of their own, so that nothing of them is in the product.
+PEERS := deploy/peers
+RECORDS ?= 1000000
+bench-peers: ## compare store (RECORDS), encoding and sync with bbolt, SQLite, Automerge, Yjs, Loro and PouchDB
+	@cd $(PEERS) && go run ./cmd/storepeers -records $(RECORDS)
+	@cd $(PEERS)/edits && npm ci --omit=dev --prefer-offline --no-audit --no-fund --silent
+	@mkdir -p bin && go test -count=1 -run '^TestEditsForPeers$$' ./crdt/wire -edits "$$PWD/bin/edits.json" && node $(PEERS)/edits/edits.mjs bin/edits.json
+	@$(MAKE) --no-print-directory bench-peers-sync
+
+bench-peers-sync: ## compare only the sync, also on the traces UP and DOWN; needs root and two hours
+	@cd $(PEERS)/sync && npm ci --omit=dev --prefer-offline --no-audit --no-fund --silent
+	@mkdir -p bin && go test -count=1 -run '^TestEditsForPeers$$' ./node/bench -edits "$$PWD/bin/work.json"
+	@cd $(PEERS) && go run ./cmd/syncpeers -work "$(CURDIR)/bin/work.json" $(if $(UP),-up "$(abspath $(UP))" -down "$(abspath $(DOWN))")
+
+SAVES ?= 500
+BACKLOG ?= 2000
+bench-members: build ## what a save costs a province of COMMUNES (168), beside SQLite and etcd: SAVES (500) singly, a BACKLOG (2000), 3 members
+	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server && installed sqlite3:sqlite3 && installed strace:strace'
+	@go run ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
+
+SIZES ?= 100000,1000000
+province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; DOCS=docs renews their tables; needs 8 GB in TMPDIR
+	@go run ./node/cmd/benchyear -records $(SIZES) -docs "$(DOCS)"
+
+long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory
+	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
+
+fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
+	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/fleet.mjs
+
+roadmap: build ## 60 communes get a good release, a bad one and a phase: who is reached by day, and the page in a browser
+	@$(WORKSHOP)/in-memory.sh go test -count=1 -timeout 30m -v -run '^TestRoadmapsStory$$' ./node/demo -roadmap 60
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/roadmap.mjs
+
+comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
+	@go test -tags integration -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'

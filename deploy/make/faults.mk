@@ -1,0 +1,69 @@
+# Long searches for faults, which `make test-all` runs only in short forms or not at all.
+
+N ?= 100
+SEED ?= 1
+SEEDS ?= 100
+CUTS ?= 10000
+
+.PHONY: fuzz sim year kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
+.PHONY: planted mutate read-documents compare-signatures
+
+FUZZTIME ?= 30s
+fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
+	@$(WORKSHOP)/fuzz.sh $(FUZZTIME) $(FUZZIN)
+
+sim: ## play SEEDS (100) histories from SEED, and a tenth as many on engines
+	@go test -tags campaign -count=1 -timeout 0 -run '^Test(Histories|RecordedLines)$$' -v ./sync/simtest -seed $(SEED) -seeds $(SEEDS)
+	@go test -tags integration -count=1 -timeout 0 -run '^TestHistories$$' -v ./node/systemtest -seed $(SEED) -sim $$((($(SEEDS) + 9) / 10)) -days 2
+
+year: SEEDS = 2
+year: ## play a year in the life of a province with SEEDS (2) seeds from SEED, and with further ones until FOR (such as 1h) is over
+	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestYear$$' -v ./node/systemtest \
+	  -seed $(SEED) -years $(SEEDS) -years-for $(or $(FOR),0)
+
+kill9: ## kill province, box and laptop at random N times (100), from SEED
+	@go test -tags integration -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)
+
+powercut: ## cut the power N times (100) from SEED: of a store, and a sixth each under a province and a laptop at work; needs root
+	@go test -tags integration -count=1 -timeout 0 -run '^TestPowerCut' -v ./node/systemtest -powercuts $(N) -seed $(SEED)
+	@go test -count=1 -run '^TestADiskThatIsTakenInOneMoment$$' -v ./node/store -taken 6
+
+update-cuts: ## cut the power under a machine that changes its program, CUTS times (10000) from SEED
+	@go test -tags campaign -count=1 -timeout 0 -run '^TestPowerCuts$$' -v ./firmware/update -cuts $(CUTS) -seed $(SEED)
+
+bitflips: ## flip one bit N times (100) in the files of a store, every kind in turn, from SEED
+	@go test -tags campaign -count=1 -timeout 0 -run '^TestFlippedBits$$' -v ./node/store -bits $(N) -seed $(SEED)
+
+cuts: ## interrupt the connection between two devices CUTS times (10000) at random
+	@go test -count=1 -timeout 0 -run '^TestRandomCuts$$' -v ./sync/reconcile -cuts $(CUTS)
+
+submissions: ## kill a province around each request of a submission, and N times (100) at random, from SEED
+	@go test -tags integration -count=1 -timeout 0 -run '^TestSubmissionsUnderKill9$$' -v ./node/systemtest -submissions $(N) -seed $(SEED)
+
+LAPSED ?= 10000
+lapsed: ## let a device come back after a year with LAPSED saves (10000)
+	@go test -count=1 -timeout 0 -run '^TestALapsed' -v ./node/engine -lapsed.saves $(LAPSED)
+
+machines: ## read a kept backup on other kinds of machine, under qemu (Debian: qemu-user)
+	@go test -count=1 -v -run '^TestOtherMachines$$' ./node/store/backup -machines
+
+CHECKS ?= 1000000
+crdt-million: ## hold CHECKS (1000000) random histories of each kind to the merge's specification
+	@go test -count=1 -timeout 0 -run '(HistorySays|HistoriesOfSix|WholeHistory|InAnyOrder|NothingBack)$$' -v ./crdt -rapid.checks=$(CHECKS)
+
+crdt-explore: ## try every history of four saves, also with compaction
+	@go test -tags campaign -count=1 -timeout 0 -run 'AllHistoriesOfFour|Compaction' -v ./crdt -saves 4
+
+planted: ## plant faults in protocol, replica, engine and store, one at a time, and list which tests notice
+	@go run ./deploy/cmd/planted -seeds 4 -tests sync/simtest/testdata/planted.txt
+
+mutate: ## plant faults in the merge, one at a time, and list those that no test notices
+	@go run ./deploy/cmd/mutate ./crdt -rapid.nofailfile -rapid.seed=1 -rapid.shrinktime=0s
+
+read-documents: ## read each PDF in DIR as the page does, and print a line of JSON for it
+	@$(MAKE) --no-print-directory -s $(UI)/node_modules/.stamp >&2
+	@go build -o bin/ ./node/cmd/readwords ./node/internal/office/pdfsig/cmd/checksignatures
+	@node $(UI)/e2e/read-documents.mjs "$(DIR)" bin/readwords bin/checksignatures
+
+compare-signatures: ## compare the check of signatures with Poppler's pdfsig on the PDFs in DIR, also with changed and added bytes
+	@go test ./node/internal/office/pdfsig -count=1 -timeout 1h -v -run TestAgreesWithPoppler -documents "$(abspath $(DIR))"

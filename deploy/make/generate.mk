@@ -1,0 +1,22 @@
+# Files that are generated and committed. CONTRIBUTING.md says when to renew each.
+
+.PHONY: write-api write-commands page screenshots translated models
+
+write-api: build ## regenerate the API's description and the page's types
+	@./bin/vungxa openapi >$(UI)/openapi.json
+	@cd $(UI) && npm run --silent gen:api
+
+write-commands: ## rewrite docs/commands.md from the program's commands and flags
+	@go test -count=1 -vet=off -run '^TestCommandReferenceIsCurrent$$' $(MAIN) -write-commands
+
+page: build ## renew the built page that the repository keeps for `go install`
+	@go run ./$(UI)/cmd/keeppage $(UI)
+
+screenshots: build ## take the manual's screenshots on the demo, into docs/images
+	@$(WORKSHOP)/screenshots.sh bin/vungxa docs/images
+
+translated: ## mark the Vietnamese PAGES of the manual as current, after you have translated a change
+	@go run ./deploy/cmd/translated $(or $(PAGES),$(error name the pages, as in PAGES=README.vi.md))
+
+models: ## train the on-device models again from CORPUS=DIR, bit for bit (ONLY=TASK: one of them)
+	@go run ./node/cmd/makemodels "$(CORPUS)" node/infer/models $(ONLY)

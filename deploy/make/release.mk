@@ -1,0 +1,95 @@
+# What people install, and the checks before a release, which need root, qemu, Wine or a server.
+
+# Some checks want an older program: the latest release, or the last commit whose provinces had no members yet.
+LATEST := bin/releases/a8faf07
+WITHOUT_MEMBERS := bin/releases/8c2db706
+bin/releases/%:
+	@echo "Building the release $*..."
+	@source=$$(mktemp -d) && trap 'rm -rf "$$source"' EXIT && git archive $* | tar -x -C "$$source" && \
+	  $(call build-older,"$$source","$(CURDIR)/$@")
+
+# build-older CHECKOUT,FILE builds a checkout as version 1.0.0, in the way in which it was shipped.
+build-older = if [ -x $(1)/$(WORKSHOP)/program.sh ]; then $(1)/$(WORKSHOP)/program.sh $(2) 1.0.0; \
+  else CGO_ENABLED=0 go build -C $(1) -trimpath -ldflags "-s -w -X main.version=1.0.0" -o $(2) $(MAIN); fi
+
+.PHONY: build-windows image release-check installed packages-test desktop-test windows-test windows-powercut
+.PHONY: image-test fat updates members one-port postgres office-files centre monitoring object-store open-data
+.PHONY: stock-templates compat-renew
+
+build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
+	@echo "Building bin/vungxa.exe..."
+	@GOOS=windows GOARCH=amd64 $(WORKSHOP)/program.sh bin/vungxa.exe $(VERSION)
+
+image: $(UI)/dist/index.html ## build the USB image that installs a box, and its system as VERSION, into bin/image
+	@firmware/disk/make.sh
+
+CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres \
+  image-test office-files centre monitoring object-store open-data stock-templates
+release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
+	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
+
+installed: ## install this commit as `go install` does from a git URL, and see its page
+	@$(WORKSHOP)/installed.sh
+
+packages-test: $(UI)/dist/index.html ## install, upgrade and remove the packages in fresh Debians; ONLY=server picks one; needs root
+	@deploy/packages/test.sh $(ONLY)
+
+desktop-test: desktop ## work in the window as an officer would, on a screen in memory; pictures in bin/desktop/pictures
+	@$(WORKSHOP)/desktop-test.sh
+
+windows-test: $(UI)/dist/index.html windows-powercut ## also install, use and remove the Windows program; needs root
+	@deploy/packages/windows/test.sh
+
+windows-powercut: ## under Wine, trace the system calls of a save and cut the power N times (100) from SEED; needs root
+	@deploy/packages/windows/powercut.sh $(N) $(SEED)
+
+image-test: $(UI)/dist/index.html ## install, update, roll back and cut off a box under qemu
+	@firmware/disk/test.sh
+
+fat: ## carry bundles on a real FAT image, and pull it N times (100); needs root, dosfstools, and vfat in the kernel or fusefat
+	@$(WORKSHOP)/fat.sh
+	@go test -count=1 -timeout 0 -run '^TestFAT' -v ./sync/bundle -pulls $(N)
+
+updates: $(UI)/dist/index.html $(if $(OLDER),,$(LATEST)) ## update real nodes from the latest release or the checkout OLDER; ONLY=size only weighs the delta
+	@bash -c '. $(WORKSHOP)/install.sh && installed bsdiff'
+	@$(if $(OLDER),$(call build-older,"$(OLDER)","$(CURDIR)/bin/vungxa-1.0.0"),cp $(LATEST) bin/vungxa-1.0.0)
+	@$(WORKSHOP)/program.sh bin/vungxa-1.1.0 1.1.0
+	@go test -tags integration -count=1 -timeout 0 -parallel 2 -run '^TestUpdates$$/$(ONLY)' -v ./node/systemtest \
+	  -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
+
+FAULTS ?= 25
+members: build $(or $(OLDER),$(WITHOUT_MEMBERS)) $(or $(EARLIER),$(LATEST)) ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; tries a program from before members (OLDER), and the latest release (EARLIER) as one; needs root
+	@go test -tags integration -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) \
+	  -older-member '$(abspath $(or $(OLDER),$(WITHOUT_MEMBERS)))' -earlier-member '$(abspath $(or $(EARLIER),$(LATEST)))'
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
+
+one-port: build $(or $(OLDER),$(LATEST)) ## join, sync and move a province that has only port 443, with NAT, nginx and a proxy; the latest release (OLDER) joins too
+	@$(WORKSHOP)/one-port.sh bin/vungxa $(or $(OLDER),$(LATEST))
+
+postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, crashes, lag, and rows a second with ROWS (100000)
+	@$(WORKSHOP)/postgres.sh bin/vungxa $(ROWS)
+
+office-files: ## validate each kind of Word and Excel file that we write with the Open XML SDK; ONLY is one folder of packages
+	@$(WORKSHOP)/office-files.sh $(ONLY)
+
+centre: ## a centre, two provinces and an office each, as processes: what goes up, and what never does
+	@go test -tags integration -count=1 -run '^TestCentre$$' -v ./node/systemtest -centre
+	@go test -tags integration -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon -refounded
+
+monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
+	@bash -c '. $(WORKSHOP)/install.sh && installed prometheus'
+	@go test -tags integration -count=1 -run '^TestPrometheus$$' -v ./node/systemtest -prometheus
+
+object-store: ## keep scans in a real SeaweedFS, with outages; WEED is the path of its program
+	@$(WORKSHOP)/object-store.sh $(WEED)
+
+open-data: ## validate packages of open data with frictionless; FRICTIONLESS is the path of that program
+	@$(WORKSHOP)/open-data.sh $(FRICTIONLESS)
+
+stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
+	@bash -c '. $(WORKSHOP)/install.sh && installed soffice:libreoffice-writer pdftohtml:poppler-utils && \
+	  { [ -n "$$(fc-list "Liberation Serif:lang=vi")" ] || packages fonts-liberation2; }'
+	@go test ./node/internal/office/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
+
+compat-renew: ## at a release: store today's interfaces as those that `make compat` protects
+	@go test -count=1 $(COMPAT) -renew
