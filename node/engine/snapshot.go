@@ -88,7 +88,7 @@ func (s *snapshot) fits(tx *store.Tx) error {
 		at := s.floor[l.ID].Head
 		if at.Seq < l.Dropped.Seq {
 			return node.Errorf(node.Conflict,
-				"Bản chụp này cũ hơn phần nhật ký còn giữ trên máy. Hãy dùng bản mới hơn.",
+				"Bản chụp này cũ hơn phần nhật ký %v còn giữ trên máy. Hãy dùng bản mới hơn.",
 				"the snapshot is older than what is still held of log %v; take a newer one", l.ID)
 		}
 		if at.Seq > l.Head.Seq {
@@ -100,7 +100,7 @@ func (s *snapshot) fits(tx *store.Tx) error {
 		hash, err := tx.HashAt(l, at.Seq)
 		if err == nil && hash != at.Hash {
 			err = node.Errorf(node.Conflict,
-				"Bản chụp này có một lịch sử khác của nhật ký trên máy này.",
+				"Bản chụp này có một lịch sử khác của nhật ký %v trên máy này.",
 				"the snapshot has another history of log %v than this device", l.ID)
 		}
 		return err
@@ -115,7 +115,8 @@ func (s *snapshot) prefix(l store.Log) error {
 		return nil
 	}
 	return node.Errorf(node.Conflict,
-		"Tỉnh giữ nhiều mục của máy này hơn chính nó, và máy còn mục chưa gửi. Hãy đồng bộ trước khi nhận bản chụp.",
+		"Tỉnh giữ nhiều mục trong nhật ký %v của máy này hơn chính nó, và máy còn mục chưa gửi. "+
+			"Hãy đồng bộ trước khi nhận bản chụp.",
 		"the province holds more of this device's log %v than the device, which has unsent entries in it; sync before installing a snapshot", l.ID)
 }
 
