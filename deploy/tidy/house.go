@@ -55,6 +55,7 @@ func Rules(std []string) []Rule {
 		{"silent skips", Skips},
 		{"switched-off scripts", Scripts},
 		{"cut error chains", Wraps},
+		{"formats of messages", messageFormats},
 		{"exits", Exits},
 		{"paths as patterns", func(t *Tree) []Finding { return globbingFiles.apply(Globs(t)) }},
 		{"unfinished work", Unfinished},

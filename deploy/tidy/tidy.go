@@ -2,7 +2,7 @@
 //
 // A [Tree] holds the files that git knows (tracked ones, and new ones that aren't ignored), with every Go file parsed
 // once. A [Rule] inspects a Tree and returns findings. Each finding names a file and a line, what is wrong there, and
-// how to fix it. Rules read text and syntax but never types, so they are fast and cover every operating system and
+// how to fix it. Rules read the source without compiling it, so they are fast and cover every operating system and
 // build tag alike.
 //
 // TestHouse runs every rule on the project itself. Each rule also has a test that puts a violation into a small tree
@@ -136,11 +136,12 @@ func (t *Tree) packages() map[string][]*File {
 // error, which names the line.
 func Parse(files []*File) (*Tree, error) {
 	slices.SortFunc(files, func(a, b *File) int { return cmp.Compare(a.Path, b.Path) })
+	fset := token.NewFileSet()
 	for _, f := range files {
 		if !isGoSource(f.Path) {
 			continue
 		}
-		f.fset = token.NewFileSet()
+		f.fset = fset
 		parsed, err := parser.ParseFile(f.fset, f.Path, f.Data, parser.ParseComments|parser.SkipObjectResolution)
 		if err != nil {
 			return nil, fmt.Errorf("parse Go source: %w", err)
