@@ -61,6 +61,9 @@ func (d *Daemon) rolloutPart() part.Part {
 		Communes: func() ([]roadmap.Commune, error) { return monitoring.RoadmapCommunes(d.monitoring) },
 		Rules:    d.provinceErrands.Rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
+	if d.isCentre() { // A round writes to communes, which the centre may not do.
+		return part.Part{Name: "rollout"}
+	}
 	return monitoring.RoadmapPart(d.roadmap)
 }
 
