@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -38,7 +39,7 @@ const shutdownTimeout = 5 * time.Second
 func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
 	d.opts.Log.Info("the node has started", "version", d.opts.Program, "device", d.self.Claims.Device, "page", d.URL())
 	defer d.opts.Log.Info("the node has stopped")
-	ctx, stop := d.heartbeats.UntilGoodbye(ctx)
+	ctx, stop := d.heartbeats.UntilGoodbye(diagnostics.WithStopRequest(ctx))
 	defer stop()
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {

@@ -164,6 +164,19 @@ func refusedBy(id, name string) HealthCheck {
 			"then presses Take back, from the notice on its first page. What was saved here is safe.")
 }
 
+type stopRequestKey struct{}
+
+// WithStopRequest marks ctx as the context that tells a node to stop. The node's loops run a little longer, for its
+// last heartbeat, but [ConnectionLog] is silent from then on.
+func WithStopRequest(ctx context.Context) context.Context {
+	return context.WithValue(ctx, stopRequestKey{}, ctx)
+}
+
+func isStopping(ctx context.Context) bool {
+	request, ok := ctx.Value(stopRequestKey{}).(context.Context)
+	return ctx.Err() != nil || ok && request.Err() != nil
+}
+
 // ConnectionLog returns the loop that logs each change of a connection. It names machines by their IDs, because people
 // name a PC after its user.
 func ConnectionLog(
@@ -175,7 +188,7 @@ func ConnectionLog(
 		Run: func(ctx context.Context) error {
 			after := map[string]loggedPeer{}
 			for _, p := range peers() {
-				if ctx.Err() == nil { // A node that stops loses no connection.
+				if !isStopping(ctx) { // A node that stops loses no connection.
 					after[p.Device] = before[p.Device].next(ctx, p, now(), log)
 				}
 			}
