@@ -51,7 +51,7 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 
 // Question selects the period and the records for which figures are computed.
 type Question struct {
-	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month."`
+	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days."`
 	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code, with those merged into it. Absent: all that are here."`
 	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer"`
 	Key     string `json:"key" query:"key" maxLength:"300" doc:"Only records with this value of the dimension; a hyphen for those without one."`
@@ -63,7 +63,9 @@ const NoKey = "-"
 // Query validates a question and converts it to a query for figures.
 func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 	q = figures.Query{Range: d.Clock.Today().Month(), By: ask.By}
-	if ask.Period != "" {
+	if ask.Period == "recent" {
+		q.Range = recent(d.Clock.Today())
+	} else if ask.Period != "" {
 		if q.Range, err = tally.ParseRange(ask.Period); err != nil {
 			return q, node.Errorf(node.Invalid, "%[1]q không phải một kỳ. Hãy viết 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, hoặc ĐẦU..CUỐI.", "%[2]v", ask.Period, err)
 		}
@@ -84,6 +86,16 @@ func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 		return q, node.Errorf(node.NotFound, "Máy này không có số liệu của xã %q.", "this machine has no figures of the commune %q", ask.Commune)
 	}
 	return d.Within(q, members), nil
+}
+
+// recent returns the period with which a leader's pages open. That is this month, unless it has only just begun: its
+// first days may all be holidays, and have too little finished work for a share or a ranking.
+func recent(today tally.Day) tally.Range {
+	const firstDays, lastDays = 10, 30
+	if month := today.Month(); today >= month.From+firstDays {
+		return month
+	}
+	return tally.Range{From: today + 1 - lastDays, To: today}
 }
 
 // Within narrows a query to some communes, or with nil to none in particular, and notes what

@@ -12,7 +12,7 @@ import css from './kpi.module.css'
 import { Overdue } from './MorningPage'
 import { PeriodPicker } from './PeriodPicker'
 import { showPeriod } from './periods'
-import { useFigures, useQuestion } from './queries'
+import { recent, useFigures, useQuestion } from './queries'
 import { Ranking } from './Ranking'
 import { ReachLine } from './Reach'
 import { Awaited, Panel, Sheet } from './Sheet'
@@ -26,7 +26,8 @@ export function KpiPage() {
   const { may } = useRights()
   const province = useAtProvince()
   const atCentre = useAtCentre()
-  const { question, set: chosen, ask } = useQuestion()
+  const { question: asked, set: chosen, ask } = useQuestion()
+  const question = { ...recent, ...asked }
   const whole = province && question.commune === undefined
   const ranks = whole && !atCentre
   const set =
@@ -84,7 +85,7 @@ export function KpiPage() {
           <CommunesBehind register={registerOfFigure(data.cards[0]?.id)} commune={question.commune} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
-          {may('read') && !atCentre && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
+          {may('read') && !atCentre && set === 'operations' && Object.keys(asked).length === 0 && <Overdue />}
           {set === 'operations' ? (
             <Folded count={data.groups.flatMap(({ cards }) => cards).length}>{groups}</Folded>
           ) : (

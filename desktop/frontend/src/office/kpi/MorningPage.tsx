@@ -10,7 +10,7 @@ import { Approvals } from './Approvals'
 import { Tiles } from './Cards'
 import css from './kpi.module.css'
 import { showPeriod } from './periods'
-import { useFigures, useLeaderRows } from './queries'
+import { recent, useFigures, useLeaderRows } from './queries'
 import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
@@ -19,7 +19,7 @@ import { Urgent } from './Urgent'
 export function MorningPage() {
   const { t, language } = useWords()
   const province = useAtProvince()
-  const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', {}))
+  const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', recent))
   const { data } = board
   const day =
     data &&
@@ -42,7 +42,7 @@ export function MorningPage() {
     >
       <Urgent />
       <Awaited query={board} />
-      {data && <Tiles cards={data.cards} periods={data.periods} question={{}} />}
+      {data && <Tiles cards={data.cards} periods={data.periods} question={recent} />}
       <div className={css.columns}>
         <Overdue />
         <div className={css.stack}>

@@ -24,6 +24,9 @@ export const useLeaderRows = (of: 'overdue' | 'urgent' | 'approvals', limit: num
 export const useDirectives = (limit: number, enabled = true) =>
   useFigures(['directives', limit], (api) => api.directives(limit), enabled)
 
+/** What a leader's pages open with: this month or, in its first ten days, the last 30 days. */
+export const recent: Question = { period: 'recent' }
+
 /** Changes what a page asks. An empty text takes a part away. */
 export type Ask = (change: Partial<Record<keyof Question | 'set', string>>) => void
 
