@@ -16452,7 +16452,7 @@ export interface operations {
     "explain-figure": {
         parameters: {
             query?: {
-                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
+                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days. */
                 period?: string;
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
@@ -16491,7 +16491,7 @@ export interface operations {
     "figure-rows": {
         parameters: {
             query?: {
-                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
+                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days. */
                 period?: string;
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
@@ -19325,7 +19325,7 @@ export interface operations {
     "figure-set": {
         parameters: {
             query?: {
-                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
+                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. recent: this month or, in its first ten days, the last 30 days. */
                 period?: string;
                 /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
