@@ -85,7 +85,8 @@ func (s *session) do(request, body string, args ...any) answer {
 // until repeats a request until its answer is ready, or the script's context ends.
 func (s *session) until(ready func(answer) bool, request, body string, args ...any) answer {
 	for s.err == nil {
-		a, status, err := s.send(request, fmt.Sprintf(body, args...))
+		var a answer
+		status, err := s.send(request, fmt.Sprintf(body, args...), &a)
 		switch {
 		case err == nil && ready(a):
 			return a
@@ -98,11 +99,11 @@ func (s *session) until(ready func(answer) bool, request, body string, args ...a
 	return answer{}
 }
 
-func (s *session) send(request, body string) (a answer, status int, err error) {
+func (s *session) send(request, body string, into any) (status int, err error) {
 	method, path, _ := strings.Cut(request, " ")
 	r, err := http.NewRequestWithContext(s.ctx, method, s.page+"api/v0/"+path, strings.NewReader(body))
 	if err != nil {
-		return a, 0, err
+		return 0, err
 	}
 	r.Close = true
 	r.Header.Set("Content-Type", "application/json")
@@ -112,7 +113,7 @@ func (s *session) send(request, body string) (a answer, status int, err error) {
 	}
 	response, err := http.DefaultClient.Do(r)
 	if err != nil {
-		return a, 0, err
+		return 0, err
 	}
 	defer response.Body.Close()
 	s.cookies = append(s.cookies, response.Cookies()...)
@@ -120,9 +121,9 @@ func (s *session) send(request, body string) (a answer, status int, err error) {
 	if response.StatusCode >= http.StatusBadRequest {
 		err = fmt.Errorf("%s: %s", response.Status, content)
 	} else if err == nil && len(content) > 0 {
-		err = json.Unmarshal(content, &a)
+		err = json.Unmarshal(content, into)
 	}
-	return a, response.StatusCode, err
+	return response.StatusCode, err
 }
 
 // create adds a record, given the members of a JSON object, and returns its path in the API.

@@ -32,7 +32,7 @@ func playToday(s *script, now time.Time) (tourState, error) {
 	t.box.create("office", `"TenCoQuan": "ỦY BAN NHÂN DÂN XÃ BẢO LÂM (MẪU)", "DienThoai": "0000 000 100"`)
 	t.handOutRows()
 	t.sendDocument()
-	t.scoreMonth()
+	t.scoreLastMonth()
 	t.attest()
 	t.submitForSignature()
 	dossier := t.receive("1.000894", "Đăng ký kết hôn", "Giàng Thị Mai")
@@ -106,19 +106,25 @@ func (t today) sendDocument() {
 		dayAfter(t.now, 0), encoded(sampleDocument))
 }
 
-func (t today) scoreMonth() {
+// endOfLastMonth returns the start of last month's last day.
+func (t today) endOfLastMonth() time.Time { return midnight(t.now).AddDate(0, 0, -t.now.Day()) }
+
+// scoreLastMonth has one officer's sheet confirmed. This month's sheets stay open, because it hasn't ended.
+func (t today) scoreLastMonth() {
+	finished := t.endOfLastMonth().Add(10 * time.Hour)
+	month := finished.Format("2006-01")
 	const catalogue = "Mã CV;Nhiệm vụ;Hệ số quy đổi\nM.01;Báo cáo định kỳ;12\nM.02;Xử lý văn bản đến;6\n"
 	setup := t.box.do("POST scoring/catalogue", `{"basis": "Danh mục mẫu", "from": %q, "content": %q}`,
-		t.now.Format("2006-01")+"-01", encoded(catalogue))
+		month+"-01", encoded(catalogue))
 	var choices []string
 	for _, choice := range setup.Officers {
 		choices = append(choices, fmt.Sprintf("%q: %q", choice.Key, choice.Proposed))
 	}
 	t.box.do("PUT scoring", `{"choices": {%s}}`, strings.Join(choices, ","))
-	task := t.chairman.create("tasks",
-		`"NoiDung": "Báo cáo đất công", "NguoiLam": "dia-chinh", "MaSanPham": "M.01", "SoSanPham": 2`)
-	t.chairman.do("POST "+task+"/moves/approve", `{"version": %s}`, t.chairman.version(task))
-	sheet := "scores/" + t.now.Format("2006-01") + "/dia-chinh"
+	t.chairman.create("tasks", `"NoiDung": "Báo cáo đất công", "NguoiLam": "dia-chinh", "MaSanPham": "M.01",
+		"SoSanPham": 2, "TrangThai": "done", "NgayGiao": %q, "NgayXong": %q`,
+		finished.AddDate(0, 0, -7).Format(time.RFC3339), finished.Format(time.RFC3339))
+	sheet := "scores/" + month + "/dia-chinh"
 	var points []string
 	for _, criterion := range t.specialist.do("GET "+sheet, "").Criteria {
 		points = append(points, fmt.Sprint(criterion.Max))
@@ -137,7 +143,7 @@ func (t today) handOutRows() {
 }
 
 func (t today) publishOpenData() {
-	lastMonth := t.now.AddDate(0, 0, -t.now.Day())
+	lastMonth := t.endOfLastMonth()
 	choice := fmt.Sprintf(`{"figures": ["dossiers.received", "dossiers.on_time"], "from": %q, "to": %q,
 		"licence": "CC-BY-4.0", "threshold": 5}`,
 		lastMonth.AddDate(0, 0, -45).Format("2006-01"), lastMonth.Format("2006-01"))

@@ -1,0 +1,113 @@
+package demo
+
+import (
+	"context"
+	"crypto/rand"
+	"log/slog"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/office/scores"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/overview"
+)
+
+func TestTourIsRightOnAnyDay(t *testing.T) {
+	for _, day := range []struct{ name, now, lastMonth, thisMonth string }{
+		{"New Year while it is December in UTC", "2027-01-01T00:30:00+07:00", "2026-12", "2027-01"},
+		{"first working morning of a year", "2027-01-04T07:45:00+07:00", "2026-12", "2027-01"},
+		{"Sunday of Tet", "2027-02-07T10:00:00+07:00", "2027-01", "2027-02"},
+		{"last evening of a month in 2029", "2029-03-31T23:30:00+07:00", "2029-02", "2029-03"},
+	} {
+		t.Run(day.name, func(t *testing.T) {
+			s := runTour(t, testkit.Must(time.Parse(time.RFC3339, day.now)).UTC())
+			chairman, province, centre := s.signIn(asChairman), s.signIn(atProvince), s.signIn(atCentre)
+			checkCards(t, chairman, "morning")
+			checkCards(t, province, "province")
+			checkRanking(t, province)
+
+			last := get[scores.ScoreRow](t, chairman, "scores/"+day.lastMonth+"/dia-chinh")
+			if last.Status != "confirmed" || last.Outdated || last.Finished == 0 {
+				t.Errorf("last month's sheet is %+v, want it confirmed, with finished work", last)
+			}
+			this := get[scores.ScoreRow](t, chairman, "scores/"+day.thisMonth+"/dia-chinh")
+			testkit.Equal(t, "this month's sheet", this.Status, "open")
+
+			// The first round comes after five minutes. At the centre it could only fail.
+			testkit.Equal(t, "rounds at the province", hasLoop(t, province, "rollout.round"), true)
+			testkit.Equal(t, "rounds at the centre", hasLoop(t, centre, "rollout.round"), false)
+		})
+	}
+}
+
+// failingLog fails a test for each line that is written to it.
+type failingLog struct{ *testing.T }
+
+func (t failingLog) Write(line []byte) (int, error) {
+	t.Errorf("the demo logged %s", line)
+	return len(line), nil
+}
+
+// runTour makes the tour and runs its nodes, with a clock that begins at start. Any warning fails the test.
+func runTour(t *testing.T, start time.Time) *script {
+	dir, began := t.TempDir(), time.Now()
+	roadmap := testkit.Must(os.ReadFile("../../deploy/roadmap/roadmap.yaml"))
+	opts := daemon.Options{
+		Now: func() time.Time { return start.Add(time.Since(began)) }, Rand: rand.Reader,
+		Log: slog.New(slog.NewTextHandler(failingLog{t}, &slog.HandlerOptions{Level: slog.LevelWarn})),
+		UI:  fstest.MapFS{}, Roadmap: roadmap,
+	}
+	order := Order{Seed: 1, Now: start, Phases: roadmap, Tour: true}
+	testkit.Check(t, Make(t.Context(), dir, order, opts.Rand, opts.Log))
+	testkit.Check(t, Certify(dir, opts.Rand))
+	testkit.Check(t, Address(dir, "127.0.0.1:0"))
+	for _, n := range append(slices.Clone(Nodes), Centre) {
+		d, err := daemon.New(filepath.Join(dir, n.Name), opts)
+		testkit.Check(t, err)
+		stopped := make(chan error, 1)
+		go func() { stopped <- d.Run(t.Context()) }()
+		t.Cleanup(func() {
+			testkit.Check(t, <-stopped)
+			testkit.Check(t, d.Close())
+		})
+	}
+	testkit.Check(t, completeTour(t.Context(), dir, opts))
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	t.Cleanup(cancel)
+	return &script{ctx: ctx, dir: dir}
+}
+
+func get[T any](t *testing.T, s *session, path string) (answer T) {
+	t.Helper()
+	testkit.Check(t, s.err)
+	_, err := s.send("GET "+path, "", &answer)
+	testkit.Check(t, err)
+	return answer
+}
+
+func checkCards(t *testing.T, s *session, set string) {
+	for _, card := range get[overview.Board](t, s, "overview/sets/"+set+"?period=recent").Cards {
+		if card.Now.Value == nil || *card.Now.Value == 0 {
+			t.Errorf("%s in the set %s is empty (%s)", card.ID, set, card.Now.State)
+		}
+	}
+}
+
+func checkRanking(t *testing.T, province *session) {
+	all := get[[]overview.Office](t, province, "overview/communes?figures=dossiers.on_time&period=recent")
+	ranked := slices.DeleteFunc(all, func(o overview.Office) bool { return o.Values[0].Value == nil })
+	if len(ranked) < TourCommunes*3/4 {
+		t.Errorf("only %d of %d communes have a place in the ranking", len(ranked), TourCommunes)
+	}
+}
+
+func hasLoop(t *testing.T, s *session, name string) bool {
+	loops := get[loopstatus.LoopStatuses](t, s, "node/loops").Loops
+	return slices.ContainsFunc(loops, func(l loopstatus.LoopStatus) bool { return l.Name == name })
+}
