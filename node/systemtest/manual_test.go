@@ -181,6 +181,9 @@ func (r *manualReader) start(command string) (tty *os.File, screen *output, ende
 		"LANG=en_US.UTF-8", "PATH=" + filepath.Dir(path) + ":" + os.Getenv("PATH"), "GOTOOLCHAIN=local",
 		"HOME=" + r.root, "ROOT=" + r.root, "REPOSITORY=" + repository, "PROGRAM=" + path,
 	}
+	if offset, set := os.LookupEnv("CLOCK_OFFSET_S"); set { // by deploy/workshop/on-day.sh
+		cmd.Env = append(cmd.Env, "CLOCK_OFFSET_S="+offset)
+	}
 	tty, theirs := terminal(r.t)
 	cmd.Dir, cmd.Stdin, cmd.Stdout, cmd.Stderr = r.root, theirs, theirs, theirs
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true, Setctty: true}

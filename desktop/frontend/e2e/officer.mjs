@@ -1,5 +1,6 @@
 // What an officer does on a page, in the page's own words.
 import { join } from 'node:path'
+import { shareClock } from './clock.mjs'
 
 /** A page that remembers what must not happen: requests to other hosts, errors in the console. */
 export async function openOffice(browser, node) {
@@ -8,6 +9,7 @@ export async function openOffice(browser, node) {
     locale: 'vi-VN',
     timezoneId: 'America/New_York',
   })
+  await shareClock(context)
   await context.addInitScript(() => (globalThis.print = () => undefined)) // as a print dialog that stays open
   const page = await context.newPage()
   context.setDefaultTimeout(60_000)

@@ -2,6 +2,7 @@
 import { deepEqual, equal, ok } from 'node:assert/strict'
 import { join } from 'node:path'
 import { accessible } from '../accessible.mjs'
+import { shareClock } from '../clock.mjs'
 import { startDemo } from '../demo.mjs'
 
 const words = {
@@ -106,7 +107,7 @@ async function tryRoles(page) {
   await page.getByRole('button', { name: 'English' }).click()
   const firstPages = {
     officer: 'input[name="find"]',
-    chairman: '[data-figure]',
+    chairman: '[data-figure="dossiers.on_time"] [data-state="known"]',
     province: 'a[href^="/offices/"]',
     centre: 'tr[data-commune="04"]',
   }
@@ -114,6 +115,11 @@ async function tryRoles(page) {
     await page.locator(`button[data-role="${role}"]`).click()
     await page.locator(content).first().waitFor()
     await look(page, 'en', `as-${role}`)
+    if (role === 'province') {
+      await page.getByRole('link', { name: 'Overview', exact: true }).click()
+      await page.getByRole('region', { name: 'Lowest' }).locator('[data-commune]').first().waitFor()
+      await look(page, 'en', 'ranking')
+    }
     await page.getByRole('link', { name: 'Roles and steps' }).click()
   }
   await page.locator('button[data-role="citizen"]').click()
@@ -124,6 +130,7 @@ async function visit(browser, link, locale, play) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale })
   try {
     context.setDefaultTimeout(60_000)
+    await shareClock(context)
     await context.addInitScript(() => (globalThis.print = () => undefined))
     const page = await context.newPage()
     const faults = []
