@@ -2,6 +2,7 @@
 export const figuresVi = {
   figures: {
     morning: 'Sáng nay',
+    lastDays: '{{day}} · số liệu 30 ngày qua',
     approvals: 'Chờ duyệt',
     waiting: '{{n}} việc đang chờ',
     noApprovals: 'Không có gì chờ duyệt.',
@@ -204,6 +205,7 @@ export const figuresVi = {
 export const figuresEn = {
   figures: {
     morning: 'This morning',
+    lastDays: '{{day}} · the last 30 days',
     approvals: 'To approve',
     waiting: 'Waiting: {{n}}',
     noApprovals: 'Nothing waits for approval.',

@@ -9,7 +9,7 @@ import { useAtProvince } from '../../base/api/queries'
 import { Approvals } from './Approvals'
 import { Tiles } from './Cards'
 import css from './kpi.module.css'
-import { showPeriod } from './periods'
+import { lengthOf, showPeriod } from './periods'
 import { recent, useFigures, useLeaderRows } from './queries'
 import { ReachLine } from './Reach'
 import { Rows } from './Rows'
@@ -29,9 +29,10 @@ export function MorningPage() {
       month: 'long',
       timeZone: 'UTC',
     })
+  const title = day && lengthOf(data.period) !== 'month' ? t('figures.lastDays', { day }) : day
   return (
     <Sheet
-      title={day ?? t('figures.morning')}
+      title={title ?? t('figures.morning')}
       lead={
         data && (
           <ReachLine reach={data.reach} cards={data.cards}>
