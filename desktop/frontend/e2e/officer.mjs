@@ -83,10 +83,15 @@ export async function until(what, read, good, withinMs = 90_000) {
 /** How many records the list on the page has in all. */
 export const total = async ({ page }) => Number(await page.locator('main [data-total]').getAttribute('data-total'))
 
-/** A figure of the month as a number; null where the page says that there is none. */
+// The period with which the overview opens may change at midnight, while a test runs. This one stays.
+const theseWeeks = [-30, 2]
+  .map((days) => new Date(Date.now() + days * 86_400_000).toISOString().slice(0, 10))
+  .join('..')
+
+/** A figure of these weeks as a number; null where the page says that there is none. */
 export async function figure(office, set, id) {
   const { page } = office
-  if (!page.url().endsWith('/kpi')) await toSection(office, 'Tổng quan')
+  if (!page.url().endsWith(theseWeeks)) await page.goto(`${office.base}/kpi?period=${theseWeeks}`)
   const text = await page.locator(`[data-figure="${set}.${id}"] [data-value]`).first().textContent()
   const digits = text.replace(/[^\d]/g, '')
   return digits === '' ? null : Number(digits)
