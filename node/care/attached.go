@@ -20,6 +20,11 @@ var attachedDo = node.Text{
 	VI: "Dừng nút rồi chạy `vungxa repair --from BẢN_SAO_LƯU`.", EN: "Stop the node and run `vungxa repair --from BACKUP`.",
 }
 
+var attachedUnknown = Finding{Part: "attachments", Kind: "unknown", Place: home.DirAttachments, What: node.Text{
+	VI: "Chưa biết có thiếu tệp đính kèm nào không, vì kho có chỗ hỏng.",
+	EN: "Whether attachments are missing isn't known, because the store is damaged.",
+}, Do: repairDo}
+
 func ofAttachments(f attach.Finding) Finding {
 	place := filepath.ToSlash(filepath.Join(home.DirAttachments, f.File[:min(2, len(f.File))], f.File))
 	found := Finding{Part: "attachments", Kind: string(f.Kind), Place: place, What: attachedWords[f.Kind], Do: attachedDo}
@@ -39,10 +44,7 @@ func verifyAttached(ctx context.Context, s *attach.Store, e *engine.Engine, coun
 		}
 		err := e.Attachments(ctx, f)
 		if node.CodeOf(err) == node.Damaged {
-			count(Finding{Part: "attachments", Kind: "unknown", Place: home.DirAttachments, What: node.Text{
-				VI: "Chưa biết có thiếu tệp đính kèm nào không, vì kho có chỗ hỏng.",
-				EN: "Whether attachments are missing isn't known, because the store is damaged.",
-			}, Do: repairDo})
+			count(attachedUnknown)
 			return nil
 		}
 		return err

@@ -33,6 +33,8 @@ type BackupReport struct {
 	Recipients []string  `json:"recipients"` // all recovery keys that open the set
 	Expired    int       `json:"expired"`    // parts that were removed with old backups
 	LeftOut    []Finding `json:"left_out"`   // unreadable items: attachments or the office's key
+	// Carried are the attachments that have vanished from this machine, and were taken from an older backup.
+	Carried []Finding `json:"carried,omitempty"`
 }
 
 // Backup adds a backup of the node to a set. The node may go on working: the backup shows
@@ -44,16 +46,16 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 		return r, err
 	}
 	defer func() { err = errors.Join(err, set.Close()) }()
+	attached, err := n.attachmentsToBackUp(ctx, set, &r)
+	if err != nil {
+		return r, fmt.Errorf("back up: %w", err)
+	}
 	if err := n.copyKeyFile(o.To); err != nil {
 		return r, err
 	}
 	files, err := n.files()
 	if err != nil {
 		return r, err
-	}
-	attached, left, err := attachments(ctx, n.Attached)
-	if err != nil {
-		return r, fmt.Errorf("back up: %w", err)
 	}
 	files = append(files, attached...)
 	about := backup.About{
@@ -66,16 +68,16 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 		return r, err
 	}
 	for _, lacks := range n.Self.Lacking {
-		left = append(left, ofFile(lacks))
+		r.LeftOut = append(r.LeftOut, ofFile(lacks))
 	}
-	r.To, r.Recipients, r.LeftOut = o.To, set.Recipients(), left
+	r.To, r.Recipients = o.To, set.Recipients()
 	if r.Report, err = set.Add(ctx, about, n.throttled(ctx, backup.Node(files, n.Store.Export))); err != nil {
 		return r, err
 	}
 	if err := readBack(ctx, set, r.Number, n.rester(ctx)); err != nil {
 		return r, err
 	}
-	if o.Keep > 0 && len(left) == 0 { // An older backup may be the only one that still has what is damaged.
+	if o.Keep > 0 && len(r.LeftOut) == 0 { // An older backup may be the only one that still has what is damaged.
 		r.Expired, err = set.Expire(o.Keep)
 	}
 	return r, err

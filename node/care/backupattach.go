@@ -20,10 +20,14 @@ const backupAttach = "attachments/"
 // don't prevent the backup.
 func attachments(ctx context.Context, s *attach.Store) (files []backup.File, left []Finding, err error) {
 	err = s.Each(ctx, func(h attach.Hash) error {
-		files = append(files, backup.File{Name: backupAttach + h.String(), Open: func() (io.ReadCloser, error) { return s.Open(h) }})
+		files = append(files, storedFile(s, h))
 		return nil
 	}, func(f attach.Finding) { left = append(left, ofAttachments(f)) })
 	return files, left, err
+}
+
+func storedFile(s *attach.Store, h attach.Hash) backup.File {
+	return backup.File{Name: backupAttach + h.String(), Open: func() (io.ReadCloser, error) { return s.Open(h) }}
 }
 
 // copyAttachmentsOf copies some attachments from a backup. It reads only from the first of them to the last.

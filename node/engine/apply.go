@@ -188,6 +188,8 @@ func (b *batch) append(entry *crdt.Entry, raw []byte, hash crdt.Hash) error {
 	if b.engine.cfg.Role != identity.RoleHub { // A member counts only another member's word as a second copy.
 		if role, _ := b.engine.cfg.RoleOf(entry.Log.Device); role == identity.RoleHub {
 			note = refs.NoteProvinceEntry
+		} else if entry.Log.Device == b.engine.cfg.Device {
+			note = refs.NoteOwnEntry
 		}
 	}
 	if err := note(b.tx, entry); err != nil {

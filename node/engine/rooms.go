@@ -179,6 +179,9 @@ type (
 	Said     = shown.Said
 )
 
+// AttachmentIndex returns the index of the references to attachments.
+func (e *Engine) AttachmentIndex() *refs.Index { return e.files }
+
 // CollectAttachments removes attachments that nothing refers to; see [refs.Index.Collect].
 func (e *Engine) CollectAttachments(ctx context.Context, s *attach.Store) (attach.Collected, error) {
 	return e.files.Collect(ctx, s)

@@ -86,6 +86,9 @@ var localKinds = map[string]LocalKind{
 	"view":         {false, Dropped, Expires},
 	"view-log":     {false, Dropped, Expires},
 
+	// The attachments that have vanished from this machine, and whether an administrator has accepted that.
+	"filelost": {true, Kept, NoValues},
+
 	// The province's registers that the node opens with. Its records give them again.
 	"registers": {true, Kept, NoValues},
 

@@ -85,7 +85,13 @@ func (x *Index) indexFiles(ctx context.Context, pointed map[file]bool, s *attach
 			if err != nil || held {
 				return err
 			}
-			return tx.PutLocal(KindLacked, f.name(), []byte{lackedMissing})
+			if !noted[f] {
+				return tx.PutLocal(KindLacked, f.name(), []byte{lackedMissing})
+			}
+			if lacked, err := tx.Local(KindLacked, f.name()); err != nil || lacked != nil {
+				return err
+			}
+			return markHeld(tx, f.name())
 		})
 	}
 	steps = append(steps, func(tx *store.Tx) error { return tx.PutLocal(KindIndexed, "all", []byte{1}) })
@@ -108,7 +114,8 @@ func (x *Index) indexFiles(ctx context.Context, pointed map[file]bool, s *attach
 }
 
 func dropFile(tx *store.Tx, name string) error {
-	return errors.Join(tx.DeleteLocal(KindFile, name), tx.DeleteLocal(KindLacked, name), tx.DeleteLocal(KindUnsure, name))
+	return errors.Join(tx.DeleteLocal(KindFile, name), tx.DeleteLocal(KindLacked, name), tx.DeleteLocal(KindUnsure, name),
+		tx.DeleteLocal(kindLost, name))
 }
 
 // unindexed reports whether the store may have entries from a program that kept no index.

@@ -35,8 +35,9 @@ const (
 
 // The values of KindLacked.
 const (
-	lackedMissing byte = 1
+	lackedMissing byte = 1 // It isn't known to have been here.
 	lackedDamaged byte = 2
+	lackedHeld    byte = 3 // It has been here. Earlier releases read this as lackedMissing.
 )
 
 // unsureFromProvince is the value of KindUnsure if the province made the first reference. Any other has the value 1.
@@ -70,12 +71,23 @@ func NoteEntry(tx *store.Tx, entry *crdt.Entry) error {
 // NoteProvinceEntry is NoteEntry for an entry that the province has written, on an office's machine. The province may
 // pass a reference on before it has the file, so a new one counts as being there only once the file has come here.
 func NoteProvinceEntry(tx *store.Tx, entry *crdt.Entry) error {
+	return noteNew(tx, entry, KindUnsure, unsureFromProvince)
+}
+
+// NoteOwnEntry is NoteEntry for an entry that an office's machine has written itself. A file is stored before the save
+// that first refers to it, so it counts as having been here.
+func NoteOwnEntry(tx *store.Tx, entry *crdt.Entry) error {
+	return noteNew(tx, entry, KindLacked, lackedHeld)
+}
+
+// noteNew is NoteEntry, and also sets one item of each new reference to mark.
+func noteNew(tx *store.Tx, entry *crdt.Entry, kind string, mark byte) error {
 	return inEntry(entry, func(value []byte) error {
 		for _, h := range attach.References(value) {
 			f := file{entry.Log.Scope, h}
 			was, err := tx.Local(KindFile, f.name())
 			if err == nil && was == nil {
-				err = errors.Join(noteFile(tx, f), tx.PutLocal(KindUnsure, f.name(), []byte{unsureFromProvince}))
+				err = errors.Join(noteFile(tx, f), tx.PutLocal(kind, f.name(), []byte{mark}))
 			}
 			if err != nil {
 				return err
@@ -118,16 +130,25 @@ func putFile(tx *store.Tx, f file) error {
 }
 
 // Unsure returns up to most attachments that the scopes refer to and that the province isn't known to have.
+// Those that aren't here come last: they may never arrive, and mustn't keep the others from being confirmed.
 func (x *Index) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
+	var absent []attach.Hash
 	err = x.Store.View(func(tx *store.Tx) error {
 		return tx.Locals(KindUnsure, func(name string, _ []byte) error {
-			if f, ok := fileNamed(name); ok && len(all) < most && slices.Contains(scopes, f.scope) {
+			f, ok := fileNamed(name)
+			if !ok || len(all) >= most || !slices.Contains(scopes, f.scope) {
+				return nil
+			}
+			s, err := stateOf(tx, f)
+			if s.noted || !s.wasHeld {
+				absent = append(absent, f.hash)
+			} else {
 				all = append(all, f.hash)
 			}
-			return nil
+			return err
 		})
 	})
-	return all, err
+	return append(all, absent[:min(len(absent), max(0, most-len(all)))]...), err
 }
 
 // AtProvince reports whether the province is known to have an attachment that one of the scopes refers to.
@@ -244,7 +265,16 @@ func (x *Index) dropLocals(kind string, gone func(file) bool) error {
 	if err != nil {
 		return err
 	}
-	return store.UpdateEach(x.Store, names, func(tx *store.Tx, name string) error { return tx.DeleteLocal(kind, name) })
+	return store.UpdateEach(x.Store, names, func(tx *store.Tx, name string) error {
+		if kind != KindLacked {
+			return tx.DeleteLocal(kind, name)
+		}
+		lost, err := tx.Local(kindLost, name)
+		if lost != nil {
+			err = tx.DeleteLocal(kindLost, name)
+		}
+		return errors.Join(err, tx.DeleteLocal(kind, name))
+	})
 }
 
 // Lost notes that an attachment turned out to be damaged, so that it is asked for again.

@@ -23,6 +23,8 @@ type pointing struct {
 	store *store.Store
 	each  func(scope crdt.Scope, value []byte) error
 	seen  map[crdt.LogID]uint64 // up to which entries were looked at
+
+	author crdt.Device // of the entry that is being looked at
 }
 
 func (x *Index) pointing(ctx context.Context, f func(file) error) *pointing {
@@ -37,7 +39,7 @@ func (x *Index) pointing(ctx context.Context, f func(file) error) *pointing {
 }
 
 func (p *pointing) all() error {
-	if err := p.records(); err != nil {
+	if err := eachRecord(p.store, p.record); err != nil {
 		return err
 	}
 	return p.entries()
@@ -46,14 +48,14 @@ func (p *pointing) all() error {
 // lookPiece is how many records or entries one transaction looks at.
 const lookPiece = 512
 
-// records scans all records, and starts over if a snapshot replaces them meanwhile.
-func (p *pointing) records() error {
+// eachRecord scans all records, and starts over if a snapshot replaces them meanwhile.
+func eachRecord(s *store.Store, f func(*crdt.Record) error) error {
 	var at []byte
 	var of uint32
 	for more := true; more; {
 		n := 0
 		more = false
-		err := p.store.View(func(tx *store.Tx) error {
+		err := s.View(func(tx *store.Tx) error {
 			g, err := tx.Generations()
 			if err != nil {
 				return err
@@ -69,7 +71,7 @@ func (p *pointing) records() error {
 				if err != nil || r == nil {
 					return err == nil && !more, err
 				}
-				return !more, p.record(r)
+				return !more, f(r)
 			})
 		})
 		if err != nil {
@@ -114,6 +116,7 @@ func (p *pointing) entries() error {
 					if err != nil {
 						return err
 					}
+					p.author = l.ID.Device
 					if err := inEntry(entry, func(v []byte) error { return p.each(l.ID.Scope, v) }); err != nil {
 						return err
 					}

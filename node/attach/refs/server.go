@@ -61,7 +61,7 @@ func (x *Index) noteMissing(names []string) error {
 			referred, err := tx.Local(KindFile, name) // An erasure may have come in between.
 			noted, notedErr := tx.Local(KindLacked, name)
 			if err = errors.Join(err, notedErr); err == nil && referred != nil && noted == nil {
-				err = tx.PutLocal(KindLacked, name, []byte{lackedMissing})
+				err = tx.PutLocal(KindLacked, name, []byte{lackedHeld})
 			}
 			if err != nil {
 				return err

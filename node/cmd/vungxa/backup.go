@@ -73,6 +73,19 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 	for _, f := range report.LeftOut {
 		c.say("Không vào được bản sao lưu: %s. %s", "Not in the backup: %s. %s", f.Place, c.text(f.What))
 	}
+	return tellCarried(c, report)
+}
+
+// tellCarried names the attachments that only the backups still have, and returns the damage that a backup met.
+func tellCarried(c *console, report daemon.BackupReport) error {
+	for _, f := range report.Carried {
+		c.say("Đã mất khỏi máy này, nên được chép từ bản sao lưu trước: %s.",
+			"Vanished from this machine, and so taken from an older backup: %s.", f.Place)
+	}
+	if len(report.Carried) > 0 {
+		c.say("Nút đang chạy sẽ tự lấy lại các tệp đó khi ổ này còn cắm. Hãy kiểm tra bằng `vungxa doctor`.",
+			"A running node gets those files back while this drive is connected. Check with `vungxa doctor`.")
+	}
 	return leftOut(report)
 }
 
@@ -98,7 +111,7 @@ func (backupCmd) stopped() node.Text {
 
 // leftOut is the damage that a backup met.
 func leftOut(r daemon.BackupReport) error {
-	if len(r.LeftOut) > 0 {
+	if len(r.LeftOut)+len(r.Carried) > 0 {
 		return errDamage
 	}
 	return nil

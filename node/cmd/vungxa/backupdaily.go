@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"errors"
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
@@ -36,7 +37,7 @@ func (b backupCmd) runDaily(ctx context.Context, c *console) error {
 	case err != nil:
 		return err
 	case b.JSON:
-		return json.NewEncoder(c.out).Encode(report)
+		return errors.Join(json.NewEncoder(c.out).Encode(report), leftOut(report))
 	case b.StopDaily:
 		c.say("Máy không tự sao lưu vào %s nữa. Các bản đã có vẫn còn ở đó.",
 			"Daily backups to %s have stopped. Those that are there stay.", b.To)
@@ -44,5 +45,5 @@ func (b backupCmd) runDaily(ctx context.Context, c *console) error {
 		c.say("Đã sao lưu vào %s và đọc lại để kiểm tra. Từ nay, khi đang chạy, máy tự sao lưu vào đó mỗi ngày.",
 			"Backed up to %s, and read it back. From now on, the running node backs up there every day.", report.To)
 	}
-	return nil
+	return tellCarried(c, report)
 }

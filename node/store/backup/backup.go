@@ -29,6 +29,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 
 	"filippo.io/age"
 	"github.com/gofrs/flock"
@@ -71,6 +72,7 @@ type Set struct {
 	recipients []string
 	unlock     func() error
 	pack       packer
+	firstKeys  sync.Map // of parts, by their names
 }
 
 // setKey is the decrypted content of set.key: the ID, key and recovery recipients of a directory of backups.

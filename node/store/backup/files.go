@@ -3,7 +3,6 @@ package backup
 import (
 	"context"
 	"errors"
-	"slices"
 	"sort"
 )
 
@@ -13,14 +12,15 @@ func (s *Set) FilesFrom(
 	ctx context.Context, m *Manifest, from string, f func(name string, offset uint64, piece []byte) error,
 ) error {
 	start := string(append([]byte{itemFile}, from...))
-	parts := slices.Collect(m.rows())
+	count := len(m.table) / partRow
+	row := func(i int) part { return readPart(m.table[i*partRow:]) }
 	var err error
-	after := sort.Search(len(parts), func(i int) bool {
-		key, readErr := s.firstKey(parts[i])
+	after := sort.Search(count, func(i int) bool {
+		key, readErr := s.firstKey(row(i))
 		if readErr != nil {
 			err = partError(i+1, m, readErr)
 		}
-		return string(key) > start
+		return key > start
 	})
 	if err != nil {
 		return err
@@ -35,8 +35,8 @@ func (s *Set) FilesFrom(
 		}
 		return Sink{File: f}.take(key, value)
 	}}
-	for i := max(0, after-1); i < len(parts) && ctx.Err() == nil; i++ {
-		plain, err := s.readPart(parts[i])
+	for i := max(0, after-1); i < count && ctx.Err() == nil; i++ {
+		plain, err := s.readPart(row(i))
 		if err == nil {
 			err = r.part(plain)
 		}
@@ -50,11 +50,18 @@ func (s *Set) FilesFrom(
 	return ctx.Err()
 }
 
-func (s *Set) firstKey(p part) ([]byte, error) {
+// firstKey remembers its answers, because a search for many files in many backups meets the same parts again and again.
+func (s *Set) firstKey(p part) (string, error) {
+	if key, known := s.firstKeys.Load(p.name); known {
+		return key.(string), nil
+	}
 	plain, err := s.readPart(p)
 	if err != nil {
-		return nil, err
+		return "", err
 	}
 	key, _, _, err := nextItem(plain)
-	return key, err
+	if err == nil {
+		s.firstKeys.Store(p.name, string(key))
+	}
+	return string(key), err
 }

@@ -35,6 +35,8 @@ type BackupMade struct {
 	RecoveryKey string               `json:"recovery_key" doc:"Of a first backup, or a new key: shown this once, to be printed or saved away from the backup. Else empty."`
 	SameDisk    bool                 `json:"same_disk" doc:"It lies on the node's own disk, and is lost with it."`
 	LeftOut     jsontype.List[Label] `json:"left_out" doc:"What is damaged here, and so not in it."`
+
+	Carried int `json:"carried,omitempty" doc:"Files that have vanished here, and were taken from an older backup."`
 }
 
 // Damage summarizes the known corruption in the store.

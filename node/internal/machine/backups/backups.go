@@ -64,7 +64,8 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	if err != nil {
 		return report, err
 	}
-	s.Node.Log.Info("a backup was made and read back", "number", report.Number, "left_out", len(report.LeftOut))
+	s.Node.Log.Info("a backup was made and read back", "number", report.Number, "left_out", len(report.LeftOut),
+		"carried", len(report.Carried))
 	note, err := json.Marshal(s.noteOf(report))
 	if err != nil {
 		return report, err
@@ -144,7 +145,7 @@ func (s Service) BackUp(ctx context.Context, o payload.BackupOrder) (made payloa
 	if err != nil {
 		return made, err
 	}
-	made.BackupNote, made.Bytes = s.noteOf(report), report.BytesNew
+	made.BackupNote, made.Bytes, made.Carried = s.noteOf(report), report.BytesNew, len(report.Carried)
 	if key != nil {
 		made.RecoveryKey = key.String()
 	}

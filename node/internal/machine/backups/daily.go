@@ -81,7 +81,9 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	folder := s.cfg.FolderOn(filepath.Join(root, dailyFolder))
 	request := care.BackupOrder{To: folder, Recipients: plan.Recipients, Program: s.cfg.Version}
 	report, err = s.make(ctx, request)
-	if oserr.Is(err, syscall.ENOSPC) && filepath.Base(folder) == d.Folder && s.makeRoom(ctx, folder, d.Number) {
+	// An earlier release called a backup good although it lacked a vanished file, so an older one may have the last copy.
+	mayExpire := filepath.Base(folder) == d.Folder && len(report.Carried) == 0
+	if oserr.Is(err, syscall.ENOSPC) && mayExpire && s.makeRoom(ctx, folder, d.Number) {
 		report, err = s.make(ctx, request)
 	}
 	if err != nil {
@@ -90,8 +92,10 @@ func (s *Scheduler) backUp(ctx context.Context, d destination, root string) (rep
 	written = true
 	if len(report.LeftOut) > 0 { // An older backup may be the only one that still has what is damaged.
 		return report, node.Errorf(node.Damaged,
-			"Đã sao lưu, nhưng thiếu %d tệp bị hỏng trên máy này, nên các bản cũ đều được giữ. Hãy chạy `vungxa verify`.",
-			"the backup lacks %d files that are damaged on this machine, so all older ones are kept; run `vungxa verify`",
+			"Đã sao lưu, nhưng thiếu %d tệp bị hỏng hoặc mất trên máy này, nên các bản cũ đều được giữ. "+
+				"Hãy chạy `vungxa verify`.",
+			"the backup lacks %d files that are damaged or lost on this machine, so all older ones are kept; "+
+				"run `vungxa verify`",
 			len(report.LeftOut))
 	}
 	if err := s.rememberGood(d.ID, root, report); err != nil {
