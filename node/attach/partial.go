@@ -113,6 +113,7 @@ func (s *Store) appendPiece(n name, offset, total uint64, b []byte) (err error) 
 	}
 	f, err := os.OpenFile(s.partialPath(n), os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o600)
 	if err != nil {
+		delete(s.partials, n) // The directory may have vanished, with the earlier pieces.
 		return err
 	}
 	_, err = f.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(item))), item...))

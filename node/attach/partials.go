@@ -120,6 +120,11 @@ func (s *Store) Piece(h Hash, offset uint64, most int) ([]byte, uint64, error) {
 		}
 	}
 	b, total, err := s.piece(n, offset, most)
+	if errors.Is(err, fs.ErrNotExist) { // It has vanished since it was checked. The remote may have it.
+		if err = s.check(h); err == nil {
+			b, total, err = s.piece(n, offset, most)
+		}
+	}
 	if err != nil {
 		return nil, 0, fmt.Errorf("read an attachment: %w", err)
 	}

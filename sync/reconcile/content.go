@@ -168,8 +168,9 @@ func (s *Session) takeChunk(m *chunk) {
 		switch {
 		case s.no != nil && s.no.Code == Unavailable: // a local failure: Seek returns it again later
 		case s.no != nil && c.began > 0: // earlier pieces may have been another peer's fault
-		case s.no != nil || m.Offset+uint64(len(m.Bytes)) == m.Total:
+		case s.no != nil:
 			c.except[m.Hash] = true
+		case m.Offset+uint64(len(m.Bytes)) == m.Total: // Seek returns it again only if it vanishes.
 		case s.overBudget(): // continue in another session
 			c.done = true
 		default:

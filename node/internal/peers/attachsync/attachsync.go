@@ -5,6 +5,7 @@
 package attachsync
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"errors"
@@ -127,10 +128,7 @@ func (f *Files) Append(hash [32]byte, offset, total uint64, b []byte) error {
 	var refusal *reconcile.Refusal
 	switch {
 	case err == nil && whole:
-		if used, _ := f.usesBucket(); used { // After an error, the file is found in the directory later.
-			f.Bucket.Want(hash)
-		}
-		return f.Engine().Arrived(hash)
+		return f.noteStored(hash)
 	case err == nil, errors.As(err, &refusal):
 		return err
 	case errors.Is(err, attach.ErrContent):
@@ -155,6 +153,27 @@ func (f *Files) store(hash attach.Hash, offset, total uint64, b []byte) (whole b
 		return false, err
 	}
 	return f.Attachments.Append(hash, offset, total, b)
+}
+
+// Restore stores an attachment's content from a backup, unless the attachment has been erased meanwhile.
+func (f *Files) Restore(ctx context.Context, h attach.Hash, content []byte) error {
+	f.appending.Lock()
+	points, err := f.Engine().PointsTo(f.Scopes, h)
+	if err == nil && points {
+		_, _, err = f.Attachments.Put(ctx, bytes.NewReader(content))
+	}
+	f.appending.Unlock() // An erasure takes the engine's lock before this one.
+	if err != nil || !points {
+		return err
+	}
+	return f.noteStored(h)
+}
+
+func (f *Files) noteStored(h attach.Hash) error {
+	if used, _ := f.usesBucket(); used { // After an error, the file is found in the directory later.
+		f.Bucket.Want(h)
+	}
+	return f.Engine().Arrived(h)
 }
 
 // Erase removes an attachment, and any partial copy of it.

@@ -206,3 +206,15 @@ func TestAScanThatIsAlreadyHereDoesNotHoldUpTheNextRequest(t *testing.T) {
 		province.wantRequest(lacked, 0)
 	}
 }
+
+func TestAFolderThatVanishesDuringATransferStopsNeitherSide(t *testing.T) {
+	box, province := synced(t, scan)
+	equal(t, "offered", box.offered(commune, scan), scan)
+	check(t, province.receive(scan, 0, 5))
+	check(t, errors.Join(os.RemoveAll(box.dir), os.RemoveAll(province.dir)))
+	equal(t, "offered afterwards", box.offered(commune, scan), "")
+	equal(t, "the next piece is refused", province.receive(scan, 5, 10) != nil, true)
+	province.wantRequest(scan, 0)
+	check(t, province.receive(scan, 0, len(scan)))
+	province.wantStored(scan, 0, true)
+}
