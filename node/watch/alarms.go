@@ -22,6 +22,7 @@ var sentences = map[string]node.Text{
 	needMissing: {VI: "máy chính mất liên lạc, máy khác vẫn kết nối", EN: "the box is silent, while other machines are in touch"},
 	"disk":      {VI: "đĩa đầy {n} %", EN: "a disk is {n} % full"},
 	"refused":   {VI: "máy khác không nhận việc lưu ở đây", EN: "other machines refuse its saves"},
+	"files":     {VI: "một máy bị mất {n} tệp đính kèm", EN: "attachments have vanished from a machine: {n}"},
 	"clock":     {VI: "đồng hồ sai", EN: "a clock is wrong"},
 	"power":     {VI: "mất điện nhiều lần trong tuần", EN: "several power cuts within a week"},
 	"backup":    {VI: "bản sao lưu đã cũ {n} ngày", EN: "the newest backup is {n} days old"},

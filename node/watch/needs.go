@@ -122,6 +122,8 @@ func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
 			need.Value = int(m.Last.BackupDay) - 1
 		case fleet.TroubleRefused:
 			need.Value = int(m.Last.Refused)
+		case fleet.TroubleFiles:
+			need.Value = int(m.Last.LostFiles)
 		}
 		all = append(all, need)
 	}

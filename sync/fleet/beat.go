@@ -29,6 +29,7 @@ type Beat struct {
 	Saves     uint64 // saves of this machine's own, sent or not
 	Version   string // of the program, at most VersionMax bytes
 	Single    uint64 // 1: none of its own unsent saves changes more than one record that figures count
+	LostFiles uint64 // attachments that have vanished, and whose loss nobody has accepted
 }
 
 // VersionMax is the longest version string in a heartbeat, in bytes.
@@ -76,7 +77,7 @@ func (k Keys) Class() Keys {
 func (b *Beat) fields() []any {
 	return []any{
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
-		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single,
+		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single, &b.LostFiles,
 	}
 }
 

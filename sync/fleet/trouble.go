@@ -9,6 +9,7 @@ type Trouble string
 const (
 	TroubleDisk    Trouble = "disk"    // it is nearly full
 	TroubleRefused Trouble = "refused" // another machine refuses its saves
+	TroubleFiles   Trouble = "files"   // attachments have vanished from it
 	TroubleClock   Trouble = "clock"   // it is wrong
 	TroublePower   Trouble = "power"   // repeated power cuts
 	TroubleBackup  Trouble = "backup"  // the newest is old
@@ -62,12 +63,13 @@ type bounds struct {
 var allBounds = []bounds{
 	{TroubleDisk, func(h Heard) int64 { return int64(h.Full) }, 90, 85},
 	{TroubleRefused, func(h Heard) int64 { return int64(h.Refused) }, 1, 0},
+	{TroubleFiles, func(h Heard) int64 { return int64(h.LostFiles) }, 1, 0},
 	{TroubleClock, func(h Heard) int64 { return max(h.AheadMin, -h.AheadMin) }, 15, 5},
 	{TroubleBackup, func(h Heard) int64 { return int64(h.BackupDay) }, 46, 30},
 }
 
 // Order lists the troubles, the most urgent first.
-var Order = []Trouble{TroubleDisk, TroubleRefused, TroubleClock, TroublePower, TroubleBackup}
+var Order = []Trouble{TroubleDisk, TroubleRefused, TroubleFiles, TroubleClock, TroublePower, TroubleBackup}
 
 // Then returns a machine's troubles after its next heartbeat.
 func (t Troubles) Then(h Heard) Troubles {

@@ -37,6 +37,8 @@ type Config struct {
 	// LastBackup returns when the newest backup was made, or false if there is none.
 	LastBackup func() (time.Time, bool)
 	Peers      func() []replica.State
+	// LostFiles, unless nil, counts the vanished attachments that need attention.
+	LostFiles func() (int, error)
 	// Announce tells the open sync sessions that there is a new heartbeat.
 	Announce func()
 	Now      func() time.Time

@@ -48,6 +48,13 @@ func (s *Sender) Measure() (fleet.Beat, error) {
 		return beat, err
 	}
 	beat.Conflicts = uint64(waiting.Conflicts)
+	if s.cfg.LostFiles != nil {
+		lost, err := s.cfg.LostFiles()
+		if err != nil {
+			return beat, err
+		}
+		beat.LostFiles = uint64(lost)
+	}
 	err = s.measureSaves(&beat, now)
 	return beat, err
 }
