@@ -51,6 +51,7 @@ const (
 	OpenData       = "open-data" // a province has published figures, or withdrawn them
 	Backup         = "backup"
 	DailyBackup    = "daily-backup"
+	FilesLost      = "files-lost" // an administrator has accepted the loss of attachments
 	Restore        = "restore"
 	Keys           = "keys"
 	Protect        = "protect" // a machine has become a protected one

@@ -175,6 +175,10 @@ type Config struct {
 	Writers func() ([]overview.Machine, error)
 	// RolledBack reports whether this machine has gone back in time, and nobody has checked it yet. It may be nil.
 	RolledBack func() bool
+	// FileLoss returns [RecordFile.Loss] for an attachment that isn't here. It may be nil.
+	FileLoss func(crdt.Scope, attach.Hash) (string, error)
+	// UnsentFiles counts this machine's attachments that the province isn't known to have. It may be nil.
+	UnsentFiles func() (int, error)
 	// Watch and Alarms are nil except on a province's hub.
 	Watch  Watch
 	Alarms *alarms.Sender

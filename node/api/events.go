@@ -153,7 +153,8 @@ func (t *stream) noteUnsent() (err error) {
 }
 
 func same(a, b unsent) bool {
-	return a.Count == b.Count && (a.OldestMS == nil) == (b.OldestMS == nil) && (a.OldestMS == nil || *a.OldestMS == *b.OldestMS) && slices.Equal(a.Carried, b.Carried)
+	return a.Count == b.Count && a.Files == b.Files && (a.OldestMS == nil) == (b.OldestMS == nil) &&
+		(a.OldestMS == nil || *a.OldestMS == *b.OldestMS) && slices.Equal(a.Carried, b.Carried)
 }
 
 // pause waits for eventGap, so that changes are batched. It returns false if the stream has ended meanwhile.

@@ -65,6 +65,7 @@ type RecordFile struct {
 	Here    bool   `json:"here" doc:"Its content is on this machine. Else it comes behind the records."`
 	There   bool   `json:"at_province" doc:"The province is known to have its content."`
 	Locked  bool   `json:"locked,omitempty" doc:"It is encrypted, and this machine can't read it or its name."`
+	Loss    string `json:"loss,omitempty" enum:"lost,accepted" doc:"It has vanished from this machine."`
 }
 
 // kept returns a record's attachments and their field, or nil if its collection has no such field.
@@ -107,9 +108,15 @@ func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile
 		if err != nil {
 			return nil, err
 		}
+		loss := ""
+		if !here && s.FileLoss != nil {
+			if loss, err = s.FileLoss(v.Scope, file.Hash); err != nil {
+				return nil, err
+			}
+		}
 		*out = append(*out, RecordFile{
 			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,
-			Picture: upload.IsPicture(file.Type), Here: here, There: there, Locked: locked,
+			Picture: upload.IsPicture(file.Type), Here: here, There: there, Locked: locked, Loss: loss,
 		})
 	}
 	return out, nil

@@ -157,6 +157,7 @@ type packRef struct {
 type unsent struct {
 	Count    int    `json:"count" doc:"Saves held here that the province is not known to have received."`
 	OldestMS *int64 `json:"oldest_ms"`
+	Files    int    `json:"files,omitempty" doc:"Once count is 0: the same for attachments, up to 1,000."`
 	// Carried lists who is carrying some of these saves.
 	Carried list[load] `json:"carried" doc:"Who has some of them on the way: a laptop that isn't connected now and has signed for them, a stick, a courier. None of it has arrived."`
 }
@@ -193,6 +194,9 @@ func (s *server) loadsOf(all []engine.Load) (out []load) {
 // unsent summarizes the saves that the province isn't known to have received.
 func (s *server) unsent() (u unsent, err error) {
 	if u.Count, u.OldestMS, err = s.Engine.Unsent(); err != nil || u.Count == 0 {
+		if err == nil && s.UnsentFiles != nil {
+			u.Files, err = s.UnsentFiles()
+		}
 		return u, err
 	}
 	loads, err := s.Engine.Loads()

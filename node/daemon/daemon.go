@@ -36,6 +36,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/machine/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/machine/integrations"
+	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -182,6 +183,7 @@ type services struct {
 	notices      *notices.Board
 	access       *accesslog.Log     // see accessLog
 	scheduler    *backups.Scheduler // see dailyBackups
+	losses       *lostfiles.Service // see lostFiles
 	eraser       *erasures.Service  // see erasures
 	heartbeats   *heartbeat.Sender
 	usb          *usbdrive.Service

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/machine/accesslog"
 	"github.com/vungxa/vungxa/node/internal/machine/backups"
 	"github.com/vungxa/vungxa/node/internal/machine/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/machine/lostfiles"
 	"github.com/vungxa/vungxa/node/internal/machine/officesheet"
 	"github.com/vungxa/vungxa/node/internal/machine/passwords"
 	"github.com/vungxa/vungxa/node/internal/machine/protection"
@@ -73,6 +74,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.inviter().Part(),
 		d.backups().Part(),
 		d.dailyBackups().Part(),
+		d.lostFiles().Part(),
 		d.dataPart(),
 		d.integrationsPart(),
 		d.newMaintenance().Part(),
@@ -243,6 +245,7 @@ func describedRoutes() []route.Route {
 		notices.Routes(nil),
 		signin.Routes(nil),
 		backups.Routes(nil),
+		lostfiles.Routes(nil),
 		blocklist.Routes(nil),
 		refound.Routes(nil),
 		privacy.Routes(nil),

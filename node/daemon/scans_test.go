@@ -73,7 +73,8 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	}
 	wantSound(t, province)
 	key, backups := recoveryKey(t), filepath.Join(t.TempDir(), "backups")
-	backUp(t, province, backups, key.Recipient().String())
+	report := backUp(t, province, backups, key.Recipient().String())
+	testkit.Equal(t, "files in the bucket that count as vanished", len(report.LeftOut)+len(report.Carried), 0)
 
 	order := map[string]any{"records": []string{"dossiers/" + id.String()}}
 	order["mark"] = box.ask("POST", "erasures/plan", order)["mark"]

@@ -17,6 +17,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Sticks: d.usb, Inviting: d.inviter(), Joining: d.provinceJoiner(), Visit: d.remotePages.Visit,
 		Writers: d.Writers, Merges: d.duplicates(), Adapters: authorityAdapters(),
 		RolledBack: func() bool { return d.rollback.State() != nil },
+		FileLoss:   d.lostFiles().State, UnsentFiles: d.unsentFiles,
 		Control: api.Control{
 			Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs(), Authorize: d.guard.Authorize,
 		},

@@ -58,6 +58,7 @@ func (d *Daemon) openHealth() (err error) {
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
+		LostFiles: func() (int, error) { return d.lostFiles().Count() },
 		Protected: d.self.Config.Protected, Now: d.opts.Now, Log: d.opts.Log,
 	})
 	d.monitoring = d.newMonitoring()
@@ -134,7 +135,7 @@ func (d *Daemon) backups() backups.Service {
 		if d.heartbeats != nil { // A command on a stopped node sends none.
 			d.heartbeats.SendNow()
 		}
-	}}
+	}, FoundDamage: d.recoverFiles}
 }
 
 // acts returns the audit log.

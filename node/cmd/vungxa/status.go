@@ -216,6 +216,8 @@ func (c *console) printStatus(d diagnostics.Diagnosis) error {
 	case !d.StoreRead || d.IsServer() || d.Province == "" && len(d.Peers) == 0:
 	case d.OldestUnsentMS != 0:
 		row("Chưa tới tỉnh\t%d việc, từ %s", "Unsent\t%d, since %s", d.Unsent, c.when(d.OldestUnsentMS))
+	case d.UnsentFiles > 0:
+		row("Chưa tới tỉnh\t%d việc, %d tệp đính kèm", "Unsent\t%d; attachments: %d", d.Unsent, d.UnsentFiles)
 	default:
 		row("Chưa tới tỉnh\t%d việc", "Unsent\t%d", d.Unsent)
 	}

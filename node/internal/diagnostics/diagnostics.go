@@ -92,6 +92,7 @@ type Stored struct {
 	Daily       func() (backups.DailyBackups, error)
 	Machines    func() ([]MachineFacts, error)
 	Rollback    func(context.Context) (rollback.RollbackReport, error)
+	Files       *Files // may be nil
 	// OfficeName returns the name that the province has given the commune since the office was founded, or "".
 	OfficeName func() string
 	// PublicAddresses returns those that a server has announced. It is nil in an office.
@@ -178,8 +179,10 @@ func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	s.probing.Lock()
 	defer s.probing.Unlock()
 	seen := s.survey(ctx)
+	unsearched := s.searchFiles(ctx)
 	d := s.facts() // after the survey, during which a connection may have come back
 	d.Checks = s.localChecks(ctx, &d)
+	d.add(unsearched...)
 	d.add(s.checkWays(&d, seen)...)
 	d.add(s.checkOwnNames(ctx)...)
 	d.add(s.checkListening()...)

@@ -33,10 +33,11 @@ type Diagnosis struct {
 	DiskFree  uint64 `json:"disk_free_bytes"`
 	DiskTotal uint64 `json:"disk_total_bytes" doc:"0: unknown."`
 
-	StoreRead      bool  `json:"store_read" doc:"If false, the five fields that follow are unknown."`
+	StoreRead      bool  `json:"store_read" doc:"If false, the six fields that follow are unknown."`
 	RevokedMS      int64 `json:"revoked_ms,omitempty" doc:"When the province revoked this machine."`
 	Unsent         int   `json:"unsent" doc:"Saves for which the province hasn't signed."`
 	OldestUnsentMS int64 `json:"oldest_unsent_ms,omitempty"`
+	UnsentFiles    int   `json:"unsent_files,omitempty" doc:"Attachments that it hasn't confirmed, up to 1,000."`
 	Conflicts      int   `json:"conflicts" doc:"Records in which a person has to choose."`
 	BackupMS       int64 `json:"backup_ms,omitempty" doc:"The newest backup of this machine."`
 
@@ -64,7 +65,7 @@ const (
 
 // HealthCheck is one finding.
 type HealthCheck struct {
-	ID      string     `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock,rollback"`
+	ID      string     `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock,rollback,files"`
 	Result  string     `json:"result" enum:"ok,note,warning,failed"`
 	Finding node.Text  `json:"finding"`
 	Advice  *node.Text `json:"advice,omitempty" doc:"What to do."`

@@ -94,8 +94,9 @@ var wordings = map[string][]wording{
 		when(`(.*): (\d+)`, "đã gửi số liệu lên $1 ($2 mục)", "sent figures to $1 (items: $2)"),
 		when(`.*`, "đã xuất dữ liệu: $0", "exported data: $0"),
 	},
-	acts.Update: {when(`.*`, "đã cập nhật chương trình lên phiên bản $0", "updated the program to version $0")},
-	acts.Backup: {when(`.*`, "đã sao lưu dữ liệu vào $0", "backed up the data to $0")},
+	acts.Update:    {when(`.*`, "đã cập nhật chương trình lên phiên bản $0", "updated the program to version $0")},
+	acts.Backup:    {when(`.*`, "đã sao lưu dữ liệu vào $0", "backed up the data to $0")},
+	acts.FilesLost: {when(`.*`, "đã chấp nhận mất $0 tệp đính kèm", "accepted the loss of attachments: $0")},
 	acts.DailyBackup: {
 		when(`\+ (.*)`, "đã cho tự sao lưu hằng ngày vào $1", "turned on daily backups to $1"),
 		when(`− (.*)`, "đã thôi tự sao lưu hằng ngày vào $1", "turned off daily backups to $1"),

@@ -42,6 +42,8 @@ type Service struct {
 	Drives func() []payload.StickPlace
 	// AfterFirst, unless nil, is called when the machine has made its first backup.
 	AfterFirst func()
+	// FoundDamage, unless nil, is called when a backup has met files that are damaged or have vanished.
+	FoundDamage func()
 }
 
 // Part returns what backups add to a node.
@@ -61,6 +63,9 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 		return care.BackupReport{}, err
 	}
 	report, err := s.Node.Backup(ctx, request)
+	if len(report.LeftOut)+len(report.Carried) > 0 && s.FoundDamage != nil {
+		defer s.FoundDamage() // By then the place of this backup is remembered.
+	}
 	if err != nil {
 		return report, err
 	}

@@ -1,0 +1,43 @@
+package diagnostics
+
+import "context"
+
+// searchFiles looks for vanished attachments, which checkFiles then reports.
+func (s *Service) searchFiles(ctx context.Context) []HealthCheck {
+	if s.cfg.Stored == nil || s.cfg.Stored.Files == nil {
+		return nil
+	}
+	if err := s.cfg.Stored.Files.Search(ctx); err != nil {
+		return unreadable("files", err)
+	}
+	return nil
+}
+
+// Files is what a node knows of its attachments.
+type Files struct {
+	Search func(context.Context) error // for vanished ones
+	Lost   func() (int, error)         // those that were found to have vanished, unless the loss was accepted
+	Unsent func() (int, error)
+}
+
+func (s *Service) checkFiles(d *Diagnosis) []HealthCheck {
+	if s.cfg.Stored == nil || s.cfg.Stored.Files == nil {
+		return nil
+	}
+	lost, err := s.cfg.Stored.Files.Lost()
+	if err == nil {
+		d.UnsentFiles, err = s.cfg.Stored.Files.Unsent()
+	}
+	if err != nil {
+		return unreadable("files", err)
+	}
+	if lost == 0 {
+		return nil
+	}
+	return []HealthCheck{check("files", Failed, "%d tệp đính kèm đã mất khỏi máy này và chưa lấy lại được.",
+		"Attachments that have vanished from this machine, and aren't back yet: %d.", lost).advise(
+		"Hãy cắm ổ sao lưu, bật các máy khác và xem mục cách ly của phần mềm diệt vi-rút. "+
+			"Ở trang Máy này, quản trị viên xem được đó là những tệp nào và có thể chấp nhận mất tệp.",
+		"Connect the backup drive, switch the other machines on, and look in the antivirus program's quarantine. "+
+			"On the page This machine, an administrator sees which files they are, and can accept the loss.")}
+}
