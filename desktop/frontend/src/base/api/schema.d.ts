@@ -2096,6 +2096,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/lost-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The attachments that have vanished from this machine, and whose loss nobody has accepted.
+         * @description Needs the right manage.
+         */
+        get: operations["lost-files"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/node/lost-files/accept": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accept the loss of these attachments, which ends the warnings.
+         * @description Needs the right manage.
+         */
+        post: operations["accept-lost-files"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/node/lost-files/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Look for vanished attachments, and restore those that a connected backup has.
+         * @description Needs the right manage.
+         */
+        post: operations["search-lost-files"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node/registers": {
         parameters: {
             query?: never;
@@ -6132,6 +6192,11 @@ export interface components {
              * @description Written now.
              */
             bytes: number;
+            /**
+             * Format: int64
+             * @description Files that have vanished here, and were taken from an older backup.
+             */
+            carried?: number;
             /** @description What is damaged here, and so not in it. */
             left_out: components["schemas"]["Label"][];
             /** Format: int64 */
@@ -6882,13 +6947,18 @@ export interface components {
             revoked_ms?: number;
             /** @enum {string} */
             state: "running" | "locked" | "stopped";
-            /** @description If false, the five fields that follow are unknown. */
+            /** @description If false, the six fields that follow are unknown. */
             store_read: boolean;
             /**
              * Format: int64
              * @description Saves for which the province hasn't signed.
              */
             unsent: number;
+            /**
+             * Format: int64
+             * @description Attachments that it hasn't confirmed, up to 1,000.
+             */
+            unsent_files?: number;
             version: string;
         };
         DigitInputBody: {
@@ -7804,7 +7874,7 @@ export interface components {
             detail?: string;
             finding: components["schemas"]["Text"];
             /** @enum {string} */
-            id: "node" | "certificate" | "connection" | "unsent" | "members" | "disk" | "store" | "backup" | "update" | "loops" | "dns" | "proxy" | "port" | "tls" | "listen" | "clock" | "rollback";
+            id: "node" | "certificate" | "connection" | "unsent" | "members" | "disk" | "store" | "backup" | "update" | "loops" | "dns" | "proxy" | "port" | "tls" | "listen" | "clock" | "rollback" | "files";
             /** @enum {string} */
             result: "ok" | "note" | "warning" | "failed";
         };
@@ -8632,6 +8702,10 @@ export interface components {
         LoopStatuses: {
             loops: components["schemas"]["LoopStatus"][];
         };
+        LossAcceptance: {
+            /** @description From the list. */
+            mark: string;
+        };
         Lost: {
             /** Format: int64 */
             at_ms: number;
@@ -8639,6 +8713,19 @@ export interface components {
             blocked?: boolean;
             /** @description Empty where it isn't known: the province alone keeps it. */
             reason: string;
+        };
+        LostFile: {
+            collection: string;
+            hash: string;
+            record: string;
+        };
+        LostFiles: {
+            /** Format: int64 */
+            count: number;
+            /** @description Of the first 50, those whose records aren't hidden or deleted. */
+            files: components["schemas"]["LostFile"][];
+            /** @description Identifies exactly these losses. */
+            mark: string;
         };
         LostMachineReport: {
             /**
@@ -9137,7 +9224,7 @@ export interface components {
              * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; missing: the box is silent and other machines aren't.
              * @enum {string}
              */
-            kind: "lost" | "replace" | "version" | "silent" | "missing" | "disk" | "refused" | "clock" | "power" | "backup";
+            kind: "lost" | "replace" | "version" | "silent" | "missing" | "disk" | "refused" | "files" | "clock" | "power" | "backup";
             /**
              * Format: int64
              * @description When a lost or missing machine was last in touch.
@@ -9149,7 +9236,7 @@ export interface components {
             since_ms: number;
             /**
              * Format: int64
-             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left.
+             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many attachments are lost; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left.
              */
             value: number;
             /** @description The one that is suspected. */
@@ -10621,6 +10708,11 @@ export interface components {
             here: boolean;
             /** @description It is encrypted, and this machine can't read it or its name. */
             locked?: boolean;
+            /**
+             * @description It has vanished from this machine.
+             * @enum {string}
+             */
+            loss?: "lost" | "accepted";
             name: string;
             /** @description It can be shown. */
             picture: boolean;
@@ -12971,6 +13063,11 @@ export interface components {
              * @description Saves held here that the province is not known to have received.
              */
             count: number;
+            /**
+             * Format: int64
+             * @description Once count is 0: the same for attachments, up to 1,000.
+             */
+            files?: number;
             /** Format: int64 */
             oldest_ms: number | null;
         };
@@ -17212,6 +17309,97 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LoopStatuses"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "lost-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LostFiles"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "accept-lost-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LossAcceptance"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LostFiles"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "search-lost-files": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LostFiles"];
                 };
             };
             /** @description A problem */
