@@ -4,10 +4,15 @@ import type { Http, Run, Schemas } from './calls'
 export type Diagnosis = Schemas['Diagnosis']
 export type HealthCheck = Schemas['HealthCheck']
 export type RollbackReport = Schemas['RollbackReport']
+export type LostFiles = Schemas['LostFiles']
+export type LostFile = Schemas['LostFile']
 
 export const diagnosisCalls = (client: Http, run: Run) => ({
   nodeStatus: () => run(client.GET('/api/v0/node/status')),
   nodeDoctor: () => run(client.POST('/api/v0/node/doctor')),
+  lostFiles: () => run(client.GET('/api/v0/node/lost-files')),
+  searchLostFiles: () => run(client.POST('/api/v0/node/lost-files/search')),
+  acceptLostFiles: (mark: string) => run(client.POST('/api/v0/node/lost-files/accept', { body: { mark } })),
   rollback: () => run(client.GET('/api/v0/node/rollback')),
   closeRollback: (onlyMoved: boolean) =>
     run(client.POST('/api/v0/node/rollback/close', { body: { only_moved: onlyMoved } })),

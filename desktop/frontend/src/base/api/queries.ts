@@ -135,6 +135,11 @@ export function useRecord(collection: string, id: string) {
   return useQuery({ queryKey: ['records', collection, 'one', id], queryFn: () => api.record(collection, id) })
 }
 
+export function useLostFiles() {
+  const enabled = useRights().may('manage')
+  return useQuery({ queryKey: ['node', 'lostFiles'], queryFn: useApi().lostFiles, enabled, refetchInterval: 60_000 })
+}
+
 export function useHistory(collection: string, id: string, cursor: string | undefined) {
   const api = useApi()
   return useQuery({

@@ -9,6 +9,23 @@ export const filesVi = {
   here: 'chưa tới tỉnh',
   there: 'tỉnh đã có',
   coming: 'đang chờ từ máy khác',
+  lost: 'đã mất khỏi máy này',
+  accepted: 'đã mất, quản trị viên đã chấp nhận',
+  lostAdvice:
+    'Máy sẽ tự lấy lại tệp này nếu bản sao lưu hoặc máy khác còn giữ. Nếu không, hãy đính kèm lại hoặc báo quản trị viên.',
+  unsent: 'Tỉnh chưa xác nhận đã nhận {{n}} tệp đính kèm.',
+  carried: '{{n}} tệp đính kèm đã mất khỏi máy này nên được chép từ bản sao lưu trước. Hãy để nguyên ổ để máy lấy lại.',
+  losses: {
+    title: 'Tệp đính kèm bị mất: {{n}}',
+    unlisted: '{{n}} tệp không được liệt kê ở đây',
+    unnamed: 'Một tệp đính kèm',
+    how: 'Hãy cắm ổ sao lưu rồi bấm Tìm lại. Nếu còn bản giấy, hãy quét lại và bỏ tệp bị mất khỏi hồ sơ.',
+    search: 'Tìm lại',
+    searched: 'Không tìm thấy các tệp này trong bản sao lưu nào đang cắm. Máy vẫn tiếp tục hỏi các máy khác.',
+    accept: 'Chấp nhận mất tệp',
+    consequence:
+      'Máy này và tỉnh sẽ thôi cảnh báo, và các bản sao lưu cũ lại được xóa dần. Hồ sơ vẫn ghi là tệp đã mất. Việc này được ghi vào nhật ký cùng tên của bạn.',
+  },
   tooLarge: '{{name}} lớn quá 50 MB nên không lưu được.',
   failed: 'Chưa lưu được {{name}}',
   pasted: 'ảnh dán.png',
@@ -28,6 +45,24 @@ export const filesEn: typeof filesVi = {
   here: 'not at the province yet',
   there: 'the province has it',
   coming: 'awaited from another machine',
+  lost: 'vanished from this machine',
+  accepted: 'lost, as an administrator has accepted',
+  lostAdvice:
+    'This machine gets the file back if a backup or another machine has it. Otherwise attach it again, or tell an administrator.',
+  unsent: 'The province hasn’t confirmed {{n}} {{n, plural(one: attachment; other: attachments)}} yet.',
+  carried:
+    'Attachments that have vanished here, and were taken from an older backup: {{n}}. Leave the drive connected to get them back.',
+  losses: {
+    title: 'Lost attachments: {{n}}',
+    unlisted: 'Not listed here: {{n}}',
+    unnamed: 'An attachment',
+    how: 'Connect the backup drive, and search again. If you have the paper, scan it again and take the lost file off its record.',
+    search: 'Search again',
+    searched: 'These files weren’t found in any connected backup. Other machines are still being asked.',
+    accept: 'Accept the loss',
+    consequence:
+      'The warnings end here and at the province, and old backups expire again. The records still say that the files are lost. The audit log records your name.',
+  },
   tooLarge: '{{name}} is larger than 50 MB and can’t be kept.',
   failed: '{{name}} isn’t saved',
   pasted: 'pasted picture.png',

@@ -30,7 +30,7 @@ export function Standing({ node }: { node: NodeState }) {
   const now = useNow()
   const line = lineOf(node)
   const refusal = refusalOf(node, t)
-  const { count, oldest_ms: oldest, carried } = node.unsent
+  const { count, oldest_ms: oldest, carried, files = 0 } = node.unsent
   const last = Math.max(0, ...node.peers.map((peer) => peer.last_contact_ms ?? 0))
   const aged =
     oldest !== null && now !== null && now - oldest >= oldMs
@@ -38,6 +38,7 @@ export function Standing({ node }: { node: NodeState }) {
       : ''
   const onTheWay =
     carried.length === 0 ? '' : ` ${t('header.carriedBy', { who: carried.map(({ name }) => name).join(', ') })}`
+  const noSaves = files > 0 ? t('files.unsent', { n: showCount(files, language) }) : t('standing.arrived')
   const alone = line === 'none' || node.role === 'province' || !hasProvince(node)
   return (
     <Link to={paths.machine} data-line={line} data-unsent={alone ? undefined : count} title={t('standing.more')}>
@@ -52,7 +53,7 @@ export function Standing({ node }: { node: NodeState }) {
       {alone
         ? node.role !== 'province' && t('standing.alone')
         : count === 0
-          ? t('standing.arrived')
+          ? noSaves
           : t('standing.waiting', { count: showCount(count, language) }) + aged + onTheWay}
     </Link>
   )

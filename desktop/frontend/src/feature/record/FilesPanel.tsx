@@ -72,7 +72,7 @@ export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; r
             <button type="button" onClick={() => setOpen(file.hash)} title={file.name}>
               {file.picture && file.here ? <Picture record={record} file={file} /> : <Sheet name={file.name} />}
               <span className={css.name}>{file.name}</span>
-              <small>{t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}</small>
+              <small>{t(whereabouts(file))}</small>
               <SignatureMark record={record} file={file} />
             </button>
           </li>
@@ -156,11 +156,11 @@ function Opened({
       )}
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
       {file.picture && content.data !== undefined && <Shown blob={content.data} name={file.name} />}
+      {file.loss === 'lost' && <Note tone="bad">{t('files.lostAdvice')}</Note>}
       <AttachedWord record={record} file={file} />
       <Signatures record={record} file={file} />
       <p className={css.none}>
-        {showBytes(file.size, language)} ·{' '}
-        {t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}
+        {showBytes(file.size, language)} · {t(whereabouts(file))}
       </p>
       <div className={dialog.buttons}>
         <Button disabled={!file.here || file.locked === true} onClick={() => download.mutate()}>
@@ -174,4 +174,9 @@ function Opened({
       </div>
     </div>
   )
+}
+
+function whereabouts(file: RecordFile) {
+  if (file.loss !== undefined) return `files.${file.loss}` as const
+  return file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming'
 }

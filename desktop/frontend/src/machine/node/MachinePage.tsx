@@ -8,6 +8,7 @@ import { Card, Page } from '../../base/ui/Page'
 import { Table, type Column } from '../../base/ui/Table'
 import { carriersText } from '../../base/ui/Tick'
 import { Checks, Facts } from './Checks'
+import { LostFiles } from './LostFiles'
 import { contactText, lineState, refuserOf } from '../../feature/network/line'
 import { roleText } from './role'
 import { ageText } from '../../feature/network/age'
@@ -21,6 +22,7 @@ export function MachinePage() {
       {(state) => (
         <>
           <Checks />
+          <LostFiles />
           <Connections peers={state.peers} />
           {state.role !== 'province' && state.peers.length > 0 && <Waiting node={state} />}
           <Keeping node={state} />
@@ -68,9 +70,11 @@ function Waiting({ node: { unsent, peers } }: { node: NodeState }) {
   const { t, language } = useWords()
   const now = useNow()
   const hint = t(refuserOf(peers) === undefined ? 'header.unsentHint' : 'machine.unsentRefused')
+  const files = unsent.files ?? 0
+  const noSaves = files > 0 ? t('files.unsent', { n: showCount(files, language) }) : t('header.unsentNoneHint')
   return (
-    <Card title={`${t('header.unsent')}: ${showCount(unsent.count, language)}`}>
-      <p>{unsent.count === 0 ? t('header.unsentNoneHint') : hint}</p>
+    <Card title={`${t('header.unsent')}: ${showCount(unsent.count + files, language)}`}>
+      <p>{unsent.count === 0 ? noSaves : hint}</p>
       {unsent.count > 0 && unsent.oldest_ms !== null && now !== null && (
         <p>{t('header.oldest', { age: ageText(unsent.oldest_ms, now, t) })}</p>
       )}

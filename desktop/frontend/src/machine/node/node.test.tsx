@@ -33,6 +33,10 @@ const unsent = { count: 12, oldest_ms: nodeState.now_ms - 3_600_000, carried: []
 
 it.each<[string, Partial<NodeState>]>([
   ['Có mạng. Mọi việc đã tới tỉnh.', { peers: [peer()] }],
+  [
+    'Có mạng. Tỉnh chưa xác nhận đã nhận 2 tệp đính kèm.',
+    { peers: [peer()], unsent: { ...unsent, count: 0, files: 2 } },
+  ],
   ['Mất mạng từ 9:00. 12 việc đã lưu ở đây, chưa tới tỉnh.', { peers: [peer({ connected: false })], unsent }],
   ['Chưa nối được máy khác. Mọi việc đã tới tỉnh.', { peers: [peer({ connected: false, last_contact_ms: null })] }],
   [
@@ -157,4 +161,17 @@ it('cuts a line of the demo and says that it is cut', async () => {
   await userEvent.click(await screen.findByRole('button', { name: 'Cắt đường tới Hộp xã' }))
   expect(await screen.findByRole('button', { name: 'Nối lại đường tới Hộp xã' })).toBeDefined()
   expect(cutLine).toHaveBeenCalledWith('p', true)
+})
+
+it('lets an administrator search for lost files, and accept their loss', async () => {
+  let losses = { count: 2, files: [], mark: 'seen' }
+  const lostFiles = () => Promise.resolve(losses)
+  const acceptLostFiles = vi.fn(() => Promise.resolve((losses = { count: 0, files: [], mark: '' })))
+  await draw(<MachinePage />, { api: fakeApi({ lostFiles, searchLostFiles: lostFiles, acceptLostFiles }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Tìm lại' }))
+  await screen.findByText(/Không tìm thấy các tệp này/)
+  await userEvent.click(screen.getByRole('button', { name: 'Chấp nhận mất tệp…' }))
+  await userEvent.click(await screen.findByRole('button', { name: 'Chấp nhận mất tệp' }))
+  await waitFor(() => expect(screen.queryAllByText('Tệp đính kèm bị mất: 2')).toEqual([]))
+  expect(acceptLostFiles.mock.calls.flat()[0]).toBe('seen')
 })

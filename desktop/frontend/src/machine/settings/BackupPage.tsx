@@ -56,10 +56,15 @@ function Made({ made }: { made: BackupMade }) {
   const { t, language } = useWords()
   return (
     <>
-      <Note tone={made.same_disk ? 'wait' : 'plain'} title={t('care.made')} alert>
+      <Note
+        tone={made.same_disk || made.left_out.length > 0 || made.carried !== undefined ? 'wait' : 'plain'}
+        title={t('care.made')}
+        alert
+      >
         {made.same_disk && t('care.sameDisk')}
+        {made.carried !== undefined && ` ${t('files.carried', { n: made.carried })}`}
         {made.left_out.length > 0 &&
-          ` ${t('care.unread')} ${made.left_out.map((part) => pick(part, language)).join(' ')}`}
+          ` ${t('care.unread')} ${[...new Set(made.left_out.map((part) => pick(part, language)))].join(' ')}`}
       </Note>
       {made.recovery_key !== '' && <RecoveryKey text={made.recovery_key} />}
     </>

@@ -18,7 +18,19 @@ import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
 import { needText } from './words'
 
-const urgency = ['lost', 'replace', 'version', 'silent', 'missing', 'disk', 'refused', 'clock', 'power', 'backup']
+const urgency = [
+  'lost',
+  'replace',
+  'version',
+  'silent',
+  'missing',
+  'disk',
+  'refused',
+  'files',
+  'clock',
+  'power',
+  'backup',
+]
 
 /** So many leave room on the screen for who is silent and why. */
 const first = 6

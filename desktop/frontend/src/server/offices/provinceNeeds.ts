@@ -1,6 +1,6 @@
 // What needs attention at the province as a whole. These rows come before the offices' own.
 import { useQuery } from '@tanstack/react-query'
-import { useApi, useRights } from '../../base/api/queries'
+import { useApi, useLostFiles, useRights } from '../../base/api/queries'
 import type { ProvinceOffices } from '../../base/api/types'
 import { paths } from '../../base/ui/router'
 import { showDay, showSince } from '../../base/format/time'
@@ -20,6 +20,7 @@ export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): Provi
   const ofMembers = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval })
   const ofProvince = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval, enabled })
   const ofBackup = useQuery({ queryKey: ['office', 'backupAge'], queryFn: api.backupAge, refetchInterval })
+  const lostFiles = useLostFiles().data?.count ?? 0
   const rollback = useRollback()
   const [members, communes, backup] = [ofMembers.data, ofProvince.data?.communes, ofBackup.data]
   const loading = ofMembers.isLoading || ofProvince.isLoading || ofBackup.isLoading
@@ -42,6 +43,11 @@ export function useProvinceNeeds({ needs, now_ms: now }: ProvinceOffices): Provi
     const values = { since: showSince(since, now) }
     const [text, detail] = [t(`attention.${kind}`, values), t(`attention.${kind}Do`, values)]
     rows.push({ id: kind, who: whole, text, detail, to: paths.communes, action: t('offices.open') })
+  }
+
+  if (lostFiles > 0) {
+    const text = t('offices.need.files', { value: lostFiles })
+    rows.push({ id: 'files', who, text, to: paths.machine, action: t('offices.open') })
   }
 
   const waiting = communes?.filter(({ state }) => state === 'waits') ?? []
