@@ -220,14 +220,28 @@ func (x *Index) noteLosses(losses []Loss) error {
 	}
 	x.Write.Lock()
 	defer x.Write.Unlock()
-	defer x.Tell()
-	return store.UpdateEach(x.Store, losses, func(tx *store.Tx, l Loss) error {
+	err := store.UpdateEach(x.Store, losses, func(tx *store.Tx, l Loss) error {
 		name := l.file().name()
 		if referred, err := tx.Local(KindFile, name); err != nil || referred == nil {
 			return err // An erasure has come in between.
 		}
 		return errors.Join(putLoss(tx, l), markHeld(tx, name))
 	})
+	if err == nil { // On a full disk, an open page would otherwise start one search after another.
+		x.Tell()
+	}
+	return err
+}
+
+// noteNamedAgain has the next search look at a lost file that no record named, because a new entry refers to it.
+func noteNamedAgain(tx *store.Tx, f file) error {
+	if lost, err := tx.Local(kindLost, f.name()); err != nil || lost == nil {
+		return err
+	}
+	if s, err := stateOf(tx, f); err != nil || s.Collection != "" {
+		return err
+	}
+	return tx.DeleteLocal(kindLost, f.name())
 }
 
 // markHeld has peers asked for a file that has been here, unless it turns out to be here still.

@@ -75,6 +75,8 @@ func TestAFileThatWasTakenOffItsRecordNeedsNoAttention(t *testing.T) {
 	o.Edit("petitions", id, map[string]any{"TepDinhKem": []string{}})
 	testkit.Equal(t, "lost afterwards", o.search(), "[]")
 	testkit.Equal(t, "undelivered", testkit.Must(o.index.Undelivered(10)), 0)
+	o.attach(attach.Hash{1})
+	testkit.Equal(t, "once a record names it again", o.search(), "[1]")
 }
 
 func TestAnAcceptanceEndsWhenTheFileTurnsUp(t *testing.T) {

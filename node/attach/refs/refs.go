@@ -88,6 +88,8 @@ func noteNew(tx *store.Tx, entry *crdt.Entry, kind string, mark byte) error {
 			was, err := tx.Local(KindFile, f.name())
 			if err == nil && was == nil {
 				err = errors.Join(noteFile(tx, f), tx.PutLocal(kind, f.name(), []byte{mark}))
+			} else if err == nil {
+				err = noteNamedAgain(tx, f)
 			}
 			if err != nil {
 				return err
@@ -113,8 +115,11 @@ func noting(tx *store.Tx) func(crdt.Scope, []byte) error {
 
 func noteFile(tx *store.Tx, f file) error {
 	was, err := tx.Local(KindFile, f.name())
-	if err != nil || was != nil {
+	if err != nil {
 		return err
+	}
+	if was != nil {
+		return noteNamedAgain(tx, f)
 	}
 	if err := putFile(tx, f); err != nil {
 		return err
