@@ -10,6 +10,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"path"
 	"slices"
 	"strings"
 	"sync"
@@ -61,7 +62,7 @@ type Sender struct {
 
 type state struct {
 	Channels Channels            `json:"channels"`
-	Sent     map[string][]string `json:"sent"` // sorted IDs, by channel
+	Sent     map[string][]string `json:"sent"` // sorted IDs, by channel or by "channel/group"
 	Last     map[string]Delivery `json:"last"`
 }
 
@@ -132,7 +133,9 @@ func (s *Sender) Set(c Channels) error {
 		next := state{c, maps.Clone(st.Sent), maps.Clone(st.Last)}
 		for _, old := range st.Channels.active() {
 			if !slices.ContainsFunc(c.active(), func(ch channel) bool { return ch.to == old.to }) {
-				delete(next.Sent, old.name)
+				maps.DeleteFunc(next.Sent, func(key string, _ []string) bool {
+					return strings.HasPrefix(key, old.name)
+				})
 				delete(next.Last, old.name)
 			}
 		}
@@ -151,8 +154,11 @@ func (s *Sender) Set(c Channels) error {
 
 // Raise sends each channel the active alarms that it hasn't had yet, and forgets those that have ended. A failed
 // delivery is no error here: State reports it.
-func (s *Sender) Raise(ctx context.Context, open []Alarm) error {
-	return s.each(func(ch channel, sent []string) ([]string, *Delivery) {
+func (s *Sender) Raise(ctx context.Context, open []Alarm) error { return s.RaiseGroup(ctx, "", open) }
+
+// RaiseGroup is like [Sender.Raise] for a group of alarms that has its own schedule. It ends no alarm of another group.
+func (s *Sender) RaiseGroup(ctx context.Context, group string, open []Alarm) error {
+	return s.each(group, func(ch channel, sent []string) ([]string, *Delivery) {
 		var fresh []Alarm
 		var all, old []string
 		for _, a := range open {
@@ -180,7 +186,7 @@ func (s *Sender) Test(ctx context.Context) error {
 		return node.Errorf(node.Invalid, "Hãy điền máy chủ thư hoặc địa chỉ webhook trước.", "enter a mail server or a webhook first")
 	}
 	test := Alarm{ID: "test", Kind: "test", Communes: []string{}, Text: "Tin thử: cảnh báo sẽ tới đây.", English: "A test: alarms will arrive here."}
-	return s.each(func(ch channel, sent []string) ([]string, *Delivery) {
+	return s.each("", func(ch channel, sent []string) ([]string, *Delivery) {
 		d, _ := s.deliver(ctx, ch, []Alarm{test})
 		return sent, d
 	})
@@ -188,7 +194,7 @@ func (s *Sender) Test(ctx context.Context) error {
 
 // each calls round for every active channel, with the IDs of the alarms sent to it so far. round returns the new IDs
 // and its delivery, if any. They are kept in memory even if they can't be saved, so a full disk doesn't repeat alarms.
-func (s *Sender) each(round func(ch channel, sent []string) ([]string, *Delivery)) error {
+func (s *Sender) each(group string, round func(ch channel, sent []string) ([]string, *Delivery)) error {
 	s.sending.Lock()
 	defer s.sending.Unlock()
 	var before state // only this function writes to its maps
@@ -197,12 +203,13 @@ func (s *Sender) each(round func(ch channel, sent []string) ([]string, *Delivery
 	}
 	var err error
 	for _, ch := range before.Channels.active() {
-		sent, tried := round(ch, before.Sent[ch.name])
-		if tried == nil && len(sent) == len(before.Sent[ch.name]) {
+		key := path.Join(ch.name, group)
+		sent, tried := round(ch, before.Sent[key])
+		if tried == nil && len(sent) == len(before.Sent[key]) {
 			continue
 		}
 		err = s.with(func(st *state) error { // each save writes everything, so the last one counts
-			if st.Sent[ch.name] = slices.Sorted(slices.Values(sent)); tried != nil {
+			if st.Sent[key] = slices.Sorted(slices.Values(sent)); tried != nil {
 				st.Last[ch.name] = *tried
 			}
 			return s.save(st)
