@@ -36,6 +36,8 @@ type filling struct {
 	office        string
 	editing       bool
 	typed, values form.Values
+	typedOver     form.Values // see draft.Over
+	sent          *merged
 	inputs        []*form.Input
 	cells         map[form.Ref]*ReportInput
 	shares        map[form.Ref]sources.Share // the cells that follow from other cells
@@ -46,15 +48,12 @@ type counted struct {
 	found map[form.Ref]sources.Found
 }
 
-func (w *filling) version() string { return downlink.Digest([]byte(w.values.Encode())) }
+func (w *filling) version() string { return downlink.Digest([]byte(w.values.Encode() + w.sent.seen())) }
 
 // fill gives each cell the first available of: the typed value, the count from the registers, the value sent before,
 // the last period's number, and the template's text.
 func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	w = &filling{report: r, office: d.Office, values: form.Values{}, cells: map[form.Ref]*ReportInput{}}
-	if w.typed, w.editing, err = d.draft(r); err != nil {
-		return nil, err
-	}
 	earlier, err := d.earlier(ctx, r)
 	if err != nil {
 		return nil, err
@@ -62,10 +61,13 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 	if w.form, err = d.form(ctx, r); err != nil {
 		return nil, err
 	}
-	sent, err := d.sent(ctx, r.own().latest())
-	if err != nil {
+	if w.sent, err = d.merge(ctx, r, r.own()); err != nil {
 		return nil, err
 	}
+	if err := d.loadDraft(w); err != nil {
+		return nil, err
+	}
+	sent := w.sent.values
 	known := maps.Clone(sent)
 	maps.Copy(known, w.typed)
 	if w.counted, err = d.count(ctx, r, w.form, known); err != nil {
@@ -143,16 +145,16 @@ func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
 	if err != nil || best == nil || r.disaster {
 		return nil, err
 	}
-	return cached(&d.kept, "earlier", best.own().latest().id.String(), func() (*form.Book, error) {
+	return cached(&d.kept, "earlier", fmt.Sprint(best.own().answers), func() (*form.Book, error) {
 		f, err := d.form(ctx, best)
 		if err != nil {
 			return nil, err
 		}
-		v, err := d.sent(ctx, best.own().latest())
+		m, err := d.merge(ctx, best, best.own())
 		if err != nil {
 			return nil, err
 		}
-		return f.Fill("", d.now(), v)
+		return f.Fill("", d.now(), m.values)
 	})
 }
 

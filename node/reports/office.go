@@ -2,8 +2,6 @@ package reports
 
 import (
 	"context"
-	"encoding/json"
-	"fmt"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -14,48 +12,6 @@ import (
 
 // maxAnswer is the most bytes of values that fit into one entry with room to spare.
 const maxAnswer = 60_000
-
-// draft is what was typed into a report at this machine, by whichever officer.
-type draft struct {
-	Typed form.Values
-	// SentAs is the number of the answer that it became; 0 while it is being worked on.
-	SentAs int64
-}
-
-const draftOwner = ":reports" // no officer's name
-
-// draft returns a report's typed values, and reports whether it is being edited rather than sent.
-func (d *Desk) draft(r *report) (typed form.Values, editing bool, err error) {
-	var stored []byte
-	for _, id := range append([]string{r.id}, r.aliases...) {
-		if stored == nil && err == nil {
-			stored, _, err = d.Engine.Draft(draftOwner, id)
-		}
-	}
-	last := r.own().latest().number
-	if err != nil || stored == nil {
-		return form.Values{}, last == 0, err
-	}
-	var k draft
-	if err := json.Unmarshal(stored, &k); err != nil {
-		return nil, false, fmt.Errorf("read a report's draft: %w", err)
-	}
-	if k.SentAs > 0 && k.SentAs != last { // another machine has sent since
-		k.Typed = form.Values{}
-	}
-	return k.Typed, k.SentAs == 0 || last == 0, nil
-}
-
-func (d *Desk) keep(r *report, k draft) error {
-	if len(k.Typed.Encode()) > maxAnswer {
-		return errTooLong
-	}
-	stored, err := json.Marshal(k)
-	if err != nil {
-		return err
-	}
-	return d.Engine.PutDraft(draftOwner, r.id, stored)
-}
 
 var errTooLong = node.Errorf(node.TooLarge, "Báo cáo dài quá %d KB. Hãy rút ngắn phần chữ.", "the report is longer than %d KB; shorten its texts", maxAnswer/1000)
 
@@ -85,9 +41,12 @@ func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...
 			return invalid("Xã không điền được ô này.", "this cell isn't the commune's to fill in")
 		}
 		for _, r := range reset {
-			delete(w.typed, r)
+			if _, ok := w.typed[r]; ok {
+				delete(w.typed, r)
+				w.typedOver[r] = w.sent.values[r]
+			}
 		}
-		return d.keep(w.report, draft{Typed: w.typed})
+		return d.keep(w, 0)
 	})
 }
 
@@ -109,7 +68,7 @@ func (d *Desk) TakeWorkbook(ctx context.Context, id string, content []byte) erro
 			}
 		}
 		w.take(v)
-		return d.keep(w.report, draft{Typed: w.typed})
+		return d.keep(w, 0)
 	})
 }
 
@@ -120,13 +79,14 @@ func (w *filling) take(typed form.Values) (n int) {
 	for _, in := range w.form.InputsOf(w.office, typed) {
 		if value, ok := typed[in.Ref]; ok {
 			w.typed[in.Ref], _ = in.Clean(value)
+			w.typedOver[in.Ref] = w.sent.values[in.Ref]
 			touched[in.Table] = in.Table.Grows()
 			n++
 		}
 	}
 	for _, in := range w.inputs {
 		if _, ok := w.typed[in.Ref]; !ok && touched[in.Table] && (in.Col == in.Table.NameColumn || in.Table.Shape == form.List) {
-			w.typed[in.Ref] = w.values[in.Ref]
+			w.typed[in.Ref], w.typedOver[in.Ref] = w.values[in.Ref], w.sent.values[in.Ref]
 		}
 	}
 	return n
@@ -143,6 +103,7 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if !w.editing || seen != w.version() {
 			return node.Errorf(node.Conflict, "Số liệu vừa thay đổi hoặc đã được gửi. Hãy xem lại.", "the figures have just changed or were already sent; look at them again")
 		}
+		changed := w.changed()
 		for _, in := range w.inputs {
 			c := w.cells[in.Ref]
 			if c.Fault != nil {
@@ -159,15 +120,32 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values) > maxAnswer {
 			return errTooLong
 		}
-		record := answerValues(w.id, number, w.values)
+		if _, err := form.Decode(values); err != nil {
+			return err // Merged lists can have more rows than an answer holds.
+		}
+		record := append(answerValues(w.id, number, w.values), answers.Seen.Set(chunks(w.sent.seen())))
+		if len(values)+len(changed) <= maxAnswer { // Without it, readers ask about every cell that differs.
+			record = append(record, answers.Changed.Set(chunks(changed)))
+		}
 		if final {
 			record = append(record, answers.Final.Set(true))
 		}
 		if err := d.answer(ctx, officer, w.report, record...); err != nil {
 			return err
 		}
-		return d.keep(w.report, draft{w.typed, number})
+		return d.keep(w, number)
 	})
+}
+
+// changed encodes which cells the officer has changed by hand. The leading "|" tells none from an unknown set.
+func (w *filling) changed() string {
+	changed := form.Values{}
+	for ref, c := range w.cells {
+		if _, typed := w.typed[ref]; typed && c.Origin != fromRegister && c.Value != w.sent.values[ref] {
+			changed[ref] = "x"
+		}
+	}
+	return "|" + changed.Encode()
 }
 
 // Answer returns the change that records a report's n-th submission. It must be saved as Keeper.

@@ -3,7 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
-	"strings"
+	"maps"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/feature/downlink"
@@ -25,6 +25,10 @@ type ReportPage struct {
 
 	Findings []ReportFinding `json:"findings,omitempty" doc:"Cells that are at odds with the template or with others."`
 	Tying    *ReportTying    `json:"tying,omitempty" doc:"In a preview."`
+
+	Merged          bool                   `json:"merged,omitempty" doc:"It combines answers that were sent apart."`
+	Differences     []ReportDifference     `json:"differences,omitempty" doc:"The commune's next answer settles them."`
+	Acknowledgement *ReportAcknowledgement `json:"acknowledgement,omitempty" doc:"Of casualties or a request for help."`
 
 	book *form.Book
 }
@@ -141,7 +145,7 @@ func (p *ReportPage) Workbook() ([]byte, error) {
 	return p.book.Bytes()
 }
 
-// Open returns a report's page. An office sees its draft or else its latest answer; a province sees the total, or the
+// Open returns a report's page. An office sees its draft or else its merged answers; a province sees the total, or the
 // commune with the given code. sending, unless it is 0, selects an answer, counted from 1.
 func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
 	r, err := d.find(id)
@@ -164,8 +168,21 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 		page, err = d.draftPage(w)
 	case p == nil || sending < 0 || max(sending, 1) > len(p.answers):
 		return nil, errNoReport
+	case sending > 0:
+		var values form.Values
+		if values, err = d.sent(ctx, p.answers[sending-1]); err == nil {
+			page, err = d.sentPage(ctx, r, p, p.answers[sending-1], values, w.cells)
+		}
 	default:
-		page, err = d.sentPage(ctx, r, p, p.answers[cmp.Or(sending, len(p.answers))-1], w.cells)
+		if w.sent == nil {
+			w.sent, err = d.merge(ctx, r, p)
+		}
+		if err == nil {
+			page, err = d.mergedPage(ctx, r, p, w.sent, w.cells)
+		}
+	}
+	if err == nil && r.disaster && sending == 0 {
+		page.Acknowledgement, err = d.acknowledgement(ctx, w.sent)
 	}
 	if err != nil {
 		return nil, err
@@ -180,49 +197,6 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	return page, nil
 }
 
-func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
-	f, err := d.form(ctx, r)
-	if err != nil {
-		return nil, err
-	}
-	book, communes, err := d.total(ctx, r, f)
-	if node.CodeOf(err) == node.Invalid {
-		return &ReportPage{Report: d.summary(r), Blocks: []ReportBlock{}, Computable: true, Communes: communes, NoTotal: new(ReportText(node.Reason(err)))}, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-	page := newPage(d.summary(r), book, nil)
-	page.Communes = communes
-	for _, c := range communes {
-		if c.SentMS == 0 {
-			continue
-		}
-		rows, err := d.doubts(ctx, r, r.parts[downlink.ScopeOf(c.Code)])
-		if err != nil {
-			return nil, err
-		}
-		if len(rows) > 0 {
-			page.Doubts = append(page.Doubts, c.Name+" ("+strings.Join(rows, ", ")+")")
-		}
-	}
-	return page, nil
-}
-
-// doubts names the rows of a commune's latest answer that fail a check or have words for numbers, which totals hide.
-func (d *Desk) doubts(ctx context.Context, r *report, p *part) ([]string, error) {
-	return cached(&d.kept, "doubts "+r.id+string(p.scope), p.latest().id.String(), func() ([]string, error) {
-		page, err := d.sentPage(ctx, r, p, p.latest(), nil)
-		if err != nil {
-			return nil, err
-		}
-		for _, found := range page.Findings {
-			page.Doubts = append(page.Doubts, found.Name)
-		}
-		return append(page.Doubts, page.book.Uncounted()...), nil
-	})
-}
-
 func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	book, err := w.form.Fill(d.Office, d.now(), w.values)
 	if err != nil {
@@ -230,6 +204,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(w.report), book, w.cells)
 	page.Editing, page.Version = true, w.version()
+	page.setDifferences(w.differences())
 	for _, in := range w.inputs {
 		now, _ := form.ParseNumber(w.values[in.Ref])
 		if before, _ := form.ParseNumber(w.cells[in.Ref].Last); w.disaster && in.Kind == form.Number && now < before {
@@ -239,14 +214,25 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	return page, nil
 }
 
-// sentPage builds the page for a submitted answer. At the office, today has the cells as they are counted now, so that
-// they still link to their records.
-func (d *Desk) sentPage(ctx context.Context, r *report, p *part, a answer, today map[form.Ref]*ReportInput) (*ReportPage, error) {
-	f, err := d.form(ctx, r)
+func (d *Desk) mergedPage(
+	ctx context.Context, r *report, p *part, m *merged, today map[form.Ref]*ReportInput,
+) (*ReportPage, error) {
+	page, err := d.sentPage(ctx, r, p, p.latest(), m.values, today)
 	if err != nil {
 		return nil, err
 	}
-	v, err := d.sent(ctx, a)
+	_, name := p.commune(d.Pack())
+	page.Merged = len(m.heads) > 1 || !maps.Equal(m.values, m.heads[0].values)
+	page.setDifferences(m.differences(name))
+	return page, nil
+}
+
+// sentPage builds the page for a submitted answer. At the office, today has the cells as they are counted now, so that
+// they still link to their records.
+func (d *Desk) sentPage(
+	ctx context.Context, r *report, p *part, a answer, v form.Values, today map[form.Ref]*ReportInput,
+) (*ReportPage, error) {
+	f, err := d.form(ctx, r)
 	if err != nil {
 		return nil, err
 	}

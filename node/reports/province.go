@@ -162,27 +162,3 @@ func (p *part) commune(pack *schema.Pack) (code, name string) {
 	code = downlink.CommuneOf(p.scope)
 	return code, overview.OfficeName(pack, code)
 }
-
-// total adds up the communes' latest answers in one workbook, and also returns each commune's progress. An answer that
-// can't be read counts as missing.
-func (d *Desk) total(ctx context.Context, r *report, f *form.Form) (*form.Book, []ReportCommune, error) {
-	parts := map[string]form.Part{}
-	var missing []string
-	var communes []ReportCommune
-	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
-		p := r.parts[scope]
-		c := ReportCommune{Missing: d.owes(r, p), Arrived: p.arrived, SentMS: p.latest().atMS, RemindedMS: p.remindedMS, Final: p.latest().final}
-		c.Code, c.Name = p.commune(d.Pack())
-		switch v, err := d.sent(ctx, p.latest()); {
-		case len(p.answers) == 0 || node.CodeOf(err) == node.Invalid:
-			missing, c.SentMS = append(missing, c.Name), 0
-		case err != nil:
-			return nil, nil, err
-		default:
-			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: v}
-		}
-		communes = append(communes, c)
-	}
-	book, err := f.Total(d.now(), d.bySuccessor(f, parts), missing)
-	return book, communes, err
-}

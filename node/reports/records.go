@@ -44,7 +44,18 @@ var answers = fields.Declare[struct {
 	Number fields.Number `field:"Lan"` // counted from 1; a record without one only announces a disaster
 	Cells  fields.List   `field:"So"`  // encoded form.Values, in chunks
 	Final  fields.Flag   `field:"Cuoi"`
+
+	// Older programs neither write nor read these.
+	Seen    fields.List `field:"DaXem"` // the IDs of answers, separated by spaces, in chunks
+	Changed fields.List `field:"DaSua"` // "|" and encoded form.Values, in chunks
 }](answersCollection, Keeper)
+
+// acknowledgements is the collection in which the province says which answers on a disaster a person has seen.
+var acknowledgements = fields.Declare[struct {
+	fields.Collection
+	Key     fields.Text `field:"Ma"`
+	Answers fields.List `field:"DaXem"` // their IDs, separated by spaces, in chunks
+}]("report_acknowledgements", Keeper)
 
 // chunks cuts a long text into the items of a list field.
 func chunks(text string) (items []string) {

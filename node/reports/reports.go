@@ -78,7 +78,7 @@ type part struct {
 	answers           []answer // the oldest first
 }
 
-// answer is one submission. It is never changed: a later one replaces it.
+// answer is one submission. It is never changed, and readers merge it with the commune's others.
 type answer struct {
 	id           crdt.RecordID
 	number, atMS int64

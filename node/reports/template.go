@@ -31,11 +31,8 @@ func (d *Desk) form(ctx context.Context, r *report) (*form.Form, error) {
 	})
 }
 
-// sent returns the cell values that were submitted in an answer, or none for the zero answer.
+// sent returns the cell values that were submitted in an answer.
 func (d *Desk) sent(ctx context.Context, a answer) (form.Values, error) {
-	if a.number == 0 {
-		return form.Values{}, nil
-	}
 	v, err := d.Engine.Get(ctx, answersCollection, a.id)
 	if err != nil {
 		return nil, err

@@ -52,5 +52,21 @@ collections:
       - {id: 2, name: Lan, label: {vi: Lần, en: Number}, type: integer}
       - {id: 3, name: So, label: {vi: Số liệu, en: Values}, type: list, max: 8000}
       - {id: 4, name: Cuoi, label: {vi: Lần cuối, en: Final}, type: bool}
+      - {id: 5, name: DaXem, label: {vi: Các lần gửi đã xem, en: Answers seen}, type: list, max: 8000}
+      - {id: 6, name: DaSua, label: {vi: Các ô đã sửa, en: Changed cells}, type: list, max: 8000}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi]}
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua]}
+
+  - id: report_acknowledgements
+    label: {vi: Tin thiên tai tỉnh đã xác nhận, en: Acknowledged disaster reports}
+    place: settings
+    kept_by: reports
+    from: province
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: DaXem, label: {vi: Các lần gửi đã xem, en: Answers seen}, type: list, max: 8000}
+    sections:
+      - {label: {vi: Xác nhận, en: Acknowledgement}, fields: [Ma, DaXem]}

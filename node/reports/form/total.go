@@ -233,14 +233,30 @@ func (b *Book) finishStack(t *Table, parts []Part) {
 	}
 }
 
-// addDetails adds the sheet with every commune's answers, and points the total's numbers at it.
-func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
-	name := "Từng xã"
-	for i := 2; slices.ContainsFunc(b.form.sheets, func(s *sheet) bool { return strings.EqualFold(s.name, name) }); i++ {
-		name = fmt.Sprintf("Từng xã %d", i)
+// newSheet adds an empty sheet and returns its name, which is numbered if the template has a sheet with that title.
+func (b *Book) newSheet(title string) string {
+	name := title
+	taken := func(s *sheet) bool { return strings.EqualFold(s.name, name) }
+	for i := 2; slices.ContainsFunc(b.form.sheets, taken); i++ {
+		name = fmt.Sprintf("%s %d", title, i)
 	}
 	_, err := b.file.NewSheet(name)
 	b.try(err)
+	return name
+}
+
+// AddSheet adds a sheet of texts to the workbook's file. [Book.Bytes] returns any error.
+func (b *Book) AddSheet(title string, rows [][]string) {
+	name := b.newSheet(title)
+	for i := range rows {
+		b.try(b.file.SetSheetRow(name, address(i+1, 1), &rows[i]))
+	}
+	b.try(b.file.SetColWidth(name, "A", "F", 32))
+}
+
+// addDetails adds the sheet with every commune's answers, and points the total's numbers at it.
+func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
+	name := b.newSheet("Từng xã")
 	rows := [][]any{{"Ô", "Chỉ tiêu"}, {nil, "Gửi lúc"}}
 	for _, p := range parts {
 		rows[0], rows[1] = append(rows[0], p.Commune), append(rows[1], p.At.Format(MomentLayout))

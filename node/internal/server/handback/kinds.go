@@ -69,6 +69,7 @@ var kinds = map[string]kind{
 	"commune_successors": {title: []string{"Ten"}, key: keyOf("TuNgay", "MaXa"), note: successorNote},
 	"lookup_address":     {title: []string{"DiaChi"}, key: keyOf("DiaChi")},
 
+	"report_acknowledgements":    {noDecision: true},
 	"report_forms":               {noDecision: true},
 	"province_template_files":    {noDecision: true},
 	"province_erasure_receipts":  {noDecision: true},

@@ -1,0 +1,72 @@
+package reports
+
+import (
+	"regexp"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// topic is what makes a cell urgent. A province may use its own form, so it is read from the headings.
+type topic int
+
+const (
+	topicNone topic = iota
+	topicDead
+	topicMissing
+	topicHelp
+)
+
+func (t topic) isCasualty() bool { return t == topicDead || t == topicMissing }
+
+// These match texts in the form that [form.Plain] gives them.
+var (
+	deadWords    = regexp.MustCompile(`\b(chet|tu vong|thiet mang)\b`)
+	missingWords = regexp.MustCompile(`\bmat tich\b`)
+	peopleWords  = regexp.MustCompile(`\bnguoi\b|^(so )?(chet|tu vong|thiet mang|mat tich)( so luong)?$`)
+	moneyWords   = regexp.MustCompile(`\b(gia tri|kinh phi|(so|thanh) tien|(trieu|nghin|ty) dong)\b`)
+	helpWords    = regexp.MustCompile(
+		`\b(can|de nghi|de xuat|kien nghi|yeu cau|nhu cau)\b.*\b(ho tro|cuu tro|cuu ho)\b`)
+	// Only a whole answer is a no: "Không có nước sạch" (no clean water) asks for help.
+	nothingYet = regexp.MustCompile(
+		`^(0|(khong|chua)( co| can| ro| phat sinh| ghi nhan)?( ho tro| nhu cau| so lieu)?|` +
+			`(dang|chua) (thong ke|xac minh|xac dinh|cap nhat|ra soat))?$`)
+	digits = regexp.MustCompile(`\d+`)
+)
+
+func topicOf(in *form.Input) topic {
+	name := form.Plain(in.Name())
+	if in.Kind == form.Text && helpWords.MatchString(name) {
+		return topicHelp
+	}
+	t := topicDead
+	if !deadWords.MatchString(name) {
+		if t = topicMissing; !missingWords.MatchString(name) {
+			return topicNone
+		}
+	}
+	context := []string{form.Plain(in.Unit)}
+	if in.Unit == "" {
+		context = []string{name, form.Plain(in.Section)}
+	}
+	if in.Kind != form.Number || moneyWords.MatchString(name) ||
+		!slices.ContainsFunc(context, peopleWords.MatchString) {
+		return topicNone
+	}
+	return t
+}
+
+// some is the amount of words without a number, such as "vài người" (a few people): more than none, and less than one.
+const some = 0.5
+
+// amount returns how much a value of the cell reports. It reads "khoảng 20" (about 20) as 20.
+func (c *mergedCell) amount(value string) float64 {
+	if n, ok := form.ParseNumber(value); ok {
+		return n
+	}
+	if value == c.input.Preset || nothingYet.MatchString(form.Plain(value)) {
+		return 0
+	}
+	n, _ := form.ParseNumber(digits.FindString(value))
+	return max(n, some)
+}

@@ -1,0 +1,117 @@
+package reports
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// draft is what was typed into a report at this machine, by whichever officer.
+type draft struct {
+	Typed form.Values
+	// Over has what the commune's answers said in each cell when it was typed or reset.
+	Over form.Values
+	// SentAs is the number of the answer that it became; 0 while it is being worked on.
+	SentAs int64
+}
+
+const draftOwner = ":reports" // no officer's name
+
+// loadDraft reads a report's typed values, and brings them up to date with what other machines have sent.
+func (d *Desk) loadDraft(w *filling) (err error) {
+	var stored []byte
+	for _, id := range append([]string{w.id}, w.aliases...) {
+		if stored == nil && err == nil {
+			stored, _, err = d.Engine.Draft(draftOwner, id)
+		}
+	}
+	k := draft{Typed: form.Values{}, Over: form.Values{}}
+	if err == nil && stored != nil {
+		err = json.Unmarshal(stored, &k)
+	}
+	if err != nil {
+		return fmt.Errorf("read a report's draft: %w", err)
+	}
+	last, sent := w.own().latest().number, w.sent.values
+	inProgress := stored != nil && k.SentAs == 0
+	w.typed, w.typedOver, w.editing = k.Typed, k.Over, inProgress || last == 0
+	if !inProgress {
+		maps.DeleteFunc(w.typed, func(ref form.Ref, value string) bool {
+			return k.SentAs != last || value != sent[ref]
+		})
+		w.typedOver = maps.Clone(w.typed)
+	}
+	for _, t := range filter(w.form.Tables, (*form.Table).Grows) {
+		w.moveRows(t)
+	}
+	for _, in := range w.form.Inputs(w.typed) {
+		namesRow := in.Table.Grows() && in.Col == in.Table.NameColumn && sent[in.Ref] == ""
+		if over, ok := w.typedOver[in.Ref]; ok && !namesRow && over == w.typed[in.Ref] && over != sent[in.Ref] {
+			delete(w.typed, in.Ref) // It was changed on another machine, and not here.
+			delete(w.typedOver, in.Ref)
+		}
+	}
+	if w.disaster {
+		return nil
+	}
+	// A count doesn't undo a colleague's correction, unless the officer has reset the cell since.
+	for ref, value := range w.sent.typed() {
+		_, isTyped := w.typed[ref]
+		if over, touched := w.typedOver[ref]; !isTyped && (!touched || over != value) {
+			w.typed[ref], w.typedOver[ref] = value, value
+		}
+	}
+	return nil
+}
+
+// moveRows moves the typed rows of a list whose places another machine's rows have taken since. Each goes to the sent
+// row with its name, or else to the end.
+func (w *filling) moveRows(t *form.Table) {
+	sent, name := w.sent.values, func(row int) form.Ref { return t.At(row, t.NameColumn) }
+	known := maps.Clone(sent)
+	maps.Copy(known, w.typed)
+	inputs, end := filter(w.form.Inputs(known), func(in *form.Input) bool { return in.Table == t }), 0
+	for _, in := range inputs {
+		if cmp.Or(sent[in.Ref], w.typed[in.Ref]) != "" {
+			end = t.Index(in.Ref) + 1
+		}
+	}
+	typed, over := maps.Clone(w.typed), maps.Clone(w.typedOver)
+	displaced := filter(inputs, func(in *form.Input) bool {
+		n := name(t.Index(in.Ref))
+		before, recorded := over[n]
+		_, isTyped := typed[in.Ref]
+		return isTyped && recorded && typed[n] != "" && sent[n] != "" && sent[n] != before &&
+			!strings.EqualFold(sent[n], typed[n])
+	})
+	for _, in := range displaced {
+		delete(w.typed, in.Ref)
+		delete(w.typedOver, in.Ref)
+	}
+	targets := map[int]int{}
+	for _, in := range displaced {
+		from := t.Index(in.Ref)
+		to, found := targets[from]
+		for !found && to < end && (w.typed[name(to)] != "" || !strings.EqualFold(sent[name(to)], typed[name(from)])) {
+			to++
+		}
+		targets[from], end = to, max(end, to+1)
+		w.typed[t.At(to, in.Col)], w.typedOver[t.At(to, in.Col)] = typed[in.Ref], over[in.Ref]
+	}
+}
+
+func (d *Desk) keep(w *filling, sentAs int64) error {
+	k := draft{Typed: w.typed, Over: w.typedOver, SentAs: sentAs}
+	if len(k.Typed.Encode()) > maxAnswer {
+		return errTooLong
+	}
+	stored, err := json.Marshal(k)
+	if err != nil {
+		return err
+	}
+	return d.Engine.PutDraft(draftOwner, w.id, stored)
+}

@@ -1,0 +1,254 @@
+package reports
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// Emergency is a commune's news of dead or missing people, or its request for help, that nobody has acknowledged.
+type Emergency struct {
+	ID      string     `json:"id" doc:"It changes when worse news arrives."`
+	Report  string     `json:"report"`
+	Title   string     `json:"title"`
+	Commune string     `json:"commune"`
+	Name    string     `json:"name"`
+	SentMS  int64      `json:"sent_ms" doc:"Of the latest answer, by the commune's clock."`
+	Summary ReportText `json:"summary" doc:"It has no text that an officer typed."`
+	Help    []string   `json:"help,omitempty" doc:"The requests for help, as typed."`
+	Answers []string   `json:"answers" nullable:"false" doc:"What an acknowledgement of this covers."`
+}
+
+// ReportAcknowledgement says whether a person at the province has seen a commune's urgent news.
+type ReportAcknowledgement struct {
+	Waiting bool   `json:"waiting" doc:"Some of it isn't known to be acknowledged."`
+	By      string `json:"by,omitempty"`
+	AtMS    int64  `json:"at_ms,omitempty"`
+}
+
+// acknowledged has the acknowledgement of each answer that has one, by the answer's ID.
+type acknowledged map[string]crdt.RecordID
+
+func (a acknowledged) covers(id crdt.RecordID) bool {
+	_, ok := a[id.String()]
+	return ok
+}
+
+func (d *Desk) acknowledged() (acknowledged, error) {
+	all := acknowledged{}
+	return all, d.Engine.EachPlaced(acknowledgements.Name(), func(record engine.Placed) error {
+		if !record.Forged {
+			for id := range strings.FieldsSeq(joined(acknowledgements.Answers.Get(record.Values))) {
+				all[id] = record.ID
+			}
+		}
+		return nil
+	})
+}
+
+// urgent returns the writes that the province must see. A number is urgent unless it only repeats or lowers what its
+// author saw. Even then it is, if it exceeds a number that another machine sent meanwhile.
+func (c *mergedCell) urgent() []write {
+	topic := topicOf(c.input)
+	return filter(c.writes, func(w write) bool {
+		if topic == topicNone || c.amount(w.text) <= 0 {
+			return false
+		}
+		known := slices.ContainsFunc(c.seenBy(w.revision), func(seen write) bool {
+			_, isNumber := form.ParseNumber(w.text)
+			return seen.text == w.text || topic.isCasualty() && isNumber && c.amount(seen.text) >= c.amount(w.text)
+		})
+		return !known || slices.ContainsFunc(c.writes, func(other write) bool {
+			return !w.saw[other.revision] && !other.saw[w.revision] && c.amount(other.text) < c.amount(w.text)
+		})
+	})
+}
+
+// Emergencies returns what waits for an acknowledgement, also in reports that are closed.
+func (d *Desk) Emergencies(ctx context.Context) ([]Emergency, error) {
+	all, err := d.all()
+	if err != nil {
+		return nil, err
+	}
+	done, err := d.acknowledged()
+	if err != nil {
+		return nil, err
+	}
+	open := []Emergency{}
+	for _, r := range slices.Backward(filter(all, func(r *report) bool { return r.disaster })) {
+		for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
+			p := r.parts[scope]
+			var unseen []string
+			for _, a := range filter(p.answers, func(a answer) bool { return !done.covers(a.id) }) {
+				unseen = append(unseen, a.id.String())
+			}
+			if len(unseen) == 0 {
+				continue
+			}
+			key := downlink.Digest(fmt.Append(nil, p.answers, unseen))
+			e, err := cached(&d.kept, "emergency "+r.id+string(scope), key, func() (Emergency, error) {
+				m, err := d.merge(ctx, r, p)
+				if err != nil {
+					return Emergency{}, err
+				}
+				return m.emergency(done), nil
+			})
+			if node.CodeOf(err) == node.Invalid || errors.Is(err, downlink.ErrIncomplete) {
+				e = Emergency{ID: key, Summary: unreadable} // It must not silence the other communes.
+			} else if err != nil {
+				return nil, err
+			}
+			if e.ID != "" {
+				e.Report, e.Title, e.SentMS, e.Answers = r.id, r.title, p.latest().atMS, unseen
+				e.Commune, e.Name = p.commune(d.Pack())
+				open = append(open, e)
+			}
+		}
+	}
+	return open, nil
+}
+
+var (
+	unreadable = ReportText{
+		VI: "không đọc được báo cáo, hãy gọi cho xã", EN: "the report can't be read; call the commune",
+	}
+	topicNames = map[topic]node.Text{
+		topicDead: {VI: "người chết", EN: "dead"}, topicMissing: {VI: "người mất tích", EN: "missing"},
+	}
+)
+
+// emergency returns the ID, the summary and the requests for help. The ID is empty if nothing waits.
+func (m *merged) emergency(done acknowledged) (e Emergency) {
+	var causes, vi, en []string
+	now, peak := map[topic]headcount{}, map[topic]headcount{}
+	for _, c := range m.cells {
+		live := c.current(c.writes)
+		news := filter(c.urgent(), func(w write) bool { return !done.covers(w.id) })
+		for _, w := range news {
+			causes = append(causes, w.id.String())
+		}
+		switch t := topicOf(c.input); {
+		case t.isCasualty():
+			now[t], peak[t] = now[t].add(c, live), peak[t].add(c, append(news, live...))
+		case t == topicHelp:
+			for _, w := range append(news, live...) {
+				if c.amount(w.text) > 0 && !slices.Contains(e.Help, w.text) {
+					e.Help = append(e.Help, w.text)
+				}
+			}
+		}
+	}
+	if len(causes) == 0 {
+		return Emergency{}
+	}
+	for _, t := range []topic{topicDead, topicMissing} {
+		if n, earlier := now[t].text(), peak[t].text(); peak[t].most > now[t].most {
+			vi = append(vi, fmt.Sprintf("%s %s (trước đó báo %s)", n.VI, topicNames[t].VI, earlier.VI))
+			en = append(en, fmt.Sprintf("%s %s (earlier %s)", n.EN, topicNames[t].EN, earlier.EN))
+		} else if now[t].most > 0 {
+			vi, en = append(vi, n.VI+" "+topicNames[t].VI), append(en, n.EN+" "+topicNames[t].EN)
+		}
+	}
+	if len(e.Help) > 0 {
+		vi, en = append(vi, "đề nghị hỗ trợ"), append(en, "asks for help")
+	}
+	if slices.ContainsFunc(m.cells, func(c *mergedCell) bool { return topicOf(c.input).isCasualty() && c.disputed() }) {
+		vi, en = append(vi, "số liệu chưa thống nhất"), append(en, "the answers differ")
+	}
+	slices.Sort(causes)
+	e.ID = downlink.Digest(fmt.Append(nil, slices.Compact(causes)))
+	e.Summary = ReportText{VI: strings.Join(vi, ", "), EN: strings.Join(en, ", ")}
+	return e
+}
+
+// headcount is a number of people over a form's cells. Only the rows of a list are added up, since other cells may
+// count the same people again, as "of whom children" does.
+type headcount struct {
+	sums    map[form.Ref]float64 // by cell, or by the first cell of a list's column
+	most    float64
+	inWords bool
+}
+
+func (h headcount) add(c *mergedCell, writes []write) headcount {
+	value, ref := c.choose(writes, ""), c.ref
+	if c.amount(value) <= 0 {
+		return h
+	}
+	if t := c.key.row.table; t != nil {
+		ref = t.At(0, ref.Col)
+	}
+	if h.sums == nil {
+		h.sums = map[form.Ref]float64{}
+	}
+	h.sums[ref] += c.amount(value)
+	_, isNumber := form.ParseNumber(value)
+	h.most, h.inWords = max(h.most, h.sums[ref]), h.inWords || !isNumber
+	return h
+}
+
+func (h headcount) text() node.Text {
+	n := form.FormatNumber(h.most)
+	switch {
+	case h.inWords:
+		return node.Text{VI: "chưa rõ số", EN: "an unclear number"}
+	case len(h.sums) > 1:
+		return node.Text{VI: "ít nhất " + n, EN: "at least " + n}
+	}
+	return node.Text{VI: n, EN: n}
+}
+
+// Acknowledge records that an officer of the province has seen the answers that an [Emergency] names, and tells the
+// commune. Answers that arrived since are not covered.
+func (d *Desk) Acknowledge(ctx context.Context, officer, id, commune string, seen []string) error {
+	if d.SaveIn == nil {
+		return errOnlyProvince
+	}
+	r, err := d.find(id)
+	if err != nil {
+		return err
+	}
+	p := r.parts[downlink.ScopeOf(commune)]
+	if p == nil || len(seen) == 0 ||
+		len(seen) != len(filter(p.answers, func(a answer) bool { return slices.Contains(seen, a.id.String()) })) {
+		return errNoReport
+	}
+	ids, out := strings.Join(seen, " "), r.outbox(officer)
+	key := downlink.Digest([]byte(ids))
+	out.Add(p.scope, acknowledgements.Put(key,
+		acknowledgements.Key.Set(key), acknowledgements.Answers.Set(chunks(ids))))
+	return out.Send(ctx, d.SaveIn)
+}
+
+// acknowledgement returns who acknowledged a commune's last urgent news, or nil if it has sent none.
+func (d *Desk) acknowledgement(ctx context.Context, m *merged) (*ReportAcknowledgement, error) {
+	done, err := d.acknowledged()
+	if err != nil {
+		return nil, err
+	}
+	last := -1
+	for _, c := range m.cells {
+		for _, w := range c.urgent() {
+			if !done.covers(w.id) {
+				return &ReportAcknowledgement{Waiting: true}, nil
+			}
+			last = max(last, slices.Index(m.history, w.revision))
+		}
+	}
+	if last < 0 {
+		return nil, nil
+	}
+	record, err := d.Engine.Get(ctx, acknowledgements.Name(), done[m.history[last].id.String()])
+	if err != nil {
+		return nil, err
+	}
+	return &ReportAcknowledgement{By: record.UpdatedBy, AtMS: record.UpdatedMS}, nil
+}

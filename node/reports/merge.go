@@ -1,0 +1,191 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// authorship says who put a value into a cell.
+type authorship int
+
+const (
+	byProgram authorship = iota // a count, last period's number or the template's text
+	byUnknown
+	byHand
+)
+
+// write is a value that an answer gave a cell.
+type write struct {
+	*revision
+	text     string
+	author   authorship
+	replaces map[*revision]bool
+}
+
+// mergedCell is one cell with all that was written to it, in the order of the answers.
+type mergedCell struct {
+	key      cellKey
+	input    *form.Input // in the last answer that filled it in
+	rowName  string      // in a list
+	ref      form.Ref    // in the merged report
+	takesMax bool        // of differing numbers, the larger one counts
+	writes   []write
+}
+
+// merged is what a commune's answers say together. DESIGN.md has the rules.
+type merged struct {
+	history []*revision
+	heads   []*revision // the answers that no other one saw
+	cells   []*mergedCell
+	values  form.Values
+}
+
+func (d *Desk) merge(ctx context.Context, r *report, p *part) (*merged, error) {
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	history, err := d.history(ctx, f, p)
+	if err != nil {
+		return nil, err
+	}
+	m, known := &merged{history: history, values: form.Values{}}, map[cellKey]bool{}
+	for _, v := range slices.Backward(history) {
+		for _, key := range slices.SortedFunc(maps.Keys(v.cells), func(a, b cellKey) int {
+			x, y := v.cells[a], v.cells[b]
+			return cmp.Or(x.Sheet-y.Sheet, x.Row-y.Row, x.Extra-y.Extra, x.Col-y.Col)
+		}) {
+			if in := v.cells[key]; !known[key] && v.value(key) != "" {
+				c := &mergedCell{key: key, input: in, ref: in.Ref}
+				c.takesMax = in.Kind == form.Number && r.disaster || topicOf(in).isCasualty()
+				if t := key.row.table; t != nil {
+					c.rowName = v.values[t.At(t.Index(in.Ref), t.NameColumn)]
+				}
+				m.cells, known[key] = append(m.cells, c), true
+			}
+		}
+	}
+	for _, v := range history {
+		m.heads = append(filter(m.heads, func(head *revision) bool { return !v.saw[head] }), v)
+		for _, c := range m.cells {
+			c.apply(v)
+		}
+	}
+	m.layOut()
+	return m, nil
+}
+
+// apply adds what an answer wrote to the cell, unless it only repeats what its author saw.
+func (c *mergedCell) apply(v *revision) {
+	w, seen := write{revision: v, text: v.value(c.key), replaces: v.saw}, c.seenBy(v)
+	same := filter(seen, func(s write) bool { return s.text == w.text })
+	switch in := v.cells[c.key]; {
+	case in != nil && v.changed[in.Ref] != "":
+		w.author = byHand
+	case len(same) == len(seen) && (len(seen) > 0 || w.text == ""):
+		return
+	case v.changed == nil:
+		w.author = byUnknown
+	default:
+		for _, s := range same {
+			w.author = max(w.author, s.author)
+		}
+	}
+	// An older program shows only one answer. It replaces only a value that it may have shown, and not by copying.
+	if v.legacy {
+		shown := func(text string) bool {
+			return slices.ContainsFunc(v.bases, func(base *revision) bool { return base.value(c.key) == text })
+		}
+		copied := len(v.bases) == 0 || shown(w.text)
+		if copied && (w.text == "" || len(same) > 0) {
+			return
+		}
+		w.replaces = maps.Clone(v.saw)
+		for _, s := range seen {
+			w.replaces[s.revision] = !copied && shown(s.text)
+		}
+	}
+	c.writes = append(c.writes, w)
+}
+
+// seenBy returns the writes that were current for an answer's author.
+func (c *mergedCell) seenBy(v *revision) []write {
+	return c.current(filter(c.writes, func(w write) bool { return v.saw[w.revision] }))
+}
+
+// current returns the writes that no other one replaces. What the program filled in gives way to what a person typed.
+func (c *mergedCell) current(writes []write) (live []write) {
+	for _, w := range writes {
+		live = append(slices.DeleteFunc(live, func(old write) bool { return w.replaces[old.revision] }), w)
+	}
+	return filter(live, func(w write) bool {
+		return w.author != byProgram || !slices.ContainsFunc(live, func(other write) bool {
+			return other.author == byHand && (!c.takesMax || c.amount(other.text) >= c.amount(w.text))
+		})
+	})
+}
+
+// choose returns the value that counts among current writes: the largest if the cell takes that, or else the preferred
+// one, or else the last. An empty value never wins over another.
+func (c *mergedCell) choose(writes []write, preferred string) (value string) {
+	for _, w := range writes {
+		larger := 0
+		if c.takesMax {
+			larger = cmp.Compare(c.amount(w.text), c.amount(value))
+		}
+		if value == "" || w.text != "" && (larger > 0 || larger == 0 && value != preferred) {
+			value = w.text
+		}
+	}
+	return value
+}
+
+// layOut fills in the merged values. The last answer's rows keep their places in a list, and other rows follow them.
+func (m *merged) layOut() {
+	rows, next := map[rowKey]int{}, map[*form.Table]int{}
+	for _, c := range m.cells {
+		value := c.choose(c.current(c.writes), m.history[len(m.history)-1].value(c.key))
+		if value == "" {
+			continue
+		}
+		if t := c.key.row.table; t != nil {
+			row, placed := rows[c.key.row]
+			if !placed {
+				row = max(next[t], t.Index(c.input.Ref))
+				rows[c.key.row], next[t] = row, row+1
+				if c.rowName != "" {
+					m.values[t.At(row, t.NameColumn)] = c.rowName
+				}
+			}
+			c.ref = t.At(row, c.input.Col)
+		}
+		m.values[c.ref] = value
+	}
+}
+
+// typed returns the values outside lists that a person has typed.
+func (m *merged) typed() form.Values {
+	typed := form.Values{}
+	for _, c := range m.cells {
+		for _, w := range c.current(c.writes) {
+			if w.author == byHand && c.key.row.table == nil && w.text == m.values[c.ref] && !asOf(c.input) {
+				typed[c.ref] = w.text
+			}
+		}
+	}
+	return typed
+}
+
+// seen returns the IDs that a new answer names.
+func (m *merged) seen() string {
+	var ids []string
+	for _, head := range m.heads {
+		ids = append(ids, head.id.String())
+	}
+	return strings.Join(ids, " ")
+}

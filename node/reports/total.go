@@ -1,0 +1,96 @@
+package reports
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/feature/downlink"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// totalPage adds up the communes' merged answers. An answer that can't be read counts as missing.
+func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	parts := map[string]form.Part{}
+	var missing []string
+	var communes []ReportCommune
+	var differences []ReportDifference
+	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
+		p := r.parts[scope]
+		c := ReportCommune{Missing: d.owes(r, p), Arrived: p.arrived, RemindedMS: p.remindedMS, Final: p.latest().final}
+		c.Code, c.Name = p.commune(d.Pack())
+		switch s, err := d.summand(ctx, r, p, c.Name); {
+		case len(p.answers) == 0 || node.CodeOf(err) == node.Invalid:
+			missing = append(missing, c.Name)
+		case err != nil:
+			return nil, err
+		default:
+			c.SentMS, differences = p.latest().atMS, append(differences, s.differences...)
+			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: s.values}
+		}
+		communes = append(communes, c)
+	}
+	book, err := f.Total(d.now(), d.bySuccessor(f, parts), missing)
+	if node.CodeOf(err) == node.Invalid {
+		return &ReportPage{
+			Report: d.summary(r), Blocks: []ReportBlock{}, Computable: true, Communes: communes,
+			NoTotal: new(ReportText(node.Reason(err))),
+		}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	page := newPage(d.summary(r), book, nil)
+	page.Communes = communes
+	page.setDifferences(differences)
+	for _, c := range communes {
+		if c.SentMS == 0 {
+			continue
+		}
+		rows, err := d.doubts(ctx, r, r.parts[downlink.ScopeOf(c.Code)], parts[c.Code].Values)
+		if err != nil {
+			return nil, err
+		}
+		if len(rows) > 0 {
+			page.Doubts = append(page.Doubts, c.Name+" ("+strings.Join(rows, ", ")+")")
+		}
+	}
+	return page, nil
+}
+
+// summand is what a total needs of a commune's merged answers.
+type summand struct {
+	values      form.Values
+	differences []ReportDifference
+}
+
+func (d *Desk) summand(ctx context.Context, r *report, p *part, commune string) (summand, error) {
+	return cached(&d.kept, "summand "+string(p.scope), fmt.Sprint(commune, p.answers), func() (summand, error) {
+		m, err := d.merge(ctx, r, p)
+		if err != nil {
+			return summand{}, err
+		}
+		return summand{m.values, m.differences(commune)}, nil
+	})
+}
+
+// doubts names the rows of a commune's values that fail a check or have words for numbers, which totals hide.
+func (d *Desk) doubts(ctx context.Context, r *report, p *part, v form.Values) ([]string, error) {
+	return cached(&d.kept, "doubts "+r.id+string(p.scope), fmt.Sprint(p.answers), func() ([]string, error) {
+		page, err := d.sentPage(ctx, r, p, p.latest(), v, nil)
+		if err != nil {
+			return nil, err
+		}
+		for _, found := range page.Findings {
+			page.Doubts = append(page.Doubts, found.Name)
+		}
+		return append(page.Doubts, page.book.Uncounted()...), nil
+	})
+}
