@@ -49,6 +49,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/personal/restricted"
 	"github.com/vungxa/vungxa/node/internal/server/authority"
 	"github.com/vungxa/vungxa/node/internal/server/cluster"
+	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/server/handback"
 	"github.com/vungxa/vungxa/node/internal/server/monitoring"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
@@ -134,6 +135,7 @@ func (d *Daemon) officeParts() []part.Part {
 func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), d.publicParts(), []part.Part{
 		d.submissionsPart(),
+		d.emergenciesPart(),
 		d.definitionsPart(),
 		d.staffProposalsPart(),
 		d.nextStepsPart(),
@@ -218,6 +220,7 @@ func describedRoutes() []route.Route {
 		definitions.NodeRoutes(nil),
 		dispatch.Routes(nil),
 		drafts.Routes(nil),
+		emergencies.Routes(nil),
 		errands.Routes(nil),
 		numbering.Routes(nil),
 		reading.Routes(nil),

@@ -1,0 +1,115 @@
+// Package emergencies is the part that alerts a province to dead or missing people and to requests for help.
+//
+// Package reports derives them from the communes' disaster reports and the province's acknowledgements, so all members
+// have the same ones. This package serves them to the page, and the cluster's leader sends them as alarms.
+package emergencies
+
+import (
+	"context"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/feature/part"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const (
+	alarmKind = "disaster"
+	// retryEvery is the wait before a failed delivery is retried, or new recipients are told.
+	retryEvery = time.Minute
+)
+
+// sources are the collections that emergencies follow from.
+var sources = []string{"report_answers", "report_acknowledgements", "report_requests", "report_forms"}
+
+// Service lists a province's emergencies, and raises their alarms.
+type Service struct {
+	Reports   *reports.Desk
+	Revisions memo.Revisions
+	Alarms    *alarms.Sender
+
+	mu   sync.Mutex // guards open
+	open memo.Cache[uint64, []reports.Emergency]
+}
+
+// Part returns what emergencies add to a province's server. They have a loop of their own, because the other alarms
+// must wait after a start until the offices have reconnected.
+func (s *Service) Part() part.Part {
+	return part.Part{Name: "emergencies", Routes: Routes(s), Loops: []loop.Loop{{
+		Name: "emergencies.alarms", Run: s.raise, LeaderOnly: true, Watch: sources, Every: retryEvery, InStep: true,
+		Backoff: loop.Backoff{Max: retryEvery},
+	}}}
+}
+
+func (s *Service) list(ctx context.Context) ([]reports.Emergency, error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	open, err := s.open.Get(memo.Revision(s.Revisions, sources...), func() ([]reports.Emergency, error) {
+		return s.Reports.Emergencies(ctx)
+	})
+	return slices.Clone(open), err
+}
+
+func (s *Service) raise(ctx context.Context) error {
+	open, err := s.list(ctx)
+	if err != nil {
+		return err
+	}
+	var all []alarms.Alarm
+	for _, e := range open {
+		all = append(all, alarms.Alarm{
+			ID: alarmKind + "/" + e.Commune + "/" + e.ID, Kind: alarmKind, Communes: []string{e.Commune},
+			Text:    e.Name + " báo thiên tai: " + e.Summary.VI + " (" + e.Title + ").",
+			English: e.Name + " reports a disaster: " + e.Summary.EN + " (" + e.Title + ").",
+		})
+	}
+	return s.Alarms.RaiseGroup(ctx, alarmKind, all)
+}
+
+// OpenEmergencies lists what waits for an acknowledgement.
+type OpenEmergencies struct {
+	Emergencies []reports.Emergency `json:"emergencies" nullable:"false"`
+}
+
+// SeenEmergency repeats the fields of the emergency that an officer acknowledges.
+type SeenEmergency struct {
+	Report  string   `json:"report" maxLength:"64"`
+	Commune string   `json:"commune" maxLength:"32"`
+	Answers []string `json:"answers" nullable:"false"`
+}
+
+// Routes returns the feature's routes. s may be nil if they are only described.
+func Routes(s *Service) []route.Route {
+	return []route.Route{
+		route.New(route.Get("/province/emergencies", schema.Figures, "emergencies",
+			"The dead, the missing and the requests for help that nobody has acknowledged."), s.show),
+		route.New(route.Post("/province/emergencies/acknowledge", schema.Write, "acknowledge-emergency",
+			"Tell a commune that its news has been seen. Worse news alerts again."), s.acknowledge),
+	}
+}
+
+func (s *Service) show(ctx context.Context, caller route.Caller, _ *struct{}) (OpenEmergencies, error) {
+	open, err := s.list(ctx)
+	if !slices.Contains(s.Reports.Pack().Rights(caller.Officer.Roles), schema.Read) {
+		for i := range open {
+			open[i].Help = nil // It may name people.
+		}
+	}
+	return OpenEmergencies{open}, err
+}
+
+func (s *Service) acknowledge(
+	ctx context.Context, caller route.Caller, in *struct{ Body SeenEmergency },
+) (OpenEmergencies, error) {
+	seen := in.Body
+	if err := s.Reports.Acknowledge(ctx, caller.Officer.Name, seen.Report, seen.Commune, seen.Answers); err != nil {
+		return OpenEmergencies{}, err
+	}
+	return s.show(ctx, caller, nil)
+}

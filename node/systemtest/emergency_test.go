@@ -1,0 +1,159 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"net/http/httptest"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/server/emergencies"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reports"
+)
+
+// storm is a province with a webhook, and an office that has begun a disaster report.
+type storm struct {
+	*cluster
+	path string
+
+	mu    sync.Mutex // guards heard
+	heard []string
+}
+
+func newStorm(t *testing.T) *storm {
+	s := &storm{cluster: newCluster(t, 1, t.TempDir)}
+	hook := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
+		var body struct{ Alarms []alarms.Alarm }
+		if err := json.NewDecoder(r.Body).Decode(&body); err != nil {
+			t.Error(err)
+		}
+		s.mu.Lock()
+		defer s.mu.Unlock()
+		for _, alarm := range body.Alarms {
+			if alarm.Kind == "disaster" {
+				s.heard = append(s.heard, alarm.English)
+			}
+		}
+	}))
+	t.Cleanup(hook.Close)
+	channels := alarms.Channels{Security: "starttls", Webhook: hook.URL}
+	s.must(s.members[0].page.ask("PUT", "/province/alarms", channels, nil))
+	var begun struct{ ID string }
+	s.must(s.offices[0].page.ask("POST", "/reports/disaster", values{"began": time.Now()}, &begun))
+	s.path = "/reports/" + begun.ID
+	return s
+}
+
+func (s *storm) report(cells values) {
+	var page reports.ReportPage
+	s.must(s.offices[0].page.ask("PATCH", s.path, values{"cells": cells}, &page))
+	s.must(s.offices[0].page.ask("POST", s.path+"/send", values{"version": page.Version}, nil))
+}
+
+func (s *storm) timesHeard(summary string) int {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return strings.Count(strings.Join(s.heard, "\n"), ": "+summary)
+}
+
+// alerts waits until the webhook has a summary and all members show it. The empty one stands for no emergency.
+func (s *storm) alerts(summary string) (seen emergencies.SeenEmergency) {
+	s.Helper()
+	for _, m := range s.members {
+		eventually(s.T, "the emergencies of "+m.name, func() error {
+			var open emergencies.OpenEmergencies
+			got, err := "", m.page.ask("GET", "/province/emergencies", nil, &open)
+			for _, e := range open.Emergencies {
+				got += e.Summary.EN
+				seen = emergencies.SeenEmergency{Report: e.Report, Commune: e.Commune, Answers: e.Answers}
+			}
+			if n := s.timesHeard(summary); got != summary || n == 0 {
+				err = errors.Join(err, fmt.Errorf("got %q after %d alarms, want %q", got, n, summary))
+			}
+			return err
+		})
+	}
+	return seen
+}
+
+func (s *storm) acknowledge(at *place, seen emergencies.SeenEmergency) {
+	s.must(at.page.ask("POST", "/province/emergencies/acknowledge", seen, nil))
+	s.alerts("")
+}
+
+func (s *storm) officeSeesAcknowledgement() {
+	eventually(s.T, "the acknowledgement at the office", func() error {
+		var page reports.ReportPage
+		err := s.offices[0].page.ask("GET", s.path, nil, &page)
+		if a := page.Acknowledgement; a == nil || a.By != "Lò Thị Mẫu" {
+			err = errors.Join(err, fmt.Errorf("got %+v", a))
+		}
+		return err
+	})
+}
+
+func (s *storm) restart(p *place, program string) {
+	p.kill()
+	p.program = program
+	s.must(p.run())
+}
+
+func TestAnEmergencyAlertsThreeMembersOverRestarts(t *testing.T) {
+	t.Parallel()
+	s := newStorm(t)
+	s.grow()
+	s.report(values{"D9": "2"})
+	s.alerts("2 missing")
+	s.served("after the alarm")
+	for _, m := range s.members {
+		m.kill()
+	}
+	for _, m := range s.members {
+		s.must(m.run())
+	}
+	s.whole()
+	s.acknowledge(s.but(s.leader())[0], s.alerts("2 missing"))
+	s.officeSeesAcknowledgement()
+
+	leader := s.leader()
+	leader.kill()
+	s.members = s.but(leader)
+	s.alerts("")
+	s.report(values{"D8": "1", "D9": "1"})
+	s.alerts("1 dead, 1 missing")
+	testkit.Equal(t, "alarms about the first report", s.timesHeard("2 missing"), 1)
+}
+
+func TestEmergenciesBesideEarlier(t *testing.T) {
+	if *earlierMember == "" {
+		t.Skip("SKIPPED disaster reports with an earlier program: give its path with -earlier-member")
+	}
+	s := newStorm(t)
+	province, office := s.members[0], s.offices[0]
+	s.restart(province, *earlierMember)
+	s.report(values{"D9": "2", "D11": "777"})
+	eventually(t, "a new answer in the earlier province's total", func() error {
+		var page json.RawMessage
+		err := province.page.ask("GET", s.path, nil, &page)
+		if !strings.Contains(string(page), `"text":"777"`) {
+			err = errors.Join(err, errors.New("its number is missing"))
+		}
+		return err
+	})
+	s.restart(province, "")
+	s.restart(office, *earlierMember)
+	s.acknowledge(province, s.alerts("2 missing"))
+	s.report(values{"D8": "1"})
+	s.acknowledge(province, s.alerts("1 dead, 2 missing"))
+	s.served("with an earlier office")
+	s.restart(office, "")
+	s.officeSeesAcknowledgement()
+}
