@@ -3909,6 +3909,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/emergencies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The dead, the missing and the requests for help that nobody has acknowledged.
+         * @description Needs the right figures.
+         */
+        get: operations["emergencies"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/emergencies/acknowledge": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Tell a commune that its news has been seen. Worse news alerts again.
+         * @description Needs the right write.
+         */
+        post: operations["acknowledge-emergency"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/handed-back": {
         parameters: {
             query?: never;
@@ -7329,6 +7369,25 @@ export interface components {
             /** @description They are one person. Otherwise they are different people. */
             same: boolean;
         };
+        Emergency: {
+            /** @description What an acknowledgement of this covers. */
+            answers: string[];
+            commune: string;
+            /** @description The requests for help, as typed. */
+            help?: string[] | null;
+            /** @description It changes when worse news arrives. */
+            id: string;
+            name: string;
+            report: string;
+            /**
+             * Format: int64
+             * @description Of the latest answer, by the commune's clock.
+             */
+            sent_ms: number;
+            /** @description It has no text that an officer typed. */
+            summary: components["schemas"]["ReportText"];
+            title: string;
+        };
         EndRuleInputBody: {
             /**
              * Format: date
@@ -9409,6 +9468,9 @@ export interface components {
              */
             update_by_ms: number;
         };
+        OpenEmergencies: {
+            emergencies: components["schemas"]["Emergency"][];
+        };
         OpenLicence: {
             name: string;
             path: string;
@@ -11167,6 +11229,13 @@ export interface components {
             title: string;
             to: string;
         };
+        ReportAcknowledgement: {
+            /** Format: int64 */
+            at_ms?: number;
+            by?: string;
+            /** @description Some of it isn't known to be acknowledged. */
+            waiting: boolean;
+        };
         ReportBegun: {
             id: string;
         };
@@ -11202,6 +11271,15 @@ export interface components {
             reminded_ms: number;
             /** Format: int64 */
             sent_ms: number;
+        };
+        ReportDifference: {
+            commune: string;
+            name: string;
+            /** @description In the commune's own report. */
+            ref: string;
+            /** @description The value that counts until the commune sends again; in a draft, its own. */
+            shown: string;
+            values: components["schemas"]["ReportValue"][];
         };
         ReportFinding: {
             name: string;
@@ -11276,11 +11354,15 @@ export interface components {
             workbook: string;
         };
         ReportPage: {
+            /** @description Of casualties or a request for help. */
+            acknowledgement?: components["schemas"]["ReportAcknowledgement"];
             blocks: components["schemas"]["ReportBlock"][];
             /** @description Beside the total. */
             communes?: components["schemas"]["ReportCommune"][] | null;
             /** @description False: some formulas are left for Excel. */
             computable: boolean;
+            /** @description The commune's next answer settles them. */
+            differences?: components["schemas"]["ReportDifference"][] | null;
             /** @description Rows that fail the template's own checks. */
             doubts?: string[] | null;
             /** @description It is the office's draft. */
@@ -11289,6 +11371,8 @@ export interface components {
             fallen?: string[] | null;
             /** @description Cells that are at odds with the template or with others. */
             findings?: components["schemas"]["ReportFinding"][] | null;
+            /** @description It combines answers that were sent apart. */
+            merged?: boolean;
             /** @description Why the answers can't be put into one workbook. */
             no_total?: components["schemas"]["ReportText"];
             report: components["schemas"]["Report"];
@@ -11375,6 +11459,11 @@ export interface components {
             lines: components["schemas"]["ReportLine"][];
             registers: components["schemas"]["TieRegister"][];
             to: string;
+        };
+        ReportValue: {
+            /** @description Empty for this machine's draft. */
+            by: string;
+            value: string;
         };
         RequestSaved: Record<string, never>;
         RequiredPaper: {
@@ -12153,6 +12242,11 @@ export interface components {
         Section: {
             fields: string[];
             label: components["schemas"]["Label"];
+        };
+        SeenEmergency: {
+            answers: string[];
+            commune: string;
+            report: string;
         };
         SendOrder: {
             /** @description From the list. A record that has changed since stays. */
@@ -20805,6 +20899,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["DispatchStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    emergencies: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenEmergencies"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "acknowledge-emergency": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SeenEmergency"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenEmergencies"];
                 };
             };
             /** @description A problem */
