@@ -108,4 +108,52 @@ export const scenes = [
       await shows(province, 'E14', '≥ 1.250,5')
     },
   ],
+
+  [
+    'two people are missing, and the first page of the province says so',
+    async ({ box, province }) => {
+      await province.page
+        .getByRole('navigation', { name: 'Các mục' })
+        .getByRole('link', { name: /^Các xã/ })
+        .click()
+      await button(box, 'Cập nhật số liệu').click()
+      await type(box, 'D9', '2')
+      await type(box, 'C34', 'Cần xuồng và nước sạch')
+      await send(box)
+      await box.page.getByText(/^Chưa thấy tỉnh xác nhận/).waitFor()
+      await province.page.getByText(/báo thiên tai: 2 người mất tích, đề nghị hỗ trợ/).waitFor()
+    },
+  ],
+
+  [
+    'the province reads the request, while two machines of the office enter different numbers',
+    async ({ box, laptop, province }) => {
+      await open(laptop, /^Thiệt hại do thiên tai/)
+      await shows(laptop, 'D9', '2')
+      for (const [office, houses] of [
+        [laptop, '4'],
+        [box, '6'],
+      ]) {
+        await button(office, 'Cập nhật số liệu').click()
+        await type(office, 'D15', houses)
+        await office.page.locator('[data-cell="D15"][data-look="typed"]').waitFor()
+      }
+      await send(box)
+      await laptop.page.getByText('Sẽ gửi: 4').waitFor()
+      await accessible(laptop.page, 'differences')
+      await button(province, 'Xem và xác nhận').click()
+      await province.page.getByText('Đề nghị hỗ trợ: Cần xuồng và nước sạch').waitFor()
+      await accessible(province.page, 'emergency')
+    },
+  ],
+
+  [
+    'the province acknowledges, and the office sees that',
+    async ({ box, province }) => {
+      await button(province, 'Xác nhận đã nhận tin').click()
+      await province.page.getByText(/báo thiên tai:/).waitFor({ state: 'detached' })
+      await province.page.keyboard.press('Escape')
+      await box.page.getByText(/^Tỉnh xác nhận đã xem tin khẩn xã gửi/).waitFor()
+    },
+  ],
 ]

@@ -7,6 +7,7 @@ import { FromProvince } from '../office/asks/FromProvince'
 import { PendingRegisters } from '../office/definitions/PendingRegisters'
 import { useWords } from '../base/i18n'
 import { DuplicateNumbers } from '../office/numbering/Notes'
+import { Emergencies } from '../office/reports/Emergencies'
 import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { RollbackNotice } from '../machine/node/Rollback'
@@ -43,6 +44,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
           onClick={({ target }) => (target as Element).closest('a, [data-leaves]') !== null && close()}
         />
       </Dialog>
+      <Emergencies />
       <OfThisMachine live={live} />
       <RollbackNotice />
       <DuplicateNumbers />

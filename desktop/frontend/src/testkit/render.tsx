@@ -75,6 +75,8 @@ const usualAnswers = (): Api => ({
   sendReport: refuse,
   remindReport: refuse,
   closeReport: refuse,
+  emergencies: () => Promise.resolve({ emergencies: [] }),
+  acknowledgeEmergency: refuse,
   previewReport: refuse,
   requestReport: refuse,
   beginDisaster: refuse,

@@ -3,6 +3,7 @@ import { at, type Http, type Run, type Schemas } from './calls'
 import { canOutlivePage } from './drafts'
 import { keyed } from './idempotency'
 
+export type Emergency = Schemas['Emergency']
 export type Report = Schemas['Report']
 export type ReportPage = Schemas['ReportPage']
 export type ReportBlock = Schemas['ReportBlock']
@@ -35,6 +36,9 @@ export const reportCalls = (client: Http, run: Run) => ({
   remindReport: (id: string) => run(client.POST('/api/v0/reports/{id}/remind', at({ id }))),
   closeReport: (id: string, closed: boolean) =>
     run(client.PUT('/api/v0/reports/{id}/closed', { ...at({ id }), body: { closed } })),
+  emergencies: () => run(client.GET('/api/v0/province/emergencies')),
+  acknowledgeEmergency: (body: Schemas['SeenEmergency']) =>
+    run(client.POST('/api/v0/province/emergencies/acknowledge', { body })),
   previewReport: (body: Schemas['ReportTemplate']) => run(client.POST('/api/v0/reports/preview', { body })),
   requestReport: (body: ReportOrder, key: string) => run(client.POST('/api/v0/reports', { body, ...keyed(key) })),
   beginDisaster: (began: string, communes: string[], key: string) =>

@@ -18,6 +18,8 @@ import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Reading } from '../../base/ui/Reading'
 import { saveFile } from '../../base/ui/saveFile'
 import { CellCard, Communes, Sendings } from './cards'
+import { Differences } from './Differences'
+import { Acknowledgement } from './Emergencies'
 import { Facts } from './Facts'
 import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
 import { cellsOf, encoded, tally, useReport, useReportChange } from './queries'
@@ -105,11 +107,14 @@ export function OneReport({ id }: { id: string }) {
       {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
       {failure !== null && <ProblemNote error={failure} />}
       {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
+      <Acknowledgement page={page} />
+      {page.merged && <Note tone="plain">{t('reports.merged')}</Note>}
+      <Differences page={page} />
       <div className={css.columns}>
         <Sheets
           blocks={page.blocks}
           chosen={chosen}
-          marked={page.findings?.map(({ ref }) => ref)}
+          marked={[...(page.findings ?? []), ...(page.communes ? [] : (page.differences ?? []))].map(({ ref }) => ref)}
           onChoose={setChosen}
           onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
         />

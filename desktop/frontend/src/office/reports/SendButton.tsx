@@ -8,6 +8,7 @@ import { useWords } from '../../base/i18n'
 import { useNow } from '../../base/api/useNow'
 import { FormDialog } from '../../base/ui/Form'
 import { Note } from '../../base/ui/Note'
+import { Differences } from './Differences'
 import { answeredInWords, cellsOf, tally, useReportChange } from './queries'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
@@ -38,6 +39,7 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
         cancelLabel={t('reports.back')}
         onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
+        <Differences page={page} />
         <Warnings page={page} />
         {inWords.length > 0 && <Note tone="wait">{t('reports.inWords', { n: inWords.length, name: inWords[0] })}</Note>}
         {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
