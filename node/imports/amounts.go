@@ -6,19 +6,22 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // These patterns recognise amounts of money and their units, such as thousands or millions, in folded text.
 var (
+	inBillions  = regexp.MustCompile(`(?:^|[(:]|dvt|tinh) ?t[yi](?: ?(?:dong|vnd|d)\b|\)|$)`)
 	inMillions  = regexp.MustCompile(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
 	inThousands = regexp.MustCompile(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
 		`\bng\.? ?d\b`)
 	inDong = regexp.MustCompile(`\b(?:dong|vnd|d)\b`)
 	// "Đơn vị" also means the office, whose name may sound like a unit: Triệu Phong, Kim Ngân.
 	unitLine = regexp.MustCompile(`\b(?:don vi tinh|dvt|don vi)(?: tien)?[ :(]+` +
-		`(?:(?:trieu|tr\.?|nghin|ngan|ng\.?|1(?:[., ]?000)+) ?(?:dong|vnd|d|\)|$)|dong|vnd|d)(?:\W|$)`)
+		`(?:(?:t[yi]|trieu|tr\.?|nghin|ngan|ng\.?|1(?:[., ]?000)+) ?(?:dong|vnd|d|\)|$)|dong|vnd|d)(?:\W|$)`)
+	unitTitle = regexp.MustCompile(`^\(?(?:don vi|dvt)\b`)
 	withScale = regexp.MustCompile(`^(\d+(?:[.,]\d{1,2})?) ?(k|nghin|ngan|trieu|tr)(?: ?(?:d|dong|vnd))?$`)
 	fraction  = regexp.MustCompile(`^\d+[.,]\d{1,2}$`)
 	free      = regexp.MustCompile(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
@@ -50,6 +53,8 @@ const minAmount = 500
 // scaleIn returns how many đồng the unit in a folded text is, or 0 if it names none.
 func scaleIn(text string) float64 {
 	switch {
+	case inBillions.MatchString(text):
+		return 1e9
 	case inMillions.MatchString(text):
 		return 1e6
 	case inThousands.MatchString(text):
@@ -60,12 +65,12 @@ func scaleIn(text string) float64 {
 	return 0
 }
 
-// scaleOf returns the unit of a column of amounts: by its heading, or else by a line such as "ĐVT: nghìn đồng".
+// scaleOf returns the unit of amounts whose heading only hints at one, or else that of a line such as "ĐVT: tỷ đồng".
 func (t *table) scaleOf(column int) float64 {
-	if strings.HasSuffix(t.saidAbout(column), "(dong)") { // whatever else the heading says
-		return 1
+	var scale float64
+	for _, heading := range t.wordsAbout(column) {
+		scale = max(scale, scaleIn(schema.Fold(units.WithoutMentions(heading))))
 	}
-	scale := scaleIn(t.saidAbout(column))
 	for _, row := range t.head {
 		if scale == 0 && row.Number < t.header.Number {
 			scale = scaleIn(unitLine.FindString(schema.Fold(strings.Join(row.Filled(), " "))))

@@ -239,13 +239,13 @@ func (v *converter) rewritten(c *cell, why cause, differs bool, value any) *RowE
 	return finding
 }
 
-// readUnits takes the unit of amounts, and the order of dates, from what the header says about a column.
+// readUnits takes the unit of numbers, and the order of dates, from what the header says about a column.
 func (v *converter) readUnits() {
 	for _, c := range v.cells {
 		switch {
 		case len(c.from) == 0:
-		case c.field.IsMoney():
-			c.scale = v.table.scaleOf(c.from[0])
+		case c.field.Type.IsNumber():
+			c.readUnit(v.table)
 		case c.dates == nil || c.dates.format != "":
 		case v.Mapping == nil && v.proposed[c.from[0]].whole == dateParts && len(c.from) > 2:
 			c.dates.format = usualFormats[DayFirst]

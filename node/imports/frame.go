@@ -17,8 +17,8 @@ var (
 	partTotal = regexp.MustCompile(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
 		`(?:tổng|cộng) (?:toàn|chung|trang|ngày|tuần|tháng|quý|năm)(?:[\s:]|$))`)
 	signLine = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
-	unit     = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |1[.,]?000 ?)?(?:đồng|vn[dđ]|đ)|` +
-		`dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|[-–%])$`)
+	unit     = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |t[ỷỉ] |1[.,]?000 ?)?` +
+		`(?:đồng|vn[dđ]|đ)|dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|ha|k?m[23²³]?|kg|tấn|[-–%])$`)
 	filler  = regexp.MustCompile(`^[-–—_.…=]+$`)
 	section = regexp.MustCompile(`^[IVX]+\.?$`)
 	amount  = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)

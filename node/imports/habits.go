@@ -213,12 +213,8 @@ func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.C
 		return v.deadline(c, from, row)
 	case c.dates != nil && from.Kind == sheet.Date && from.Shown != "":
 		return from, &monthOnly
-	case f.IsMoney():
-		return c.amount(withPlainWidth(from))
-	case f.Type == schema.Decimal:
-		return c.measure(withPlainWidth(from))
-	case f.Type == schema.Integer:
-		return c.count(withPlainWidth(from))
+	case f.Type.IsNumber():
+		return c.number(withPlainWidth(from))
 	case v.Mapping != nil || c.dates != nil:
 	case slices.Contains(v.numbers, f) && f.Generated == schema.GeneratedYearly:
 		return v.yearlyNumber(from)

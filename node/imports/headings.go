@@ -204,6 +204,11 @@ func isDate(f *schema.Field) bool { return f.Type == schema.Date || f.Type == sc
 
 // saidAbout returns, folded, all that the header says about a column, with the line of units below it.
 func (t *table) saidAbout(column int) string {
+	return schema.Fold(strings.Join(t.wordsAbout(column), " "))
+}
+
+// wordsAbout returns a column's headings and its unit, as they are written.
+func (t *table) wordsAbout(column int) []string {
 	said := []string{t.headings[column]}
 	if column < len(t.paths) {
 		said = slices.Clone(t.paths[column])
@@ -213,5 +218,5 @@ func (t *table) saidAbout(column int) string {
 			said = append(said, row.At(column).Text)
 		}
 	}
-	return schema.Fold(strings.Join(said, " "))
+	return said
 }

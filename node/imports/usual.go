@@ -94,7 +94,8 @@ var wordings = []struct {
 	any *regexp.Regexp
 	one string
 }{
-	{regexp.MustCompile(`^\d+ | \d+$| (?:dvt |don vi tinh )?(?:nghin |ngan |trieu |1 ?000 ?)?(?:dong|vnd|d)$`), ""},
+	{regexp.MustCompile(`^\d+ | \d+$| (?:dvt |don vi tinh )?` +
+		`(?:nghin |ngan |trieu |t[yi] |1 ?000 ?)?(?:dong|vnd|d)$`), ""},
 	{regexp.MustCompile(` (?:dd mm|mm dd) y+$|\b(?:chuc danh|chuc vu) `), ""},
 	{regexp.MustCompile(`\b(?:ngay thang nam|ngay thang|ngay gio|gio ngay|thoi gian|thoi diem)\b`), "ngay"},
 	{regexp.MustCompile(`^(?:ho ten|ten) `), ""},

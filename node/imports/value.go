@@ -30,7 +30,8 @@ type cell struct {
 	list        vocabulary          // the codes and labels of the field's list
 	usual       vocabulary          // what offices write in their place
 	remembered  vocabulary          // the part of codes that earlier imports gave
-	scale       float64             // how many đồng an amount's unit is
+	scale       float64             // converts the column's unit to the field's; 0 if that isn't known
+	otherUnit   bool                // the column's unit can't be converted
 }
 
 func (v *converter) newCell(f *schema.Field) *cell {

@@ -1,6 +1,7 @@
 package schema
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"regexp"
@@ -179,7 +180,18 @@ func (f *Field) parseMoney(v any) (any, *node.FieldError) {
 	return n, nil
 }
 
-// IsMoney reports whether a field holds đồng. Fields that are older than the type Money say so only in their label.
+// dongAsUnit matches a label that gives đồng as its unit. The word is set off by punctuation, or follows words about
+// money. That leaves out "hợp đồng", "đồng bào", "trên 500.000 đồng", and larger units such as "triệu đồng".
+var dongAsUnit = regexp.MustCompile(`(?i)` +
+	`(?:^|[(\[,;:/–—-]|tính|đơn vị|đvt|tiền|phí|giá|giá trị|thuế|lương|hưởng|trợ cấp|hỗ trợ|thu|nộp|nợ|vốn|vay)\s*` +
+	`(?:bằng |theo )?(?:(?:việt nam |vn )?đồng(?: việt nam)?|vn[dđ])\s*(?:$|[()\[\],;:./*]|(?:một|mỗi|trên) )`)
+
+// IsMoney reports whether a field holds đồng: by its type, or as an integer with that unit. Only an integer that
+// declares no unit is judged by its label, as in "Phí (đồng)", because older packs could say it nowhere else.
 func (f *Field) IsMoney() bool {
-	return f.Type == Money || f.Type == Integer && strings.Contains(f.Label.VI, "đồng")
+	if f.Type != Integer {
+		return f.Type == Money
+	}
+	unit, _, _ := strings.Cut(f.Unit, "/")
+	return unit == "đ" || unit == "₫" || dongAsUnit.MatchString(cmp.Or(unit, f.Label.VI))
 }

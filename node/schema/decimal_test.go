@@ -72,3 +72,31 @@ func TestDecimalsSurviveEveryFormAndSortByValue(t *testing.T) {
 		}
 	})
 }
+
+func TestAnIntegerIsMoneyOnlyIfItsUnitIsDong(t *testing.T) {
+	check := func(label, unit string, want bool) {
+		f := &Field{Type: Integer, Unit: unit}
+		if f.Label.VI = label; f.IsMoney() != want {
+			t.Errorf("%q with the unit %q: IsMoney is %v", label, unit, !want)
+		}
+	}
+	for _, label := range []string{
+		"Phí (đồng)", "Mức hưởng (đồng/tháng)", "Mức hưởng đồng/tháng", "Số tiền, đồng", "Phí tính bằng đồng",
+		"Giá trị hợp đồng (ĐVT: đồng)", "Dư nợ trên 50 triệu đồng [đồng]", "Phí (đồng, nếu có)", "Số tiền đồng",
+		"Phí (đồng) đã thu", "Trợ cấp (đồng một tháng)", "Giá (đồng Việt Nam)", "Giá (Việt Nam đồng)", "Phí - đồng",
+		"Lệ phí bằng đồng", "Hỗ trợ (bằng đồng)",
+	} {
+		check(label, "", true)
+	}
+	for _, label := range []string{
+		"Số hộ vay trên 50 triệu đồng", "Số hộ (dưới 500.000 đồng/tháng)", "Số hợp đồng", "Số hợp đồng/năm",
+		"Số hộ (đồng bào)", "Đồng bào", "Thành viên Hội đồng", "Số phiếu: đồng ý", "Nhà cộng đồng",
+		"Số chiêng bằng đồng", "Vốn (triệu đồng)", "Số hộ theo điểm (đ)",
+	} {
+		check(label, "", false)
+	}
+	check("Hỗ trợ", "đồng/tháng", true)
+	check("Hỗ trợ", "đ", true)
+	check("Hỗ trợ", "triệu đồng", false)
+	check("Số hộ theo mức vay (đồng)", "hộ", false)
+}

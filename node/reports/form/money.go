@@ -4,6 +4,8 @@ import (
 	"math"
 	"regexp"
 	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
 // These patterns find a unit of money, and the line that states a table's unit, in text normalised by Plain.
@@ -27,7 +29,7 @@ func (f *Form) MoneyUnit(in *Input) int64 {
 		}
 	}
 	for _, text := range texts {
-		if m := moneyUnit.FindStringSubmatch(Plain(text)); m != nil {
+		if m := moneyUnit.FindStringSubmatch(Plain(units.WithoutMentions(text))); m != nil {
 			switch m[1] {
 			case "":
 				return 1

@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/units"
 )
 
 // Type is what the clerk sees of an input's Kind. It tells counts from amounts, and answers that are counted from
@@ -113,7 +115,7 @@ func (in *Input) refineType(c *cell) {
 	if head := strings.Join(last(in.Heads), ""); in.Kind == Text && remarkHead.MatchString(Plain(head)) {
 		words, own = head, []string{head} // A remark doesn't answer its row's question.
 	}
-	words = strings.ReplaceAll(strings.ToLower(strings.TrimSpace(words)), "hợp đồng", "") // a contract isn't money
+	words = strings.ToLower(strings.TrimSpace(words))
 	either := eitherOr.FindStringSubmatch(words)
 	open := !c.numeric() && c.limit == nil && in.Kind != Moment
 	asks := slices.ContainsFunc(own, func(text string) bool {
@@ -134,7 +136,7 @@ func (in *Input) refineType(c *cell) {
 		in.setType(TypeYesNo)
 	case in.Kind != Number:
 		in.setType(Type(in.Kind))
-	case !in.whole && (c.numeric() || c.limit != nil) || measured.MatchString(words):
+	case !in.whole && (c.numeric() || c.limit != nil) || measured.MatchString(units.WithoutMentions(words)):
 		in.setType(TypeAmount)
 	default:
 		in.setType(TypeCount)

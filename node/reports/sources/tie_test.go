@@ -168,7 +168,8 @@ func TestThePickerOffersThePacksRegistersAndFields(t *testing.T) {
 
 func TestMoneyIsFilledInTheFormsUnit(t *testing.T) {
 	for sketch, want := range map[string]string{
-		"!Việc|Thu\n|Phí|":                                 "B2=4000",
+		"!Việc|Thu\n|Phí|": "B2=4000",
+		"!Việc|Thu khoản dưới 5 triệu đồng\n|Phí|":         "B2=4000",
 		"!Việc|Thu (1.000đ)\n|Phí|":                        "B2=4",
 		"!Việc|ĐVT|Thu\n|Phí|Triệu đồng|":                  "C2=0,004",
 		"Đơn vị tính: nghìn đồng\n!Việc|Thu\n|Phí|":        "B3=4",

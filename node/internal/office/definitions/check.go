@@ -52,9 +52,24 @@ func check(d, sent Definition, builtIn *schema.Pack) []Problem {
 		labels = c.register(builtIn)
 	}
 	c.fields(labels)
+	c.declaredUnits(sent)
 	c.counts()
 	c.changes(sent)
 	return c.problems
+}
+
+// declaredUnits refuses an integer that would become money by its label alone. One that was sent so stays as it is.
+func (c *checker) declaredUnits(sent Definition) {
+	isMoneyByLabel := func(f Field) bool {
+		stored := schema.Field{Type: schema.Integer, Label: node.Text{VI: f.Label}}
+		return f.Type == Integer && f.Unit == "" && stored.IsMoney()
+	}
+	for _, f := range c.Fields {
+		_, wasSent := sent.fieldNamed(f.Name)
+		c.at = Problem{Field: f.ID}
+		c.want(wasSent || !isMoneyByLabel(f), "Nếu ô này là tiền, hãy chọn kiểu Số tiền. Nếu không, hãy ghi đơn vị.",
+			"If this field is money, choose the type Money. Otherwise enter its unit.")
+	}
 }
 
 func (c *checker) label(label string) {

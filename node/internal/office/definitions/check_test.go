@@ -257,3 +257,16 @@ func TestAFigureIDNeverComesToMeanAnotherCount(t *testing.T) {
 	equal(t, "after changes that count the same records", ids(after)[:1], ids(before))
 	equal(t, "an id, on which stored ties depend", ids(Count{Kind: CountRecords})[0], "tinh_1_ns3nd")
 }
+
+func TestANewFieldIsNotMoneyByItsLabelAlone(t *testing.T) {
+	d := Definition{Fields: []Field{
+		{ID: 1, Name: "sent", Label: "Phí (đồng)", Type: Integer},
+		{ID: 2, Name: "undeclared", Label: "Thuế (đồng)", Type: Integer},
+		{ID: 3, Name: "declared", Label: "Nợ (đồng)", Type: Integer, Unit: "đồng"},
+		{ID: 4, Name: "count", Label: "Số hợp đồng", Type: Integer},
+	}}
+	c := &checker{Definition: d}
+	if c.declaredUnits(Definition{Fields: d.Fields[:1]}); len(c.problems) != 1 || c.problems[0].Field != 2 {
+		t.Errorf("got the problems %v, want one of field 2", c.problems)
+	}
+}

@@ -27,7 +27,7 @@ type column struct {
 
 var (
 	lastBrackets = regexp.MustCompile(`\s*\((?i:(?:đvt|đơn vị tính):? *)?([^()]{1,20})\)$`)
-	moneyUnit    = regexp.MustCompile(`(?i)^(?:(?:nghìn|ngàn|triệu|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
+	moneyUnit    = regexp.MustCompile(`(?i)^(?:(?:nghìn|ngàn|triệu|t[ỷỉ]|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
 		`(?:đồng|vn[dđ]|đ)(?:/.+)?$`)
 	measureUnit = regexp.MustCompile(`(?i)^(?:ha|m|m2|m²|m3|m³|km|km2|km²|cm|kg|tấn|tạ|lít|sào|%|(?:tạ|tấn)/ha)$`)
 	countUnit   = regexp.MustCompile(`(?i)^(?:con|người|hộ|khẩu|cái|chiếc|cây|nhà|căn|ngày|tháng|suất|em|lượt|liều)$`)

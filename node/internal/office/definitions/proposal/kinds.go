@@ -7,7 +7,9 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/base/units"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -169,7 +171,7 @@ func (c *column) kindOfEmpty() kind {
 		return kindBirth
 	case dateWords.MatchString(c.words):
 		return kindDate
-	case moneyUnit.MatchString(c.unit), moneyWords.MatchString(c.words):
+	case c.isAboutMoney():
 		return kindMoney
 	case measureUnit.MatchString(c.unit), decimalWords.MatchString(c.words):
 		return kindDecimal
@@ -181,10 +183,23 @@ func (c *column) kindOfEmpty() kind {
 	return kindText
 }
 
+// countedNoun matches a heading that says what it counts, whatever else it mentions: "Số hộ đã nộp".
+var countedNoun = regexp.MustCompile(`(?i)^(?:tổng )?số (?:lượng )?` +
+	`(hộ|người|khẩu|nhân khẩu|lượt|hồ sơ|đối tượng|lao động|học sinh|hội viên|dự án|công trình|trường hợp) [^:]*$`)
+
+// isAboutMoney reports whether the heading says that a column has amounts.
+func (c *column) isAboutMoney() bool {
+	if c.unit != "" {
+		return moneyUnit.MatchString(c.unit)
+	}
+	asInteger := schema.Field{Type: schema.Integer, Label: node.Text{VI: c.label}}
+	return units.Of(&asInteger).Base == units.Dong ||
+		moneyWords.MatchString(c.words) && !countedNoun.MatchString(c.label)
+}
+
 func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || withCurrency.MatchString(cell.Text) }
-	isMoney := moneyUnit.MatchString(c.unit) || c.unit == "" &&
-		(moneyWords.MatchString(c.words) || slices.ContainsFunc(cells, matching(withCurrency)))
+	isMoney := c.isAboutMoney() || c.unit == "" && slices.ContainsFunc(cells, matching(withCurrency))
 	if isMoney && nearlyAll(cells, isAmount) {
 		return kindMoney, true
 	}

@@ -142,6 +142,9 @@ func (p *Proposal) add(c column, k kind) {
 	f.Label = p.freeLabel(c.label)
 	if k == kindInteger || k == kindDecimal {
 		f.Unit = c.unit
+		if m := countedNoun.FindStringSubmatch(c.label); m != nil && f.Unit == "" && k == kindInteger {
+			f.Unit = strings.ToLower(m[1])
+		}
 	}
 	f.Personal = c.isPersonal(k)
 	source := Source{Field: f.ID}

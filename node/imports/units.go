@@ -1,0 +1,78 @@
+package imports
+
+import (
+	"math"
+	"strconv"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/internal/base/units"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+var (
+	unitConverted = cause{Noted, "unit-converted", "đã đổi từ đơn vị ghi trong tệp ra đơn vị của sổ",
+		"converted from the file's unit to the register's"}
+	unitDiffers = cause{Doubtful, "unit-differs",
+		"tệp ghi đơn vị khác với sổ và không đổi được; số được giữ nguyên, hãy xem lại",
+		"the file's unit isn't the register's and can't be converted; the number is kept as it is, so check it"}
+)
+
+// readUnit compares the unit of a number column with that of its field.
+func (c *cell) readUnit(t *table) {
+	said := t.wordsAbout(c.from[0])
+	from, to := units.In(strings.Join(said, ", ")), units.Of(c.field)
+	c.scale = from.To(to)
+	switch {
+	case c.scale != 0:
+	case from.Base != "":
+		c.otherUnit = to.Base != "" || from.Base == units.Dong && from.Size > 1
+	case c.field.IsMoney():
+		c.scale = t.scaleOf(c.from[0])
+	default:
+		for _, row := range t.head {
+			for _, text := range row.Filled() {
+				if c.scale == 0 && row.Number < t.header.Number && unitTitle.MatchString(schema.Fold(text)) {
+					c.scale = units.In(text).To(to)
+				}
+			}
+		}
+	}
+}
+
+// number prepares a cell for a number field, in that field's unit.
+func (c *cell) number(from sheet.Cell) (to sheet.Cell, why *cause) {
+	prepare := c.count
+	if c.field.IsMoney() {
+		prepare = c.amount
+	} else if c.field.Type == schema.Decimal {
+		prepare = c.measure
+	}
+	if n, isBare := c.bareNumber(from); isBare {
+		from.Text, from.Kind = strconv.FormatFloat(math.Round(n*c.scale*1e8)/1e8, 'f', -1, 64), sheet.Number
+		why = &unitConverted
+	} else if c.otherUnit || c.scale > 1 && c.field.Type == schema.Integer && !c.field.IsMoney() {
+		why = &unitDiffers
+	}
+	to, other := prepare(from)
+	if why == nil || from.Repeated {
+		why = other
+	}
+	return to, why
+}
+
+// bareNumber returns the number of a cell that has to be converted. One that names its own unit doesn't.
+func (c *cell) bareNumber(from sheet.Cell) (float64, bool) {
+	if c.scale == 0 || c.scale == 1 || c.field.IsMoney() {
+		return 0, false
+	}
+	if from.Kind == sheet.Number {
+		return decimal(from.Text), true
+	}
+	if value, fault := (&schema.Field{Type: schema.Decimal}).Parse(from.Text); fault == nil && value != nil {
+		return value.(schema.Fixed).Float(), true
+	}
+	// "35.000" is grouped in a smaller unit. In a larger one it is ambiguous.
+	n, ok := wholeNumber(from.Text, from.Kind)
+	return float64(n), ok && c.scale < 1
+}

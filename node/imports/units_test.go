@@ -1,0 +1,68 @@
+package imports_test
+
+import (
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"testing"
+	"testing/fstest"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+const loansPack = `
+collections:
+  - id: loans
+    label: {vi: Vay, en: Loans}
+    title: Ten
+    columns: [Ten]
+    sort: {field: Ten}
+    fields:
+      - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, sortable: true}
+      - {id: 2, name: Ho, label: {vi: Số hộ vay trên 50 triệu đồng, en: Households}, type: integer}
+      - {id: 3, name: DuNo, label: {vi: Dư nợ khoản trên 50 triệu đồng, en: Debt}, type: money}
+      - {id: 4, name: GiaTri, label: {vi: Giá trị hợp đồng, en: Value}, type: money}
+      - {id: 5, name: Dat, label: {vi: Diện tích, en: Area}, type: decimal, unit: ha}
+      - {id: 6, name: Von, label: {vi: Vốn, en: Capital}, type: integer, unit: triệu đồng}
+      - {id: 7, name: Quy, label: {vi: Quỹ (triệu đồng), en: Fund}, type: integer}
+    sections: [{label: {vi: Vay, en: Loan}, fields: [Ten, Ho, DuNo, GiaTri, Dat, Von, Quy]}]
+`
+
+func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
+	t.Parallel()
+	pack := testkit.Must(packs.Commune(fstest.MapFS{"loans.yaml": {Data: []byte(loansPack)}}))
+	loans, _ := pack.Collection("loans")
+	box := testkit.Engine(t, testkit.Key("box"), engine.Config{Pack: pack})
+	for i, c := range []struct{ above, heading, cell, field, want, finding string }{
+		{"ĐVT: triệu đồng", "Số hộ vay trên 50 triệu đồng", "114", "Ho", "114", ""},
+		{"", "Dư nợ khoản trên 50 triệu đồng", "60000000", "DuNo", "60000000", ""},
+		{"ĐVT: tỷ đồng", "Giá trị hợp đồng", "5", "GiaTri", "5000000000", `"unit"`},
+		{"", "Giá trị hợp đồng (tỷ đồng)", "1,5", "GiaTri", "1500000000", `"unit"`},
+		{"", "Giá trị hợp đồng (USD)", "900", "GiaTri", "900", `"unit-differs"`},
+		{"", "Diện tích (m2)", "35.000", "Dat", "3,5", `"unit-converted"`},
+		{"Đơn vị tính: m2", "Diện tích", "500", "Dat", "0,05", `"unit-converted"`},
+		{"", "Diện tích (m2)", "2 ha", "Dat", "2", ""},
+		{"", "Diện tích (sào)", "3", "Dat", "3", `"unit-differs"`},
+		{"", "Vốn (đồng)", "7.000.000", "Von", "7", `"unit-converted"`},
+		{"", "Vốn (tỷ đồng)", "2.500", "Von", "2500", `"unit-differs"`},
+		{"", "Quỹ (triệu đồng)", "7", "Quy", "7", ""},
+	} {
+		name := fmt.Sprint("Khoản vay ", i)
+		file := sheet.Bytes(fmt.Appendf(nil, "%s;\nTên;%s\n%s;%s\n", c.above, c.heading, name, c.cell))
+		job := imports.Job{File: file, Collection: loans, Now: testkit.Start}
+		report := testkit.Must(job.Run(t.Context(), imports.EngineSink{Engine: box, Collection: loans.ID}))
+		var got any
+		testkit.Check(t, box.Each(loans.ID, func(values map[string]any) error {
+			if values["Ten"] == name {
+				got = values[c.field]
+			}
+			return nil
+		}))
+		finding := regexp.MustCompile(`"unit[a-z-]*"`).Find(testkit.Must(json.Marshal(report)))
+		testkit.Equal(t, c.heading, []any{got, string(finding)}, []any{c.want, c.finding})
+	}
+}

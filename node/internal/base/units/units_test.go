@@ -1,0 +1,20 @@
+package units
+
+import "testing"
+
+func TestHeadingsAreConvertedByTheirUnit(t *testing.T) {
+	for _, c := range []struct {
+		heading, to string
+		want        float64
+	}{
+		{"Diện tích (m²)", "ha", 1e-4}, {"Diện tích, ha", "m2", 1e4}, {"Diện tích (sào)", "ha", 0},
+		{"Vốn (ĐVT: Tỷ đồng)", "đ", 1e9}, {"Vốn năm 2026 tỷ đồng", "triệu đồng", 1e3}, {"Thu (1.000đ)", "đ", 1e3},
+		{"Thu (1.000.000 đ)", "đ", 1e6}, {"Đàn gà (nghìn con)", "con", 1e3}, {"Năng suất (tấn/ha)", "tạ/ha", 10},
+		{"Mức (đồng/năm)", "đồng/tháng", 0}, {"Vốn (triệu đồng) (đồng)", "đ", 1}, {"Số hợp đồng", "đ", 0},
+		{"Số hộ vay trên 50 triệu đồng", "đ", 0}, {"Số hộ (50-100 triệu đồng)", "đ", 0}, {"Số (trang)", "đ", 0},
+	} {
+		if got := In(c.heading).To(Parse(c.to)); got != c.want {
+			t.Errorf("%q in %s: got the factor %v, want %v", c.heading, c.to, got, c.want)
+		}
+	}
+}
