@@ -5,8 +5,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/officers"
 )
 
 // staff is one officer with a role.
@@ -84,5 +88,32 @@ func TestWhatIsWrongWithAnOfficer(t *testing.T) {
 	}
 	if got := b.ask("POST", staffRoute, hoa("vua")).is(422).problem(node.Invalid); got["roles"] == "" {
 		t.Errorf("a role that there isn't: %v", got)
+	}
+}
+
+func TestACollidedNameOpensNoRestrictedRecordOfEitherPerson(t *testing.T) {
+	o := staffed(t)
+	for _, f := range o.auth.Officers() {
+		testkit.Must(o.cfg.Office.Add(t.Context(), "Lan", officers.Officer{Name: f.ID, Roles: f.Roles}))
+	}
+	clerk := o.signIn("clerk")
+	letter := clerk.put("letters",
+		fieldValues{"NoiDung": "x", "Loai": "denunciation", "NguoiLam": "worker", "VeCanBo": "deputy"})
+	o.signIn("worker").ask("GET", letter.path(), nil).is(200)
+	for _, handle := range []string{"worker", "deputy"} {
+		values := map[string]any{"TenDangNhap": handle, "HoTen": "Người khác", "VaiTro": []string{"lanh-dao"}}
+		testkit.Must(o.cfg.Office.Engine.Save(t.Context(), engine.Save{
+			Class: crdt.ClassRecords, Keeper: officers.Collection,
+			Changes: []engine.Change{{Collection: officers.Collection, Values: values}},
+		}))
+		testkit.Check(t, o.cfg.Office.Follow())
+		o.signIn(handle).ask("GET", letter.path(), nil).problem(node.NotFound)
+	}
+	decision := officers.Settlement{ID: "deputy", Separate: true}
+	for _, person := range testkit.Must(o.cfg.Office.Find("deputy")).People {
+		decision.Seen = append(decision.Seen, person.Fingerprint())
+	}
+	for _, person := range testkit.Must(o.cfg.Office.Settle(t.Context(), auth.Officer{Name: "Lan"}, decision)) {
+		o.signIn(person.ID).ask("GET", letter.path(), nil).problem(node.NotFound)
 	}
 }

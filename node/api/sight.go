@@ -29,6 +29,12 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	viewer := registers.ViewerOf(me, s.Auth.Officers())
 	viewer.Limit = limitsOf(ctx).fields
 	viewer.SeesResidents = slices.Contains(s.officerRights(me), schema.SeeResidents)
+	if s.Office != nil {
+		account, _ := s.Office.Find(me.ID) // If the officers can't be read, withLimits refuses the request.
+		if viewer.SharedNames = account.Former; account.Undecided {
+			viewer.Names, viewer.SharedNames = nil, slices.Concat(account.Former, viewer.Names)
+		}
+	}
 	return viewer
 }
 

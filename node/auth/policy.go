@@ -3,7 +3,10 @@ package auth
 import (
 	"context"
 	"slices"
+	"strings"
 	"time"
+
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
@@ -99,11 +102,17 @@ func (a *Auth) HandleOf(typed string) string {
 	if _, known := a.find(folded); known {
 		return folded
 	}
-	var namesakes []string
+	var namesakes, exact []string
 	for _, c := range a.accounts {
 		if schema.Fold(c.Name) == folded {
 			namesakes = append(namesakes, c.ID)
 		}
+		if len(c.Roles) > 0 && strings.EqualFold(c.Name, norm.NFC.String(strings.TrimSpace(typed))) {
+			exact = append(exact, c.ID)
+		}
+	}
+	if len(exact) == 1 { // Only the accents tell Thủy from Thúy.
+		return exact[0]
 	}
 	if len(namesakes) == 1 {
 		return namesakes[0]

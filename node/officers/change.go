@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
-	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Change describes what is about to happen to an officer.
@@ -36,7 +35,7 @@ func (o *Office) Add(ctx context.Context, by string, f Officer) (Officer, error)
 		}
 	}
 	if here >= auth.MaxOfficers {
-		return f, node.Errorf(node.TooLarge, "Một văn phòng có tối đa %d cán bộ đang làm việc.", "at most %d officers work at an office", auth.MaxOfficers)
+		return f, errFull
 	}
 	f.ID, f.record = Handle(f.Name, func(id string) bool { return find(all, id) >= 0 }), nil
 	return o.save(ctx, all, Change{By: auth.Officer{Name: by}, After: f})
@@ -59,6 +58,12 @@ func (o *Office) ChangeAs(ctx context.Context, by auth.Officer, f Officer) (Offi
 	if i < 0 {
 		return f, errUnknown
 	}
+	if all[i].Undecided {
+		return f, errUndecided
+	}
+	if all[i].Retired {
+		return f, errRetired
+	}
 	f.record = all[i].record
 	before := slices.Clone(all)
 	all[i] = f
@@ -70,7 +75,9 @@ func (o *Office) ChangeAs(ctx context.Context, by auth.Officer, f Officer) (Offi
 
 var (
 	errUnknown = node.Errorf(node.NotFound, "Văn phòng không có cán bộ này.", "the office has no such officer")
-	errLast    = node.Errorf(node.Conflict,
+	errFull    = node.Errorf(node.TooLarge, "Một văn phòng có tối đa %d cán bộ đang làm việc.",
+		"at most %d officers work at an office", auth.MaxOfficers)
+	errLast = node.Errorf(node.Conflict,
 		"Đây là người quản trị cuối cùng. Hãy giao vai trò quản trị cho người khác trước.",
 		"this is the last administrator; make someone else one first")
 )
@@ -90,17 +97,18 @@ func (o *Office) save(ctx context.Context, all []Officer, c Change) (Officer, er
 	if err != nil {
 		return f, err
 	}
-	id, err := o.write(ctx, c.By.Name, f, values)
+	changes := []engine.Change{{Collection: Collection, Record: f.record, Values: values}}
+	id, err := o.write(ctx, c.By.Name, append(changes, c.Before.sameAsChanges()...)...)
 	if err != nil {
 		return f, err
 	}
 	return o.officerOf(id, values), o.follow()
 }
 
-func (o *Office) write(ctx context.Context, by string, f Officer, values map[string]any) (id crdt.RecordID, err error) {
-	ids, err := o.Engine.Save(ctx, engine.Save{Officer: by, Class: crdt.ClassRecords, Keeper: Collection, Changes: []engine.Change{{
-		Collection: Collection, Record: f.record, Values: values,
-	}}})
+func (o *Office) write(ctx context.Context, by string, changes ...engine.Change) (id crdt.RecordID, err error) {
+	ids, err := o.Engine.Save(ctx, engine.Save{
+		Officer: by, Class: crdt.ClassRecords, Keeper: Collection, Changes: changes,
+	})
 	if err != nil {
 		return id, err
 	}
@@ -176,6 +184,10 @@ func (o *Office) NewCodeAs(ctx context.Context, by auth.Officer, id, device stri
 	if i < 0 || !all[i].works(o.today()) {
 		return c, errUnknown
 	}
+	if all[i].Undecided && slices.ContainsFunc(all[i].People, o.worksAsAdministrator) &&
+		!o.worksAsAdministrator(all[i]) { // The main machine may have kept her role.
+		return c, errUndecided
+	}
 	if device == "" {
 		c.Until = o.Now().Add(auth.CodeLifetime)
 		c.Code, err = o.Auth.NewCodeBy(auth.Issuer{ID: by.ID, Name: by.Name}, id)
@@ -186,7 +198,8 @@ func (o *Office) NewCodeAs(ctx context.Context, by auth.Officer, id, device stri
 		}
 	}
 	if err == nil && all[i].record != nil {
-		_, err = o.write(ctx, by.Name, all[i], map[string]any{fieldCode: o.Now().UnixMilli()})
+		values := map[string]any{fieldCode: o.Now().UnixMilli()}
+		_, err = o.write(ctx, by.Name, engine.Change{Collection: Collection, Record: all[i].record, Values: values})
 	}
 	return c, err
 }
@@ -208,17 +221,21 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 		return Officer{}, errUnknown
 	}
 	slices.SortStableFunc(all, func(a, b Officer) int { return o.place(a) - o.place(b) })
-	if i := slices.IndexFunc(all, func(f Officer) bool {
-		return f.works(today) && slices.Contains(o.Pack().Rights(f.Roles), schema.Manage)
-	}); i >= 0 {
+	if i := slices.IndexFunc(all, o.worksAsAdministrator); i >= 0 {
 		return all[i], nil
 	}
-	if len(all) == 0 {
+	for _, f := range all {
+		if f.Undecided && slices.ContainsFunc(f.People, o.worksAsAdministrator) {
+			return o.undecidedAdministrator(ctx, all, f)
+		}
+	}
+	candidates := slices.DeleteFunc(slices.Clone(all), func(f Officer) bool { return f.Undecided || f.Retired })
+	if len(candidates) == 0 {
 		return Officer{}, node.Errorf(node.Invalid,
 			"Máy này chưa biết cán bộ nào. Nếu máy vừa được thêm vào, hãy chạy nó cho tới khi nhận được dữ liệu.",
 			"this machine knows no officers; if it has just been added, run it until it has received the records")
 	}
-	first := all[max(0, slices.IndexFunc(all, func(f Officer) bool { return f.works(today) }))]
+	first := candidates[max(0, slices.IndexFunc(candidates, func(f Officer) bool { return f.works(today) }))]
 	promoted := first
 	promoted.Roles, promoted.Left = o.everyRole(), ""
 	return o.save(ctx, all, Change{By: auth.Officer{Name: program}, Before: first, After: promoted})

@@ -5,12 +5,15 @@
 // An officer who is listed only in node.json has every role until a record with the same handle (user name) exists. A
 // commune's machine creates that record at startup (Take), while a province's does so when the officer is first
 // changed. A province keeps its own officers in its own scope, which all of its members hold.
-// If two machines concurrently give the same handle to two people, the older record wins.
+//
+// If two machines give one handle to two people while they are apart, it has only the rights that both have until an
+// administrator settles that. See [Collision] and DESIGN.md.
 package officers
 
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -55,7 +58,9 @@ type Officer struct {
 	StandIn string   // the handle of the officer who covers for them
 	Left    string   // the day from which they no longer work here, as "2006-01-02"; empty if none
 	Limits
+	Collision
 
+	sameAs string         // see sameAsMark
 	record *crdt.RecordID // nil if only node.json names them
 }
 
@@ -83,9 +88,13 @@ type Office struct {
 	OwnRecords func(f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
 	// BeforeChange is called before an officer is added or changed, and refuses that with an error. It may be nil.
 	BeforeChange func(context.Context, Change) error
+	// Protected says that the officers' passwords unlock this machine.
+	Protected bool
+	// AddedOnMain reports whether a record was created here. It is nil unless this is a main machine or a server.
+	AddedOnMain func(crdt.RecordID) (bool, error)
 
-	mu       sync.Mutex            // held while officers change; guards the fields below
-	followed memo.Mark[memo.Daily] // what the sign-in list was built from
+	mu       sync.Mutex        // held while officers change; guards the fields below
+	followed memo.Mark[string] // what the sign-in list was built from
 	cache    officerCache
 }
 
@@ -113,10 +122,14 @@ func (o *Office) List() ([]Officer, error) {
 	slices.SortFunc(found, func(a, b aged) int {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), slices.Compare(a.record[:], b.record[:]))
 	})
+	byHandle := map[string][]Officer{}
+	for _, f := range found {
+		byHandle[f.ID] = append(byHandle[f.ID], f.Officer)
+	}
 	var all []Officer
 	for _, f := range found {
 		if find(all, f.ID) < 0 {
-			all = append(all, f.Officer)
+			all = append(all, o.accountOf(byHandle[f.ID]))
 		}
 	}
 	for _, n := range o.Named {
@@ -133,6 +146,8 @@ func (o *Office) officerOf(id crdt.RecordID, values map[string]any) Officer {
 	return Officer{
 		ID: text(fieldID), Name: text(fieldName), Roles: list(o.rolesField()), Fields: list(fieldFields),
 		StandIn: text(fieldStandIn), Left: text(fieldLeft), Post: text(fieldPost), Limits: limitsOf(values), record: &id,
+		Collision: Collision{Retired: fields.Flag(fieldRetired).Get(values), Former: list(fieldFormer)},
+		sameAs:    text(fieldSameAs),
 	}
 }
 
@@ -161,11 +176,11 @@ func (o *Office) everyRole() (ids []string) {
 func (o *Office) today() string { return o.Now().In(o.Pack().Zone()).Format(time.DateOnly) }
 
 // works reports whether an officer works here on a day.
-func (f Officer) works(day string) bool { return f.Left == "" || day < f.Left }
+func (f Officer) works(day string) bool { return !f.Retired && (f.Left == "" || day < f.Left) }
 
 // manages reports whether an officer is an administrator with no leaving date.
 func (o *Office) manages(f Officer) bool {
-	return f.Left == "" && slices.Contains(o.Pack().Rights(f.Roles), schema.Manage)
+	return f.Left == "" && o.isAdministrator(f.Roles...)
 }
 
 // Follow updates the sign-in list to the officers who work here today. It is cheap if nothing has changed.
@@ -176,15 +191,17 @@ func (o *Office) Follow() error {
 }
 
 func (o *Office) follow() error {
-	today := o.today()
-	return o.followed.Do(memo.Daily{Revision: o.Engine.Revision(Collection), Day: today}, func() error {
+	return o.followed.Do(fmt.Sprintln(o.Engine.Revision(Collection), o.today(), o.Auth.PasswordStamps()), func() error {
 		all, err := o.List()
+		if err == nil {
+			all, err = o.admitted(all)
+		}
 		if err != nil {
 			return err
 		}
 		var in []auth.Officer
 		for _, f := range all {
-			if f.works(today) && auth.CheckOfficer(f.ID, f.Name) == nil {
+			if auth.CheckOfficer(f.ID, f.Name) == nil {
 				in = append(in, auth.Officer{ID: f.ID, Name: f.Name, Roles: f.Roles})
 			}
 		}

@@ -67,7 +67,7 @@ func TestHandles(t *testing.T) {
 	}
 }
 
-// Two machines without a line gave two people one handle: the older record counts.
+// Two machines without a line gave two people one handle: they are listed once, under the older name.
 func TestOneHandleTwice(t *testing.T) {
 	d := newDesk(t)
 	for _, name := range []string{"Hoa", "Hòa"} {

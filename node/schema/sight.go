@@ -68,6 +68,9 @@ type Viewer struct {
 	Limit *Limit // nil: she sees all fields of work
 
 	SeesResidents bool // she has the right to the confidential collections
+
+	// SharedNames may mean her or somebody else. They open no record, but hide the complaints about them.
+	SharedNames []string
 }
 
 // Held returns the tags of the records that are assigned to the viewer.
@@ -82,7 +85,7 @@ func (v *Viewer) Concerned(departments, hamlets []string) []Tag {
 }
 
 // Barred returns the tags of complaints about the viewer.
-func (v *Viewer) Barred() []Tag { return tagAbout.of(v.Names) }
+func (v *Viewer) Barred() []Tag { return tagAbout.of(slices.Concat(v.Names, v.SharedNames)) }
 
 // Cleared reports whether a role lets the viewer see secret records.
 func (v *Viewer) Cleared(s *Secret) bool { return share(v.Roles, s.Roles) }

@@ -91,6 +91,10 @@ collections:
       - {id: 31, name: ChiLinhVuc, label: {vi: Chỉ xem lĩnh vực của mình, en: Sees only her fields}, type: bool}
       - {id: 32, name: XemHoDan, label: {vi: Được xem hộ dân, en: Sees households}, type: bool}
       - {id: 40, name: ChucVu, label: {vi: Chức vụ, en: Post}, type: text, max: 200}
+      - {id: 50, name: CungNguoi, label: {vi: Cùng một người với, en: Same person as}, type: text, kept_by: officers}
+      - {id: 51, name: TenCu, label: {vi: Tên đăng nhập cũ, en: Former sign-in names}, type: list, kind: set,
+         kept_by: officers}
+      - {id: 52, name: DaTach, label: {vi: Đã tách, en: Separated}, type: bool, policy: max, kept_by: officers}
     sections:
       - label: {vi: Cán bộ, en: Officer}
         fields: [TenDangNhap, HoTen, ChucVu, VaiTro, KhongDuoc, XemHoDan, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]

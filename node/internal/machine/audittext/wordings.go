@@ -39,6 +39,9 @@ var wordings = map[string][]wording{
 		when(`.*`, "đã thôi cho máy “$0” đọc hồ sơ hạn chế", "stopped the machine “$0” from reading restricted records"),
 	},
 	acts.Officer: {
+		when(`Tách (“.*”) thành (.*)`, "đã tách tài khoản $1 thành $2", "separated the account $1 into $2"),
+		when(`Cùng một người (“.*”)`, "đã xác nhận tài khoản $1 là của một người",
+			"confirmed that the account $1 belongs to one person"),
 		when(`Đề xuất cán bộ cho 1 xã`, "đã gửi danh sách cán bộ đề xuất cho 1 xã", "proposed officers to 1 commune"),
 		when(`Đề xuất cán bộ cho (\d+) xã`, "đã gửi danh sách cán bộ đề xuất cho $1 xã",
 			"proposed officers to $1 communes"),

@@ -35,7 +35,10 @@ func (s *Service) List(context.Context, struct{}) ([]ListedOfficer, error) {
 func (s *Service) newOffice() *officers.Office {
 	office := &officers.Office{
 		Engine: s.cfg.Engine, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
-		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo,
+		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo, Protected: s.protected,
+	}
+	if office.Province || s.cfg.Self.Claims.Role == identity.RoleBox {
+		office.AddedOnMain = s.addedHere
 	}
 	office.NamedLimits.SeesResidents = s.cfg.Self.Config.Demo && !office.Province
 	if s.hasOwnScope() {

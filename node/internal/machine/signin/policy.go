@@ -51,9 +51,9 @@ func policyFor(pack *schema.Pack, idleMinutes int) auth.Policy {
 }
 
 // openPolicy enforces the stricter rules if the machine is protected.
-func (s *Service) openPolicy() (err error) {
-	if s.protected, err = isProtected(s.cfg.Self, s.cfg.Engine); err != nil || !s.protected {
-		return err
+func (s *Service) openPolicy() error {
+	if !s.protected {
+		return nil
 	}
 	s.Auth.BeforeReset, s.Auth.BeforeReused = s.announceCode, s.announceReused
 	s.Office.BeforeChange = s.announceChange
@@ -184,5 +184,9 @@ func Routes(s *Service) []route.Route {
 			"The rules for signing in, and who has yet to meet them on this machine."), get),
 		route.New(route.Put("/office/sign-in", schema.Manage, "set-sign-in-rules",
 			"Change the rules for signing in, for all of the office's machines."), set),
+		route.New(route.Get("/office/name-collisions", route.Anyone, "name-collisions",
+			"Sign-in names that were given more than once. Only administrators get those of others."), s.collisions),
+		route.New(route.Post("/office/name-collisions/{id}", schema.Manage, "settle-name-collision",
+			"Separate the people who were given one sign-in name, or say that they are one person."), s.settle),
 	}
 }

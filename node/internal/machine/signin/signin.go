@@ -119,6 +119,9 @@ func (s *Service) hasOwnScope() bool {
 }
 
 func (s *Service) open() (err error) {
+	if s.protected, err = isProtected(s.cfg.Self, s.cfg.Engine); err != nil {
+		return err
+	}
 	stored := &storage{engine: s.cfg.Engine, stored: s.cfg.Stored, starting: true}
 	if s.Auth, err = auth.New(stored, s.cfg.Now, s.cfg.Rand); err != nil {
 		return err

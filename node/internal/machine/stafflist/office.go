@@ -128,7 +128,7 @@ func (o *Office) propose(rows []StaffRow) error {
 // compare sets the rows' states, and returns how many officers work here. Each officer is paired with at most one row:
 // first by name and post, then by name, then by a name that one side writes without accents.
 func (o *Office) compare(rows []StaffRow) (working int, err error) {
-	all, err := o.Officers.List()
+	all, err := o.people()
 	byName := map[string][]*StaffRow{}
 	for i := range rows {
 		if row := &rows[i]; row.State != stateUnusable {
@@ -167,6 +167,22 @@ func (o *Office) compare(rows []StaffRow) (working int, err error) {
 	return working, err
 }
 
+// people returns the officers, with each of those who share an undecided account, and without retired accounts.
+func (o *Office) people() (all []officers.Officer, err error) {
+	accounts, err := o.Officers.List()
+	for _, account := range accounts {
+		if account.Undecided {
+			for _, person := range account.People {
+				person.Undecided = true
+				all = append(all, person)
+			}
+		} else if !account.Retired {
+			all = append(all, account)
+		}
+	}
+	return all, err
+}
+
 func hasName(row *StaffRow, f officers.Officer) bool { return names.SameWithAccents(row.Name, f.Name) }
 
 func hasNameAndPost(row *StaffRow, f officers.Officer) bool {
@@ -192,7 +208,7 @@ func (o *Office) Accept(ctx context.Context, by auth.Officer, rows []StaffRow) (
 			var id string
 			id, err = o.add(ctx, by, row)
 			added = append(added, id)
-		case row.State == statePresent && row.officer.Post == "" && row.Post != "":
+		case row.State == statePresent && row.officer.Post == "" && row.Post != "" && !row.officer.Undecided:
 			err = o.fillPost(ctx, by, *row.officer, row.Post)
 		}
 		if err != nil {

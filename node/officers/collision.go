@@ -1,0 +1,158 @@
+package officers
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file reads the records to which machines gave one handle while they were apart. DESIGN.md has the reasons.
+
+const (
+	fieldSameAs  = "CungNguoi"
+	fieldFormer  = "TenCu"
+	fieldRetired = "DaTach"
+)
+
+// Collision says whether an account's handle was given more than once. Adding and changing an officer ignore it.
+type Collision struct {
+	// People are the records that have the handle, the oldest first. It is empty for an ordinary account.
+	People []Officer
+	// Undecided is set while they may be different people. The account then has only the rights that all of them have.
+	Undecided bool
+	// Retired is set for the handle that separated people have left behind. It never has rights again.
+	Retired bool
+	// Former are the handles that the officer had before she was separated from somebody else.
+	Former []string
+}
+
+// Fingerprint identifies one of [Collision.People], as her record is now. It is stored, so the formula never changes.
+func (f Officer) Fingerprint() string {
+	return fmt.Sprintf("%.8x", sha256.Sum256(append([]byte(f.description()), f.record[:]...)))
+}
+
+// description has all that tells two people apart, or gives them different rights.
+func (f Officer) description() string {
+	return fmt.Sprintf("%q %q %q %q %q %q %t %t", f.Name, f.Post, slices.Sorted(slices.Values(f.Roles)),
+		slices.Sorted(slices.Values(f.Fields)), f.Left, f.Withheld, f.FieldsOnly, f.SeesResidents)
+}
+
+// sameAsMark returns the value which says that f is the same person as first. A change of f's record voids it.
+func (f Officer) sameAsMark(first Officer) string {
+	return first.record.String() + " " + f.Fingerprint()
+}
+
+// accountOf returns the account of the records that have one handle, which are sorted by age.
+func (o *Office) accountOf(records []Officer) Officer {
+	isRetired := func(f Officer) bool { return f.Retired }
+	if i := slices.IndexFunc(records, isRetired); i >= 0 {
+		account := records[i]
+		account.Roles, account.People = nil, slices.DeleteFunc(records, isRetired)
+		account.Undecided = len(account.People) > 0 // A further machine's record has come after the separation.
+		return account
+	}
+	first, account := records[0], records[0]
+	for _, other := range records[1:] {
+		account.People = records
+		if other.description() != first.description() && other.sameAs != other.sameAsMark(first) {
+			account = o.narrowed(account, other)
+			account.Undecided = true
+		}
+	}
+	return account
+}
+
+// narrowed returns a with only the rights that b has too.
+func (o *Office) narrowed(a, b Officer) Officer {
+	roles := common(a.Roles, b.Roles)
+	for _, role := range slices.Concat(a.Roles, b.Roles) {
+		if o.includes(a.Roles, role) && o.includes(b.Roles, role) && !o.includes(roles, role) {
+			roles = append(roles, role)
+		}
+	}
+	a.Roles = roles
+	a.Withheld = common(schema.SeparateRights, slices.Concat(a.Withheld, b.Withheld))
+	a.SeesResidents = a.SeesResidents && b.SeesResidents
+	if a.FieldsOnly && b.FieldsOnly {
+		a.Fields = common(a.Fields, b.Fields)
+	} else if b.FieldsOnly {
+		a.FieldsOnly, a.Fields = true, b.Fields
+	}
+	if a.Left == "" || b.Left != "" && b.Left < a.Left {
+		a.Left = b.Left
+	}
+	return a
+}
+
+func common[T comparable](a, b []T) []T {
+	return slices.DeleteFunc(slices.Clone(a), func(v T) bool { return !slices.Contains(b, v) })
+}
+
+// includes reports whether some roles allow all that another one does, as a leader's includes a specialist's.
+func (o *Office) includes(roles []string, role string) bool {
+	pack, alone := o.Pack(), []string{role}
+	opens := func(c *schema.Collection) bool { return c.Secret != nil && slices.Contains(c.Secret.Roles, role) }
+	if pack.Oversees(alone) || slices.ContainsFunc(pack.Collections, opens) {
+		return slices.Contains(roles, role)
+	}
+	return slices.Equal(pack.Rights(roles), pack.Rights(slices.Concat(roles, alone)))
+}
+
+func (o *Office) isAdministrator(roles ...string) bool {
+	return slices.Contains(o.Pack().Rights(roles), schema.Manage)
+}
+
+// worksAsAdministrator reports whether an officer is an administrator today.
+func (o *Office) worksAsAdministrator(f Officer) bool {
+	return o.Works(f) && o.isAdministrator(f.Roles...)
+}
+
+// admitted returns the accounts that sign in at this machine, with the roles that they have here.
+func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
+	before, passwords := map[string]auth.Officer{}, o.Auth.PasswordStamps()
+	for _, account := range o.Auth.Officers() {
+		before[account.ID] = account
+	}
+	unlocks := func(f Officer) bool { return o.Works(f) && passwords[f.ID] != "" }
+	managesHere := func(f Officer) bool { return o.worksAsAdministrator(f) && (!o.Protected || unlocks(f)) }
+	for _, f := range all {
+		if !o.Works(f) {
+			succeeds := func(other Officer) bool { return o.Works(other) && slices.Contains(other.Former, f.ID) }
+			oneStays := f.Undecided && before[f.ID].ID != "" && slices.ContainsFunc(f.People, o.Works)
+			isLastKey := o.Protected && passwords[f.ID] != "" && slices.ContainsFunc(all, succeeds) &&
+				!slices.ContainsFunc(all, unlocks)
+			if !oneStays && !isLastKey {
+				continue
+			}
+			f.Roles = nil // Its password goes on unlocking the machine, and opens nothing.
+		}
+		if f.Undecided && o.isAdministrator(before[f.ID].Roles...) && !slices.ContainsFunc(all, managesHere) {
+			kept, err := o.lastAdministratorsRoles(f)
+			if err != nil {
+				return nil, err
+			}
+			f.Roles = slices.Compact(slices.Sorted(slices.Values(slices.Concat(f.Roles, kept))))
+		}
+		admitted = append(admitted, f)
+	}
+	return admitted, nil
+}
+
+// lastAdministratorsRoles returns the roles that an undecided account keeps as the main machine's last administrator.
+// It keeps none if the other person was added here, since the password here is then probably hers.
+func (o *Office) lastAdministratorsRoles(account Officer) (roles []string, err error) {
+	if o.AddedOnMain == nil {
+		return nil, nil
+	}
+	for _, person := range account.People {
+		if o.worksAsAdministrator(person) {
+			roles = append(roles, person.Roles...)
+		} else if here, err := o.AddedOnMain(*person.record); here || err != nil {
+			return nil, err
+		}
+	}
+	return slices.DeleteFunc(roles, func(role string) bool { return !o.isAdministrator(role) }), nil
+}

@@ -1,0 +1,80 @@
+package officers
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// store writes a record with the handle hoa, as a program that knows nothing of collisions does.
+func (d *desk) store(record *crdt.RecordID, roles string) *crdt.RecordID {
+	d.now = d.now.Add(time.Second)
+	values := map[string]any{fieldID: "hoa", fieldName: "Hoa", fieldRoles: strings.Fields(roles), fieldLeft: nil}
+	change := engine.Change{Collection: Collection, Record: record, Values: values}
+	return new(testkit.Must(d.write(d.t.Context(), "Lan", change)))
+}
+
+func (d *desk) hoa() Officer { return testkit.Must(d.Find("hoa")) }
+
+func (d *desk) settle(separate bool) error {
+	s := Settlement{ID: "hoa", Separate: separate}
+	for _, f := range d.hoa().People {
+		s.Seen = append(s.Seen, f.Fingerprint())
+	}
+	_, err := d.Settle(d.t.Context(), auth.Officer{ID: "lan", Name: "Lan"}, s)
+	return err
+}
+
+func TestUndecidedAccountHasTheRightsOfBoth(t *testing.T) {
+	d := newDesk(t)
+	for _, c := range [][3]string{
+		{"quan-tri", "mot-cua", ""}, {"lanh-dao", "mot-cua", "mot-cua"}, {"chuyen-mon", "mot-cua", "chuyen-mon"},
+		{"lanh-dao quan-tri", "lanh-dao", "lanh-dao"}, {"tinh-quan-tri", "tinh-giam-sat", ""},
+	} {
+		got := d.narrowed(Officer{Roles: strings.Fields(c[0])}, Officer{Roles: strings.Fields(c[1])})
+		testkit.Equal(t, c[0]+" and "+c[1], strings.Join(got.Roles, " "), c[2])
+	}
+	free := Officer{Limits: Limits{Withheld: []schema.Right{schema.Export}, SeesResidents: true}}
+	limited := Officer{Fields: []string{"a", "b"}, Left: "2030-01-01"}
+	limited.Limits = Limits{Withheld: []schema.Right{schema.Delete}, FieldsOnly: true}
+	want := limited
+	want.Withheld = []schema.Right{schema.Export, schema.Delete}
+	testkit.Equal(t, "limits", d.narrowed(free, limited), want)
+	testkit.Equal(t, "limits in the other order", d.narrowed(limited, free), want)
+	limited.Fields = []string{"b", "c"}
+	testkit.Equal(t, "fields of work", d.narrowed(want, limited).Fields, []string{"b"})
+}
+
+func TestOnePersonIsAskedAboutAgainIfHerOtherRecordChanges(t *testing.T) {
+	d := newDesk(t)
+	first, second := d.store(nil, "quan-tri"), d.store(nil, "mot-cua")
+	_, err := d.Change(t.Context(), "Lan", Officer{ID: "hoa", Name: "Hoa", Roles: []string{"quan-tri"}})
+	testkit.Refused(t, "editing an undecided account", err, node.Conflict)
+	d.must(d.settle(false))
+	d.store(first, "lanh-dao")
+	testkit.Equal(t, "roles after an edit", d.hoa().Roles, []string{"lanh-dao"})
+	d.store(second, "chuyen-mon")
+	testkit.Equal(t, "roles after an unseen edit", d.hoa().Roles, []string{"chuyen-mon"})
+}
+
+func TestRetiredHandleNeverSignsInAgain(t *testing.T) {
+	d := newDesk(t)
+	d.Named = []auth.Officer{{ID: "hoa", Name: "Hoa"}}
+	d.store(nil, "quan-tri")
+	d.store(nil, "mot-cua")
+	d.must(d.settle(true))
+	two := d.here()
+	d.store(d.hoa().record, "quan-tri")
+	d.store(nil, "lanh-dao")
+	testkit.Equal(t, "after it was enabled, and a third record came", d.here(), two)
+	testkit.Refused(t, "one person", d.settle(false), node.Conflict)
+	d.must(d.settle(true))
+	testkit.Equal(t, "accounts", len(strings.Fields(d.here())), 3)
+}
