@@ -2750,6 +2750,43 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/name-collisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Sign-in names that were given more than once. Only administrators get those of others. */
+        get: operations["name-collisions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/name-collisions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Separate the people who were given one sign-in name, or say that they are one person.
+         * @description Needs the right manage.
+         */
+        post: operations["settle-name-collision"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/officers": {
         parameters: {
             query?: never;
@@ -6659,6 +6696,21 @@ export interface components {
             /** @description The field that marks a record as urgent. */
             urgent?: string;
         };
+        CollidedOfficer: {
+            fingerprint: string;
+            left?: string;
+            name: string;
+            post?: string;
+            roles: string[];
+        };
+        CollisionDecision: {
+            /** @description The people's fingerprints, in their order. */
+            seen: string[];
+            /** @description The caller's fingerprint, if the account is hers. */
+            self?: string;
+            /** @description Each gets a new account. Otherwise the oldest record counts. */
+            separate: boolean;
+        };
         Commune: {
             code: string;
             name: string;
@@ -8994,6 +9046,19 @@ export interface components {
             };
             /** @description Of the record that was looked at: what came since is not overwritten. */
             version: string;
+        };
+        NameCollision: {
+            /** @description The sign-in name. */
+            id: string;
+            /** @description The oldest first. Only for administrators. */
+            people: components["schemas"]["CollidedOfficer"][];
+            /** @description It has been separated, and has no rights. */
+            retired: boolean;
+            /** @description It has only the rights that all of its people have. */
+            undecided: boolean;
+        };
+        NameCollisions: {
+            collisions: components["schemas"]["NameCollision"][];
         };
         NewDailyBackup: {
             /** @description Hand out another recovery key, because the first one is lost. */
@@ -12306,6 +12371,12 @@ export interface components {
             shared?: boolean;
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
+        };
+        SettledCollision: {
+            /** @description It signs in a caller who has separated her own account. */
+            code?: string;
+            /** @description Their sign-in names, in the people's order. */
+            officers: string[];
         };
         Setup: {
             /** @description The machine has joined an office, and its records are coming. */
@@ -18612,6 +18683,70 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CoveredDevice"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "name-collisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NameCollisions"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "settle-name-collision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CollisionDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SettledCollision"];
                 };
             };
             /** @description A problem */
