@@ -12,6 +12,7 @@ import { UnreadNotices } from '../machine/signin/UnreadNotices'
 import { ProtectionAsked } from '../machine/protection/notices'
 import { RollbackNotice } from '../machine/node/Rollback'
 import { BackupWarning } from '../machine/settings/BackupWarning'
+import { CollisionAlert } from '../machine/settings/Collisions'
 import { Alert, AlertBoard, usePostedAlerts } from '../base/ui/alerts'
 import { Dialog } from '../base/ui/Dialog'
 import { useSession } from '../base/ui/session'
@@ -48,6 +49,7 @@ export function useAlerts(live: boolean): { above: ReactNode; indicator: Indicat
       <OfThisMachine live={live} />
       <RollbackNotice />
       <DuplicateNumbers />
+      <CollisionAlert />
       <UnreadNotices />
       <ProtectionAsked />
       <OfficeBackups />

@@ -278,6 +278,8 @@ const usualAnswers = (): Api => ({
     Promise.resolve({ shares: false, passwords: 0, behind: [], machines: [], with_password: [], with_slip: [] }),
   signInSlips: refuse,
   setIdleMinutes: refuse,
+  nameCollisions: () => Promise.resolve([]),
+  settleCollision: refuse,
   unreadNotices: () => Promise.resolve([]),
   readNotices: refuse,
   node: () => Promise.resolve(nodeState),

@@ -19,6 +19,7 @@ export const useThisYear = () => Number(useOfficeDay().slice(0, 4))
 
 type Listing =
   | 'officeOfficers'
+  | 'nameCollisions'
   | 'sharedPasswords'
   | 'machines'
   | 'keys'

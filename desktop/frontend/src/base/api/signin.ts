@@ -1,6 +1,7 @@
 // What a protected machine adds to signing in, and the notices that go with it.
 import type { Http, Run } from './calls'
 import { sessionHeader } from './inSession'
+import type { CollisionDecision } from './types'
 
 /** The calls that complete a sign-in. They name their session, because the pages must not use it yet. */
 export const stepCalls = (anonymous: Http, knock: Run) => {
@@ -27,6 +28,9 @@ export const signInCalls = (client: Http, run: Run) => ({
   sharedPasswords: () => run(client.GET('/api/v0/office/passwords')),
   signInSlips: async (officers: string[]) =>
     (await run(client.POST('/api/v0/office/slips', { body: { officers } }))).slips,
+  nameCollisions: async () => (await run(client.GET('/api/v0/office/name-collisions'))).collisions,
+  settleCollision: (id: string, body: CollisionDecision) =>
+    run(client.POST('/api/v0/office/name-collisions/{id}', { params: { path: { id } }, body })),
   unreadNotices: async () => (await run(client.GET('/api/v0/notices'))).notices,
   readNotices: (ids: string[]) => run(client.POST('/api/v0/notices/read', { body: { ids } })),
 })

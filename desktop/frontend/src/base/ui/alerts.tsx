@@ -6,7 +6,7 @@ import { Note, type Tone } from './Note'
 import css from './note.module.css'
 
 /** Why an alert can't wait, the gravest first. */
-const urgencies = ['lost', 'disaster', 'damage', 'visit', 'rollback', 'numbers', 'password'] as const
+const urgencies = ['lost', 'disaster', 'damage', 'visit', 'rollback', 'numbers', 'account', 'password'] as const
 
 type Urgency = (typeof urgencies)[number]
 type Posted = { id: string; count: number; urgency: Urgency | undefined }

@@ -4,7 +4,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../../base/api/idempotency'
 import { useApi, useAtProvince, useNode } from '../../base/api/queries'
-import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../../base/api/types'
+import type { NameCollision, OfficeOfficer, OfficerFields, Schema, SignInCode } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { officeDay, showDate } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -17,11 +17,17 @@ import { Part } from '../../base/ui/Part'
 import { useSetting } from '../../base/api/settings'
 import { withheldAtFirst } from './rights'
 import { CodeForm } from './CodeForm'
+import { CollisionForm } from './Collisions'
 import { SlipsNote } from './Slips'
 import { StaffList } from './StaffList'
 import { Handover, useMayHandOver } from '../../feature/batch/Handover'
 
-type Open = { what: 'form' | 'leave' | 'work' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
+type Open = {
+  what: 'form' | 'leave' | 'work' | 'code' | 'collision'
+  officer: OfficeOfficer | null
+  code?: SignInCode
+  collision?: NameCollision
+}
 
 export function OfficersPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
@@ -72,6 +78,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
             onClose={close}
           />
         )}
+        {open?.collision !== undefined && <CollisionForm schema={schema} collision={open.collision} onDone={close} />}
         {open?.what === 'code' && open.officer !== null && (
           <CodeForm officer={open.officer} first={open.code} onDone={close} />
         )}
@@ -82,6 +89,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
 
 function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): string {
   if (officer === null) return t('officers.add')
+  if (what === 'collision') return t('collision.title')
   if (what === 'code') return t('officers.codeFor', { name: officer.name })
   if (what === 'work') return t('batch.handOverOf', { name: officer.name })
   return what === 'leave'
@@ -98,15 +106,24 @@ type OfficersProps = {
 
 function Officers({ schema, officers, error, open }: OfficersProps) {
   const { t, label } = useWords()
-  const mayHandOver = useMayHandOver()
+  const collisions = useSetting('nameCollisions').data
+  const collisionOf = (id: string) => collisions?.find((one) => one.id === id)
   const roles = (officer: OfficeOfficer) =>
     schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
   const columns: Column<OfficeOfficer>[] = [
     {
       id: 'name',
       header: t('officers.name'),
-      value: ({ name }) => name,
-      detail: ({ id, left }) => (left === null ? id : t('officers.left', { day: showDate(left) })),
+      value: ({ id, name }) => {
+        const collision = collisionOf(id)
+        return collision?.undecided === true ? collision.people.map((one) => one.name).join(' / ') : name
+      },
+      detail: ({ id, left }) =>
+        collisionOf(id)?.retired === true
+          ? t('collision.retired', { id })
+          : left === null
+            ? id
+            : t('officers.left', { day: showDate(left) }),
     },
     { id: 'post', header: t('officers.post'), value: ({ post }) => post },
     { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
@@ -121,30 +138,7 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
       id: 'actions',
       header: '',
       kind: 'actions',
-      cell: (officer) => (
-        <>
-          {officer.left === null && (
-            <Button variant="default" onClick={() => open({ what: 'code', officer })}>
-              {t('officers.code')}
-            </Button>
-          )}
-          <Button
-            variant="default"
-            onClick={() => open({ what: 'form', officer })}
-            aria-label={t('officers.change', { name: officer.name })}
-          >
-            {t('record.edit')}
-          </Button>
-          {mayHandOver && (
-            <Button variant="default" onClick={() => open({ what: 'work', officer })}>
-              {t('batch.handOver')}
-            </Button>
-          )}
-          <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
-            {t(officer.left === null ? 'officers.leave' : 'officers.back')}
-          </Button>
-        </>
-      ),
+      cell: (officer) => <Actions officer={officer} collision={collisionOf(officer.id)} open={open} />,
     },
   ]
   return (
@@ -156,6 +150,50 @@ function Officers({ schema, officers, error, open }: OfficersProps) {
       rowKey={({ id }) => id}
       rowProps={({ id, left }) => ({ 'data-officer': id, tone: left === null ? undefined : 'muted' })}
     />
+  )
+}
+
+type ActionsProps = { officer: OfficeOfficer; collision: NameCollision | undefined; open: (what: Open) => void }
+
+function Actions({ officer, collision, open }: ActionsProps) {
+  const { t } = useWords()
+  const mayHandOver = useMayHandOver()
+  const isOrdinary = collision === undefined || !(collision.undecided || collision.retired)
+  return (
+    <>
+      {collision !== undefined && collision.people.length > 0 && (
+        <Button
+          variant={collision.undecided ? 'filled' : 'default'}
+          onClick={() => open({ what: 'collision', officer, collision })}
+        >
+          {t(collision.undecided ? 'collision.settle' : 'collision.separate')}
+        </Button>
+      )}
+      {isOrdinary && officer.left === null && (
+        <Button variant="default" onClick={() => open({ what: 'code', officer })}>
+          {t('officers.code')}
+        </Button>
+      )}
+      {isOrdinary && (
+        <Button
+          variant="default"
+          onClick={() => open({ what: 'form', officer })}
+          aria-label={t('officers.change', { name: officer.name })}
+        >
+          {t('record.edit')}
+        </Button>
+      )}
+      {mayHandOver && (
+        <Button variant="default" onClick={() => open({ what: 'work', officer })}>
+          {t('batch.handOver')}
+        </Button>
+      )}
+      {isOrdinary && (
+        <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
+          {t(officer.left === null ? 'officers.leave' : 'officers.back')}
+        </Button>
+      )}
+    </>
   )
 }
 
