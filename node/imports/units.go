@@ -14,8 +14,8 @@ var (
 	unitConverted = cause{Noted, "unit-converted", "đã đổi từ đơn vị ghi trong tệp ra đơn vị của sổ",
 		"converted from the file's unit to the register's"}
 	unitDiffers = cause{Doubtful, "unit-differs",
-		"tệp ghi đơn vị khác với sổ và không đổi được; số được giữ nguyên, hãy xem lại",
-		"the file's unit isn't the register's and can't be converted; the number is kept as it is, so check it"}
+		"tệp ghi đơn vị khác với sổ và không đổi hết được; hãy xem lại số này",
+		"the file's unit isn't the register's and can't be fully converted, so check the number"}
 )
 
 // readUnit compares the unit of a number column with that of its field.
@@ -27,6 +27,9 @@ func (c *cell) readUnit(t *table) {
 	case c.scale != 0:
 	case from.Base != "":
 		c.otherUnit = to.Base != "" || from.Base == units.Dong && from.Size > 1
+		if c.field.IsMoney() && from.Base == units.Dong { // Thousands are thousands, per person or per month.
+			c.scale = from.Size
+		}
 	case c.field.IsMoney():
 		c.scale = t.scaleOf(c.from[0])
 	default:

@@ -29,7 +29,9 @@ collections:
       - {id: 5, name: Dat, label: {vi: Diện tích, en: Area}, type: decimal, unit: ha}
       - {id: 6, name: Von, label: {vi: Vốn, en: Capital}, type: integer, unit: triệu đồng}
       - {id: 7, name: Quy, label: {vi: Quỹ (triệu đồng), en: Fund}, type: integer}
-    sections: [{label: {vi: Vay, en: Loan}, fields: [Ten, Ho, DuNo, GiaTri, Dat, Von, Quy]}]
+      - {id: 8, name: TroCap, label: {vi: Trợ cấp (đồng/tháng), en: Benefit}, type: integer,
+         also: [Trợ cấp (nghìn đồng/người)]}
+    sections: [{label: {vi: Vay, en: Loan}, fields: [Ten, Ho, DuNo, GiaTri, Dat, Von, Quy, TroCap]}]
 `
 
 func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
@@ -49,7 +51,8 @@ func TestAHeadingsUnitIsConvertedOrAskedAbout(t *testing.T) {
 		{"", "Diện tích (sào)", "3", "Dat", "3", `"unit-differs"`},
 		{"", "Vốn (đồng)", "7.000.000", "Von", "7", `"unit-converted"`},
 		{"", "Vốn (tỷ đồng)", "2.500", "Von", "2500", `"unit-differs"`},
-		{"", "Quỹ (triệu đồng)", "7", "Quy", "7", ""},
+		{"", "Quỹ (triệu đồng)", "7", "Quy", "7000000", `"unit"`},
+		{"", "Trợ cấp (nghìn đồng/người)", "500", "TroCap", "500000", `"unit-differs"`},
 	} {
 		name := fmt.Sprint("Khoản vay ", i)
 		file := sheet.Bytes(fmt.Appendf(nil, "%s;\nTên;%s\n%s;%s\n", c.above, c.heading, name, c.cell))

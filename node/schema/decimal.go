@@ -1,7 +1,6 @@
 package schema
 
 import (
-	"cmp"
 	"encoding/json"
 	"errors"
 	"regexp"
@@ -181,10 +180,20 @@ func (f *Field) parseMoney(v any) (any, *node.FieldError) {
 }
 
 // dongAsUnit matches a label that gives đồng as its unit. The word is set off by punctuation, or follows words about
-// money. That leaves out "hợp đồng", "đồng bào", "trên 500.000 đồng", and larger units such as "triệu đồng".
+// money. That leaves out "hợp đồng", "đồng bào", and "trên 500.000 đồng".
 var dongAsUnit = regexp.MustCompile(`(?i)` +
-	`(?:^|[(\[,;:/–—-]|tính|đơn vị|đvt|tiền|phí|giá|giá trị|thuế|lương|hưởng|trợ cấp|hỗ trợ|thu|nộp|nợ|vốn|vay)\s*` +
+	`(?:^|[(\[,;:/–—-]|tính|đơn vị|đvt|tiền|phí|giá|giá trị|thuế|lương|hưởng|trợ cấp|hỗ trợ|thu|nộp|nợ|vốn|vay|` +
+	`chi|dư|thu nhập|phụ cấp|phạt|toán|ngân sách|quỹ|mức)\s*` +
 	`(?:bằng |theo )?(?:(?:việt nam |vn )?đồng(?: việt nam)?|vn[dđ])\s*(?:$|[()\[\],;:./*]|(?:một|mỗi|trên) )`)
+
+// dongInLabel matches the further units of a label: thousands or millions of đồng, and đồng per something. Imports have
+// always stored these as đồng. They never multiplied billions, so a field labelled "tỷ đồng" goes on counting in those.
+var dongInLabel = regexp.MustCompile(`(?:(?:^|[(\[,;:/–—-]|\pL |năm \d{4} )\s*(?i:nghìn|ngàn|triệu|tr\.?)|` +
+	`(?:[(\[:x]|, |tính)\s*1(?:[., ]?000)+) ?đồng\s*(?:$|[()\[\],;:./*]|(?:một|mỗi|trên) )|\pL đồng ?/`)
+
+// notDong matches what dongInLabel must not take for a unit: compound words, amounts, and billions.
+var notDong = regexp.MustCompile(`(?i)(?:hợp|hội|cộng|cánh|nội|nhi|t[ỷỉ]|` +
+	`(?:\b\d{1,3}|một|hai|ba|bốn|năm|sáu|bảy|tám|chín|mười|mươi|lăm|chục|trăm|nửa) ?(?:nghìn|ngàn|triệu)) đồng`)
 
 // IsMoney reports whether a field holds đồng: by its type, or as an integer with that unit. Only an integer that
 // declares no unit is judged by its label, as in "Phí (đồng)", because older packs could say it nowhere else.
@@ -192,6 +201,9 @@ func (f *Field) IsMoney() bool {
 	if f.Type != Integer {
 		return f.Type == Money
 	}
+	if f.Unit == "" {
+		return dongAsUnit.MatchString(f.Label.VI) || dongInLabel.MatchString(notDong.ReplaceAllString(f.Label.VI, ""))
+	}
 	unit, _, _ := strings.Cut(f.Unit, "/")
-	return unit == "đ" || unit == "₫" || dongAsUnit.MatchString(cmp.Or(unit, f.Label.VI))
+	return unit == "đ" || unit == "₫" || dongAsUnit.MatchString(unit)
 }

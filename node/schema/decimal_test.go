@@ -84,14 +84,17 @@ func TestAnIntegerIsMoneyOnlyIfItsUnitIsDong(t *testing.T) {
 		"Phí (đồng)", "Mức hưởng (đồng/tháng)", "Mức hưởng đồng/tháng", "Số tiền, đồng", "Phí tính bằng đồng",
 		"Giá trị hợp đồng (ĐVT: đồng)", "Dư nợ trên 50 triệu đồng [đồng]", "Phí (đồng, nếu có)", "Số tiền đồng",
 		"Phí (đồng) đã thu", "Trợ cấp (đồng một tháng)", "Giá (đồng Việt Nam)", "Giá (Việt Nam đồng)", "Phí - đồng",
-		"Lệ phí bằng đồng", "Hỗ trợ (bằng đồng)",
+		"Lệ phí bằng đồng", "Hỗ trợ (bằng đồng)", "Vốn (triệu đồng)", "Phí (1.000 đồng)", "Chi (tr.đồng)",
+		"Mức (ĐVT: nghìn đồng/tháng)", "Doanh số triệu đồng", "Thu nhập bình quân đồng/người", "Số dư đồng",
+		"Kinh phí năm 2026 triệu đồng", "Phí (x1000 đồng)",
 	} {
 		check(label, "", true)
 	}
 	for _, label := range []string{
 		"Số hộ vay trên 50 triệu đồng", "Số hộ (dưới 500.000 đồng/tháng)", "Số hợp đồng", "Số hợp đồng/năm",
 		"Số hộ (đồng bào)", "Đồng bào", "Thành viên Hội đồng", "Số phiếu: đồng ý", "Nhà cộng đồng",
-		"Số chiêng bằng đồng", "Vốn (triệu đồng)", "Số hộ theo điểm (đ)",
+		"Số chiêng bằng đồng", "Vốn (tỷ đồng)", "Số hộ theo điểm (đ)", "Số hộ vay trên một triệu đồng",
+		"Số hộ vay 1.000.000 đồng", "Số hộ (500.000-1.000.000 đồng)", "Vốn (triệu VND)", "Vốn tỷ đồng/năm",
 	} {
 		check(label, "", false)
 	}
