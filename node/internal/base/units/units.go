@@ -33,6 +33,9 @@ var measures = map[string]Unit{
 	"ho": {"hộ", 1, ""}, "nguoi": {"người", 1, ""}, "con": {"con", 1, ""}, "cay": {"cây", 1, ""},
 }
 
+// lookalikes are subheadings that fold to a unit's name, such as the winter crop, dry crops, and a column's letter.
+var lookalikes = []string{"đông", "động", "đóng", "dòng", "màu", "tân", "tả", "hồ", "còn", "cấy", "d"}
+
 var (
 	multiple = regexp.MustCompile(`^(?:(nghin|ngan|1[., ]?000)|(trieu|tr\.?|1[., ]?000[., ]?000)|(t[yi])) ?([a-z].*)?$`)
 	powers   = strings.NewReplacer("²", "2", "³", "3")
@@ -51,6 +54,9 @@ func WithoutMentions(heading string) string { return notUnit.ReplaceAllString(he
 
 // Parse reads a text that is nothing but a unit. A bare "triệu" or "tỷ" is money.
 func Parse(text string) Unit {
+	if slices.Contains(lookalikes, strings.ToLower(strings.TrimSpace(text))) {
+		return Unit{}
+	}
 	name, per, _ := strings.Cut(schema.Fold(powers.Replace(text)), "/")
 	name = strings.TrimSpace(name)
 	u := measures[name]

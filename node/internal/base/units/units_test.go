@@ -12,6 +12,7 @@ func TestHeadingsAreConvertedByTheirUnit(t *testing.T) {
 		{"Thu (1.000.000 đ)", "đ", 1e6}, {"Đàn gà (nghìn con)", "con", 1e3}, {"Năng suất (tấn/ha)", "tạ/ha", 10},
 		{"Mức (đồng/năm)", "đồng/tháng", 0}, {"Vốn (triệu đồng) (đồng)", "đ", 1}, {"Số hợp đồng", "đ", 0},
 		{"Số hộ vay trên 50 triệu đồng", "đ", 0}, {"Số hộ (50-100 triệu đồng)", "đ", 0}, {"Số (trang)", "đ", 0},
+		{"Hỗ trợ (triệu đồng), Đông", "đ", 1e6}, {"Diện tích (m2), Màu", "ha", 1e-4}, {"Thu (nghìn đồng), (D)", "đ", 1e3},
 	} {
 		if got := In(c.heading).To(Parse(c.to)); got != c.want {
 			t.Errorf("%q in %s: got the factor %v, want %v", c.heading, c.to, got, c.want)
