@@ -117,3 +117,23 @@ func TestACollidedNameOpensNoRestrictedRecordOfEitherPerson(t *testing.T) {
 		o.signIn(person.ID).ask("GET", letter.path(), nil).problem(node.NotFound)
 	}
 }
+
+func TestAComplaintAboutAFullNameStaysHiddenAfterASeparation(t *testing.T) {
+	o := staffed(t)
+	letter := o.signIn("clerk").put("letters",
+		fieldValues{"NoiDung": "x", "Loai": "denunciation", "VeCanBo": "Hà Thị Thủy"})
+	decision := officers.Settlement{ID: "ha-thi-thuy", Separate: true}
+	for _, name := range []string{"Hà Thị Thủy", "Hà Thị Thúy"} {
+		values := map[string]any{"TenDangNhap": decision.ID, "HoTen": name, "VaiTro": []string{"lanh-dao"}}
+		testkit.Must(o.cfg.Office.Engine.Save(t.Context(), engine.Save{
+			Class: crdt.ClassRecords, Keeper: officers.Collection,
+			Changes: []engine.Change{{Collection: officers.Collection, Values: values}},
+		}))
+	}
+	for _, person := range testkit.Must(o.cfg.Office.Find(decision.ID)).People {
+		decision.Seen = append(decision.Seen, person.Fingerprint())
+	}
+	for _, person := range testkit.Must(o.cfg.Office.Settle(t.Context(), auth.Officer{Name: "Lan"}, decision)) {
+		o.signIn(person.ID).ask("GET", letter.path(), nil).problem(node.NotFound)
+	}
+}

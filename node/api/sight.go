@@ -31,8 +31,14 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	viewer.SeesResidents = slices.Contains(s.officerRights(me), schema.SeeResidents)
 	if s.Office != nil {
 		account, _ := s.Office.Find(me.ID) // If the officers can't be read, withLimits refuses the request.
-		if viewer.SharedNames = account.Former; account.Undecided {
-			viewer.Names, viewer.SharedNames = nil, slices.Concat(account.Former, viewer.Names)
+		if account.Undecided || len(account.Former) > 0 {
+			viewer.SharedNames = append([]string{me.ID, me.Name}, account.Former...)
+		}
+		if account.Undecided {
+			viewer.Names = nil
+			for _, person := range account.People {
+				viewer.SharedNames = append(viewer.SharedNames, person.Name)
+			}
 		}
 	}
 	return viewer
