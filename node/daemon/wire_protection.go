@@ -29,7 +29,7 @@ func (d *Daemon) protectionPart() part.Part {
 		Dir: d.dir, Self: d.self, Key: d.ring.Secret(), Pack: d.pack, Records: d.engine, Changed: d.engine.Changed,
 		Audit: d.acts(), Auth: func() *auth.Auth { return d.signIn.Auth }, Administrator: d.administrator,
 		Convert: d.convertRunning, ConvertError: d.opts.convertError, Checks: d.checklist(), Office: d.officeSheet,
-		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log, Collided: d.signIn.Collided,
 	}
 	if d.desk != nil && !d.isCentre() {
 		_, communes, _ := places.Members(d.self.Config.Province.Code)

@@ -116,7 +116,9 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 	for _, account := range o.Auth.Officers() {
 		before[account.ID] = account
 	}
-	unlocks := func(f Officer) bool { return o.Works(f) && passwords[f.ID] != "" }
+	unlocks := func(f Officer) bool {
+		return o.Works(f) && passwords[f.ID] != "" && (!o.Province || o.isAdministrator(f.Roles...))
+	}
 	managesHere := func(f Officer) bool { return o.worksAsAdministrator(f) && (!o.Protected || unlocks(f)) }
 	for _, f := range all {
 		if !o.Works(f) {

@@ -78,3 +78,21 @@ func TestRetiredHandleNeverSignsInAgain(t *testing.T) {
 	d.must(d.settle(true))
 	testkit.Equal(t, "accounts", len(strings.Fields(d.here())), 3)
 }
+
+func TestRetiredHandleStaysOnAServerUntilAnAdministratorHasAPassword(t *testing.T) {
+	d := newDesk(t)
+	d.Province, d.Protected = true, true
+	all := []Officer{
+		{ID: "hoa", Collision: Collision{Retired: true}},
+		{ID: "hoa-1", Roles: []string{"tinh-quan-tri"}, Collision: Collision{Former: []string{"hoa"}}},
+		{ID: "mai", Roles: []string{"tinh-xem"}},
+	}
+	d.must(d.Auth.Follow([]auth.Officer{{ID: "hoa", Name: "Hoa"}, {ID: "hoa-1", Name: "Hòa"}, {ID: "mai", Name: "Mai"}}))
+	for _, handle := range []string{"hoa", "mai", "hoa-1"} {
+		session, _, err := d.Auth.SignInByCode("127.0.0.1", testkit.Must(d.Auth.NewCode(handle)))
+		d.must(err)
+		d.must(d.Auth.SetPassword(t.Context(), session, "mùa gặt ở bản Lĩnh", ""))
+		stays := find(testkit.Must(d.admitted(all)), "hoa") >= 0
+		testkit.Equal(t, "it stays after the password of "+handle, stays, handle != "hoa-1")
+	}
+}

@@ -107,7 +107,10 @@ func (k *Keeper) PasswordRemoved() { k.wake.Notify() }
 // Loops returns the Keeper's background work. changed fires when the office may have joined a province.
 func (k *Keeper) Loops(changed func() <-chan struct{}) []loop.Loop {
 	return []loop.Loop{
-		{Name: "protection.passwords", Wake: k.wake, Run: func(context.Context) error { return k.RemoveStale() }},
+		{ // The timer is for a collided account that is settled without a change of its roles.
+			Name: "protection.passwords", Wake: k.wake, Every: time.Hour,
+			Run: func(context.Context) error { return k.RemoveStale() },
+		},
 		{
 			Name: "protection.escrow", Every: time.Hour, Changed: []func() <-chan struct{}{changed},
 			Run: func(context.Context) error { return k.FollowProvince() },

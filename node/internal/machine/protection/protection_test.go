@@ -101,7 +101,11 @@ func TestSlotsFollowPasswords(t *testing.T) {
 
 func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
 	m, pack, password := newMachine(t), testkit.Pack(t), "mùa lúa chín vàng"
-	m.keeper.cfg.Stamps = func() map[string]string { return unlockingStamps(m.auth, pack, identity.RoleHub) }
+	collided := true // That alone gives no slot.
+	cfg := Config{
+		Dir: m.dir, Pack: pack, Auth: func() *auth.Auth { return m.auth }, Collided: func(string) bool { return collided },
+	}
+	m.keeper.cfg.Stamps = func() map[string]string { return cfg.unlockingStamps(identity.RoleHub) }
 	become := func(role string) {
 		testkit.Check(t, m.auth.Follow([]auth.Officer{{ID: hoa.ID, Name: hoa.Name, Roles: []string{role}}}))
 	}
@@ -113,6 +117,11 @@ func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
 	_, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, password)
 	testkit.Check(t, err)
 	m.wantUnlocks(true, UnlockRequest{Password: password})
+
+	m.wantRemoval(func() { become("tinh-xem") })
+	m.wantUnlocks(true, UnlockRequest{Password: password}) // Only the collision has taken her role.
+	become("tinh-quan-tri")
+	collided = false
 
 	m.wantRemoval(func() { become("tinh-giam-sat") })
 	m.wantUnlocks(false, UnlockRequest{Password: password})

@@ -37,6 +37,8 @@ type Config struct {
 	Auth func() *auth.Auth
 	// Administrator returns the administrator with a handle, or the first one for "".
 	Administrator func(ctx context.Context, handle string) (auth.Officer, error)
+	// Collided reports whether an account may lack roles only because its handle was given twice.
+	Collided func(handle string) bool
 	// Convert has the node close, be converted, and open again. It returns when that begins.
 	Convert func(context.Context, Conversion) error
 	// ConvertError is why that has failed, if the node has just opened again.
@@ -63,7 +65,7 @@ type Service struct {
 func New(cfg Config) *Service {
 	return &Service{cfg: cfg, keeper: NewKeeper(KeeperConfig{
 		Dir: cfg.Dir, Key: cfg.Key, Machine: SubjectOf(cfg.Self.Claims.Device), Rand: cfg.Rand, Log: cfg.Log,
-		Stamps: func() map[string]string { return unlockingStamps(cfg.Auth(), cfg.Pack, cfg.Self.Claims.Role) },
+		Stamps: func() map[string]string { return cfg.unlockingStamps(cfg.Self.Claims.Role) },
 		Province: func() ed25519.PublicKey {
 			above := cfg.Self.Directory.Above(identity.AuthorityProvince)
 			if len(above) == 0 || cfg.Self.Claims.Role == identity.RoleHub {
@@ -76,18 +78,29 @@ func New(cfg Config) *Service {
 
 // unlockingStamps returns the stamps of the passwords that may unlock a machine, by handle. A server of a province or
 // the centre holds many offices' data, so there only administrators' passwords do.
-func unlockingStamps(accounts *auth.Auth, pack *schema.Pack, machine identity.Role) map[string]string {
+func (cfg Config) unlockingStamps(machine identity.Role) map[string]string {
+	accounts := cfg.Auth()
 	stamps := accounts.PasswordStamps()
 	if machine != identity.RoleHub {
 		return stamps
 	}
 	administrators := map[string]string{}
 	for _, officer := range accounts.Officers() {
-		if stamp, ok := stamps[officer.ID]; ok && slices.Contains(pack.Rights(officer.Roles), schema.Manage) {
+		manages := slices.Contains(cfg.Pack.Rights(officer.Roles), schema.Manage)
+		if stamp, ok := stamps[officer.ID]; ok && (manages || cfg.keepsSlot(officer.ID, stamp)) {
 			administrators[officer.ID] = stamp
 		}
 	}
 	return administrators
+}
+
+// keepsSlot reports whether a password unlocked the server before its account collided. It goes on doing so.
+func (cfg Config) keepsSlot(handle, stamp string) bool {
+	if !cfg.Collided(handle) {
+		return false
+	}
+	slots, err := keyring.Read(cfg.Dir)
+	return err != nil || slices.Contains(officerSlots(slots), stamp) // In doubt no slot is removed.
 }
 
 // ChangeKeys opens the key file and lets apply change it, while nothing else in this process does.

@@ -95,6 +95,12 @@ func (s *Service) settle(ctx context.Context, caller route.Caller, in *settleInp
 	return out, err
 }
 
+// Collided reports whether an account is undecided or retired, or may be so because the officers can't be read.
+func (s *Service) Collided(handle string) bool {
+	account, err := s.Office.Find(handle)
+	return err != nil || account.Undecided || account.Retired
+}
+
 // addedHere reports whether this machine made the first save of an officer's record.
 func (s *Service) addedHere(id crdt.RecordID) (here bool, err error) {
 	var page engine.History

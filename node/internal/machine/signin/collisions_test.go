@@ -110,6 +110,7 @@ func TestCollidedNameHasOnlyTheCommonRoles(t *testing.T) {
 		meet(a, b)
 		a.wantRoles(first, "mot-cua")
 		b.wantRoles(second, "mot-cua")
+		testkit.Equal(t, "collided", []bool{a.Collided(collided), a.Collided("lan")}, []bool{true, false})
 	}
 }
 
