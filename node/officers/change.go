@@ -216,7 +216,13 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 	today := o.today()
 	if id != "" {
 		if i := find(all, id); i >= 0 && all[i].works(today) {
-			return all[i], nil
+			admitted, err := o.admitted(all) // The last administrator may have kept her role here.
+			if err != nil {
+				return Officer{}, err
+			}
+			if i := find(admitted, id); i >= 0 {
+				return admitted[i], nil
+			}
 		}
 		return Officer{}, errUnknown
 	}

@@ -213,6 +213,8 @@ func TestMainMachineKeepsItsLastAdministrator(t *testing.T) {
 	main.cfg.Previous = main.Auth
 	testkit.Check(t, main.open())
 	main.wantRoles(first, "mot-cua quan-tri")
+	atConsole := testkit.Must(main.Office.Console(t.Context(), collided))
+	testkit.Equal(t, "her roles in a recovery", atConsole.Roles, []string{"mot-cua", "quan-tri"})
 	_, err := main.Office.NewCode(t.Context(), "Lan", collided, "")
 	testkit.Refused(t, "a code that could reach the clerk", err, node.Conflict)
 	_, err = pc.settle(t.Context(), lan, pc.decision(true))
