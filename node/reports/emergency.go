@@ -129,16 +129,16 @@ var (
 // emergency returns the ID, the summary and the requests for help. The ID is empty if nothing waits.
 func (m *merged) emergency(done acknowledged) (e Emergency) {
 	var causes, vi, en []string
-	now, peak := map[topic]headcount{}, map[topic]headcount{}
+	now, alerting := map[topic]headcount{}, map[topic][]*revision{}
 	for _, c := range m.cells {
-		live := c.current(c.writes)
+		t, live := topicOf(c.input), c.current(c.writes)
 		news := filter(c.urgent(), func(w write) bool { return !done.covers(w.id) })
 		for _, w := range news {
-			causes = append(causes, w.id.String())
+			causes, alerting[t] = append(causes, w.id.String()), append(alerting[t], w.revision)
 		}
-		switch t := topicOf(c.input); {
+		switch {
 		case t.isCasualty():
-			now[t], peak[t] = now[t].add(c, live), peak[t].add(c, append(news, live...))
+			now[t] = now[t].add(c, c.choose(live, ""))
 		case t == topicHelp:
 			for _, w := range append(news, live...) {
 				if c.amount(w.text) > 0 && !slices.Contains(e.Help, w.text) {
@@ -151,7 +151,8 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 		return Emergency{}
 	}
 	for _, t := range []topic{topicDead, topicMissing} {
-		if n, earlier := now[t].text(), peak[t].text(); peak[t].most > now[t].most {
+		peak := m.peak(t, alerting[t])
+		if n, earlier := now[t].text(), peak.text(); peak.most > now[t].most {
 			vi = append(vi, fmt.Sprintf("%s %s (trước đó báo %s)", n.VI, topicNames[t].VI, earlier.VI))
 			en = append(en, fmt.Sprintf("%s %s (earlier %s)", n.EN, topicNames[t].EN, earlier.EN))
 		} else if now[t].most > 0 {
@@ -170,6 +171,22 @@ func (m *merged) emergency(done acknowledged) (e Emergency) {
 	return e
 }
 
+// peak returns the most people that one of the answers reports. Rows of different answers aren't added up, since a
+// correction may have moved the same people to another row.
+func (m *merged) peak(t topic, among []*revision) (peak headcount) {
+	cells := filter(m.cells, func(c *mergedCell) bool { return topicOf(c.input) == t })
+	for _, v := range among {
+		var h headcount
+		for _, c := range cells {
+			h = h.add(c, v.value(c.key))
+		}
+		if h.most > peak.most {
+			peak = h
+		}
+	}
+	return peak
+}
+
 // headcount is a number of people over a form's cells. Only the rows of a list are added up, since other cells may
 // count the same people again, as "of whom children" does.
 type headcount struct {
@@ -178,11 +195,11 @@ type headcount struct {
 	inWords bool
 }
 
-func (h headcount) add(c *mergedCell, writes []write) headcount {
-	value, ref := c.choose(writes, ""), c.ref
+func (h headcount) add(c *mergedCell, value string) headcount {
 	if c.amount(value) <= 0 {
 		return h
 	}
+	ref := c.ref
 	if t := c.key.row.table; t != nil {
 		ref = t.At(0, ref.Col)
 	}

@@ -123,6 +123,8 @@ func TestCasualtiesAreFoundInAProvincesOwnForm(t *testing.T) {
 	}{
 		{"rows", rows, "D3=3;1;40;2", "at least 3 dead", true},
 		{"hamlets", hamlets, "B3=Nà Một|C3=2|D3=9|B3+1=Pác Hai|C3+1=1", "3 missing", true},
+		{"a corrected name", hamlets, "B3=Na Mot|C3=2, a B3=Nà Một", "2 missing", true},
+		{"a corrected row", hamlets, "B3=Nà Một|C3=2|B3+1=Pác Hai, a C3=0|C3+1=1", "1 missing (earlier 2)", true},
 		{"no disaster", rows, "D3=3", "", false},
 	} {
 		t.Run(c.name, func(t *testing.T) {
