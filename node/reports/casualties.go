@@ -29,8 +29,9 @@ var (
 		`\b(can|de nghi|de xuat|kien nghi|yeu cau|nhu cau)\b.*\b(ho tro|cuu tro|cuu ho)\b`)
 	// Only a whole answer is a no: "Không có nước sạch" (no clean water) asks for help.
 	nothingYet = regexp.MustCompile(
-		`^(0|(khong|chua)( co| can| ro| phat sinh| ghi nhan)?( ho tro| nhu cau| so lieu)?|` +
-			`(dang|chua) (thong ke|xac minh|xac dinh|cap nhat|ra soat))?$`)
+		`^(0|(khong|chua)( co| can| ro| phat sinh| ghi nhan)?` +
+			`( ho tro| nhu cau| de nghi| de xuat| kien nghi| so lieu| thong tin| thiet hai| nguoi (chet|mat tich))?|` +
+			`(dang|chua) (thong ke|kiem tra|xac minh|xac dinh|cap nhat|ra soat))?$`)
 	digits = regexp.MustCompile(`\d+`)
 )
 

@@ -193,10 +193,13 @@ type headcount struct {
 	sums    map[form.Ref]float64 // by cell, or by the first cell of a list's column
 	most    float64
 	inWords bool
+	pending bool // A cell has words such as "Đang thống kê" (still counting).
 }
 
 func (h headcount) add(c *mergedCell, value string) headcount {
+	_, isNumber := form.ParseNumber(value)
 	if c.amount(value) <= 0 {
+		h.pending = h.pending || !isNumber && value != "" && value != c.input.Preset
 		return h
 	}
 	ref := c.ref
@@ -207,7 +210,6 @@ func (h headcount) add(c *mergedCell, value string) headcount {
 		h.sums = map[form.Ref]float64{}
 	}
 	h.sums[ref] += c.amount(value)
-	_, isNumber := form.ParseNumber(value)
 	h.most, h.inWords = max(h.most, h.sums[ref]), h.inWords || !isNumber
 	return h
 }
@@ -215,7 +217,7 @@ func (h headcount) add(c *mergedCell, value string) headcount {
 func (h headcount) text() node.Text {
 	n := form.FormatNumber(h.most)
 	switch {
-	case h.inWords:
+	case h.inWords, h.pending && h.most == 0:
 		return node.Text{VI: "chưa rõ số", EN: "an unclear number"}
 	case len(h.sums) > 1:
 		return node.Text{VI: "ít nhất " + n, EN: "at least " + n}

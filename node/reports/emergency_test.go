@@ -34,6 +34,8 @@ func TestWhichNewsAlertsTheProvince(t *testing.T) {
 		{"words", "", "a D9=vài người", "an unclear number missing"},
 		{"help", "", "a C34=Không có nước sạch", "asks for help; Không có nước sạch"},
 		{"found before anybody looked", "", "a D9=2, a D9=0", "0 missing (earlier 2)"},
+		{"nothing, in words", "", "a D8=Không có người chết;Chưa có thông tin|C34=Chưa có đề nghị", ""},
+		{"counted again", "", "a D8=3, a D8=Đang kiểm tra", "an unclear number dead (earlier 3)"},
 		{"no worse", "a D8=1;2|C34=Xuồng", "a D15=3, a D9=1", ""},
 		{"a missing person has died", "a D9=2", "a D8=1;1", "1 dead, 1 missing"},
 		{"missing again", "a D9=2, a D9=0", "a D9=1", "1 missing"},
