@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
-	"strings"
 
 	"github.com/vungxa/vungxa/node/reports/form"
 )
@@ -68,8 +67,8 @@ func (d *Desk) loadDraft(w *filling) (err error) {
 	return nil
 }
 
-// moveRows moves the typed rows of a list whose places another machine's rows have taken since. Each goes to the sent
-// row with its name, or else to the end.
+// moveRows moves the typed rows of a list whose places or names another machine's rows have taken since. Each goes to
+// the sent row with its name, or else to the end.
 func (w *filling) moveRows(t *form.Table) {
 	sent, name := w.sent.values, func(row int) form.Ref { return t.At(row, t.NameColumn) }
 	known := maps.Clone(sent)
@@ -81,12 +80,18 @@ func (w *filling) moveRows(t *form.Table) {
 		}
 	}
 	typed, over := maps.Clone(w.typed), maps.Clone(w.typedOver)
+	arrived := map[string]bool{} // the names that have come into rows where the draft doesn't have them
+	for row := range end {
+		if n := name(row); sent[n] != over[n] && !sameName(sent[n], typed[n]) {
+			arrived[nameKey(sent[n])] = true
+		}
+	}
 	displaced := filter(inputs, func(in *form.Input) bool {
 		n := name(t.Index(in.Ref))
 		before, recorded := over[n]
+		taken := sent[n] != "" && sent[n] != before || sent[n] == "" && arrived[nameKey(typed[n])]
 		_, isTyped := typed[in.Ref]
-		return isTyped && recorded && typed[n] != "" && sent[n] != "" && sent[n] != before &&
-			!strings.EqualFold(sent[n], typed[n])
+		return isTyped && recorded && typed[n] != "" && taken && !sameName(sent[n], typed[n])
 	})
 	for _, in := range displaced {
 		delete(w.typed, in.Ref)
@@ -96,7 +101,7 @@ func (w *filling) moveRows(t *form.Table) {
 	for _, in := range displaced {
 		from := t.Index(in.Ref)
 		to, found := targets[from]
-		for !found && to < end && (w.typed[name(to)] != "" || !strings.EqualFold(sent[name(to)], typed[name(from)])) {
+		for !found && to < end && (w.typed[name(to)] != "" || !sameName(sent[name(to)], typed[name(from)])) {
 			to++
 		}
 		targets[from], end = to, max(end, to+1)

@@ -91,6 +91,17 @@ type rowKey struct {
 	nth   int // among the rows of that name; for a row without a name, its index
 }
 
+// tonePlaces undoes a setting in which Vietnamese keyboards differ: the same keys give "Hòa" or "Hoà".
+var tonePlaces = strings.NewReplacer(
+	"òa", "oà", "óa", "oá", "ỏa", "oả", "õa", "oã", "ọa", "oạ",
+	"òe", "oè", "óe", "oé", "ỏe", "oẻ", "õe", "oẽ", "ọe", "oẹ",
+	"ùy", "uỳ", "úy", "uý", "ủy", "uỷ", "ũy", "uỹ", "ụy", "uỵ")
+
+// nameKey returns the form in which the names of rows are compared.
+func nameKey(name string) string { return tonePlaces.Replace(strings.ToLower(name)) }
+
+func sameName(a, b string) bool { return nameKey(a) == nameKey(b) }
+
 // cellKey identifies a cell across answers. In a list, ref has only the column.
 type cellKey struct {
 	row rowKey
@@ -108,7 +119,7 @@ func cellsOf(f *form.Form, v form.Values) map[cellKey]*form.Input {
 		}
 		nameCell := t.At(t.Index(in.Ref), t.NameColumn)
 		if _, known := rows[nameCell]; !known {
-			name, nth := rowKey{table: t, name: strings.ToLower(v[nameCell])}, t.Index(in.Ref)
+			name, nth := rowKey{table: t, name: nameKey(v[nameCell])}, t.Index(in.Ref)
 			if name.name != "" {
 				nth = namesakes[name]
 				namesakes[name]++

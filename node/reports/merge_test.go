@@ -231,3 +231,22 @@ func TestRowsOfAListAreMergedByName(t *testing.T) {
 	w.shows(w.page(w.hub), "C3=2|D3=4")
 	w.same("differences", differences(w.page(w.hub)), "")
 }
+
+func TestADraftsRowJoinsTheSameHamletThatArrivesInAnotherRow(t *testing.T) {
+	w := newApart(t)
+	w.ask(must(stock.Bytes(damageByHamlet)), true)
+	w.enter(w.b, "B3=Pác Hai|D3=4|B3+1=Nà Một|C3+1=2")
+	w.play("a B3=Nà Một|C3=2, meet, b, meet")
+	w.shows(w.page(w.hub), "C3=2|D3=4")
+
+	// A second row of the same name stays if the officer saw the first.
+	w.play("b B3+3=Nà Một|D3+3=1, meet")
+	w.shows(w.page(w.b), "B3=Nà Một|D3=|B3+3=Nà Một|D3+3=1")
+}
+
+func TestThePlaceOfAToneMarkMakesNoSecondHamlet(t *testing.T) {
+	w := newApart(t)
+	w.ask(must(stock.Bytes(damageByHamlet)), true)
+	w.play("a B3=Hòa Thủy|C3=2, b B3=Hoà Thuỷ|C3=2|B3+1=Hóa Thủy|C3+1=1, meet")
+	w.shows(w.page(w.hub), "C3=3")
+}
