@@ -114,10 +114,8 @@ func FindCopies(
 			break
 		}
 		m, err := set.Manifest(number)
-		if node.CodeOf(err) == node.Damaged {
-			continue
-		} else if err != nil {
-			return err
+		if err != nil {
+			continue // It is damaged, is on a bad sector, or has just expired. Another backup may have the files.
 		}
 		for h := range left {
 			content, sound, err := readCopy(ctx, set, m, h)

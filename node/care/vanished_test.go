@@ -86,3 +86,16 @@ func TestAnErasedScanIsNotCarriedForward(t *testing.T) {
 	equal(t, "in the backups", []bool{o.backupsHave("first"), o.backupsHave("vanished"), o.backupsHave("present")},
 		"[true false false]")
 }
+
+func TestAnOldBackupThatTheDriveCannotReadStopsNoNewOne(t *testing.T) {
+	o := newOffice(t)
+	for range 3 {
+		o.backUp(0)
+	}
+	unreadable := manifestFile(o.set, 1)
+	check(t, os.Remove(unreadable))
+	check(t, os.Mkdir(unreadable, 0o700)) // Reading it fails, as with a bad sector.
+	o.save("second")
+	check(t, os.Remove(o.scanFile("second")))
+	o.wantVanished(0, 1)
+}
