@@ -122,6 +122,9 @@ func (x *Index) FindLosses(ctx context.Context, search LossSearch) ([]Loss, erro
 		if !renewed {
 			loss = s.Loss
 		}
+		if !s.wasHeld && loss.Collection == "" {
+			continue // The backup's copy may be from before an erasure, and must expire with it.
+		}
 		if !s.noted || loss != s.Loss {
 			changed = append(changed, loss)
 		}

@@ -111,3 +111,15 @@ func TestLostFilesDoNotKeepOthersFromBeingConfirmed(t *testing.T) {
 	o.attach(attach.Hash{9})
 	testkit.Equal(t, "asked about", testkit.Must(o.index.Unsure(scopes, 2)), []attach.Hash{{9}, {1}})
 }
+
+// After an erasure, a late entry can mention the file again while old backups still have it.
+func TestABackupAloneDoesNotKeepAFileThatNoRecordNames(t *testing.T) {
+	w := testkit.NewWorld(t)
+	box, laptop := w.Box("00001"), office{Node: w.Laptop("00001")}
+	laptop.Edit("petitions", laptop.attach(attach.Hash{1}), map[string]any{"TepDinhKem": []string{}})
+	w.Push(laptop.Node, box)
+	search := refs.LossSearch{Has: nowhere, BackedUp: func([]attach.Hash) (map[attach.Hash]bool, error) {
+		return map[attach.Hash]bool{{1}: true}, nil
+	}}
+	testkit.Equal(t, "to carry forward", len(testkit.Must(box.AttachmentIndex().FindLosses(t.Context(), search))), 0)
+}
