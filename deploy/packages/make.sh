@@ -29,7 +29,8 @@ node() {
 # licences OS ARCH PROGRAM...: the texts of everybody whose work the programs carry.
 licences() {
   [ -x "$stage/licences" ] || go build -o "$stage/licences" ./deploy/cmd/licences
-  GOOS=$1 GOARCH=$2 GOFLAGS=-tags=desktop,production,webkit2_41 "$stage/licences" "${@:3}"
+  CGO_ENABLED=${CGO_ENABLED:-0} GOOS=$1 GOARCH=$2 GOFLAGS=-tags=desktop,production,webkit2_41 \
+    "$stage/licences" "${@:3}"
   printf '==== The page\n\n'
   gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE
   printf '\n==== The font Be Vietnam Pro\n\n'

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs a command as if it were another day, without setting the machine's clock:
 #
-#   deploy/workshop/on-day.sh 2027-01-01T00:30+07:00 go test ./node/daemon
+#   deploy/workshop/on-day.sh 2027-01-01T00:30+07:00 go test ./node/reception
 #   deploy/workshop/on-day.sh 2029-06-15T10:00+07:00 make story
 #
 # The clock starts at that time and runs on. It is seen by the Go programs that the command builds, by Node, and by the

@@ -99,7 +99,7 @@ system() {
 
 # licences are those of everybody whose work the stick carries.
 licences() {
-  GOOS=linux GOARCH=amd64 go run ./deploy/cmd/licences ./node/cmd/vungxa ./firmware/cmd/boxinit
+  CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go run ./deploy/cmd/licences ./node/cmd/vungxa ./firmware/cmd/boxinit
   gzip -dcf desktop/frontend/dist/licences.txt.gz node/infer/models/NOTICE
   printf '\nFrom Debian, unchanged; "apt-get source NAME=VERSION" gives their sources:\n\n'
   cat "$debian/packages.txt"
