@@ -165,7 +165,7 @@ func isGoSource(p string) bool {
 	return true
 }
 
-// Load reads the checkout or the unpacked source archive whose root is given. An archive has no tracked files.
+// Load reads the checkout or the unpacked source archive whose root is given. An archive's files count as tracked.
 func Load(root string) (tree *Tree, err error) {
 	repository := ".git"
 	if _, absent := os.Stat(filepath.Join(root, repository)); errors.Is(absent, fs.ErrNotExist) {
@@ -190,7 +190,7 @@ func Load(root string) (tree *Tree, err error) {
 	if err != nil {
 		return nil, err
 	}
-	more, err := readAll(root, fresh, false)
+	more, err := readAll(root, fresh, repository != ".git")
 	if err != nil {
 		return nil, err
 	}

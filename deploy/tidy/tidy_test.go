@@ -134,7 +134,7 @@ func TestLoadReadsASourceArchiveWithoutItsIgnoredFiles(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(tree.Files) != 2 || tree.Files[1].Path != "kept.go" {
+	if len(tree.Files) != 2 || tree.Files[1].Path != "kept.go" || !tree.Files[1].Tracked {
 		t.Errorf("loaded %v, want .gitignore and kept.go", tree.Files)
 	}
 }
