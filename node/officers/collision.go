@@ -119,13 +119,15 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 	unlocks := func(f Officer) bool {
 		return o.Works(f) && passwords[f.ID] != "" && (!o.Province || o.isAdministrator(f.Roles...))
 	}
+	users := o.usersOfThisPC()
+	unlocksByShared := func(f Officer) bool { return o.Works(f) && slices.Contains(users, f.ID) }
 	managesHere := func(f Officer) bool { return o.worksAsAdministrator(f) && (!o.Protected || unlocks(f)) }
 	for _, f := range all {
 		if !o.Works(f) {
 			succeeds := func(other Officer) bool { return o.Works(other) && slices.Contains(other.Former, f.ID) }
 			oneStays := f.Undecided && before[f.ID].ID != "" && slices.ContainsFunc(f.People, o.Works)
 			isLastKey := o.Protected && passwords[f.ID] != "" && slices.ContainsFunc(all, succeeds) &&
-				!slices.ContainsFunc(all, unlocks)
+				!slices.ContainsFunc(all, unlocks) && !slices.ContainsFunc(all, unlocksByShared)
 			if !oneStays && !isLastKey {
 				continue
 			}
@@ -141,6 +143,20 @@ func (o *Office) admitted(all []Officer) (admitted []Officer, err error) {
 		admitted = append(admitted, f)
 	}
 	return admitted, nil
+}
+
+// usersOfThisPC returns the handles that have signed in at a protected PC, and have a password that it takes. That may
+// be a shared one. It returns none on a main machine or a server.
+func (o *Office) usersOfThisPC() (handles []string) {
+	if !o.Protected || o.Province || o.AddedOnMain != nil {
+		return nil
+	}
+	for _, account := range o.Auth.Officers() {
+		if account.PasswordSet && o.Auth.LastSeenMS(account.ID) != 0 {
+			handles = append(handles, account.ID)
+		}
+	}
+	return handles
 }
 
 // lastAdministratorsRoles returns the roles that an undecided account keeps as the main machine's last administrator.

@@ -96,3 +96,32 @@ func TestRetiredHandleStaysOnAServerUntilAnAdministratorHasAPassword(t *testing.
 		testkit.Equal(t, "it stays after the password of "+handle, stays, handle != "hoa-1")
 	}
 }
+
+// sharedPasswordOf stands for the office's shared passwords, of which one handle has one.
+type sharedPasswordOf struct {
+	auth.SharedPasswords
+	handle string
+}
+
+func (s sharedPasswordOf) Admits(o auth.Officer, _ *[32]byte) bool { return o.ID == s.handle }
+
+func TestRetiredHandleLeavesAPCOnceSomebodyWithASharedPasswordSignsIn(t *testing.T) {
+	d := newDesk(t)
+	d.Protected, d.AddedOnMain = true, nil
+	all := []Officer{
+		{ID: "hoa", Collision: Collision{Retired: true}},
+		{ID: "hoa-1", Roles: []string{"mot-cua"}, Collision: Collision{Former: []string{"hoa"}}},
+	}
+	d.must(d.Auth.Follow([]auth.Officer{{ID: "hoa", Name: "Hoa"}, {ID: "hoa-1", Name: "Hòa"}}))
+	signIn := func(handle string) *auth.Session {
+		session, _, err := d.Auth.SignInByCode("127.0.0.1", testkit.Must(d.Auth.NewCode(handle)))
+		d.must(err)
+		return session
+	}
+	stays := func() bool { return find(testkit.Must(d.admitted(all)), "hoa") >= 0 }
+	d.must(d.Auth.SetPassword(t.Context(), signIn("hoa"), "mùa gặt ở bản Lĩnh", ""))
+	d.Auth.Shared = sharedPasswordOf{handle: "hoa-1"}
+	testkit.Equal(t, "it stays before she has been here", stays(), true)
+	signIn("hoa-1")
+	testkit.Equal(t, "it stays after she has signed in", stays(), false)
+}

@@ -191,7 +191,8 @@ func (o *Office) Follow() error {
 }
 
 func (o *Office) follow() error {
-	return o.followed.Do(fmt.Sprintln(o.Engine.Revision(Collection), o.today(), o.Auth.PasswordStamps()), func() error {
+	state := fmt.Sprintln(o.Engine.Revision(Collection), o.today(), o.Auth.PasswordStamps(), o.usersOfThisPC())
+	return o.followed.Do(state, func() error {
 		all, err := o.List()
 		if err == nil {
 			all, err = o.admitted(all)
