@@ -24,7 +24,7 @@ export const filesVi = {
     searched: 'Không tìm thấy các tệp này trong bản sao lưu nào đang cắm. Máy vẫn tiếp tục hỏi các máy khác.',
     accept: 'Chấp nhận mất tệp',
     consequence:
-      'Máy này và tỉnh sẽ thôi cảnh báo, và các bản sao lưu cũ lại được xóa dần. Hồ sơ vẫn ghi là tệp đã mất. Việc này được ghi vào nhật ký cùng tên của bạn.',
+      'Máy này và tỉnh sẽ thôi cảnh báo, và các bản sao lưu cũ lại được xóa dần. Trên máy này, hồ sơ vẫn ghi là tệp đã mất. Việc này được ghi vào nhật ký cùng tên của bạn.',
   },
   tooLarge: '{{name}} lớn quá 50 MB nên không lưu được.',
   failed: 'Chưa lưu được {{name}}',
@@ -61,7 +61,7 @@ export const filesEn: typeof filesVi = {
     searched: 'These files weren’t found in any connected backup. Other machines are still being asked.',
     accept: 'Accept the loss',
     consequence:
-      'The warnings end here and at the province, and old backups expire again. The records still say that the files are lost. The audit log records your name.',
+      'The warnings end here and at the province, and old backups expire again. On this machine, the records still say that the files are lost. The audit log records your name.',
   },
   tooLarge: '{{name}} is larger than 50 MB and can’t be kept.',
   failed: '{{name}} isn’t saved',

@@ -229,7 +229,8 @@ export const officeVi = {
     cause: 'Khi chưa đồng bộ với nhau, các máy đã cấp cùng tên đăng nhập “{{id}}” cho:',
     question: 'Đây là một người hay nhiều người?',
     several: 'Những người khác nhau',
-    severalHint: 'Mỗi người có tên đăng nhập mới. Mật khẩu, mã truy cập và bản nháp cũ không dùng được nữa.',
+    severalHint:
+      'Mỗi người có tên đăng nhập mới, và đăng nhập bằng tên đó hoặc họ tên có đủ dấu. Mật khẩu, mã truy cập và bản nháp cũ không dùng được nữa.',
     one: 'Cùng một người',
     oneHint: 'Mọi mật khẩu đã đặt đều mở được tài khoản: {{first}}. Sau đó bạn có thể sửa lại.',
     self: 'Bạn là ai trong số này?',
@@ -522,7 +523,8 @@ export const officeEn = {
     cause: 'Before they had synced, machines gave the same sign-in name “{{id}}” to:',
     question: 'Is this one person or several?',
     several: 'Different people',
-    severalHint: 'Each gets a new sign-in name. The old passwords, tokens and drafts can no longer be used.',
+    severalHint:
+      'Each gets a new sign-in name, and types that or her full name with its accents. The old passwords, tokens and drafts can no longer be used.',
     one: 'The same person',
     oneHint: 'Every password that was set opens the account: {{first}}. You can edit it afterwards.',
     self: 'Which of them are you?',

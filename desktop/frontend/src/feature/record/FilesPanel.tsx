@@ -65,6 +65,13 @@ export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; r
       {failed.map(({ name, error }) => (
         <ProblemNote key={name} error={error} title={t('files.failed', { name })} />
       ))}
+      {files
+        .filter((file) => file.loss === 'lost')
+        .map((file) => (
+          <Note key={file.hash} tone="bad" title={`${file.name}: ${t('files.lost')}`}>
+            {t('files.lostAdvice')}
+          </Note>
+        ))}
       {files.length + saving.length === 0 && <p className={css.none}>{t('files.none')}</p>}
       <ul className={css.tiles}>
         {files.map((file) => (
@@ -156,7 +163,6 @@ function Opened({
       )}
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
       {file.picture && content.data !== undefined && <Shown blob={content.data} name={file.name} />}
-      {file.loss === 'lost' && <Note tone="bad">{t('files.lostAdvice')}</Note>}
       <AttachedWord record={record} file={file} />
       <Signatures record={record} file={file} />
       <p className={css.none}>
