@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/base/docx/docxtest"
 	"github.com/vungxa/vungxa/node/internal/office/definitions"
+	"github.com/vungxa/vungxa/node/internal/server/emergencies"
 	"github.com/vungxa/vungxa/node/internal/testkit"
 	"github.com/vungxa/vungxa/node/places"
 )
@@ -219,10 +220,29 @@ func (d *workingDay) sendWork() {
 		}
 	}
 	d.do("POST", "reports/"+d.ids["reports/"]+"/remind", nil)
-	d.do("POST", "reports/disaster", values{"began": time.Now().Add(-time.Hour)})
+	d.acknowledgeDisaster()
 	d.do("POST", "province/scoring/catalogue", values{
 		"from": "2026-06-01", "basis": "Giảm hồ sơ quá hạn", "content": []byte("Mã CV;Nhiệm vụ;Hệ số\nDC.05;Báo cáo;12\n"),
 	})
+}
+
+// acknowledgeDisaster asks for a disaster report, and acknowledges the casualties that the online office sends.
+func (d *workingDay) acknowledgeDisaster() {
+	path := fmt.Sprint("reports/", d.do("POST", "reports/disaster", values{"began": time.Now().Add(-time.Hour)})["id"])
+	var draft values
+	eventually(d.T, "the disaster report at the office", func() error {
+		return d.online.page.ask("PATCH", path, values{"cells": values{"D9": "2"}}, &draft)
+	})
+	d.must(d.online.page.ask("POST", path+"/send", values{"version": draft["version"]}, nil))
+	var open struct{ Emergencies []emergencies.SeenEmergency }
+	eventually(d.T, "the emergency at the server", func() error {
+		err := d.server.page.ask("GET", "province/emergencies", nil, &open)
+		if err == nil && len(open.Emergencies) == 0 {
+			err = errors.New("there is none")
+		}
+		return err
+	})
+	d.do("POST", "province/emergencies/acknowledge", open.Emergencies[0])
 }
 
 func (d *workingDay) reportForm() []byte {
