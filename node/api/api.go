@@ -50,6 +50,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/access"
 	"github.com/vungxa/vungxa/node/internal/base/idempotency"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
 	"github.com/vungxa/vungxa/node/officers"
@@ -203,6 +204,8 @@ type Config struct {
 	Access func(access.Event)
 	// Routes are served beside those that this package declares.
 	Routes []route.Route
+	// Findings are the features' rules about merged records.
+	Findings []findings.Rule
 	// EncryptedFiles may be nil. No attachment is then encrypted, or decrypted.
 	EncryptedFiles EncryptedFiles
 	// Done ends the event streams when it is closed, so that a shutdown need not

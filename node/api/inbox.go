@@ -63,6 +63,8 @@ type inboxItem struct {
 	Why        *label       `json:"why,omitempty" doc:"Of a refused one: the reason."`
 	By         string       `json:"by,omitempty" doc:"Of a refused one: which machine doesn't take it; empty where the province's word hides it."`
 	Gone       bool         `json:"gone,omitempty" doc:"Of a refused one: its record isn't shown, so a new one is to be made of it."`
+
+	Findings list[finding] `json:"findings,omitempty" doc:"Of a conflict: the questions that can be settled as a whole."`
 }
 
 type dismissInput struct {
@@ -76,6 +78,7 @@ func (s *server) registerInbox() {
 	op := route.Post("/inbox/{id}/dismiss", schema.Write, "dismiss",
 		"Take a late save, or something refused, off this device's list. The save itself stays.")
 	s.add(route.Raw(op, s.dismiss))
+	s.registerFindings()
 }
 
 func (s *server) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (inboxCounts, error) {
@@ -86,6 +89,11 @@ func (s *server) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (
 	if err != nil {
 		return inboxCounts{}, err
 	}
+	open, err := s.findingsInSight(ctx, anyFinding)
+	if err != nil {
+		return inboxCounts{}, err
+	}
+	w.Conflicts = min(w.Conflicts+len(open), countTo)
 	forks, err := s.allForks()
 	if err != nil {
 		return inboxCounts{}, err
@@ -149,6 +157,7 @@ func (s *server) sources(kind string) (all []func(context.Context, string, int) 
 					return s.conflicts(ctx, c.ID, cursor, limit)
 				})
 			}
+			all = append(all, s.featureFindings)
 		}
 	}
 	return all

@@ -33,6 +33,7 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	for _, p := range d.parts {
 		cfg.Routes = append(cfg.Routes, p.Routes...)
+		cfg.Findings = append(cfg.Findings, p.Findings...)
 	}
 	return cfg
 }

@@ -23,6 +23,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -39,6 +40,8 @@ type Part struct {
 	Loops []loop.Loop
 	// Items are the kinds of local items that the feature shares with a province's other members through Raft.
 	Items []Item
+	// Findings are the rules that must still hold when machines have worked apart. They feed the inbox.
+	Findings []findings.Rule
 
 	// Open acquires what the feature needs to run, such as a listener. If it fails, it releases what it has acquired.
 	Open func() error
