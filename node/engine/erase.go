@@ -108,10 +108,12 @@ func (e *Engine) erase(er Erasure) (damage, err error) {
 // eraseEntry erases payloads of one entry in one transaction. If that runs into damage, it uses one transaction for
 // each location, so that the undamaged ones are erased.
 func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
-	all := []func(*batch) error{func(b *batch) error { return b.eraseInLog(ops) }}
+	var all []func(*batch) error
 	for _, o := range ops {
 		all = append(all, func(b *batch) error { return b.eraseInRecord(o) })
 	}
+	// The log comes last, because what the views hold of a record may depend on its superseded values.
+	all = append(all, func(b *batch) error { return b.eraseInLog(ops) })
 	err = e.update(func(b *batch) error {
 		for _, f := range all {
 			if err := f(b); err != nil {
@@ -180,6 +182,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 		return err
 	}
 	payload, was := erasure.FromRecord(t.record, o.Dot())
+	was = was || mayHaveRepeats(t.record)
 	t.dirty, b.moved = t.dirty || was, b.moved || was // so that watchers of the collection are notified
 	return refs.NoteErased(b.tx, payload)
 }

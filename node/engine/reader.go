@@ -22,6 +22,8 @@ type reader struct {
 	read bool          // past has been loaded
 	err  error
 
+	repeats map[crdt.Dot]bool // the writes that dropRepeats has left out of record
+
 	decrypts bool // reveal has found that this machine can read the record
 }
 
@@ -30,8 +32,9 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 		Reader: crdt.Reader{Authority: under[r.Scope], Same: sameValue},
 		engine: e, tx: tx, record: r, under: under,
 	}
+	x.dropRepeats()
 	if r.Ref.ByKey() { // a record that is created again doesn't get its deleted values back
-		x.Reader = x.In(r, func() []crdt.Write { return x.prior(crdt.FieldExistence, "") })
+		x.Reader = x.In(x.record, func() []crdt.Write { return x.prior(crdt.FieldExistence, "") })
 	}
 	return x
 }
@@ -39,7 +42,7 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 // prior returns the writes to a field or set element, including superseded ones, from the entries still stored.
 func (x *reader) prior(field uint32, elem string) []crdt.Write {
 	a := x.under.In(x.tx, x.record.Scope, &x.err)
-	return a.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
+	return withoutRepeats(a.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem), x.repeats)
 }
 
 func (x *reader) entries() []*crdt.Entry {

@@ -3,6 +3,8 @@
 package shown
 
 import (
+	"bytes"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
@@ -85,7 +87,7 @@ func DeletionOf(r *crdt.Record) Deletion {
 
 func newestOfExistence(r *crdt.Record) (newest crdt.Write) {
 	for _, w := range r.Cells[crdt.FieldExistence].Writes {
-		if w.Stamp >= newest.Stamp {
+		if w.Stamp >= newest.Stamp && !bytes.Equal(w.Value, []byte{crdt.True}) { // An import may have been repeated.
 			newest = w
 		}
 	}
