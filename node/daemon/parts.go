@@ -38,6 +38,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/office/scores"
 	"github.com/vungxa/vungxa/node/internal/office/signatures"
 	"github.com/vungxa/vungxa/node/internal/office/templates"
+	"github.com/vungxa/vungxa/node/internal/office/twins"
 	"github.com/vungxa/vungxa/node/internal/peers/addresses"
 	"github.com/vungxa/vungxa/node/internal/peers/blocklist"
 	"github.com/vungxa/vungxa/node/internal/peers/ways"
@@ -122,6 +123,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.benefitsPart(),
 		d.scoresPart(),
 		d.duplicatesPart(),
+		(&twins.Service{Engine: d.engine, Pack: d.Pack}).Part(),
 		d.householdListsPart(),
 		d.staffListPart(),
 		d.postersPart(),

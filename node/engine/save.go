@@ -80,7 +80,7 @@ func (e *Engine) saveEntry(ctx context.Context, s Save) (ids []crdt.RecordID, en
 		return nil, nil, err
 	}
 	err = e.compose(s.Officer, s.Class, func(w *writer) (err error) {
-		ids, err = w.changes(s.Changes)
+		ids, err = w.changesWithKnownPairs(s.Changes)
 		entry = w.entry
 		if s.Request != nil && len(ids) > 0 {
 			w.created = &createdBy{*s.Request, ids[0]}
@@ -133,6 +133,8 @@ type writer struct {
 	deletedKeys *deletedKeys // nil until an imported row would create a record
 
 	titles map[title]crdt.RecordID // the unique titles that this entry gives
+
+	knownPairs map[string]bool // see changesWithKnownPairs; nil in an import, which warns of none
 }
 
 func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
@@ -312,6 +314,9 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return id, err
 	}
 	if err := w.refuseNamesake(collection, t, values); err != nil {
+		return id, err
+	}
+	if err := w.findKnownPairs(collection, t, values); err != nil {
 		return id, err
 	}
 	w.entry.Ops = slices.Grow(w.entry.Ops, len(values)+1)

@@ -166,6 +166,8 @@ type Collection struct {
 
 	UniqueTitle bool `yaml:"unique_title"` // a machine refuses to give two records the same title
 
+	Same []Same `yaml:"same" json:"-"` // when a person is asked whether two machines have saved the same thing
+
 	Retired bool `yaml:"retired" json:"-"` // it takes no new records; those that it has can be read and corrected
 
 	// Confidential keeps the records to protected machines of their office, and to officers with SeeResidents.

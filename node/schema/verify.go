@@ -145,6 +145,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.printed(key+".printed", c.Printed, fields)
 	v.want(c.Place == "" || c.Place == PlaceSettings, key+".place", "want %s or nothing, not %q", PlaceSettings, c.Place)
 	v.from(key, c)
+	v.same(key+".same", c, fields)
 	v.centre(key, c, fields)
 	v.confidential(key, c)
 	v.privacy(key+".privacy", c, fields)

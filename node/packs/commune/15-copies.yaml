@@ -96,6 +96,7 @@ collections:
     label: {vi: Phí chứng thực bản sao, en: Fees of certified copies}
     place: settings
     title: CanCu
+    same: [{fields: [TuNgay]}]
     columns: [TuNgay, TrangDau, TrangSau, ToiDa, CanCu]
     sort: {field: TuNgay, desc: true}
     source: Thông tư 226/2016/TT-BTC, điều 4

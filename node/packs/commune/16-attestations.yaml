@@ -145,6 +145,7 @@ collections:
     label: {vi: "Phí chứng thực chữ ký, giao dịch", en: Fees of signatures and transactions}
     place: settings
     title: CanCu
+    same: [{fields: [TuNgay]}]
     columns: [TuNgay, ChuKy, GiaoDich, SuaDoi, SuaLoi, CanCu]
     sort: {field: TuNgay, desc: true}
     source: Thông tư 226/2016/TT-BTC, điều 4
@@ -172,6 +173,7 @@ collections:
     label: {vi: Lời chứng, en: Wording of attestations}
     place: settings
     title: CanCu
+    same: [{fields: [TuNgay]}]
     columns: [TuNgay, CanCu]
     sort: {field: TuNgay, desc: true}
     source: Theo nguồn thứ cấp; chưa đọc được phụ lục của NĐ 280/2025/NĐ-CP

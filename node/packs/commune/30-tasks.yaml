@@ -18,6 +18,13 @@ collections:
   - id: tasks
     label: {vi: Nhiệm vụ, en: Tasks}
     title: NoiDung
+    same:
+      - {fields: [TuChiDao, NoiDung]}
+      - {fields: [TuChiDaoTinh, NoiDung]}
+      - {fields: [TuVanBan, NoiDung]}
+      - {fields: [TuKetLuan, NoiDung]}
+      - {fields: [TuDonThu, NoiDung]}
+      - {fields: [TuPhanAnh, NoiDung]}
     code: So
     code_prefix: NV
     status: TrangThai

@@ -39,6 +39,10 @@ collections:
   - id: documents
     label: {vi: Văn bản đến, en: Incoming documents}
     title: TrichYeu
+    same:
+      - {fields: [SoVanBan, NgayVanBan], unless: [CoQuan]}
+      - {fields: [SoVanBan, TrichYeu], unless: [CoQuan, NgayVanBan]}
+      - {fields: [TepChinh], unless: [SoVanBan]}
     code: So
     code_prefix: VB
     status: TrangThai

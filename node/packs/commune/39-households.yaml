@@ -150,6 +150,7 @@ collections:
     label: {vi: Rà soát hộ nghèo, en: Poverty reviews}
     confidential: true
     title: PhanLoai
+    same: [{fields: [Ho, Nam]}]
     columns: [Nam, PhanLoai, CanCu]
     sort: {field: Nam, desc: true}
     privacy:

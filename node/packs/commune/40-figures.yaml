@@ -146,6 +146,7 @@ collections:
     label: {vi: Mục tiêu của các chỉ số, en: Targets of figures}
     place: settings
     title: ChiSo
+    same: [{fields: [ChiSo, TuNgay]}]
     columns: [ChiSo, MucTieu, TuNgay, CanCu]
     sort: {field: TuNgay, desc: true}
     fields:

@@ -84,6 +84,7 @@ collections:
     label: {vi: Công thức chấm điểm công chức, en: The formula of officers' scores}
     place: settings
     title: CanCu
+    same: [{fields: [TuNgay]}]
     columns: [TuNgay, TruMoiLan, CanCu]
     sort: {field: TuNgay, desc: true}
     source: Nghị định 335/2025/NĐ-CP, điều 14 đến 17, điều 20 và mẫu số 01

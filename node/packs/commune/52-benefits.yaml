@@ -37,6 +37,7 @@ collections:
     label: {vi: Trợ cấp hưu trí xã hội, en: Social pension}
     place: settings
     title: CanCu
+    same: [{fields: [TuNgay]}]
     columns: [TuNgay, Tuoi, TuoiHoNgheo, MucTroCap, CanCu]
     sort: {field: TuNgay, desc: true}
     source: Luật 41/2024/QH15, điều 21; mức trợ cấp và các mốc ngày theo nguồn thứ cấp

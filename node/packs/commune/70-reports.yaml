@@ -54,8 +54,9 @@ collections:
       - {id: 4, name: Cuoi, label: {vi: Lần cuối, en: Final}, type: bool}
       - {id: 5, name: DaXem, label: {vi: Các lần gửi đã xem, en: Answers seen}, type: list, max: 8000}
       - {id: 6, name: DaSua, label: {vi: Các ô đã sửa, en: Changed cells}, type: list, max: 8000}
+      - {id: 7, name: ChoQuyet, label: {vi: Số mục chờ quyết định, en: Undecided records}, type: integer}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua]}
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi, DaXem, DaSua, ChoQuyet]}
 
   - id: report_acknowledgements
     label: {vi: Tin thiên tai tỉnh đã xác nhận, en: Acknowledged disaster reports}

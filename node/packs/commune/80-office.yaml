@@ -122,6 +122,7 @@ collections:
     label: {vi: Giờ làm việc, en: Office hours}
     place: settings
     title: SangTu
+    same: [{fields: [Thu, TuNgay]}]
     columns: [TuNgay, Thu, SangTu, SangDen, ChieuTu, ChieuDen]
     sort: {field: TuNgay, desc: true}
     # Hours differ by province, season and office: the office sets its own.
@@ -157,6 +158,7 @@ collections:
     label: {vi: Ngày nghỉ và làm bù, en: Days off and days worked}
     place: settings
     title: Ten
+    same: [{fields: [Ngay]}]
     columns: [Ngay, Ten, LamViec, CanCu]
     sort: {field: Ngay, desc: true}
     fields:
@@ -175,6 +177,7 @@ collections:
     label: {vi: Thủ tục của xã, en: The office's procedures}
     place: settings
     title: Ten
+    same: [{fields: [Ma]}]
     code: Ma
     columns: [Ma, Ten, LinhVuc, Ngung]
     sort: {field: Ten}
@@ -220,6 +223,7 @@ collections:
     label: {vi: Mẫu phiếu của xã, en: The office's slips}
     place: settings
     title: Phieu
+    same: [{fields: [Phieu, TuNgay]}]
     columns: [Phieu, TuNgay]
     sort: {field: TuNgay, desc: true}
     fields:

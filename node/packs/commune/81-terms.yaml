@@ -10,6 +10,7 @@ collections:
     label: {vi: Thời hạn và nhắc việc, en: Terms and reminders}
     place: settings
     title: CanCu
+    same: [{fields: [TuNgay, So, LinhVuc]}]
     columns: [TuNgay, So, LinhVuc, GioNhan, GioXong, GioKhan, SapDenHan, BaoTruong, BaoChuTich]
     sort: {field: TuNgay, desc: true}
     source: Số giờ làm việc theo đặc tả công bố của một phần mềm điều hành cấp xã (2026); chưa có văn bản gốc

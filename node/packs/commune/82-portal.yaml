@@ -39,6 +39,7 @@ collections:
     label: {vi: Tên trạng thái trên Cổng, en: The portal's words for a status}
     place: settings
     title: Chu
+    same: [{fields: [Chu]}]
     columns: [Chu, TrangThai]
     sort: {field: Chu}
     confidence: "?"

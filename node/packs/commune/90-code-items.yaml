@@ -11,6 +11,7 @@ collections:
     label: {vi: Danh mục dùng chung, en: Code lists}
     place: settings
     title: TenVI
+    same: [{fields: [Ma, DanhSach, TuNgay]}]
     code: Ma
     # An import sets it to list/code, so that importing a newer list changes items
     # instead of doubling them.

@@ -20,6 +20,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -44,6 +45,7 @@ type Index struct {
 	cfg   Config
 	today *parts                      // what today's pack makes an index of
 	rare  map[string][]*schema.Figure // by collection
+	keys  map[string][]naturalkey.Key // by collection
 
 	mu  sync.Mutex // guards old
 	old *parts     // of the last index that was made of something else
@@ -58,7 +60,11 @@ func New(cfg Config) (*Index, error) {
 	if err != nil {
 		return nil, fmt.Errorf("plan the search index: %w", err)
 	}
-	return &Index{cfg: cfg, today: today, rare: rareFigures(cfg.Pack)}, nil
+	keys := map[string][]naturalkey.Key{}
+	for _, c := range cfg.Pack.Collections {
+		keys[c.ID] = naturalkey.Of(c)
+	}
+	return &Index{cfg: cfg, today: today, rare: rareFigures(cfg.Pack), keys: keys}, nil
 }
 
 // Publish implements [views.View] and does nothing, because Write stores the index rows together with their records.

@@ -44,7 +44,8 @@ func TestPackedRowsFollowTheirRecords(t *testing.T) {
 					words[i] = "bay" // a rare one
 				}
 				before, after := rows(idOf(i), was), rows(idOf(i), words[i])
-				if err := p.put(rowChange{Hit{c.ID, idOf(i)}, before, after, len(after) - len(before), after != nil}); err != nil {
+				change := rowChange{Hit{c.ID, idOf(i)}, before, after, len(after) - len(before), after != nil, nil, nil}
+				if err := p.put(change); err != nil {
 					return err
 				}
 			}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/internal/base/collation"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -102,6 +103,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	add(packing, indexScope)
 	if f := usualOrder(c); byScope && f != nil {
 		add(p.digests[string(store.Row(c.ID, []byte{indexSort}, fieldBytes(f)))], indexScopeSort) // the same keys
+	}
+	if keys := naturalkey.Of(c); keys != nil {
+		add(keysForm(c, keys), indexKey)
 	}
 	if rare := rareFigures(pack)[c.ID]; rare != nil {
 		add(rareForm(c, rare), indexRare)

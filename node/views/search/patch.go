@@ -148,15 +148,17 @@ func removePart(index *store.Tx, name []byte, limit int) (removed int, err error
 	if err != nil {
 		return 0, err
 	}
-	err = index.IndexItems(itemBits+string(name), func(item, _ []byte) error {
-		if len(rows)+len(blocks) >= limit {
-			return errEnough
+	for _, kind := range []string{itemBits, itemKey, itemShared} {
+		err = index.IndexItems(kind+string(name), func(item, _ []byte) error {
+			if len(rows)+len(blocks) >= limit {
+				return errEnough
+			}
+			blocks = append(blocks, string(item))
+			return nil
+		})
+		if err != nil && !errors.Is(err, errEnough) {
+			return 0, err
 		}
-		blocks = append(blocks, string(item))
-		return nil
-	})
-	if err != nil && !errors.Is(err, errEnough) {
-		return 0, err
 	}
 	for _, row := range rows {
 		if err := index.DeleteRow(row); err != nil {

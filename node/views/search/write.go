@@ -73,6 +73,8 @@ type rowChange struct {
 	before, after [][]byte
 	shown         int  // the change in the number of visible records
 	visible       bool // the record is shown afterwards
+
+	keysBefore, keysAfter [][]byte // see keysOf
 }
 
 func (x *Index) rowChanges(changes []views.Change) []rowChange {
@@ -87,7 +89,7 @@ func (x *Index) rowChanges(changes []views.Change) []rowChange {
 		}
 		all = append(all, rowChange{
 			Hit{r.Collection.ID, r.ID}, x.rowsOf(c.Before), x.rowsOf(c.After),
-			shown(c.After) - shown(c.Before), c.After.Shown(),
+			shown(c.After) - shown(c.Before), c.After.Shown(), x.keysOf(c.Before), x.keysOf(c.After),
 		})
 	}
 	return all
@@ -113,6 +115,9 @@ func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
 		if err := p.put(c); err != nil {
 			return err
 		}
+		if err := putKeys(tx, made.shared(x.today, c.keysBefore), made.shared(x.today, c.keysAfter)); err != nil {
+			return err
+		}
 		counts[c.Collection] += c.shown
 	}
 	if err := p.flush(); err != nil {
@@ -130,7 +135,7 @@ func (c *rowChange) addIfSkipped(tx *store.Tx) error {
 	if _, has, err := readNumber(tx, slotName(c.Hit)); has || err != nil {
 		return err
 	}
-	c.before, c.shown = nil, 0
+	c.before, c.keysBefore, c.shown = nil, nil, 0
 	if c.visible {
 		c.shown = 1
 	}

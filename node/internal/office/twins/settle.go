@@ -1,0 +1,174 @@
+package twins
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/naturalkey"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func (r *register) finding(p pair, question node.Text) findings.Finding {
+	if p[0].deleted && !p[1].deleted {
+		p = pair{p[1], p[0]}
+	}
+	f := findings.Finding{Kind: "twice", Question: question}
+	for i, kept := range p {
+		f.Records = append(f.Records, findings.Record{Collection: r.ID, ID: kept.ID})
+		removed := p[1-i]
+		if kept.deleted && !removed.deleted {
+			continue
+		}
+		f.Choices = append(f.Choices, findings.Choice{
+			ID: kept.ID.String(), Text: r.keepText(i, kept, removed),
+			Check: func(ctx context.Context, caller route.Caller) error { return r.mayKeep(ctx, caller, kept, removed) },
+			Apply: func(ctx context.Context, caller route.Caller) error { return r.keep(ctx, caller, kept, removed) },
+		})
+	}
+	if key, _ := r.sharedKey(p); !key.Strict() {
+		f.Choices = append(f.Choices, findings.Choice{
+			ID: naturalkey.Different, Text: keepBoth,
+			Check: func(ctx context.Context, caller route.Caller) error {
+				if !p[1].deleted {
+					return nil
+				}
+				return r.need(ctx, caller, schema.Delete, schema.SeeDeleted)
+			},
+			Apply: func(ctx context.Context, caller route.Caller) error {
+				return save(ctx, caller, append(restore(p[:]...), r.decision(p, naturalkey.Different)))
+			},
+		})
+	}
+	return f
+}
+
+// need refuses an officer from whom a right is withheld. In the settings, the route's right to manage is enough.
+func (r *register) need(ctx context.Context, caller route.Caller, rights ...schema.Right) (err error) {
+	for _, right := range rights {
+		if err == nil && r.Place != schema.PlaceSettings {
+			err = caller.Need(ctx, right)
+		}
+	}
+	return err
+}
+
+func (r *register) mayKeep(ctx context.Context, caller route.Caller, kept, removed twin) error {
+	values := removed.Values
+	files, hasFiles := r.Kept(schema.KeeperFiles)
+	switch {
+	case kept.Locked || removed.Locked:
+		return engine.ErrLocked
+	case r.IsSecret(values) && (!r.IsSecret(kept.Values) ||
+		values[r.Secret.About] != nil && values[r.Secret.About] != kept.Values[r.Secret.About]):
+		return errRestricted
+	case kept.deleted:
+		return r.need(ctx, caller, schema.Delete, schema.SeeDeleted)
+	case removed.deleted:
+	case r.IsSecret(kept.Values) && hasFiles && values[files.Name] != nil:
+		return errRestrictedFiles
+	case r.IsFrozen(values):
+		return errSigned
+	case r.Fee != nil && values[r.Fee.Paid] != nil:
+		return errPaid
+	case r.Numbering != nil && values[r.Numbering.Sender] != nil:
+		return errDelivered
+	}
+	return r.need(ctx, caller, schema.Delete)
+}
+
+// keep gives one record of a pair what belonged to the other, and deletes that. It may take several saves. The decision
+// is in the last one, so an interruption leaves the question open.
+func (r *register) keep(ctx context.Context, caller route.Caller, kept, removed twin) error {
+	moves, err := r.moves(ctx, caller, kept, removed)
+	if err == nil && kept.deleted {
+		err = save(ctx, caller, restore(kept))
+	}
+	if err != nil {
+		return err
+	}
+	for batch := range slices.Chunk(moves, crdt.MaxRecords) {
+		if err := save(ctx, caller, batch); err != nil {
+			return err
+		}
+	}
+	last := []engine.Change{
+		{Collection: r.ID, Record: &kept.ID, Seen: kept.Version, Values: r.inherited(kept, removed)},
+		r.decision(pair{kept, removed}, kept.ID.String()),
+	}
+	if !removed.deleted || removed.Edited {
+		last = append(last, engine.Change{Collection: r.ID, Record: &removed.ID, Seen: removed.Version, Delete: true})
+	}
+	return save(ctx, caller, last)
+}
+
+// moves returns the changes to the records that name the removed one, unless the officer may not make one of them.
+func (r *register) moves(ctx context.Context, caller route.Caller, kept, removed twin) ([]engine.Change, error) {
+	referrers, err := r.referrers(ctx, kept, removed, true)
+	var all []engine.Change
+	for _, ref := range referrers {
+		v, err := caller.Records.Get(ctx, ref.Collection.ID, ref.id)
+		if node.CodeOf(err) == node.NotFound || err == nil && v.Locked {
+			return nil, errUnseenReferrer
+		}
+		if err != nil {
+			return nil, err
+		}
+		change := ref.change(v, kept)
+		if ref.Collection.RefuseFrozen(v.Values, change.Values, v.Conflicts) != nil {
+			return nil, errSignedReferrer
+		}
+		all = append(all, change)
+	}
+	return all, err
+}
+
+// inherited returns what the kept record takes from the removed one: its files, the items of its sets, and what a form
+// first asks for where the kept one has nothing. Steps, deadlines and who is in charge belong to one record's work.
+func (r *register) inherited(kept, removed twin) map[string]any {
+	values := map[string]any{}
+	for _, f := range r.Fields {
+		own, other := kept.Values[f.Name], removed.Values[f.Name]
+		isWork := r.KPI != nil && (f.Name == r.AssignedField || f.Name == r.KPI.Due)
+		isSigned := r.IsFrozen(kept.Values) || r.Signed != nil && slices.Contains(r.Signed.Fields, f.Name)
+		switch {
+		case other == nil || slices.Contains(kept.Erased, f.Name):
+		case r.IsSecret(kept.Values) && f.IsSet(): // Its files are encrypted, and its sets say who may see it.
+		case f.Type == schema.Files || f.IsSet() && f.KeptBy == "" && !isSigned:
+			mine, _ := own.([]string)
+			theirs, _ := other.([]string)
+			values[f.Name] = slices.Compact(slices.Sorted(slices.Values(slices.Concat(mine, theirs))))
+		case own == nil && !isWork && !isSigned && (slices.Contains(r.Asks, f.Name) || f.Name == r.OfficialField):
+			values[f.Name] = other
+		}
+	}
+	return values
+}
+
+func (r *register) decision(p pair, choice string) engine.Change {
+	values := map[string]any{naturalkey.FieldDecision: choice}
+	if choice != naturalkey.Different {
+		values[naturalkey.FieldPair], values[naturalkey.FieldRemovedIn] = p.key(), r.ID
+	}
+	return engine.Change{Collection: naturalkey.Decisions, Key: p.key(), Values: values, Anew: true}
+}
+
+func restore(twins ...twin) (changes []engine.Change) {
+	for _, t := range twins {
+		if t.deleted {
+			changes = append(changes, engine.Change{Collection: t.Collection, Record: &t.ID, Restore: true})
+		}
+	}
+	return changes
+}
+
+func save(ctx context.Context, caller route.Caller, changes []engine.Change) error {
+	_, err := caller.Records.Save(ctx, engine.Save{
+		Officer: caller.Officer.Name, Class: crdt.ClassRecords, Keeper: keeper, Changes: changes,
+	})
+	return err
+}

@@ -1,0 +1,89 @@
+package twins
+
+import (
+	"cmp"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/fields"
+)
+
+var (
+	keepBoth = node.Text{VI: "Đây là hai việc khác nhau: giữ cả hai", EN: "They are different: keep both"}
+
+	bothDeleted = node.Text{
+		VI: "Mục này bị ghi trùng, và mỗi máy đã xóa một bản khác nhau nên không còn bản nào. Giữ lại bản nào?",
+		EN: "This was entered twice, and each machine deleted another copy, so none is left. Which one stays?",
+	}
+	decidedDifferently = node.Text{
+		VI: "Một người đã xóa một trong hai bản này vì trùng, còn người ở máy khác lại giữ bản đó. Hãy chọn lại.",
+		EN: "One of these two was deleted as a copy, while somebody on another machine kept it. Choose again.",
+	}
+	leftBehind = node.Text{
+		VI: "Một trong hai bản này đã bị xóa vì trùng, nhưng vẫn còn việc khác gắn với bản đó. Hãy chọn lại.",
+		EN: "One of these two was deleted as a copy, but other records still name it. Choose again.",
+	}
+
+	errRestricted = node.Errorf(node.Conflict,
+		"Bản kia hạn chế người xem chặt hơn. Hãy giữ bản đó, hoặc hạn chế bản này như vậy trước.",
+		"the other copy is more restricted; keep that one, or first restrict this one likewise")
+	errRestrictedFiles = node.Errorf(node.Conflict,
+		"Không tự chuyển được tệp sang việc hạn chế người xem. Hãy đính kèm lại vào bản này và gỡ khỏi bản kia trước.",
+		"files can't be moved to a restricted record; first attach them here, and take them off the other copy")
+	errSigned = node.Errorf(node.Conflict, "Bản kia đã ký nên không xóa được.",
+		"the other copy is signed, so it can't be deleted")
+	errPaid = node.Errorf(node.Conflict, "Bản kia đã thu phí nên phải ở lại trong sổ.",
+		"a fee was paid for the other copy, so it must stay in the register")
+	errDelivered = node.Errorf(node.Conflict, "Bản kia đến qua tỉnh và nơi gửi đang theo dõi. Hãy giữ bản đó.",
+		"the other copy came through the province, and its sender follows it; keep that one")
+	errUnseenReferrer = node.Errorf(node.Forbidden,
+		"Bạn không chuyển được hết các việc gắn với bản kia. Hãy giữ bản đó, hoặc nhờ lãnh đạo quyết định.",
+		"you can't move all that belongs to the other copy; keep that one, or ask a leader to decide")
+	errSignedReferrer = node.Errorf(node.Conflict,
+		"Có văn bản đã ký gắn với bản kia, nên bản đó phải được giữ lại.",
+		"a signed document names the other copy, so that one must stay")
+)
+
+// question asks about two records that both exist.
+func (r *register) question(p pair) node.Text {
+	key, _ := r.sharedKey(p)
+	var vi, en []string
+	for _, name := range key.Fields {
+		f, ok := r.Field(name)
+		if ok && (p[0].Values[name] != nil || p[1].Values[name] != nil) && (!key.Strict() || vi == nil) {
+			vi, en = append(vi, "“"+f.Label.VI+"”"), append(en, "“"+f.Label.EN+"”")
+		}
+	}
+	text := node.Textf(
+		"Có thể đã ghi hai lần: hai bản này trùng %[1]s. Nếu giữ một bản, tệp và các việc liên quan "+
+			"sẽ chuyển sang bản đó, còn bản kia bị xóa.",
+		"This may have been entered twice: both copies have the same %[2]s. If you keep one, it gets the other's "+
+			"files and linked records, and the other is deleted.",
+		strings.Join(vi, ", "), strings.Join(en, ", "))
+	if key.Strict() {
+		text.VI += " Nếu chúng khác nhau, hãy mở một bản và sửa chỗ trùng."
+		text.EN += " If they are different things, open one and correct that."
+	}
+	return text
+}
+
+// keepText describes the choice of a pair's i-th record.
+func (r *register) keepText(i int, kept, removed twin) node.Text {
+	name := cmp.Or(r.ConsecutiveNumber(kept.Values), fields.Text(r.CodeField).Get(kept.Values))
+	if r.UniqueTitle {
+		name = fields.Text(r.TitleField).Get(kept.Values)
+	}
+	if name != "" {
+		name = " (" + name + ")"
+	}
+	switch {
+	case kept.deleted:
+		return node.Textf("Khôi phục bản %d%s", "Restore copy %d%s", i+1, name)
+	case removed.deleted:
+		return node.Textf("Chỉ giữ bản còn lại%s", "Keep only the remaining copy%s", name)
+	}
+	at := time.UnixMilli(kept.UpdatedMS).In(r.Zone()).Format("15:04 02/01/2006")
+	return node.Textf("Giữ bản %d%s, do %s lưu lúc %s", "Keep copy %d%s, which %s saved at %s",
+		i+1, name, kept.UpdatedBy, at)
+}
