@@ -32,6 +32,8 @@ type findingChoice struct {
 	ID      string `json:"id"`
 	Text    label  `json:"text"`
 	Refusal *label `json:"refusal,omitempty" doc:"Why this officer may not choose it."`
+
+	Values map[string]any `json:"values,omitempty" doc:"What the first record will hold, where the choices differ."`
 }
 
 type findingsAnswer struct {
@@ -79,10 +81,12 @@ func (s *server) findingsOf(ctx context.Context, collection, record string) ([]f
 		return nil, err
 	}
 	own := findings.Record{Collection: c.ID, ID: id}
-	if _, err := involvedRecord(ctx, s.Engine, own); err != nil {
+	v, err := involvedRecord(ctx, s.Engine, own)
+	if err != nil {
 		return nil, err
 	}
-	return s.findingsInSight(ctx, func(f findings.Finding) bool { return slices.Contains(f.Records, own) })
+	shared, err := s.findingsInSight(ctx, func(f findings.Finding) bool { return slices.Contains(f.Records, own) })
+	return append(s.saver(ctx).Findings(c, v), shared...), err
 }
 
 func anyFinding(findings.Finding) bool { return true }
@@ -137,7 +141,7 @@ func (s *server) presentFindings(ctx context.Context, open []findings.Finding) (
 			out.Records = append(out.Records, findingRecord{c.ID, r.ID.String(), s.titleOf(c, v.Values)})
 		}
 		for _, choice := range f.Choices {
-			offered := findingChoice{ID: choice.ID, Text: labelOf(choice.Text)}
+			offered := findingChoice{ID: choice.ID, Text: labelOf(choice.Text), Values: choice.Values}
 			err := choice.Refusal(ctx, s.caller(sessionOf(ctx)))
 			if refusal, ok := errors.AsType[*node.Error](err); ok {
 				offered.Refusal = new(labelOf(refusal.Message))

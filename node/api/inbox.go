@@ -84,7 +84,7 @@ func (s *server) registerInbox() {
 func (s *server) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (inboxCounts, error) {
 	w, err := s.Engine.Waiting(countTo)
 	if err == nil && w.Conflicts > 0 {
-		w.Conflicts, err = s.conflictsInSight(ctx, w.Conflicts)
+		w.Conflicts, err = s.conflictsInSight(ctx)
 	}
 	if err != nil {
 		return inboxCounts{}, err
@@ -103,27 +103,21 @@ func (s *server) inboxCounts(ctx context.Context, _ route.Caller, _ *struct{}) (
 	return inboxCounts{min(len(forks), countTo), refused, w.Edited, w.Late, w.Numbers, w.Conflicts, countTo}, err
 }
 
-// conflictsInSight returns how many conflicts are in registers that the caller may open, given the number in all. It
-// counts them again only if other registers have any, because the total stops at countTo.
-func (s *server) conflictsInSight(ctx context.Context, all int) (int, error) {
-	count := func(hidden bool) (n int, err error) {
-		for _, c := range s.Pack().Collections {
-			if isKeptOut(ctx, c) != hidden {
-				continue
-			}
-			// Only the total is used, so the access log has nothing to note.
-			page, err := s.sight.Engine.Search(ctx, engine.Query{Collection: c.ID, Conflicted: true, Limit: 1})
-			if err != nil {
-				return 0, err
-			}
+// conflictsInSight counts the records with conflicts that the caller may read, in the registers whose index is ready.
+func (s *server) conflictsInSight(ctx context.Context) (n int, err error) {
+	viewer := s.viewer(ctx)
+	for _, c := range s.Pack().Collections {
+		// Only the total is used, so the access log has nothing to note.
+		query := engine.Query{Collection: c.ID, Conflicted: true, Limit: 1, Viewer: viewer}
+		page, err := s.sight.Engine.Search(ctx, query)
+		if err != nil && node.CodeOf(err) != node.Unavailable {
+			return 0, err
+		}
+		if !isKeptOut(ctx, c) {
 			n += page.Total
 		}
-		return min(n, countTo), nil
 	}
-	if hidden, err := count(true); err != nil || hidden == 0 {
-		return all, err
-	}
-	return count(false)
+	return n, nil
 }
 
 func (s *server) dismiss(_ context.Context, _ route.Caller, in *dismissInput) (*struct{}, error) {
@@ -214,6 +208,14 @@ func (s *server) conflicts(ctx context.Context, collection, cursor string, limit
 	for _, v := range page.Items {
 		item := s.itemOf(engine.InboxItem{Kind: "conflict", Collection: c.ID, Record: v.ID, View: v, Officer: v.UpdatedBy, AtMS: v.UpdatedMS})
 		item.Conflicts = v.Conflicts
+		if len(v.Disputes) > 0 {
+			if v, err = s.Engine.Get(ctx, c.ID, v.ID); err != nil {
+				return nil, "", err
+			}
+			if item.Findings, err = s.presentFindings(ctx, s.saver(ctx).Findings(c, v)); err != nil {
+				return nil, "", err
+			}
+		}
 		items = append(items, item)
 	}
 	return items, page.Next, nil

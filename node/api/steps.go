@@ -38,19 +38,11 @@ type pendingRequest struct {
 }
 
 func (s *server) takenStepOf(c *schema.Collection, step steplog.Step) takenStep {
-	out := takenStep{
-		Move: step.Move, Label: label{VI: "Chuyển trạng thái", EN: "Change of status"},
-		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back,
+	return takenStep{
+		Move: step.Move, Label: labelOf(step.Label(c)),
+		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back && !step.Settles,
 		Handover: step.Handover, From: s.nameIn(c, c.AssignedField, map[string]any{c.AssignedField: step.From}),
 	}
-	if step.Handover != "" && step.Move == steplog.Assign {
-		out.Label = label{VI: "Bàn giao", EN: "Hand over"}
-	} else if m, ok := c.Move(step.Move); ok && m.Assigns || !ok && step.Move == steplog.Assign {
-		out.Label = label{VI: "Phân công", EN: "Assign"} // its own label is only the beginning of a sentence
-	} else if ok {
-		out.Label = labelOf(m.Label)
-	}
-	return out
 }
 
 // savesSearched is how far back in a record's history its last step is looked for.

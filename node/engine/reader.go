@@ -24,6 +24,9 @@ type reader struct {
 
 	repeats map[crdt.Dot]bool // the writes that dropRepeats has left out of record
 
+	collection                *schema.Collection      // nil if the pack doesn't know it
+	currentWrites, pastWrites map[uint32][]crdt.Write // by field, once package disputes has asked for them
+
 	decrypts bool // reveal has found that this machine can read the record
 }
 
@@ -32,6 +35,7 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authoritie
 		Reader: crdt.Reader{Authority: under[r.Scope], Same: sameValue},
 		engine: e, tx: tx, record: r, under: under,
 	}
+	x.collection, _ = e.cfg.Pack.Collection(r.Collection)
 	x.dropRepeats()
 	if r.Ref.ByKey() { // a record that is created again doesn't get its deleted values back
 		x.Reader = x.In(x.record, func() []crdt.Write { return x.prior(crdt.FieldExistence, "") })
@@ -90,8 +94,16 @@ func (x *reader) existence() (crdt.Existence, []crdt.Write) {
 	return x.Existence(x.record, x.prior)
 }
 
-// cell resolves the concurrent writes of a single-valued field by the field's policy.
-func (x *reader) cell(f *schema.Field) crdt.Reading {
+// cell reads a single-valued field as it is shown: by its policy, unless the safe reading says otherwise.
+func (x *reader) cell(f *schema.Field) (read crdt.Reading) {
+	if read = x.byPolicy(f); x.collection != nil && (read.Conflict || x.collection.Frozen != nil) {
+		return x.merged().Read(f, read)
+	}
+	return read
+}
+
+// byPolicy resolves the concurrent writes of a single-valued field by the field's policy.
+func (x *reader) byPolicy(f *schema.Field) crdt.Reading {
 	rd := x.Reader
 	rd.Compare = f.Compare
 	rd.Prior = func() []crdt.Write { return x.prior(f.ID, "") }

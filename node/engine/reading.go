@@ -59,6 +59,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	x.keepRestricted(c, v.Values)
 	slices.Sort(v.Conflicts)
 	v.Flags = c.Flags(v.Values)
+	x.readDisputes(&v)
 	return v
 }
 

@@ -303,6 +303,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return id, err
 	}
 	completeAnswers(collection, t, values)
+	premises := addPremises(collection, t, values)
 	if err := w.leaveErased(collection, t, values); err != nil {
 		return id, err
 	}
@@ -335,7 +336,8 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 			continue
 		}
 		// The words of files and the note of which were read are written together, so that a merge can't mix them.
-		anew := c.Anew || f.KeptBy == schema.KeeperReading || isAmountPaid(collection, name, t.before.Values, values)
+		anew := c.Anew || f.KeptBy == schema.KeeperReading || slices.Contains(premises, name) ||
+			f.Policy == schema.PolicySerial && slices.Contains(t.before.Conflicts, name)
 		if secret.cipher != nil && collection.Encrypts(f) && values[name] != nil {
 			err = w.writeEncrypted(secret, t, f, values[name], seen, anew)
 		} else {
@@ -346,12 +348,6 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		}
 	}
 	return id, nil
-}
-
-// isAmountPaid reports whether a field is the amount in a save that records a fee's payment. It is written even if it
-// is unchanged, so that it conflicts with an amount that another machine has entered meanwhile.
-func isAmountPaid(c *schema.Collection, field string, before, values map[string]any) bool {
-	return c.Fee != nil && field == c.Fee.Amount && before[c.Fee.Paid] == nil && values[c.Fee.Paid] != nil
 }
 
 func (w *writer) write(t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {

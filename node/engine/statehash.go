@@ -42,7 +42,7 @@ func (e *Engine) hashRecord(h hash.Hash, tx *store.Tx, c *schema.Collection, r *
 			}
 			continue
 		}
-		said := x.cell(f)
+		said := x.byPolicy(f)
 		marks := byte(0)
 		for i, on := range []bool{said.Conflict, said.Review, said.Provisional} {
 			if on {

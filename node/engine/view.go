@@ -113,6 +113,10 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	setDates(v, r)
 	x := e.reader(tx, r, e.authorities())
 	v.Locked = x.reveal(c, v.Values)
+	v.Disputes = read.Disputes
+	for i := 0; whole && i < len(v.Disputes); i++ {
+		v.Disputes[i] = x.merged().Explain(v.Disputes[i])
+	}
 	if x.Whole = whole; whole {
 		v.Cells = map[string]CellView{}
 		for _, f := range c.Fields {

@@ -94,6 +94,8 @@ func AssignsByName(c *schema.Collection, m *schema.Move) bool {
 func (o *Office) checkAssignee(c *schema.Collection, v *engine.View, to auth.Officer) error {
 	holder, _ := o.officer(fields.Text(c.AssignedField).Get(v.Values))
 	switch {
+	case o.awaitsChoice(v):
+		return errUndecided
 	case !IsOpenWork(c, v.Values):
 		return node.Errorf(node.Conflict, "Việc này đã xong, không cần giao nữa.", "it is finished, and needs nobody")
 	case holder.ID == to.ID:

@@ -47,9 +47,9 @@ func (s *saving) guardFrozen(context.Context) error {
 		return nil
 	}
 	_, byMove := s.said[s.stepsField()]
-	status, settles := s.c.StatusField, slices.Contains(s.conflicts, s.c.StatusField)
+	status := s.c.StatusField
 	starts := s.id == nil && s.said[status] == s.c.Starts
-	if s.changes(status) && !byMove && !settles && !starts {
+	if s.changes(status) && !byMove && !starts {
 		return refuse(status, "chỉ đổi được bằng các nút trên trang của văn bản", "changes only by the document's buttons")
 	}
 	if n := s.c.Numbering; n != nil && !byMove && s.c.ConsecutiveNumber(s.before) == "" {
@@ -58,6 +58,9 @@ func (s *saving) guardFrozen(context.Context) error {
 				return refuse(name, "chỉ có khi văn bản được ban hành; hãy để trống", "comes with the issue; leave it empty")
 			}
 		}
+	}
+	if s.id != nil && disputedSteps(s.view) != nil { // Choosing a field would put an unsigned text under the signature.
+		return s.c.RefuseFrozen(s.before, s.said, nil)
 	}
 	return s.c.RefuseFrozen(s.before, s.said, s.conflicts)
 }

@@ -41,7 +41,11 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		}
 		s.view, s.before, s.conflicts = v, v.Values, v.Conflicts
 	}
+	if choice, chosen, err := s.chooseByStatus(); chosen {
+		return []engine.Change{choice}, err
+	}
 	for _, step := range []func(context.Context) error{
+		s.guardDispute,
 		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.receive,
 		s.sendBack, s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
 		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,

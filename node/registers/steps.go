@@ -20,7 +20,7 @@ import (
 // is somebody else's turn.
 func (o *Office) Steps(v *engine.View) (mine []reception.Step, next *reception.Step, err error) {
 	all, err := o.Desk.Steps(v)
-	if err != nil || len(all) == 0 {
+	if err != nil || len(all) == 0 || o.awaitsChoice(v) {
 		return nil, nil, err
 	}
 	t, err := o.turn(o.collection(v), v.Values, all)
@@ -229,6 +229,9 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	m, known := c.Move(id)
 	if known && m.ForLeader() && !o.decides() {
 		return nil, errLeadersStep
+	}
+	if known && o.awaitsChoice(v) {
+		return nil, errUndecided
 	}
 	if known && m.Requests != "" && !o.hasOtherLeader() {
 		return nil, node.Errorf(node.Conflict,

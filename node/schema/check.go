@@ -62,6 +62,16 @@ func (c *Collection) Flags(values map[string]any) []Flag {
 	return append(c.failing(SeverityFlag, values), c.signatureFlags(values)...)
 }
 
+// Violations returns what no single save leaves behind: the failed checks of severity refuse and, from among a record's
+// flags, a change that should have sent it back for signature.
+func (c *Collection) Violations(values map[string]any, flags []Flag) []Flag {
+	found := c.failing(SeverityRefuse, values)
+	if i := slices.IndexFunc(flags, func(f Flag) bool { return f.Check == checkChangedAfterSigning }); i >= 0 {
+		found = append(found, flags[i])
+	}
+	return found
+}
+
 // Validate returns the errors that prevent a save. When creating, values is the whole record, and required fields must
 // be present unless they are generated. When editing, an absent key means an unchanged field, so pass the merged values
 // if checks of severity refuse are to see the whole record.

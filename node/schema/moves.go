@@ -110,6 +110,12 @@ func (c *Collection) Dropped(values map[string]any) (word node.Text, dropped boo
 	return word, dropped
 }
 
+// Completed reports whether a record's status is that of work which was finished with a result.
+func (c *Collection) Completed(values map[string]any) bool {
+	_, dropped := c.Dropped(values)
+	return c.Closed(values) && !dropped
+}
+
 // handling checks the keys of a move that say who takes it, and those of requests.
 func (v *verifier) handling(key string, c *Collection, m *Move, fields map[string]*Field) {
 	v.want(slices.Contains([]string{"", ByHolder, ByLeader}, m.By), key+".by",
@@ -118,6 +124,10 @@ func (v *verifier) handling(key string, c *Collection, m *Move, fields map[strin
 		"by: holder, assigns and optional need the collection's key assigned")
 	for i := range m.If {
 		v.condition(fmt.Sprintf("%s.if[%d]", key, i), &m.If[i], fields)
+	}
+	for _, id := range m.Excludes {
+		known := slices.ContainsFunc(c.Moves, func(o *Move) bool { return o != nil && o != m && o.ID == id })
+		v.want(known, key+".excludes", "%q is no other move of this collection", id)
 	}
 	v.optional(fields, m.Signs, key+".signs", Text)
 	if m.Requests != "" {

@@ -286,6 +286,9 @@ type Move struct {
 	Decides  string `yaml:"decides"`
 	// Holds maps the fields that a request asks for to the fields in which their values wait for the decision.
 	Holds map[string]string `yaml:"holds"`
+
+	// Excludes names further moves about which a person is asked if another machine has made them meanwhile.
+	Excludes []string `yaml:"excludes" json:",omitempty"`
 }
 
 // The effects that a workflow move can have on a record's due date.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/ticks"
 )
@@ -37,6 +38,8 @@ type View struct {
 	CreatedMS int64
 	UpdatedMS int64
 	UpdatedBy string
+	// Disputes are the decisions that exclude each other. Only Get fills in their sides.
+	Disputes []disputes.Dispute
 }
 
 // CellView shows all concurrent values of one field.

@@ -24,6 +24,19 @@ func DigestOf(p *schema.Pack, of any) (Digest, error) {
 	return Digest(sum[:]), err
 }
 
+// Merging returns, for DigestOf, what decides how a collection's concurrent writes are read and which are disputed. A
+// change rebuilds the index and the figures, while the index's other parts keep answering.
+func Merging(c *schema.Collection) any {
+	const version = 1
+	form := []any{version, c.Checks, c.Fee, c.Frozen, c.Signed}
+	for _, m := range c.Moves {
+		unlabelled := *m
+		unlabelled.Label = node.Text{}
+		form = append(form, unlabelled)
+	}
+	return form
+}
+
 // datesForm is like form, for only those parts that depend on how dates are read and on what counts as open.
 const datesForm = 3
 

@@ -14,6 +14,7 @@ package views
 import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -52,6 +53,8 @@ type Record struct {
 	Provisional []string       // fields that show a step which isn't confirmed
 	Flags       []schema.Flag  // warnings from the pack's checks
 	Hides       bool           // it has a write that a checkpoint hides
+
+	Disputes []disputes.Dispute // without their sides
 }
 
 // Shown reports whether the record exists: its creation has arrived, and it isn't deleted.

@@ -174,6 +174,7 @@ collections:
         from: ["1", "2", "4", "6"]
         decides: TrinhKyLuc
         asks: [YKien]
+        excludes: [finish, hand-over]
       - id: approve-extension
         label: {vi: Duyệt gia hạn, en: Approve the extension}
         from: ["2", "4", "6"]

@@ -60,7 +60,7 @@ func (f *Figures) counting(c *schema.Collection) (all []any) {
 			all = append(all, figure.ID, figure.Clauses())
 		}
 	}
-	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, c.Checks)
+	all = append(all, counted.Dimensions, c.StatusField, c.Working().First, views.Merging(c))
 	for _, field := range c.Fields {
 		all = append(all, field.ID, field.Name, field.Type, field.Policy)
 	}

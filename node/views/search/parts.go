@@ -110,7 +110,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	if rare := rareFigures(pack)[c.ID]; rare != nil {
 		add(rareForm(c, rare), indexRare)
 	}
-	add(all, byte(Conflict))
+	add([]any{all, views.Merging(c)}, byte(Conflict))
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)

@@ -337,6 +337,8 @@ const usualAnswers = (): Api => ({
   inboxCounts: () =>
     Promise.resolve({ forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 0, counted_to: 1000 }),
   inbox: () => Promise.resolve({ items: [], next: null }),
+  findings: () => Promise.resolve({ items: [] }),
+  settle: refuse,
   dismiss: refuse,
   figureSet: refuse,
   explainFigure: refuse,

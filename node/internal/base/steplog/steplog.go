@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/fields"
 	"github.com/vungxa/vungxa/node/schema"
@@ -49,6 +50,35 @@ type Step struct {
 
 	Back bool `json:"back,omitempty"` // the line takes a step back
 	Of   int  `json:"of,omitempty"`   // the N of that step, or 0 if it has no line
+
+	// Settles marks the choice between steps that excluded each other. It comes with Back, so that an older program
+	// doesn't count the line as a step.
+	Settles bool `json:"settles,omitempty"`
+}
+
+// Label returns the name of a step's move, or of what was done without one.
+func (s Step) Label(c *schema.Collection) node.Text {
+	switch m, ok := c.Move(s.Move); {
+	case s.Settles:
+		return node.Text{VI: "Chọn quyết định được giữ", EN: "Choose which decision stands"}
+	case s.Handover != "" && s.Move == Assign:
+		return node.Text{VI: "Bàn giao", EN: "Hand over"}
+	case ok && m.Assigns || !ok && s.Move == Assign:
+		return node.Text{VI: "Phân công", EN: "Assign"} // Its own label is only the beginning of a sentence.
+	case ok:
+		return m.Label
+	}
+	return node.Text{VI: "Chuyển trạng thái", EN: "Change of status"}
+}
+
+// Parse returns the steps in some lines, without those that it can't read.
+func Parse(lines []string) (steps []Step) {
+	for _, line := range lines {
+		if step, ok := parse(line); ok {
+			steps = append(steps, step)
+		}
+	}
+	return steps
 }
 
 func (s Step) takesBack(other Step) bool { return s.Back && s.Of == other.N && s.Move == other.Move }
@@ -109,6 +139,18 @@ func Append(c *schema.Collection, v *engine.View, change map[string]any, step St
 	all = append(all, string(line))
 	change[f.Name] = all[max(0, len(all)-schema.MaxItems):]
 	return nil
+}
+
+// Settle adds the line of a choice between disputed steps to a change, which holds the lines that are to stand. The
+// others leave the list, and stay in the record's history.
+func Settle(c *schema.Collection, v *engine.View, change map[string]any, officer string, atMS int64) error {
+	f, ok := c.Kept(schema.KeeperSteps)
+	if !ok {
+		return nil
+	}
+	kept := *v
+	kept.Cells = map[string]engine.CellView{f.Name: {Siblings: []engine.Sibling{{Value: change[f.Name]}}}}
+	return Append(c, &kept, change, Step{AtMS: atMS, Officer: officer, Back: true, Settles: true})
 }
 
 // OfSave returns the line that a save added, if any.

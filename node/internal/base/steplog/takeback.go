@@ -2,11 +2,13 @@ package steplog
 
 import (
 	"fmt"
+	"maps"
 	"reflect"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -21,13 +23,17 @@ type Reversal struct {
 // if there is none, if its status is in conflict, or if this machine no longer holds what the step replaced. Only moves
 // lead into a frozen status and out of it.
 func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal {
-	if _, ok := c.Kept(schema.KeeperSteps); !ok || slices.Contains(v.Conflicts, c.StatusField) || c.IsFrozen(v.Values) {
+	if _, ok := c.Kept(schema.KeeperSteps); !ok || v.Cells[c.StatusField].Conflict || c.IsFrozen(v.Values) {
 		return nil
 	}
 	var takenBack []Step
+	settled, standing := false, Standing(c, v)
 	for _, save := range saves {
 		step, logged := OfSave(c, save)
 		switch {
+		case step.Settles, settled && logged && !slices.Contains(standing, step): // A choice has dropped that step.
+			settled = true
+			continue
 		case step.Back:
 			takenBack = append(takenBack, step)
 			continue
@@ -44,12 +50,24 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 			step = Step{Officer: save.Officer, AtMS: save.AtMS}
 		}
 		values, ok := restore(c, v.Values, save, logged)
+		if dispute := disputes.Of(v.Disputes, disputes.Steps); dispute != nil {
+			values, ok = concede(dispute.Sides, step)
+		}
 		if !ok || c.IsFrozen(values) {
 			return nil
 		}
 		return &Reversal{ID: fmt.Sprintf("%v/%d", save.At.Log, save.At.Seq), Step: step, Values: values}
 	}
 	return nil
+}
+
+// concede returns the values of the opposing side, if a step is all that stands against it.
+func concede(sides []disputes.Side, step Step) (map[string]any, bool) {
+	i := slices.IndexFunc(sides, func(s disputes.Side) bool { return slices.Equal(Parse(s.Steps), []Step{step}) })
+	if len(sides) != 2 || i < 0 {
+		return nil, false
+	}
+	return maps.Clone(sides[1-i].Values), true
 }
 
 func writes(save engine.Saved, matches func(engine.Wrote) bool) bool {

@@ -74,8 +74,12 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 
 // progressOf leaves out a status or a date about which two machines disagree, so that nobody walks for it in vain.
 func progressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answer Answer) {
-	if !slices.Contains(dossier.Conflicts, c.StatusField) {
-		answer.State = states[dossier.Values[c.StatusField]]
+	if slices.Contains(dossier.Conflicts, c.StatusField) {
+		return answer
+	}
+	answer.State = states[dossier.Values[c.StatusField]]
+	if answer.State == Ready && slices.ContainsFunc(dossier.Conflicts, c.SignatureCovers) {
+		return Answer{}
 	}
 	_, _, dueMS := c.Fact(dossier.Values)
 	isOpen := answer.State == InProgress || answer.State == NeedsPayment

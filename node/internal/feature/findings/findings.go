@@ -46,6 +46,8 @@ type Finding struct {
 type Choice struct {
 	ID   string
 	Text node.Text
+	// Values has what the first record will hold, where the choices differ, as the API presents it. It may be nil.
+	Values map[string]any
 	// Check returns the reason why an officer may not make this choice, as a node.Error. It may be nil.
 	Check func(context.Context, route.Caller) error
 	// Apply saves the choice in her name, after Check has passed.
@@ -56,7 +58,7 @@ type Choice struct {
 func (f Finding) ID() string {
 	text := fmt.Appendf(nil, "%q %v %q", f.Kind, f.Records, f.Question.VI)
 	for _, choice := range f.Choices {
-		text = fmt.Appendf(text, " %q %q", choice.ID, choice.Text.VI)
+		text = fmt.Appendf(text, " %q %q %v", choice.ID, choice.Text.VI, choice.Values)
 	}
 	sum := sha256.Sum256(text)
 	return hex.EncodeToString(sum[:12])

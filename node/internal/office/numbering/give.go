@@ -46,6 +46,11 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 		if seriesOf(all, c, d.kind) != sr.id || !known {
 			continue
 		}
+		// A number can't be taken back, so it waits until a person has decided what becomes of the document.
+		if v, unread := s.cfg.Engine.Get(ctx, c.ID, d.id); unread != nil || len(v.Disputes) > 0 {
+			err = errors.Join(err, unread)
+			continue
+		}
 		values := map[string]any{c.Numbering.Asked: nil}
 		if c.Numbering.Waits != "" {
 			values[c.StatusField] = c.Numbering.Then

@@ -18,6 +18,7 @@ package saving
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -126,8 +127,25 @@ func (s Saver) followStatus(ctx context.Context, c *schema.Collection, change *e
 	if err != nil {
 		return err
 	}
+	if picks, err := s.picksStatus(ctx, c, *change); picks || err != nil {
+		return err // The dates are those of the step that she has picked.
+	}
 	change.Values, err = s.Office.Desk.Follow(c, before, change.Values)
 	return err
+}
+
+// picksStatus reports whether a change does nothing but pick one of a record's conflicting statuses.
+func (s Saver) picksStatus(ctx context.Context, c *schema.Collection, change engine.Change) (bool, error) {
+	if change.Record == nil || len(change.Values) != 1 {
+		return false, nil
+	}
+	v, err := s.Office.Engine.Get(ctx, c.ID, *change.Record)
+	if err != nil {
+		return false, err
+	}
+	cell := v.Cells[c.StatusField]
+	isPicked := func(other engine.Sibling) bool { return other.Value == change.Values[c.StatusField] }
+	return cell.Conflict && slices.ContainsFunc(cell.Siblings, isPicked), nil
 }
 
 // noteCorrections adds to a petition's change what the model would have said instead.

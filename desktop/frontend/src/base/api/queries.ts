@@ -164,6 +164,11 @@ export function useInboxCounts(enabled = true) {
   return useQuery({ queryKey: ['inbox', 'counts'], queryFn: api.inboxCounts, enabled })
 }
 
+export function useFindings({ collection, id }: Rec) {
+  const api = useApi()
+  return useQuery({ queryKey: ['inbox', 'findings', collection, id], queryFn: () => api.findings(collection, id) })
+}
+
 export function useInbox(kind: InboxKind | null, cursor: string | undefined) {
   const api = useApi()
   return useQuery({

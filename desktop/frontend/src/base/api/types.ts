@@ -91,6 +91,7 @@ export type Past = Omit<Schemas['Past'], 'value'> & { value?: Value }
 export type Wrote = Omit<Schemas['Wrote'], 'value' | 'replaced'> & { value?: Value; replaced: Past[] }
 export type Saved = Omit<Schemas['Saved'], 'wrote'> & { wrote: Wrote[] }
 export type History = Omit<Schemas['History'], 'saves'> & { saves: Saved[] }
+export type Finding = Schemas['Finding']
 export type InboxKind = Schemas['InboxItem']['kind']
 export type InboxCounts = Schemas['InboxCounts']
 export type InboxItem = Omit<Schemas['InboxItem'], 'wrote'> & { wrote: Said[] }

@@ -38,7 +38,7 @@ export function InboxPage({ schema }: { schema: Schema }) {
           {items.length === 0 && <Card>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</Card>}
           <ul className={css.items}>
             {items.map((item) => (
-              <Item key={`${item.kind} ${item.id}`} schema={schema} item={item} readOnly={readOnly} />
+              <Item key={`${item.kind} ${item.id} ${item.record}`} schema={schema} item={item} readOnly={readOnly} />
             ))}
           </ul>
           {(back !== null || forth !== null) && (

@@ -7,6 +7,7 @@ import { useNotice } from '../../base/ui/notices'
 import { Link, navigate, paths } from '../../base/ui/router'
 import { showMoment } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
+import { Finding } from '../record/Finding'
 import { leavePrefill } from '../record/prefill'
 import { saidText } from '../record/said'
 import { findField } from '../../base/schema/fields'
@@ -39,6 +40,9 @@ export function Item({ schema, item, readOnly }: Props) {
           {item.kind !== 'fork' && ` · ${what}`}
         </span>
         <Sentence item={item} collection={collection} />
+        {item.findings?.map((finding, index) => (
+          <Finding key={index} schema={schema} finding={finding} under={{ collection: item.collection, id: item.record }} readOnly={readOnly} />
+        ))}
         {item.damaged === true && <p>{t('list.damaged')}</p>}
         {(item.kind === 'late' || item.kind === 'refused') && (
           <Content schema={schema} collection={collection} wrote={item.wrote} />
@@ -64,6 +68,7 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
   const title = item.title === '' ? item.record : item.title
   const named = <b>{title}</b>
   const by = item.device_name === '' ? item.officer : `${item.officer} (${item.device_name})`
+  if (item.findings !== undefined) return <p>{named}</p>
   if (item.kind === 'conflict') {
     const fields = item.conflicts.map((name) => {
       const field = collection === undefined ? undefined : findField(collection, name)
@@ -143,6 +148,7 @@ function Actions({
   if (item.kind === 'fork') return null // the province settles it, or who switches a machine off
   if (item.kind === 'late' || (item.kind === 'refused' && item.gone === true))
     return readOnly ? null : <LateActions item={item} collection={collection} />
+  const open = t(item.kind === 'conflict' && item.findings === undefined && !readOnly ? 'inbox.settle' : 'inbox.open')
   const to = paths.record(item.collection, item.record)
   const title = item.title === '' ? item.record : item.title
   return (
@@ -154,9 +160,9 @@ function Actions({
       <Link
         to={to}
         className={css.open}
-        aria-label={`${t(item.kind === 'conflict' && !readOnly ? 'inbox.settle' : 'inbox.open')}: ${title}`}
+        aria-label={`${open}: ${title}`}
       >
-        {t(item.kind === 'conflict' && !readOnly ? 'inbox.settle' : 'inbox.open')} <Icon name="right" size={12} />
+        {open} <Icon name="right" size={12} />
       </Link>
     </div>
   )

@@ -1,6 +1,6 @@
-// The conflicts of a record: every surviving value with who wrote it, where and when, and the choice.
+// What has to be decided about a record: first its findings, then the single fields that have several values.
 import { Button } from '@mantine/core'
-import { useSaveValues } from '../../base/api/queries'
+import { useFindings, useSaveValues } from '../../base/api/queries'
 import type { CollectionProps, Field, Rec, Sibling, Value } from '../../base/api/types'
 import { useNotice } from '../../base/ui/notices'
 import { useWords } from '../../base/i18n'
@@ -11,12 +11,35 @@ import { Card } from '../../base/ui/Page'
 import { ProblemNote } from '../../base/ui/ProblemNote'
 import { Table, type Column } from '../../base/ui/Table'
 import { TickMark } from '../../base/ui/Tick'
+import { Finding } from './Finding'
 import css from './record.module.css'
 import { fieldText } from './said'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
-export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
+export function ConflictPanel(props: Props) {
+  const { schema, collection, record, readOnly } = props
+  const { t } = useWords()
+  const { data, error, isPending } = useFindings(record)
+  if (isPending) return null
+  const findings = data?.items ?? []
+  const covered = findings.flatMap(({ records, fields }) => (records[0]?.id === record.id ? fields : []))
+  const hasChoice = (name: string) => isConflicted(record, name) && (record.cells?.[name]?.siblings.length ?? 0) > 1
+  const fields = collection.fields.filter(({ name }) => hasChoice(name) && !covered.includes(name))
+  return (
+    <>
+      {error !== null && <ProblemNote error={error} />}
+      {findings.map((finding, index) => (
+        <Note key={index} tone="wait" title={t('inbox.decide')}>
+          <Finding schema={schema} finding={finding} under={record} readOnly={readOnly} />
+        </Note>
+      ))}
+      <FieldConflicts {...props} fields={fields} />
+    </>
+  )
+}
+
+function FieldConflicts({ schema, collection, record, readOnly, fields }: Props & { fields: Field[] }) {
   const { t } = useWords()
   const notice = useNotice()
   // Settling is a save like any other, on the newest version that was seen, with the chosen value.
@@ -24,9 +47,8 @@ export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
     notice(t('conflict.settled'))
     focusHeading()
   })
-  const fields = collection.fields.filter((field) => isConflicted(record, field.name))
   if (fields.length === 0) return null
-  const waits = record.conflicts.length > 0
+  const waits = fields.some(({ name }) => record.conflicts.includes(name))
   const title = t(waits ? 'conflict.title' : 'conflict.chosen')
   return (
     <section className={css.main} aria-label={title}>

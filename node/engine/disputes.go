@@ -1,0 +1,104 @@
+package engine
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// disputeSource lets package disputes read a record's writes.
+type disputeSource struct{ x *reader }
+
+func (x *reader) merged() disputes.Record {
+	return disputes.Record{Source: disputeSource{x}, Collection: x.collection}
+}
+
+func (s disputeSource) Current(f *schema.Field) []crdt.Write {
+	if _, written := s.x.record.Cells[f.ID]; !written {
+		return nil
+	}
+	return remember(&s.x.currentWrites, f, func() (writes []crdt.Write) {
+		for _, sibling := range s.x.byPolicy(f).Siblings {
+			writes = append(writes, sibling.Write)
+		}
+		return writes
+	})
+}
+
+func (s disputeSource) Past(f *schema.Field) []crdt.Write {
+	return remember(&s.x.pastWrites, f, func() []crdt.Write {
+		return slices.DeleteFunc(s.x.prior(f.ID, ""), func(w crdt.Write) bool {
+			return len(s.x.Cell(crdt.Cell{Writes: []crdt.Write{w}}, crdt.LWW).Siblings) == 0
+		})
+	})
+}
+
+func (s disputeSource) Value(f *schema.Field, w crdt.Write) (any, bool) {
+	value, err := f.Decode(s.x.plain(f.ID, w.Value))
+	if err != nil || len(w.Value) == 0 {
+		return nil, false
+	}
+	return value, true
+}
+
+// remember reads a field's writes only once.
+func remember(known *map[uint32][]crdt.Write, f *schema.Field, read func() []crdt.Write) []crdt.Write {
+	writes, ok := (*known)[f.ID]
+	if !ok {
+		if *known == nil {
+			*known = map[uint32][]crdt.Write{}
+		}
+		writes = read()
+		(*known)[f.ID] = writes
+	}
+	return writes
+}
+
+// readDisputes adds a record's disputes to its reading, and their fields to its conflicts.
+func (x *reader) readDisputes(v *reading) {
+	if !x.wasMerged() {
+		return
+	}
+	v.Disputes = x.merged().Find(v.Values, v.Flags)
+	for _, d := range v.Disputes {
+		v.Conflicts = append(v.Conflicts, d.Fields...)
+	}
+	slices.Sort(v.Conflicts)
+	v.Conflicts = slices.Compact(v.Conflicts)
+}
+
+// wasMerged reports whether the record has concurrent writes, or writes from more than one log.
+func (x *reader) wasMerged() bool {
+	var first *crdt.LogID
+	for _, cell := range x.record.Cells {
+		for i := range cell.Writes {
+			log := &cell.Writes[i].Dot.Log
+			if i > 0 || first != nil && *log != *first {
+				return true
+			}
+			first = log
+		}
+	}
+	return false
+}
+
+// addPremises adds to a save the values on which it rests, and returns their fields: the amount when a fee is paid, and
+// the holder when work is completed. They are written even if they are unchanged, so that they conflict with what
+// another machine has entered meanwhile.
+func addPremises(c *schema.Collection, t *touched, values map[string]any) (premises []string) {
+	before := t.before.Values
+	if c.Fee != nil && before[c.Fee.Paid] == nil && values[c.Fee.Paid] != nil {
+		premises = append(premises, c.Fee.Amount)
+	}
+	if len(c.Moves) > 0 && c.Completed(values) && !c.Completed(before) {
+		premises = append(premises, c.AssignedField)
+	}
+	for _, name := range premises {
+		if _, given := values[name]; !given && before[name] != nil && !slices.Contains(t.before.Conflicts, name) {
+			values[name] = before[name]
+		}
+	}
+	return premises
+}

@@ -1,0 +1,181 @@
+package disputes
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Read corrects what a field's policy shows, where the rest of the record or its past says better.
+func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
+	c := r.Collection
+	isFilled := func(w crdt.Write) bool { return r.value(f.Name, w) != nil }
+	switch {
+	case r.isSealed(f):
+		return r.readSignedText(f, read)
+	case !read.Conflict:
+		return read
+	case f.Policy == schema.PolicySerial:
+		return readSerial(read)
+	case r.isPapers(f.Name):
+		return r.mergeLists(f, read)
+	case c.Fee != nil && slices.Contains([]string{c.Fee.Paid, c.Fee.Amount, c.Fee.Officer, c.Fee.Receipt}, f.Name):
+		return prefer(read, r.followsValueOf(c.Fee.Paid))
+	case c.Numbering != nil && f.Name == c.Numbering.Number:
+		return prefer(read, isFilled)
+	case c.Numbering != nil && c.Frozen != nil && f.Name == c.StatusField:
+		return prefer(read, r.followsValueOf(c.Numbering.Number))
+	case f.Name == c.AssignedField:
+		return prefer(read, r.completes)
+	}
+	return read
+}
+
+// prefer shows the first of the concurrent writes that meets a test, if any does.
+func prefer(read crdt.Reading, test func(crdt.Write) bool) crdt.Reading {
+	all := read.Siblings
+	if i := slices.IndexFunc(all, func(s crdt.Sibling) bool { return test(s.Write) }); i > 0 {
+		read.Siblings = slices.Concat(all[i:i+1], all[:i], all[i+1:])
+	}
+	return read
+}
+
+// followsValueOf returns a test for the writes that were saved with a field's value, or have replaced such a write.
+func (r Record) followsValueOf(name string) func(crdt.Write) bool {
+	writes := r.current(name)
+	i := slices.IndexFunc(writes, func(w crdt.Write) bool { return r.value(name, w) != nil })
+	return func(w crdt.Write) bool { return i >= 0 && follows(w, writes[i]) }
+}
+
+// readSerial ends the conflict between the numbers that a record has ever had, once a person has saved one of them
+// again over all the others.
+func readSerial(read crdt.Reading) crdt.Reading {
+	var all []crdt.Write
+	for _, s := range read.Siblings {
+		all = append(all, s.Write)
+	}
+	current := survivors(all, nil)
+	isCurrent := savesOf(current).made
+	isRepeated := func(w crdt.Write) bool { return !isCurrent(w) && !differ(w, current[0]) }
+	if len(current) == 0 || differ(current...) || !slices.ContainsFunc(all, isRepeated) {
+		return read
+	}
+	return alone(read, prefer(read, isCurrent).Siblings[0])
+}
+
+// alone returns a reading that has one value, and so nothing to settle.
+func alone(read crdt.Reading, s crdt.Sibling) crdt.Reading {
+	read.Siblings, read.Conflict, read.Review = []crdt.Sibling{s}, false, false
+	return read
+}
+
+func (r Record) isPapers(name string) bool {
+	return name == r.Collection.Slips["papers"] || name == r.Collection.Slips["missing"]
+}
+
+// mergeLists shows a list with every item that a machine has added, and without those that a machine has removed.
+func (r Record) mergeLists(f *schema.Field, read crdt.Reading) crdt.Reading {
+	if f.Type != schema.List || r.isUnreadable(f.Name) {
+		return read
+	}
+	heads, past := slices.SortedFunc(slices.Values(r.Current(f)), byAge), r.past(f.Name)
+	var merged []string
+	for _, head := range heads {
+		for _, item := range r.list(f.Name, head) {
+			has := func(w crdt.Write) bool { return slices.Contains(r.list(f.Name, w), item) }
+			removes := func(other crdt.Write) bool {
+				common := slices.DeleteFunc(slices.Clone(past), func(w crdt.Write) bool {
+					return !follows(head, w) || !follows(other, w)
+				})
+				return !has(other) && slices.ContainsFunc(survivors(common, nil), has)
+			}
+			if !slices.Contains(merged, item) && !slices.ContainsFunc(heads, removes) {
+				merged = append(merged, item)
+			}
+		}
+	}
+	shown := read.Siblings[0]
+	switch {
+	case len(merged) > schema.MaxItems:
+		read.Review = true
+		return read
+	case len(merged) == 0:
+		shown.Value = f.Encode(nil)
+	default:
+		shown.Value = f.Encode(merged)
+	}
+	return alone(read, shown)
+}
+
+// isSealed reports whether a field belongs to the text that is written again when a record is frozen.
+func (r Record) isSealed(f *schema.Field) bool {
+	c := r.Collection
+	return c.Frozen != nil && f.Policy == schema.PolicyReview && !slices.Contains(c.Frozen.Except, f.Name) &&
+		f.Name != c.StatusField && (c.Numbering == nil || f.Name != c.Numbering.Number)
+}
+
+func (r Record) sealedFields() (names []string) {
+	if r.Collection.Frozen == nil {
+		return nil
+	}
+	for _, f := range r.Collection.Fields {
+		if r.isSealed(f) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// signing returns the write of the status by which a record was last signed on its way to a frozen status.
+func (r Record) signing(status crdt.Write) (crdt.Write, bool) {
+	sealed := r.sealedFields()
+	if len(sealed) == 0 || !r.freezes(status) {
+		return crdt.Write{}, false
+	}
+	withText := savesOf(r.past(sealed[0]))
+	for _, w := range slices.Backward(r.past(r.Collection.StatusField)) {
+		if follows(status, w) && withText.made(w) && r.freezes(w) {
+			return w, true
+		}
+	}
+	return crdt.Write{}, false
+}
+
+// readSignedText shows a frozen record's field as it was signed, although another machine has edited it: without
+// knowing of the signature, or after sending the record back.
+func (r Record) readSignedText(f *schema.Field, read crdt.Reading) crdt.Reading {
+	c := r.Collection
+	heads := r.current(c.StatusField)
+	if len(heads) == 0 || len(read.Shown()) == 0 {
+		return read
+	}
+	status := heads[0]
+	if len(heads) > 1 && c.Numbering != nil {
+		status = heads[max(0, slices.IndexFunc(heads, r.followsValueOf(c.Numbering.Number)))]
+	}
+	isFrozen := c.IsFrozen(map[string]any{c.StatusField: r.value(c.StatusField, status)})
+	if !isFrozen || len(heads) == 1 && !read.Conflict && r.isFromLastSigning(f, read.Siblings[0].Write) {
+		return read
+	}
+	signing, ok := r.signing(status)
+	signed, _ := ofSave(r.past(f.Name), signing)
+	if !ok || len(signed.Value) == 0 || schema.IsEncrypted(read.Shown()) && schema.IsReadable(nil, signed.Value) {
+		return read
+	}
+	isSigned := func(w crdt.Write) bool { return w.Dot == signed.Dot }
+	sendsBack := func(w crdt.Write) bool { return !follows(signing, w) && !r.freezes(w) }
+	if !slices.ContainsFunc(r.Current(f), isSigned) && slices.ContainsFunc(r.past(c.StatusField), sendsBack) {
+		return alone(read, crdt.Sibling{Write: signed, Time: crdt.Time{At: signed.Stamp}})
+	}
+	return prefer(read, isSigned)
+}
+
+// isFromLastSigning reports, without reading the logs, whether no other part of a record's text is older than a write.
+// Signing writes the whole text at once, so that holds for nearly every frozen record.
+func (r Record) isFromLastSigning(f *schema.Field, w crdt.Write) bool {
+	return !slices.ContainsFunc(r.Collection.Fields, func(other *schema.Field) bool {
+		return other != f && r.isSealed(other) &&
+			slices.ContainsFunc(r.Current(other), func(part crdt.Write) bool { return part.Stamp < w.Stamp })
+	})
+}

@@ -1,0 +1,151 @@
+package disputes
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Explain returns a dispute with its sides.
+func (r Record) Explain(d Dispute) Dispute {
+	heads := slices.SortedFunc(slices.Values(r.current(d.key)), byAge)
+	for _, head := range heads {
+		kept, opposed := []crdt.Write{head}, []crdt.Write(nil)
+		for _, other := range heads { // A third machine's step stays if it agrees with all that stays.
+			if slices.ContainsFunc(kept, func(w crdt.Write) bool { return r.clash(d.key, w, other) }) {
+				opposed = append(opposed, other)
+			} else {
+				kept = append(kept, other)
+			}
+		}
+		if slices.ContainsFunc(opposed, func(w crdt.Write) bool { return r.clash(d.key, head, w) }) {
+			d.Sides = append(d.Sides, r.side(d, kept, opposed))
+		}
+	}
+	return d
+}
+
+func (r Record) clash(key string, a, b crdt.Write) bool {
+	if key == r.stepsField() {
+		return r.coursesClash(a, b)
+	}
+	return differ(a, b)
+}
+
+// side works out the record without the saves that led only to the opposed writes. kept[0] is the side's own write.
+func (r Record) side(d Dispute, kept, opposed []crdt.Write) Side {
+	head, own, lost := kept[0], saves{}, saves{}
+	for _, other := range opposed {
+		own.add(r.only(d.key, head, other))
+		lost.add(slices.DeleteFunc(r.only(d.key, other, head), func(w crdt.Write) bool {
+			return slices.ContainsFunc(kept, func(k crdt.Write) bool { return follows(k, w) })
+		}))
+	}
+	side := Side{Officer: head.Officer, AtMS: head.Stamp.Millis(), Values: map[string]any{}}
+	if fee := r.Collection.Fee; d.Kind == Fee {
+		r.fill(side, []string{fee.Amount, fee.Paid, fee.Officer, fee.Receipt, fee.Exemption}, own, lost)
+		return side
+	}
+	// A status that was reached from another one stands or falls with it.
+	status := r.past(r.Collection.StatusField)
+	own, lost = withSequels(status, own, lost), withSequels(status, lost, own)
+	r.fill(side, r.courseFields(), own, lost)
+	if left := survivors(status, lost); len(left) > 0 {
+		r.fillSignedText(side, left[len(left)-1])
+	}
+	side.Steps, side.Values[r.stepsField()] = r.linesOf(own, lost)
+	delete(side.Values, "")
+	return side
+}
+
+// withSequels returns some saves, together with those whose write of a field has replaced theirs and not their rivals'.
+func withSequels(writes []crdt.Write, some, rivals saves) saves {
+	all := maps.Clone(some)
+	for _, w := range writes {
+		replaces := func(s saves) bool {
+			return slices.ContainsFunc(writes, func(old crdt.Write) bool { return s.made(old) && follows(w, old) })
+		}
+		if replaces(some) && !replaces(rivals) {
+			all[w.Pos()] = true
+		}
+	}
+	return all
+}
+
+// survivors returns the writes of a field that would be current without some saves, oldest first.
+func survivors(writes []crdt.Write, lost saves) []crdt.Write {
+	left := slices.DeleteFunc(slices.Clone(writes), lost.made)
+	return slices.DeleteFunc(slices.Clone(left), func(old crdt.Write) bool {
+		return slices.ContainsFunc(left, func(w crdt.Write) bool { return crdt.Covers(w.Over, old.Pos()) })
+	})
+}
+
+// fill gives a side its values. It leaves out a field that would still have to be settled or merged by itself, and one
+// whose value isn't known any more.
+func (r Record) fill(side Side, names []string, own, lost saves) {
+	for _, name := range names {
+		writes := r.past(name)
+		if !slices.ContainsFunc(writes, own.made) && !slices.ContainsFunc(writes, lost.made) {
+			continue
+		}
+		f, _ := r.Collection.Field(name)
+		left := survivors(writes, lost)
+		if f.Type == schema.Datetime { // A correction of a step's time goes with that step.
+			left = survivors(writes, withSequels(writes, lost, own))
+		}
+		switch {
+		case len(left) == 0 && f.Generated == "" && len(writes[0].Over) == 0:
+			side.Values[name] = nil
+		case len(left) == 0, differ(left...) && (f.Review() || r.isPapers(name)):
+		default:
+			if value, ok := r.Value(f, left[len(left)-1]); ok {
+				side.Values[name] = value
+			}
+		}
+	}
+}
+
+// fillSignedText gives a side that leaves a record frozen the text that was signed.
+func (r Record) fillSignedText(side Side, status crdt.Write) {
+	signing, ok := r.signing(status)
+	if !ok {
+		return
+	}
+	side.Values[r.Collection.StatusField] = r.value(r.Collection.StatusField, status)
+	for _, name := range r.sealedFields() {
+		f, _ := r.Collection.Field(name)
+		signed, _ := ofSave(r.past(name), signing)
+		if value, ok := r.Value(f, signed); ok {
+			side.Values[name] = value
+		}
+	}
+}
+
+// linesOf returns the steps that set a side apart from its opponents, and all that stand if it is chosen.
+func (r Record) linesOf(own, lost saves) (distinct, all []string) {
+	name := r.stepsField()
+	writes := r.past(name)
+	madeBy := func(s saves) []crdt.Write {
+		return slices.DeleteFunc(slices.Clone(writes), func(w crdt.Write) bool { return !s.made(w) })
+	}
+	added, dropped := r.addedLines(madeBy(own)), r.addedLines(madeBy(lost))
+	var opposing []string
+	for _, w := range madeBy(lost) {
+		opposing = append(opposing, r.list(name, w)...)
+	}
+	for _, w := range survivors(writes, lost) {
+		for _, line := range r.list(name, w) {
+			if slices.Contains(all, line) || slices.Contains(dropped, line) && !slices.Contains(added, line) {
+				continue
+			}
+			all = append(all, line)
+			// An earlier choice has added only its own line, and stands for the steps that it kept.
+			if slices.Contains(added, line) || own.made(w) && opposing != nil && !slices.Contains(opposing, line) {
+				distinct = append(distinct, line)
+			}
+		}
+	}
+	return distinct, all
+}

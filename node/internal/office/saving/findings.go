@@ -1,0 +1,134 @@
+package saving
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/base/disputes"
+	"github.com/vungxa/vungxa/node/internal/base/steplog"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Findings returns a record's disputes as questions that this officer can settle. The view must be a whole one.
+func (s Saver) Findings(c *schema.Collection, v *engine.View) (all []findings.Finding) {
+	for _, d := range v.Disputes {
+		f := findings.Finding{
+			Kind: string(d.Kind), Records: []findings.Record{{Collection: c.ID, ID: v.ID}}, Question: questionOf(d),
+		}
+		for i, side := range d.Sides {
+			f.Fields = slices.AppendSeq(f.Fields, maps.Keys(side.Values))
+			choice := s.choice(v, d.Kind, side)
+			choice.ID, choice.Text, choice.Values = strconv.Itoa(i), describe(c, d.Kind, side), differences(c, d, side)
+			f.Choices = append(f.Choices, choice)
+		}
+		slices.Sort(f.Fields)
+		f.Fields = slices.Compact(f.Fields)
+		all = append(all, f)
+	}
+	return all
+}
+
+func (s Saver) choice(v *engine.View, kind disputes.Kind, side disputes.Side) findings.Choice {
+	prepare := func(ctx context.Context) ([]engine.Change, error) {
+		change, err := s.Office.Choose(v, kind, side)
+		if err != nil {
+			return nil, err
+		}
+		changes := []engine.Change{change}
+		return changes, s.Fees.CheckChanges(ctx, changes)
+	}
+	return findings.Choice{
+		Check: func(ctx context.Context, _ route.Caller) error {
+			_, err := prepare(ctx)
+			return err
+		},
+		Apply: func(ctx context.Context, _ route.Caller) error {
+			changes, err := prepare(ctx)
+			if err == nil {
+				_, err = s.Store(ctx, engine.Save{Officer: s.Author, Class: crdt.ClassRecords, Changes: changes})
+			}
+			return err
+		},
+	}
+}
+
+func questionOf(d disputes.Dispute) node.Text {
+	switch d.Kind {
+	case disputes.Steps:
+		return node.Text{
+			VI: "Việc này được xử lý ở hai nơi mà không biết nhau. Giữ quyết định nào?",
+			EN: "This was handled in two places, each unaware of the other. Which decision stands?",
+		}
+	case disputes.Fee:
+		return node.Text{
+			VI: "Phí được ghi khác nhau ở hai nơi. Giữ cách ghi nào? Khoản đã thu mà không giữ thì cần hoàn lại.",
+			EN: "The fee was recorded differently in two places. Which stands? A payment that doesn't is to be refunded.",
+		}
+	}
+	return node.Textf("Thay đổi từ hai máy gộp lại thì không khớp nhau. %s.",
+		"The changes of two machines don't fit together. %s.", d.Message)
+}
+
+// describe says who did what on one side of a dispute, when and why.
+func describe(c *schema.Collection, kind disputes.Kind, side disputes.Side) node.Text {
+	var vi, en []string
+	add := func(officer string, action node.Text, atMS int64, note string) {
+		at := time.UnixMilli(atMS).In(c.Zone()).Format("15:04 02/01/2006")
+		if note != "" {
+			note = " — “" + note + "”"
+		}
+		vi = append(vi, fmt.Sprintf("%s: %s lúc %s%s", officer, action.VI, at, note))
+		en = append(en, fmt.Sprintf("%s: %s at %s%s", officer, action.EN, at, note))
+	}
+	for _, step := range steplog.Parse(side.Steps) {
+		action := step.Label(c)
+		if step.Back && !step.Settles {
+			action = node.Textf("Thu hồi bước “%s”", "Take back “%s”", action)
+		} else if step.To != "" {
+			action = node.Textf("%s cho %s", "%s to %s", action, step.To)
+		}
+		add(step.Officer, action, step.AtMS, step.Note)
+	}
+	if len(vi) == 0 {
+		add(side.Officer, editOf(c, kind, side.Values), side.AtMS, "")
+	}
+	return node.Text{VI: strings.Join(vi, "; "), EN: strings.Join(en, "; ")}
+}
+
+// editOf names a save that is no step of a workflow.
+func editOf(c *schema.Collection, kind disputes.Kind, values map[string]any) node.Text {
+	switch {
+	case kind != disputes.Fee:
+		return node.Text{VI: "Cập nhật", EN: "Update"}
+	case values[c.Fee.Paid] != nil:
+		return node.Text{VI: "Thu phí", EN: "Take the fee"}
+	case values[c.Fee.Exemption] != nil:
+		return node.Text{VI: "Miễn phí", EN: "Exempt"}
+	}
+	return node.Text{VI: "Sửa phí", EN: "Change the fee"}
+}
+
+// differences returns the values of the form in which a side differs from another.
+func differences(c *schema.Collection, d disputes.Dispute, side disputes.Side) map[string]any {
+	values := map[string]any{}
+	for name, value := range side.Values {
+		f, _ := c.Field(name)
+		differs := func(other disputes.Side) bool { return !reflect.DeepEqual(value, other.Values[name]) }
+		explains := c.Clock != nil && name == c.Clock.Steps
+		if f.KeptBy == "" && !explains && value != nil && slices.ContainsFunc(d.Sides, differs) {
+			values[name] = f.Present(value)
+		}
+	}
+	return values
+}
