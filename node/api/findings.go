@@ -12,8 +12,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// finding is a question that has arisen because machines worked apart.
-type finding struct {
+// openFinding is a question that has arisen because machines worked apart.
+type openFinding struct {
 	ID       string              `json:"id" doc:"It changes whenever the question or its choices do."`
 	Kind     string              `json:"kind" doc:"The rule that asks."`
 	Question label               `json:"question"`
@@ -36,8 +36,8 @@ type findingChoice struct {
 	Values map[string]any `json:"values,omitempty" doc:"What the first record will hold, where the choices differ."`
 }
 
-type findingsAnswer struct {
-	Items list[finding] `json:"items"`
+type openFindings struct {
+	Items list[openFinding] `json:"items"`
 }
 
 type settleInput struct {
@@ -58,7 +58,7 @@ func (s *server) registerFindings() {
 		"Settle one of a record's findings by one of its choices."), s.settle))
 }
 
-func (s *server) recordFindings(ctx context.Context, _ route.Caller, in *recordInput) (out findingsAnswer, err error) {
+func (s *server) recordFindings(ctx context.Context, _ route.Caller, in *recordInput) (out openFindings, err error) {
 	open, err := s.findingsOf(ctx, in.C, in.ID)
 	if err == nil {
 		out.Items, err = s.presentFindings(ctx, open)
@@ -129,9 +129,9 @@ func involvedRecord(ctx context.Context, records Engine, r findings.Record) (*en
 	return &deleted.View, nil
 }
 
-func (s *server) presentFindings(ctx context.Context, open []findings.Finding) (all list[finding], err error) {
+func (s *server) presentFindings(ctx context.Context, open []findings.Finding) (all list[openFinding], err error) {
 	for _, f := range open {
-		out := finding{ID: f.ID(), Kind: f.Kind, Question: labelOf(f.Question), Fields: f.Fields}
+		out := openFinding{ID: f.ID(), Kind: f.Kind, Question: labelOf(f.Question), Fields: f.Fields}
 		for _, r := range f.Records {
 			v, errRecord := involvedRecord(ctx, s.Engine, r)
 			c, errCollection := s.collection(r.Collection)
@@ -173,7 +173,7 @@ func (s *server) featureFindings(ctx context.Context, cursor string, limit int) 
 		first := f.Records[0]
 		items = append(items, inboxItem{
 			Kind: "conflict", ID: f.ID, Collection: first.Collection, Record: first.ID, Title: first.Title,
-			Findings: list[finding]{f},
+			Findings: list[openFinding]{f},
 		})
 	}
 	return items, next, err

@@ -339,7 +339,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     inboxCounts: () => run(client.GET('/api/v0/inbox/counts')),
     inbox: (query: { kind?: InboxKind; cursor?: string }) =>
       run<Inbox>(client.GET('/api/v0/inbox', { params: { query } })),
-    findings: (c: string, id: string) => run(client.GET('/api/v0/collections/{c}/records/{id}/findings', at({ c, id }))),
+    findings: (c: string, id: string) =>
+      run(client.GET('/api/v0/collections/{c}/records/{id}/findings', at({ c, id }))),
     settle: (c: string, id: string, body: { finding: string; choice: string }) =>
       run(client.POST('/api/v0/collections/{c}/records/{id}/settle', { ...at({ c, id }), body })),
     dismiss: (id: string) => run(client.POST('/api/v0/inbox/{id}/dismiss', at({ id }))),

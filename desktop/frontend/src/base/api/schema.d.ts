@@ -608,6 +608,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/findings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What a person has to decide about a record, because machines worked apart.
+         * @description Needs the right read.
+         */
+        get: operations["findings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/records/{id}/history": {
         parameters: {
             query?: never;
@@ -802,6 +822,26 @@ export interface paths {
          * @description Needs the right write.
          */
         post: operations["restore"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/settle": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Settle one of a record's findings by one of its choices.
+         * @description Needs the right write.
+         */
+        post: operations["settle"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7801,6 +7841,21 @@ export interface components {
             /** @description Of her birth; may be empty. */
             year: string;
         };
+        FindingChoice: {
+            id: string;
+            /** @description Why this officer may not choose it. */
+            refusal?: components["schemas"]["Label"];
+            text: components["schemas"]["Label"];
+            /** @description What the first record will hold, where the choices differ. */
+            values?: {
+                [key: string]: unknown;
+            };
+        };
+        FindingRecord: {
+            collection: string;
+            id: string;
+            title: string;
+        };
         Findings: {
             /**
              * Format: int64
@@ -8273,6 +8328,8 @@ export interface components {
             deleted?: components["schemas"]["Deletion"];
             /** @description Empty of a conflict, which has several. */
             device_name: string;
+            /** @description Of a conflict: the questions that can be settled as a whole. */
+            findings?: components["schemas"]["OpenFinding"][];
             /** @description Of a refused one: its record isn't shown, so a new one is to be made of it. */
             gone?: boolean;
             /** @description Of a late or a refused one: what dismiss takes. */
@@ -9535,6 +9592,21 @@ export interface components {
         };
         OpenEmergencies: {
             emergencies: components["schemas"]["Emergency"][];
+        };
+        OpenFinding: {
+            /** @description Empty if it is settled by editing the record. */
+            choices: components["schemas"]["FindingChoice"][];
+            /** @description The first record's conflicts that a choice settles too. */
+            fields: string[];
+            /** @description It changes whenever the question or its choices do. */
+            id: string;
+            /** @description The rule that asks. */
+            kind: string;
+            question: components["schemas"]["Label"];
+            records: components["schemas"]["FindingRecord"][];
+        };
+        OpenFindings: {
+            items: components["schemas"]["OpenFinding"][];
         };
         OpenLicence: {
             name: string;
@@ -12372,6 +12444,10 @@ export interface components {
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
+        SettleBody: {
+            choice: string;
+            finding: string;
+        };
         SettledCollision: {
             /** @description It signs in a caller who has separated her own account. */
             code?: string;
@@ -14692,6 +14768,38 @@ export interface operations {
             };
         };
     };
+    findings: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenFindings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     history: {
         parameters: {
             query?: {
@@ -15025,6 +15133,40 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Record"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    settle: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SettleBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {

@@ -41,7 +41,13 @@ export function Item({ schema, item, readOnly }: Props) {
         </span>
         <Sentence item={item} collection={collection} />
         {item.findings?.map((finding, index) => (
-          <Finding key={index} schema={schema} finding={finding} under={{ collection: item.collection, id: item.record }} readOnly={readOnly} />
+          <Finding
+            key={index}
+            schema={schema}
+            finding={finding}
+            under={{ collection: item.collection, id: item.record }}
+            readOnly={readOnly}
+          />
         ))}
         {item.damaged === true && <p>{t('list.damaged')}</p>}
         {(item.kind === 'late' || item.kind === 'refused') && (
@@ -157,11 +163,7 @@ function Actions({
         <RefusedActions item={item} title={title} status={collection?.status ?? null} />
       )}
       {item.kind === 'edited' && !readOnly && item.damaged !== true && <EditedActions item={item} title={title} />}
-      <Link
-        to={to}
-        className={css.open}
-        aria-label={`${open}: ${title}`}
-      >
+      <Link to={to} className={css.open} aria-label={`${open}: ${title}`}>
         {open} <Icon name="right" size={12} />
       </Link>
     </div>

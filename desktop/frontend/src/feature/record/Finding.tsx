@@ -1,7 +1,7 @@
 // A question that has arisen because machines worked apart, with the decisions to choose from.
 import { Button } from '@mantine/core'
 import { useApi, useWrite } from '../../base/api/queries'
-import type { Finding as Question, Schema, Value } from '../../base/api/types'
+import type { OpenFinding, Schema, Value } from '../../base/api/types'
 import { useWords } from '../../base/i18n'
 import { focusHeading } from '../../base/ui/focus'
 import { useNotice } from '../../base/ui/notices'
@@ -12,7 +12,7 @@ import { fieldText } from './said'
 
 type Props = {
   schema: Schema
-  finding: Question
+  finding: OpenFinding
   /** The record under which the finding stands. Its other records are linked. */
   under: { collection: string; id: string }
   readOnly: boolean
