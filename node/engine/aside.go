@@ -102,6 +102,31 @@ func (e *Engine) makeAnew() error {
 	return nil
 }
 
+// addTakenOff adds to a record's past the entries that have just lost a fork, until the record is rebuilt. It then
+// still reads as the views hold it, so that they can take it out exactly.
+func (x *reader) addTakenOff() error {
+	if !mayHaveRepeats(x.record) { // Searching all those entries for every record would be slow.
+		return nil
+	}
+	name := ledger.NameOf(x.record)
+	if mark, err := x.tx.Local(ledger.KindAnew, string(name.Place())); mark == nil || err != nil {
+		return err
+	}
+	return ledger.EachAside(x.tx, func(a *ledger.Aside) error {
+		parting, err := x.tx.Local(ledger.KindParting, a.LogID().String())
+		if parting == nil || len(a.Entry) == 0 || err != nil {
+			return err
+		}
+		entry, err := wire.DecodeEntry(a.Entry)
+		if err != nil || !slices.Contains(ledger.RecordsOf(entry), name) {
+			return err
+		}
+		entry.Cites = crdt.Cite{Epoch: a.Cite[0], Index: a.Cite[1]}
+		x.past = append(x.past, entry)
+		return x.leaveOut(entry)
+	})
+}
+
 // retryLates rebuilds the records of the late operations whose entries pin a log past its fork point. They were
 // compared with the history that has now been removed, and may belong to the one that takes its place.
 func (e *Engine) retryLates(p ledger.Parting) error {

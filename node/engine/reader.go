@@ -65,6 +65,9 @@ func (x *reader) entries() []*crdt.Entry {
 		x.past = append(x.past, entry)
 		return true, x.leaveOut(entry)
 	})
+	if err == nil {
+		err = x.addTakenOff()
+	}
 	if err != nil {
 		x.err, x.past = err, nil
 	}

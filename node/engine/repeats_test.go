@@ -184,3 +184,23 @@ func TestRepeatedImportIsErasedFromTheIndex(t *testing.T) {
 		meetAndExpect("road <nil> [land]", a, b, c)
 	})
 }
+
+func TestRepeatedImportLeavesNoStaleIndexWhenItsLogLosesAFork(t *testing.T) {
+	importers(t, func(a, b, _ *peer) {
+		copied := a.twin()
+		if _, err := copied.Upsert(t.Context(), "a", "cases", []Row{{Key: "2", Values: map[string]any{"subject": "x"}}},
+			false); err != nil {
+			a.t.Fatal(err)
+		}
+		a.close()
+		a.openWith(setPack)
+		a.importRow("rode", "old")
+		a.edit(importedID, "", map[string]any{"subject": "road", "note": "new"})
+		b.importRow("rode", "old")
+		meetAndExpect("road new [land]", a, b)
+		if err := b.GiveWay(must(copied.segmentsAll())[0]); err != nil {
+			b.t.Fatal(err)
+		}
+		meetAndExpect(b.describeImported(), b)
+	})
+}
