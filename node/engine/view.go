@@ -177,7 +177,7 @@ func (e *Engine) cell(x *reader, f *schema.Field) CellView {
 func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 	s := Sibling{
 		Value: x.valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, AtMS: w.Stamp.Millis(),
-		EffectiveMS: w.Stamp.Millis(), Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()),
+		EffectiveMS: w.Stamp.Millis(), Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()), At: w.Pos(),
 	}
 	if len(w.Over) == 0 {
 		return s

@@ -65,6 +65,7 @@ type Sibling struct {
 	Tick        node.Tick  // its delivery status
 	Why         crdt.Why   // of a hidden one
 	Replaced    []Replaced // what it replaced
+	At          crdt.Pos   // the position of its entry, which the values of one save share
 }
 
 // Replaced is a value that another one has replaced.
