@@ -57,6 +57,7 @@ type inboxItem struct {
 	DeviceName string       `json:"device_name" doc:"Empty of a conflict, which has several."`
 	AtMS       int64        `json:"at_ms" doc:"As its device's clock claimed; of a fork when both places were last in use; 0: not known any more."`
 	Deleted    *deletion    `json:"deleted,omitempty" doc:"Of an edited one: the deletion."`
+	Paid       int64        `json:"paid,omitempty" doc:"Of an edited one: the fee that was taken, in đồng."`
 	Decided    bool         `json:"decided,omitempty" doc:"Always false: a log has one history."`
 	Twice      bool         `json:"twice,omitempty" doc:"Of a fork: the device runs in two places, as after a restore."`
 	Wrote      list[Said]   `json:"wrote" doc:"Of a late or a refused one: what it says."`
@@ -278,6 +279,9 @@ func (s *server) itemOf(i engine.InboxItem) inboxItem {
 	}
 	if i.View != nil {
 		out.Title, out.Version, out.Damaged = s.titleOf(c, i.View.Values), i.View.Version, i.View.Damaged
+	}
+	if i.Kind == engine.InboxEdited && i.View != nil && c.Fee != nil && i.View.Values[c.Fee.Paid] != nil {
+		out.Paid, _ = i.View.Values[c.Fee.Amount].(int64)
 	}
 	for _, w := range i.Wrote {
 		out.Wrote = append(out.Wrote, saidOf(c, w))

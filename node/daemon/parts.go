@@ -118,7 +118,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.residentsPart(),
 		d.signaturesPart(),
 		d.templatesPart(),
-		(&cash.Service{Pack: d.Pack}).Part(),
+		(&cash.Service{Pack: d.Pack, Engine: d.engine}).Part(),
 		(&reading.Service{Engine: d.engine, HasFile: d.attachments.Has}).Part(),
 		d.benefitsPart(),
 		d.scoresPart(),

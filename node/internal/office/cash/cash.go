@@ -25,7 +25,8 @@ const maxDays = 31
 
 // Service answers from the records that the caller may see.
 type Service struct {
-	Pack func() *schema.Pack
+	Pack   func() *schema.Pack
+	Engine *engine.Engine // finds the records that wait in the inbox
 }
 
 // Payment is one fee that was taken. It doesn't name the citizen.
@@ -38,9 +39,11 @@ type Payment struct {
 	Amount     int64  `json:"amount" doc:"In đồng."`
 	Receipt    string `json:"receipt" doc:"The number of the electronic receipt; may be empty."`
 
-	// Both kinds of doubt leave the payment in the sums, because only an officer can tell what was really taken.
+	// Every kind of doubt leaves the payment in the sums, because only an officer can tell what was really taken.
 	Repeats  string `json:"repeats,omitempty" doc:"The number of an entry in a book that may be the same payment."`
-	Conflict bool   `json:"conflict,omitempty" doc:"Machines recorded it differently. Only one version is counted."`
+	Conflict bool   `json:"conflict,omitempty" doc:"Machines recorded it differently. One version counts, unless twice."`
+	Twice    bool   `json:"twice,omitempty" doc:"Several machines took this fee. Each payment is listed and counted."`
+	Deleted  bool   `json:"deleted,omitempty" doc:"Another machine deleted the record. It waits in the inbox."`
 
 	day    string
 	payer  string // the citizen's name, folded
@@ -94,6 +97,11 @@ func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period
 			return Cash{}, err
 		}
 	}
+	undecided, err := s.readUndecided(ctx, caller.Records, from, to)
+	if err != nil {
+		return Cash{}, err
+	}
+	cash.Payments = append(cash.Payments, undecided...)
 	slices.SortStableFunc(cash.Payments, func(a, b Payment) int { return cmp.Compare(a.PaidMS, b.PaidMS) })
 	for _, payment := range cash.Payments {
 		cash.add(payment)
@@ -116,7 +124,7 @@ func (p *Period) span(zone *time.Location) (from, to int64, err error) {
 	return first.UnixMilli(), last.AddDate(0, 0, 1).UnixMilli() - 1, nil
 }
 
-// read collects the payments of one register.
+// read collects the payments of one register that aren't in conflict.
 func (cash *Cash) read(ctx context.Context, records route.Records, c *schema.Collection, from, to int64) error {
 	query := engine.Query{Collection: c.ID, SortField: c.Fee.Paid, Limit: engine.MaxPage, Filters: []engine.Filter{
 		{Field: c.Fee.Paid, Op: engine.From, Value: from}, {Field: c.Fee.Paid, Op: engine.To, Value: to},
@@ -129,7 +137,7 @@ func (cash *Cash) read(ctx context.Context, records route.Records, c *schema.Col
 		for _, record := range page.Items {
 			if record.Damaged {
 				cash.Damaged++
-			} else if payment := paymentOf(c, record); payment.Amount != 0 {
+			} else if payment := paymentOf(c, record); payment.Amount != 0 && !payment.Conflict {
 				cash.Payments = append(cash.Payments, payment)
 			}
 		}
@@ -140,14 +148,14 @@ func (cash *Cash) read(ctx context.Context, records route.Records, c *schema.Col
 }
 
 func paymentOf(c *schema.Collection, record *engine.View) Payment {
-	p := Payment{Collection: c.ID, ID: record.ID.String()}
+	p := Payment{Collection: c.ID, ID: record.ID.String(), Deleted: record.Edited}
 	p.Code = fields.Text(c.CodeField).Get(record.Values)
 	p.PaidMS = fields.Number(c.Fee.Paid).Get(record.Values)
 	p.Officer = fields.Text(c.Fee.Officer).Get(record.Values)
 	p.Amount = fields.Number(c.Fee.Amount).Get(record.Values)
 	p.Receipt = fields.Text(c.Fee.Receipt).Get(record.Values)
 	p.Conflict = slices.ContainsFunc(record.Conflicts, func(field string) bool {
-		return slices.Contains([]string{c.Fee.Amount, c.Fee.Paid, c.Fee.Officer}, field)
+		return slices.Contains(paymentFields(c), field)
 	})
 	p.day = time.UnixMilli(p.PaidMS).In(c.Zone()).Format(time.DateOnly)
 	var payer string

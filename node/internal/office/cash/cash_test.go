@@ -27,7 +27,7 @@ func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
 		"NguoiYeuCau": "Lò Thị Mai", "GiayTo": "Học bạ", "SoBan": int64(1),
 		"Phi": int64(4000), "NgayChungThuc": midnight - 3, "NguoiThu": "Hoa",
 	})
-	service := &Service{Pack: func() *schema.Pack { return pack }}
+	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
 	count := func(from, to string) (Cash, error) {
 		return service.Count(t.Context(), route.Caller{Records: box}, &Period{from, to})
 	}
@@ -67,9 +67,9 @@ func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
 	laptop.Edit("dossiers", paidTwice, map[string]any{"NgayThuPhi": now + 3, "NguoiThuPhi": "Lan"})
 	world.Sync(box, laptop)
 
-	service := &Service{Pack: func() *schema.Pack { return pack }}
+	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
 	cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
-	testkit.Equal(t, "the total", cash.Total, int64(12000))
+	testkit.Equal(t, "the total", cash.Total, int64(16000))
 	entry := cash.Payments[0].Code
 	testkit.Equal(t, "the entry has a number", entry != "", true)
 	var repeats []string
@@ -77,8 +77,8 @@ func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
 	for _, payment := range cash.Payments {
 		repeats, conflicts = append(repeats, payment.Repeats), append(conflicts, payment.Conflict)
 	}
-	testkit.Equal(t, "repeats", repeats, []string{"", entry, ""})
-	testkit.Equal(t, "conflicts", conflicts, []bool{false, false, true})
+	testkit.Equal(t, "repeats", repeats, []string{"", entry, "", ""})
+	testkit.Equal(t, "conflicts", conflicts, []bool{false, false, true, true})
 }
 
 func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
@@ -90,7 +90,7 @@ func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
 	laptop.Edit("dossiers", id, map[string]any{"Phi": int64(16000)})
 	world.Sync(box, laptop)
 
-	service := &Service{Pack: func() *schema.Pack { return pack }}
+	service := &Service{Engine: box.Engine, Pack: func() *schema.Pack { return pack }}
 	conflicts := func() bool {
 		cash := testkit.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
 		return cash.Payments[0].Conflict

@@ -95,6 +95,13 @@ export const cashVi = {
   doubtful: 'Hãy xem lại các khoản sau',
   repeats: '{{code}} trùng người, ngày và số tiền với số chứng thực {{repeats}}, nên có thể bị cộng hai lần.',
   conflict: '{{code}}: hai máy ghi khoản thu này khác nhau. Ở đây chỉ cộng một lần thu.',
+  twice: '{{code}}: phí được thu ở hai máy. Mỗi lần thu đều được cộng cho tới khi có người quyết định.',
+  deleted: '{{code}} đã thu tiền nhưng bị xóa ở máy khác. Khoản này vẫn được cộng cho tới khi có người quyết định.',
+  remark: 'Ghi chú',
+  markTwice: 'Thu hai lần',
+  markDeleted: 'Bị xóa ở máy khác',
+  markConflict: 'Hai máy ghi khác nhau',
+  paidAndDeleted: 'Đã thu {{amount}} đồng. Nếu vẫn xóa, khoản này không còn được cộng vào tiền thu trong ngày.',
 }
 
 export const cashEn = {
@@ -119,4 +126,11 @@ export const cashEn = {
   doubtful: 'Check these payments',
   repeats: '{{code}} has the citizen, day and amount of certification {{repeats}}, so it may be counted twice.',
   conflict: '{{code}}: two machines recorded this payment differently. Only one version is counted.',
+  twice: '{{code}}: the fee was taken on two machines. Each payment is counted until somebody decides.',
+  deleted: '{{code}} was paid, and deleted on another machine. It is counted until somebody decides.',
+  remark: 'Remark',
+  markTwice: 'Taken twice',
+  markDeleted: 'Deleted elsewhere',
+  markConflict: 'Recorded differently',
+  paidAndDeleted: 'A fee of {{amount}} đồng was taken. If this stays deleted, it leaves the day’s cash.',
 }

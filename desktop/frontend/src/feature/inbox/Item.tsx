@@ -60,7 +60,7 @@ export function Item({ schema, item, readOnly }: Props) {
 }
 
 function Sentence({ item, collection }: { item: InboxItem; collection: Collection | undefined }) {
-  const { t, label } = useWords()
+  const { t, label, language } = useWords()
   if (item.kind === 'fork') {
     const device = item.device_name === '' ? t('inbox.forkUnknown') : item.device_name
     const twice = item.twice === true
@@ -118,6 +118,7 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
             who: deleted.officer,
             deletedAt: showMoment(deleted.at_ms),
           })}
+      {item.paid !== undefined && <b> {t('cash.paidAndDeleted', { amount: item.paid.toLocaleString(language) })}</b>}
     </p>
   )
 }

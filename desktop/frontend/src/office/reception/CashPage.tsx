@@ -4,7 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../../base/api/queries'
 import type { Cash, Schema } from '../../base/api/types'
-import { paths } from '../../base/ui/router'
+import { Link, paths } from '../../base/ui/router'
 import { useMoney } from '../copies/money'
 import { officeDay, readDay, showDate, showDay } from '../../base/format/time'
 import { useWords } from '../../base/i18n'
@@ -56,6 +56,13 @@ export function CashPage({ schema }: { schema: Schema }) {
   )
 }
 
+type Payment = Cash['payments'][number]
+
+const marks = { deleted: 'cash.markDeleted', twice: 'cash.markTwice', conflict: 'cash.markConflict' } as const
+
+/** Why a payment waits for a person, if it does. */
+const doubtOf = (payment: Payment) => (['deleted', 'twice', 'conflict'] as const).find((doubt) => payment[doubt])
+
 function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
   const { t, label } = useWords()
   const { bare, money } = useMoney()
@@ -72,7 +79,7 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
     ...registers.map(({ id }) => amount<Takings>(id, nameOf(id), (row) => row.by_collection[id] ?? 0)),
     amount('sum', t('cash.sum'), (row) => row.amount),
   ]
-  const payments: Column<Cash['payments'][number]>[] = [
+  const payments: Column<Payment>[] = [
     { id: 'code', header: t('cash.number'), value: ({ code }) => code },
     { id: 'register', header: t('cash.register'), value: ({ collection }) => nameOf(collection), sortable: 'asc' },
     { id: 'paid', header: t('cash.paid'), kind: 'moment', value: (row) => row.paid_ms, sortable: 'asc' },
@@ -80,6 +87,11 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
     { id: 'receipt', header: t('fee.receipt'), value: ({ receipt }) => receipt },
     amount('amount', t('fee.amount'), (row) => row.amount),
   ]
+  const remark = (row: Payment) => {
+    const doubt = doubtOf(row)
+    return doubt === undefined ? '' : t(marks[doubt])
+  }
+  if (cash.payments.some(doubtOf)) payments.push({ id: 'remark', header: t('cash.remark'), value: remark })
   return (
     <>
       {cash.damaged > 0 && <Note tone="bad" title={t('cash.damaged', { n: cash.damaged })} />}
@@ -100,7 +112,7 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
           label={t('cash.payments')}
           columns={payments}
           rows={cash.payments}
-          rowKey={({ id }) => id}
+          rowKey={(row) => `${row.id} ${row.paid_ms} ${row.officer}`}
           href={({ collection, id }) => paths.record(collection, id)}
           exportable
         />
@@ -112,12 +124,18 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
 /** The payments that may make the sums wrong. */
 function Doubtful({ payments }: Pick<Cash, 'payments'>) {
   const { t } = useWords()
-  const doubtful = payments.filter(({ repeats, conflict }) => repeats !== undefined || conflict === true)
+  const doubtful = payments.filter((payment) => payment.repeats !== undefined || doubtOf(payment) !== undefined)
   if (doubtful.length === 0) return null
+  const byRecord = new Map(doubtful.map((payment) => [payment.id, payment]))
   return (
     <Note tone="wait" title={t('cash.doubtful')}>
-      {doubtful.map(({ id, code, repeats }) => (
-        <p key={id}>{repeats === undefined ? t('cash.conflict', { code }) : t('cash.repeats', { code, repeats })}</p>
+      {[...byRecord].map(([id, payment]) => (
+        <p key={id}>
+          {t(`cash.${doubtOf(payment) ?? 'repeats'}`, { code: payment.code, repeats: payment.repeats })}{' '}
+          <Link to={paths.record(payment.collection, id)} aria-label={`${t('inbox.open')}: ${payment.code}`}>
+            {t('inbox.open')}
+          </Link>
+        </p>
       ))}
     </Note>
   )

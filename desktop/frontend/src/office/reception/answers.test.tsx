@@ -243,9 +243,15 @@ it('names the payments that may make the day’s cash wrong', async () => {
   const payments = [
     { ...paid, id: 'a', code: 'HS-1', repeats: '12/2026' },
     { ...paid, id: 'b', code: 'HS-2', conflict: true },
+    { ...paid, id: 'c', code: 'HS-3', conflict: true, twice: true },
+    { ...paid, id: 'c', code: 'HS-3', conflict: true, twice: true, officer: 'Lan' },
+    { ...paid, id: 'd', code: 'HS-4', deleted: true },
   ]
   const cash = () => Promise.resolve({ total: 8000, takings: [], payments, damaged: 0 })
   await draw(<CashPage schema={schema} />, { api: fakeApi({ cash, node: () => Promise.resolve(nodeState) }) })
   expect(await screen.findByText(/HS-1.*12\/2026.*hai lần/)).toBeTruthy()
   expect(screen.getByText(/HS-2.*hai máy/)).toBeTruthy()
+  expect(screen.getAllByText(/HS-3.*Mỗi lần thu/)).toHaveLength(1)
+  expect(screen.getAllByText('Thu hai lần')).toHaveLength(2)
+  expect(screen.getByText(/HS-4.*bị xóa ở máy khác/)).toBeTruthy()
 })
