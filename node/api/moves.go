@@ -86,3 +86,12 @@ func (s *server) move(ctx context.Context, _ route.Caller, in *moveInput) (recor
 	}
 	return s.whole(ctx, c, v)
 }
+
+// moveRecord takes a step for a feature's route.
+func (s *server) moveRecord(ctx context.Context, v *engine.View, move string, values map[string]any) error {
+	c, err := s.collection(v.Collection)
+	if err == nil {
+		_, err = s.saver(ctx).Move(ctx, c, move, engine.Change{Record: &v.ID, Seen: v.Version, Values: values})
+	}
+	return err
+}

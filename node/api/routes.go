@@ -59,7 +59,7 @@ func (s *server) serve(ctx context.Context, op route.Operation, in any, handle r
 
 func (s *server) caller(session *auth.Session) route.Caller {
 	return route.Caller{
-		Officer: session.Officer, Records: s.sight, Query: s.listQuery, OpenFile: s.openAttachment,
+		Officer: session.Officer, Records: s.sight, Query: s.listQuery, OpenFile: s.openAttachment, Move: s.moveRecord,
 		Confirm: func(ctx context.Context, password string) error { return s.Auth.Confirm(ctx, session, password) },
 		Keys:    func() []*ecdh.PrivateKey { return s.Auth.PersonalKeys(session) },
 		Need:    func(ctx context.Context, right schema.Right) error { return need(ctx, right, nil) },

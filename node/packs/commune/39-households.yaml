@@ -121,12 +121,12 @@ collections:
          kept_by: households}
       # What an officer has decided about her social pension.
       - {id: 30, name: QuyetDinh, label: {vi: Cán bộ đã ghi, en: Decision}, type: code, list: QuyetDinhTroCap,
-         kept_by: benefits}
+         policy: review, kept_by: benefits}
       - {id: 31, name: LyDoQuyetDinh, label: {vi: Lý do, en: Reason}, type: text, max: 300, kept_by: benefits}
       - {id: 32, name: NguoiQuyetDinh, label: {vi: Người ghi, en: Noted by}, type: text, kept_by: benefits}
       - {id: 33, name: NgayQuyetDinh, label: {vi: Ngày ghi, en: Noted on}, type: date, kept_by: benefits}
       - {id: 34, name: CanCuQuyetDinh, label: {vi: Tình hình lúc ghi, en: Circumstances then}, type: text,
-         kept_by: benefits}
+         policy: review, kept_by: benefits}
     sections:
       - label: {vi: Nhân khẩu, en: Resident}
         fields: [HoTen, NgaySinh, NamSinh, GioiTinh, SoDinhDanh, QuanHe, Thon, DanToc, SoDienThoai]
@@ -226,12 +226,14 @@ collections:
          max: 64, kind: set, kept_by: households}
       # What an officer has decided about the row.
       - {id: 30, name: QuyetDinh, label: {vi: Cán bộ đã ghi, en: Decision}, type: code, list: QuyetDinhTroCap,
-         kept_by: benefits}
+         filter: true, policy: review, kept_by: benefits}
       - {id: 31, name: LyDoQuyetDinh, label: {vi: Lý do, en: Reason}, type: text, max: 300, kept_by: benefits}
       - {id: 32, name: NguoiQuyetDinh, label: {vi: Người ghi, en: Noted by}, type: text, kept_by: benefits}
       - {id: 33, name: NgayQuyetDinh, label: {vi: Ngày ghi, en: Noted on}, type: date, kept_by: benefits}
       - {id: 34, name: CanCuQuyetDinh, label: {vi: Tình hình lúc ghi, en: Circumstances then}, type: text,
-         kept_by: benefits}
+         policy: review, kept_by: benefits}
+      - {id: 35, name: DanhSachDaBiet, label: {vi: Danh sách đã biết lúc dừng, en: List known at the stop}, type: date,
+         policy: max, kept_by: benefits}
     sections:
       - label: {vi: Người hưởng, en: Payee}
         fields: [HoTen, NgaySinh, NamSinh, GioiTinh, SoDinhDanh, Thon, MaSo]
@@ -261,6 +263,8 @@ collections:
       # What the list speaks for. An older list changes nothing there.
       - {id: 11, name: CacThon, label: {vi: Các thôn, en: Hamlets}, type: multiline, max: 8000}
       - {id: 12, name: CacNhom, label: {vi: Các nhóm, en: Groups}, type: list, max: 64}
+      - {id: 13, name: CacDongVanChi, label: {vi: Các dòng vẫn chi trả, en: Rows still paid}, type: list, max: 8000,
+         kept_by: households}
     sections:
       - label: {vi: Danh sách, en: List}
         fields: [Loai, Nguon, NgayDanhSach, NhapLuc, NguoiNhap, SoHo, SoNguoi, SoMoi, SoThayDoi, SoKhongCon, CacThon,
@@ -276,10 +280,10 @@ collections:
     sort: {field: Luc, desc: true}
     fields:
       - {id: 1, name: HoSo, label: {vi: Hồ sơ, en: Dossier}, type: text, max: 64}
-      - {id: 2, name: QuyetDinh, label: {vi: Quyết định, en: Verdict}, type: text, max: 16}
+      - {id: 2, name: QuyetDinh, label: {vi: Quyết định, en: Verdict}, type: text, max: 16, policy: review}
       - {id: 3, name: CanBo, label: {vi: Cán bộ, en: Officer}, type: text}
       - {id: 4, name: Luc, label: {vi: Lúc, en: When}, type: datetime, sortable: true}
-      - {id: 5, name: NhanKhau, label: {vi: Nhân khẩu, en: Resident}, type: text, max: 64}
+      - {id: 5, name: NhanKhau, label: {vi: Nhân khẩu, en: Resident}, type: text, max: 64, policy: review}
       - {id: 6, name: TinhTrangCu, label: {vi: Tình trạng trước đó, en: Her status before}, type: text, max: 16}
       - {id: 7, name: TuNgayCu, label: {vi: Ngày trước đó, en: Its day before}, type: date}
       - {id: 8, name: HoSoCu, label: {vi: Hồ sơ trước đó, en: Her dossier before}, type: text, max: 64}

@@ -32,6 +32,8 @@ type Caller struct {
 	Keys func() []*ecdh.PrivateKey
 	// Query checks a list's filters, and returns its query for Records.Search.
 	Query func(ctx context.Context, collection string, search SearchBody) (engine.Query, error)
+	// Move takes a step of a record's workflow in her name, with the step's rights and all the rules of a save.
+	Move func(ctx context.Context, record *engine.View, move string, values map[string]any) error
 	// OpenFile opens an attachment of a record that she may see, and decrypts it if need be.
 	OpenFile func(ctx context.Context, collection, record, hash string) (schema.File, io.ReadCloser, error)
 }

@@ -10,7 +10,8 @@
 //
 // The files follow the work: commune.go reads the registers, match.go ties rows to people, pensions.go and payments.go
 // make the findings, reasons.go words them, requests.go and decide.go act on them, and counts.go adds them up. The rows
-// that match nobody are in unmatched.go.
+// that match nobody are in unmatched.go. What machines decided while apart is asked in the inbox, by apart.go and
+// prepared.go.
 package benefits
 
 import (
@@ -25,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/base/collation"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/base/memo"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/benefits/pension"
@@ -53,6 +55,11 @@ type Service struct {
 	cfg     Config
 	decided loop.Signal // wakes the loop that publishes the counts
 
+	asking     sync.Mutex // guards the next three fields, which serve the inbox; it is taken before mu
+	disputed   memo.Cache[uint64, []findings.Finding]
+	prepared   requestCache
+	obstructed memo.Cache[version, []findings.Finding]
+
 	// mu guards the fields below. It is also held from checking a decision until it is saved, so that a second click
 	// sees what the first one did.
 	mu       sync.Mutex
@@ -61,7 +68,9 @@ type Service struct {
 }
 
 // New returns a Service, which reads nothing until it is asked.
-func New(cfg Config) *Service { return &Service{cfg: cfg, decided: loop.NewSignal()} }
+func New(cfg Config) *Service {
+	return &Service{cfg: cfg, decided: loop.NewSignal(), prepared: requestCache{onlyPrepared: true}}
+}
 
 // Part returns what the feature adds to an office's node. That is nothing if its pack has no households.
 func (s *Service) Part() part.Part {
@@ -69,7 +78,7 @@ func (s *Service) Part() part.Part {
 	if !households.InPack(s.cfg.Pack()) {
 		return p
 	}
-	p.Routes = Routes(s)
+	p.Routes, p.Findings = Routes(s), []findings.Rule{s.decidedApart, s.preparedInVain}
 	if s.cfg.Publishes {
 		// It runs by the clock, and doesn't watch the registers: an import would have it read them after every batch.
 		p.Loops = []loop.Loop{{

@@ -142,9 +142,12 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 	resident, _ := crdt.ParseRecordID(f.Resident) // Only questions use it, and they name a resident.
 	switch wanted.Action {
 	case "same":
-		after.Resident = resident
+		after.Resident, after.NotResident = resident, without(after.NotResident, resident)
 	case "different":
-		after.NotResident = append(slices.Clone(after.NotResident), resident)
+		after.NotResident = append(without(after.NotResident, resident), resident)
+		if after.Resident == resident {
+			after.Resident = households.ID{}
+		}
 	case "forget":
 		after.Resident, after.NotResident = households.ID{}, nil
 	case "stop":
@@ -169,8 +172,19 @@ func (s *Service) DecidePayment(ctx context.Context, officer, payment string, wa
 	if d != f.decision {
 		maps.Copy(change.Values, fields.Values(paymentDecisions.values(d)...))
 	}
+	if wanted.Action == "stop" {
+		lists, err := households.NewestListsPaying(s.cfg.Engine, after.ID)
+		if err != nil {
+			return err
+		}
+		maps.Copy(change.Values, fields.Values(knownList.Set(lists[after.ID].Date)))
+	}
 	_, err = s.save(ctx, officer, change)
 	return err
+}
+
+func without(ids []households.ID, unwanted households.ID) []households.ID {
+	return slices.DeleteFunc(slices.Clone(ids), func(id households.ID) bool { return id == unwanted })
 }
 
 // answeredBy returns the finding about a row that a decision answers.

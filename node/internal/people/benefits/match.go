@@ -24,7 +24,7 @@ func (c *commune) matchRows() {
 	c.owned = map[*person][]*row{}
 	for _, r := range c.rows {
 		// A confirmation lapses if a newer list gives the row an identity number that isn't hers.
-		if p := byID[r.Resident]; p != nil && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
+		if p := byID[r.Resident]; p != nil && !r.isContradicted() && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
 			r.owners = []*person{p}
 		} else {
 			r.match(byText[schema.Number(r.Number)], byText[names.Key(r.Name)])
@@ -58,8 +58,14 @@ func (r *row) match(sameNumber, sameName []*person) {
 }
 
 func (r *row) isDeniedFor(p *person) bool {
-	return slices.ContainsFunc(r.NotResident, func(id households.ID) bool { return slices.Contains(p.records, id) })
+	return slices.ContainsFunc(r.NotResident, func(id households.ID) bool {
+		return id != r.Resident && slices.Contains(p.records, id)
+	})
 }
+
+// isContradicted reports whether one machine has confirmed the person whom another has ruled out. Neither answer then
+// counts, so the question is asked again.
+func (r *row) isContradicted() bool { return slices.Contains(r.NotResident, r.Resident) }
 
 // couldBe reports whether nothing tells a namesake and the row's person apart.
 func (r *row) couldBe(p *person) bool {

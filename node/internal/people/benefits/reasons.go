@@ -143,10 +143,12 @@ var decisionNames = map[string]Reason{
 	keptPaying:         {"vẫn chi trả", "still to be paid"},
 }
 
+// summary says what was decided, and why.
+func (d decision) summary() Reason { return decisionNames[d.kind].join(": ", verbatim(d.why)) }
+
 // reason says what was decided, why, by whom and when.
 func (d decision) reason() Reason {
-	return decisionNames[d.kind].join(": ", verbatim(d.why)).
-		and(say("%s ghi ngày %s", "noted by %s on %s", d.by, showDay(d.day)))
+	return d.summary().and(say("%s ghi ngày %s", "noted by %s on %s", d.by, showDay(d.day)))
 }
 
 // rowReason describes a row as the payment list has it.

@@ -31,6 +31,9 @@ const (
 	graceMonths = 2
 )
 
+// openStatuses are those of a dossier that is neither finished nor dropped.
+var openStatuses = []string{newlyRegistered, "2", "4", "5", "6"}
+
 var dossiers = fields.Declare[struct {
 	fields.Collection
 	Code          fields.Text   `field:"MaHoSo"`
@@ -128,13 +131,15 @@ type requestCache struct {
 	all      []request // those that were finished last come first
 	revision uint64
 	valid    bool
+
+	onlyPrepared bool // it keeps just the open requests that were prepared for a resident
 }
 
 func (rc *requestCache) current(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []request, err error) {
 	changed, revision, known := e.ChangedSince(dossierCollection, rc.revision)
 	switch {
 	case !rc.valid || !known:
-		all, err = searchRequests(ctx, e, pack)
+		all, err = rc.search(ctx, e, pack)
 	case len(changed) > 0:
 		all, err = updateRequests(ctx, e, pack, rc.all, changed)
 	default:
@@ -143,15 +148,24 @@ func (rc *requestCache) current(ctx context.Context, e *engine.Engine, pack *sch
 	if err != nil {
 		return nil, err
 	}
+	if rc.onlyPrepared {
+		all = slices.Clone(slices.DeleteFunc(all, func(r request) bool { return !r.open || r.preparedFor == "" }))
+	}
 	slices.SortFunc(all, func(a, b request) int { return cmp.Or(cmp.Compare(b.finished, a.finished), cmp.Compare(a.ID, b.ID)) })
-	*rc = requestCache{all, revision, true}
+	rc.all, rc.revision, rc.valid = all, revision, true
 	return all, nil
 }
 
-func searchRequests(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []request, err error) {
+func (rc *requestCache) search(ctx context.Context, e *engine.Engine, pack *schema.Pack) (all []request, err error) {
 	query := engine.Query{Collection: dossierCollection, Limit: engine.MaxPage, Filters: []engine.Filter{
 		{Field: dossiers.Procedure.Name(), Op: search.AnyOf, Value: []string{procedureCode, deathCode}},
 	}}
+	if rc.onlyPrepared {
+		query.Filters = []engine.Filter{
+			{Field: dossiers.Procedure.Name(), Op: engine.Equal, Value: procedureCode},
+			{Field: dossiers.Status.Name(), Op: search.AnyOf, Value: openStatuses},
+		}
+	}
 	for {
 		page, err := e.Search(ctx, query)
 		for _, v := range page.Items {

@@ -123,10 +123,7 @@ func (s *Service) givePayment(ctx context.Context, officer string, survey *surve
 			"Dòng chi trả và người này có hai số định danh khác nhau. Nếu đúng là một người, hãy sửa số ghi sai trước.",
 			"the row and this person have different identity numbers; if that is a mistake, correct it first")
 	}
-	after.Resident = resident.ID
-	after.NotResident = slices.DeleteFunc(slices.Clone(after.NotResident), func(id households.ID) bool {
-		return id == resident.ID
-	})
+	after.Resident, after.NotResident = resident.ID, without(after.NotResident, resident.ID)
 	_, err = s.save(ctx, officer, households.Update(before, after))
 	return err
 }

@@ -42,20 +42,25 @@ type decision struct {
 	before   households.Resident // of a death: only her Status, Since and Dossier, as they were
 }
 
+func decisionOf(values map[string]any) decision {
+	text := func(name fields.Text) string { return name.Get(values) }
+	d := decision{
+		verdict: Verdict(text("QuyetDinh")), by: text("CanBo"), resident: text("NhanKhau"),
+		before: households.Resident{Status: households.Status(text("TinhTrangCu")), Since: text("TuNgayCu")},
+	}
+	d.before.Dossier, _ = crdt.ParseRecordID(text("HoSoCu")) // Most have none.
+	d.atMS = fields.Number("Luc").Get(values)
+	return d
+}
+
 // decisions are those that stand, by dossier.
 type decisions map[households.ID]decision
 
 func (s *Service) decisions() (decisions, error) {
 	all := decisions{}
 	err := s.cfg.Engine.Each(decisionCollection, func(values map[string]any) error {
-		text := func(name fields.Text) string { return name.Get(values) }
-		d := decision{
-			verdict: Verdict(text("QuyetDinh")), by: text("CanBo"), resident: text("NhanKhau"),
-			before: households.Resident{Status: households.Status(text("TinhTrangCu")), Since: text("TuNgayCu")},
-		}
-		d.before.Dossier, _ = crdt.ParseRecordID(text("HoSoCu")) // Most have none.
-		d.atMS = fields.Number("Luc").Get(values)
-		dossier, err := crdt.ParseRecordID(text("HoSo"))
+		d := decisionOf(values)
+		dossier, err := crdt.ParseRecordID(fields.Text("HoSo").Get(values))
 		if err == nil && (d.verdict == Accepted || d.verdict == Dismissed) {
 			all[dossier] = d
 		}
@@ -159,25 +164,35 @@ func (r reader) recordWithNumber(id households.ID, number string) households.ID 
 
 // takeBack returns the changes that undo an acceptance. It leaves alone what officers have corrected since. Machines
 // that were out of touch may each have chosen another resident for one death, and all of those are restored.
-func (s *Service) takeBack(r reader, event LifeEvent, dossier households.ID) (changes []engine.Change, err error) {
+func (s *Service) takeBack(r reader, event LifeEvent, dossier households.ID) ([]engine.Change, error) {
 	decided, err := s.decisions()
 	if err != nil {
 		return nil, err
 	}
 	changed, err := r.changedBy(dossier)
+	if err != nil {
+		return nil, err
+	}
+	return undo(event.Kind == birth, changed, decided[dossier])
+}
+
+// undo returns the changes that put back some residents whom the decisions on a dossier have changed.
+func undo(isBirth bool, changed []households.Resident, decided ...decision) (changes []engine.Change, err error) {
 	for _, p := range changed {
 		switch {
-		case event.Kind == birth && p.Copy != (households.ID{}):
+		case isBirth && p.Copy != (households.ID{}):
 			return nil, node.Errorf(node.Conflict,
 				"Trẻ đã có tên trong một danh sách mới hơn. Nếu vẫn cần bỏ, hãy xóa ở trang của trẻ.",
 				"a newer list names the child; if she has to go all the same, delete her on her own page")
-		case event.Kind == birth:
+		case isBirth:
 			changes = append(changes, engine.Change{Collection: households.Residents, Record: &p.ID, Delete: true})
 		case hasDied(p):
 			restored := p
 			restored.Status, restored.Since, restored.Dossier = households.Present, "", households.ID{}
-			if d := decided[dossier]; d.resident == p.ID.String() {
-				restored.Status, restored.Since, restored.Dossier = d.before.Status, d.before.Since, d.before.Dossier
+			for _, d := range decided {
+				if d.resident == p.ID.String() {
+					restored.Status, restored.Since, restored.Dossier = d.before.Status, d.before.Since, d.before.Dossier
+				}
 			}
 			changes = append(changes, households.Update(p, restored))
 		}

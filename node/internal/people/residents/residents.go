@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/internal/people/duplicates"
@@ -53,7 +54,7 @@ func (s *Service) Part() part.Part {
 	if !households.InPack(s.cfg.Pack()) {
 		return p
 	}
-	p.Routes = Routes(s)
+	p.Routes, p.Findings = Routes(s), []findings.Rule{s.decidedApart}
 	if s.cfg.Counts {
 		p.Loops = []loop.Loop{{
 			Name: "residents.counts", Watch: []string{households.Residents, duplicates.Collection}, Run: s.countWhenQuiet,

@@ -142,6 +142,9 @@ func (p *planner) copyChange(source string) engine.Change {
 		change.Values[households.FieldCoveredHamlets] = strings.Join(p.covers.hamlets, "\n")
 		change.Values[households.FieldCoveredGroups] = p.covers.groups
 	}
+	if len(p.stillPaid) > 0 {
+		change.Values[households.FieldPaidRows] = households.PaidRows(p.stillPaid)
+	}
 	return change
 }
 

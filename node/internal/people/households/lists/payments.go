@@ -104,6 +104,9 @@ func (p *planner) planPayment(r *row) {
 	if after.From = cmp.Or(r.from, after.From); r.until != "" || !after.PaidFor(p.date[:7]) {
 		after.Until = r.until
 	}
+	if paymentOf(r.match).PaidFor(p.date[:7]) && after.PaidFor(p.date[:7]) {
+		p.stillPaid = append(p.stillPaid, r.match.id)
+	}
 	p.reportUpdate(r.match, after, p.lineOf(r))
 }
 

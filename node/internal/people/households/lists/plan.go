@@ -37,6 +37,7 @@ type planner struct {
 	earlier  *storedCopy // nil unless this list was imported before
 
 	households, residents *register
+	stillPaid             []households.ID // the stored payments that run in this list's month, and that it has
 
 	preview ListPreview
 	sum     hash.Hash // of all lines
