@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -118,7 +119,8 @@ func (s *server) conflictsInSight(ctx context.Context) (n int, err error) {
 			n += page.Total
 		}
 	}
-	return n, nil
+	covered, err := s.coveredConflicts(ctx)
+	return max(n-len(covered), 0), err
 }
 
 func (s *server) dismiss(_ context.Context, _ route.Caller, in *dismissInput) (*struct{}, error) {
@@ -206,7 +208,16 @@ func (s *server) conflicts(ctx context.Context, collection, cursor string, limit
 	if err != nil {
 		return nil, "", err
 	}
+	var covered map[findings.Record]bool
+	if len(page.Items) > 0 {
+		if covered, err = s.coveredConflicts(ctx); err != nil {
+			return nil, "", err
+		}
+	}
 	for _, v := range page.Items {
+		if covered[findings.Record{Collection: c.ID, ID: v.ID}] {
+			continue
+		}
 		item := s.itemOf(engine.InboxItem{Kind: "conflict", Collection: c.ID, Record: v.ID, View: v, Officer: v.UpdatedBy, AtMS: v.UpdatedMS})
 		item.Conflicts = v.Conflicts
 		if len(v.Disputes) > 0 {

@@ -34,7 +34,7 @@ type Finding struct {
 	// Records has every record that the texts quote or a choice changes, and at least one. Only an officer who may read
 	// them all sees the finding. The inbox lists it under the first.
 	Records []Record
-	// Fields are those of the first record whose differing values a choice settles too.
+	// Fields are those of its records whose differing values a choice settles too.
 	Fields []string
 	// Question says what has happened, in whole sentences.
 	Question node.Text

@@ -64,7 +64,7 @@ func (d dispute) isBirth() bool {
 
 func (s *Service) askAbout(d dispute) findings.Finding {
 	f := findings.Finding{
-		Kind:    "life_event",
+		Kind: "life_event", Fields: decisionFields,
 		Records: []findings.Record{{Collection: dossiers, ID: d.dossier}, {Collection: decisionCollection, ID: d.record.ID}},
 		Question: node.Textf("Hai nơi quyết định khác nhau về việc ghi hồ sơ này vào sổ nhân khẩu. Giữ quyết định nào?",
 			"Two places have decided differently what this dossier changes among the residents. Which decision stands?"),
