@@ -8340,6 +8340,11 @@ export interface components {
             number?: string;
             /** @description Who wrote it; of several the newest. */
             officer: string;
+            /**
+             * Format: int64
+             * @description Of an edited one: the fee that was taken, in đồng.
+             */
+            paid?: number;
             record: string;
             /** @description Empty where nothing is known of the record any more. */
             title: string;
@@ -9988,8 +9993,10 @@ export interface components {
             /** @description The record's number. */
             code: string;
             collection: string;
-            /** @description Machines recorded it differently. Only one version is counted. */
+            /** @description Machines recorded it differently. One version counts, unless twice. */
             conflict?: boolean;
+            /** @description Another machine deleted the record. It waits in the inbox. */
+            deleted?: boolean;
             id: string;
             /** @description Empty if the record doesn't say. */
             officer: string;
@@ -9999,6 +10006,8 @@ export interface components {
             receipt: string;
             /** @description The number of an entry in a book that may be the same payment. */
             repeats?: string;
+            /** @description Several machines took this fee. Each payment is listed and counted. */
+            twice?: boolean;
         };
         PaymentDecision: {
             /**
