@@ -83,6 +83,8 @@ var needs = map[string]schema.Right{
 	"POST /api/v0/collections/{c}/records/{id}/moves/{move}": schema.Write,
 	"POST /api/v0/collections/{c}/records/{id}/slips/{form}": schema.Write,
 	"POST /api/v0/collections/{c}/records/{id}/delete":       schema.Write,
+	"GET /api/v0/collections/{c}/records/{id}/findings":      schema.Read,
+	"POST /api/v0/collections/{c}/records/{id}/settle":       schema.Write,
 	"POST /api/v0/collections/{c}/records/{id}/take-back":    schema.Write,
 	"POST /api/v0/collections/{c}/records/{id}/restore":      schema.Write,
 	"GET /api/v0/inbox":                schema.Write,

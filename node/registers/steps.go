@@ -230,9 +230,6 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	if known && m.ForLeader() && !o.decides() {
 		return nil, errLeadersStep
 	}
-	if known && o.awaitsChoice(v) {
-		return nil, errUndecided
-	}
 	if known && m.Requests != "" && !o.hasOtherLeader() {
 		return nil, node.Errorf(node.Conflict,
 			"Cơ quan không có lãnh đạo nào khác để duyệt, nên bạn tự làm bước tiếp theo.",
@@ -246,6 +243,9 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	writes, err := o.Desk.Move(v, seen, id, o.Me.Name, said)
 	if err != nil {
 		return nil, err
+	}
+	if o.awaitsChoice(v) {
+		return nil, errUndecided
 	}
 	step := steplog.Step{AtMS: o.Desk.Now().UnixMilli(), Move: id, Officer: o.Me.Name, Note: noteOf(c, m, said)}
 	if step.To, err = o.assign(c, m, v.Values, writes); err != nil {

@@ -54,6 +54,31 @@ async function renameAfterSigning({ box, laptop }) {
   await page.context().close()
 }
 
+async function finishAndWithdrawApart({ box, laptop }) {
+  const { page } = box
+  const values = { MaTTHC: '1.001193', ChuHoSo: 'Lò Thị Hai Nơi' }
+  const { id, version } = await as.post(box, 'collections/dossiers/records', { values })
+  await laptop.page.goto(`${laptop.base}/c/dossiers`)
+  await as.search(laptop, values.ChuHoSo)
+  await laptop.page.locator('tbody').getByText(values.ChuHoSo).first().waitFor()
+  await as.setLines(laptop, 'cut')
+  const moves = `collections/dossiers/records/${id}/moves`
+  await as.post(box, `${moves}/finish`, { version })
+  await as.post(laptop, `${moves}/withdraw`, { version, values: { LyDo: 'Gia đình chuyển đi' } })
+  await as.setLines(laptop, 'restore')
+
+  await laptop.page.goto(`${laptop.base}/c/dossiers/r/${id}`)
+  await laptop.page.locator('[data-finding="steps"]').getByText('Gia đình chuyển đi').first().waitFor()
+  await accessible(laptop.page, 'a disputed dossier')
+  await page.goto(`${box.base}/inbox`)
+  const item = page.locator(`[data-record="${id}"]`)
+  await item.waitFor()
+  await accessible(page, 'a decision in the inbox')
+  await item.locator('[data-choice]', { hasNotText: 'Gia đình chuyển đi' }).getByRole('button').press('Enter')
+  await item.waitFor({ state: 'detached' })
+  await laptop.page.locator('[data-move="hand-over"]').waitFor()
+}
+
 async function importUndatedTasks({ box }) {
   const chairman = await signInChairman(box)
   const { page, base } = chairman
@@ -71,5 +96,6 @@ async function importUndatedTasks({ box }) {
 
 export const scenes = [
   ['a name that is changed after signing sends the dossier back, after a question', renameAfterSigning],
+  ['two steps that exclude each other are settled with one key in the inbox', finishAndWithdrawApart],
   ['imported tasks without the date on which they were given are among the open ones', importUndatedTasks],
 ]

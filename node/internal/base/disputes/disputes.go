@@ -38,6 +38,8 @@ const (
 	Steps Kind = "steps" // The record has taken courses that exclude each other.
 	Fee   Kind = "fee"   // A payment has met another payment, an exemption or another amount.
 	Check Kind = "check" // The merged values break a rule that each save had kept.
+	// Signature is a change to what was signed that hasn't sent the record back, because it didn't know of the signature.
+	Signature Kind = "signature"
 )
 
 // Dispute is a question about one record.
@@ -45,9 +47,9 @@ type Dispute struct {
 	Kind Kind
 	// Fields are those that count as conflicts because of it.
 	Fields []string
-	// Message describes a broken rule. Only a Check has it.
+	// Message describes a broken rule. A dispute has either that or sides.
 	Message node.Text
-	// Sides are the decisions to choose from, oldest first. [Record.Explain] fills them in. A Check has none.
+	// Sides are the decisions to choose from, oldest first. [Record.Explain] fills them in.
 	Sides []Side
 
 	key string // the field whose concurrent writes tell the sides apart
@@ -84,8 +86,12 @@ func (r Record) Find(values map[string]any, flags []schema.Flag) (found []Disput
 		found = append(found, Dispute{Kind: Fee, Fields: []string{key}, key: key})
 	}
 	for _, flag := range r.Collection.Violations(values, flags) {
+		kind := Check
+		if slices.ContainsFunc(flags, func(shown schema.Flag) bool { return shown.Check == flag.Check }) {
+			kind = Signature
+		}
 		if !slices.ContainsFunc(flag.Fields, r.isUnreadable) {
-			found = append(found, Dispute{Kind: Check, Fields: flag.Fields, Message: flag.Message})
+			found = append(found, Dispute{Kind: kind, Fields: flag.Fields, Message: flag.Message})
 		}
 	}
 	return found

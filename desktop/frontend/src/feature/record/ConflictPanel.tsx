@@ -22,7 +22,8 @@ export function ConflictPanel(props: Props) {
   const { t } = useWords()
   const { data, error, isPending } = useFindings(record)
   if (isPending) return null
-  const findings = data?.items ?? []
+  // A change after signing has its own note on the page, with the button that settles it.
+  const findings = data?.items.filter(({ kind }) => kind !== 'signature') ?? []
   const covered = findings.flatMap(({ records, fields }) => (records[0]?.id === record.id ? fields : []))
   const hasChoice = (name: string) => isConflicted(record, name) && (record.cells?.[name]?.siblings.length ?? 0) > 1
   const fields = collection.fields.filter(({ name }) => hasChoice(name) && !covered.includes(name))

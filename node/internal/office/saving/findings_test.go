@@ -1,0 +1,63 @@
+package saving
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// afterWorkingApart returns a dossier on which two machines have acted, a quarter of an hour apart.
+func afterWorkingApart(t *testing.T, first, second func(office, *engine.View)) (office, *engine.View) {
+	world, pack := testkit.NewWorld(t), testkit.Pack(t)
+	machine := func(n *testkit.Node) office {
+		return office{n, t, &reception.Desk{Engine: n, Pack: func() *schema.Pack { return pack }, Now: world.Now}}
+	}
+	a, b := machine(world.Box("03646")), machine(world.Laptop("03646"))
+	v := testkit.Must(a.dossier(values{"Phi": int64(8000)}))
+	world.Sync(a.Node, b.Node)
+	first(a, v)
+	world.Advance(15 * time.Minute)
+	second(b, v)
+	world.Sync(a.Node, b.Node)
+	return a, testkit.Must(a.Get(t.Context(), v.Collection, v.ID))
+}
+
+func TestAFindingSaysWhoDecidedWhatAndWhy(t *testing.T) {
+	o, v := afterWorkingApart(t,
+		func(o office, v *engine.View) { testkit.Must(o.move(clerk, v, "finish")) },
+		func(o office, v *engine.View) {
+			change := engine.Change{Record: &v.ID, Seen: v.Version, Values: values{"LyDo": "Đổi ý"}}
+			testkit.Must(o.as(chairman).Move(t.Context(), o.collection(v.Collection), "withdraw", change))
+		})
+	c := o.collection(v.Collection)
+	withdraw, _ := c.Move("withdraw")
+	open := o.as(clerk).Findings(c, v)
+	choice := open[0].Choices[1]
+	testkit.Equal(t, "the text", choice.Text.VI, "Páo: "+withdraw.Label.VI+" lúc 09:45 23/11/2026 — “Đổi ý”")
+	testkit.Equal(t, "the status that it leaves", choice.Values["TrangThaiHoSo"], "7")
+
+	testkit.Check(t, findings.Settle(t.Context(), route.Caller{}, open, open[0].ID(), open[0].Choices[0].ID))
+	v = testkit.Must(o.Get(t.Context(), c.ID, v.ID))
+	testkit.Equal(t, "when it was finished", v.Values["NgayKetThucXuLy"], testkit.Start.UnixMilli())
+	testkit.Equal(t, "the other step's reason", v.Values["LyDo"], nil)
+	testkit.Equal(t, "findings", len(o.as(clerk).Findings(c, v)), 0)
+}
+
+func TestKeepingOrDroppingAnExemptionNeedsTheRightToChangeFees(t *testing.T) {
+	saves := func(said values) func(office, *engine.View) {
+		return func(o office, v *engine.View) { testkit.Must(o.edit(o.as(chairman), v, said)) }
+	}
+	o, v := afterWorkingApart(t, saves(values{"NgayThuPhi": testkit.Start.UnixMilli(), "NguoiThuPhi": "Páo"}),
+		saves(values{"Phi": int64(0), "LyDoMienPhi": "Hộ nghèo"}))
+	saver := o.as(clerk)
+	saver.Fees = &FeeGuard{Desk: o.desk, Records: o.Node, Refuse: func(*schema.Collection) error { return errNoFee }}
+	choices := saver.Findings(o.collection(v.Collection), v)[0].Choices
+	testkit.Equal(t, "the payment", choices[0].Refusal(t.Context(), route.Caller{}), errNoFee)
+	testkit.Equal(t, "the exemption", choices[1].Refusal(t.Context(), route.Caller{}), errNoFee)
+}
