@@ -5,7 +5,7 @@ SEED ?= 1
 SEEDS ?= 100
 CUTS ?= 10000
 
-.PHONY: fuzz sim year kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
+.PHONY: fuzz sim year pairs kill9 powercut update-cuts bitflips cuts submissions lapsed machines crdt-million crdt-explore
 .PHONY: planted mutate read-documents compare-signatures
 
 FUZZTIME ?= 30s
@@ -20,6 +20,10 @@ year: SEEDS = 2
 year: ## play a year in the life of a province with SEEDS (2) seeds from SEED, and with further ones until FOR (such as 1h) is over
 	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestYear$$' -v ./node/systemtest \
 	  -seed $(SEED) -years $(SEEDS) -years-for $(or $(FOR),0)
+
+pairs: ## run all pairs of actions apart on two machines, and some triples from SEED; ONLY names subjects or one trial
+	@$(WORKSHOP)/in-memory.sh go test -tags integration -count=1 -vet=off -timeout 0 -run '^TestPairs$$' -v ./node/daemon \
+	  -pairs.seed $(SEED) -pairs.share 1 -pairs.triples 0.1 -pairs.only '$(ONLY)'
 
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -tags integration -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)

@@ -6,10 +6,12 @@ import (
 	"context"
 	"crypto/ed25519"
 	"fmt"
+	"net/http"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/base/loop"
 	"github.com/vungxa/vungxa/node/internal/machine/signin"
 	"github.com/vungxa/vungxa/node/internal/server/scanstore"
 	"github.com/vungxa/vungxa/node/rules"
@@ -145,3 +147,9 @@ func (d *Daemon) Decided() error {
 
 // DataDir returns the node's data directory.
 func (d *Daemon) DataDir() string { return d.dir }
+
+// Page returns the handler of the node's routes, which works without Run.
+func (d *Daemon) Page() http.Handler { return d.page }
+
+// Loops returns the background work that Run would do.
+func (d *Daemon) Loops() []loop.Loop { return d.loops() }
