@@ -26,7 +26,8 @@ func (r Record) Read(f *schema.Field, read crdt.Reading) crdt.Reading {
 		return prefer(read, isFilled)
 	case c.Numbering != nil && c.Frozen != nil && f.Name == c.StatusField:
 		return prefer(read, r.followsValueOf(c.Numbering.Number))
-	case f.Name == c.AssignedField:
+	case f.Name == c.AssignedField && len(c.Moves) > 0:
+		read.Review = true // Two officers each believe that the work is hers.
 		return prefer(read, r.completes)
 	}
 	return read

@@ -201,3 +201,23 @@ func TestIndexReadsOnlyWhatHasChangedUnlessThatIsTooMuch(t *testing.T) {
 	}
 	equal(t, "duplicates after many changes", len(pc.status().Duplicates), 1)
 }
+
+func TestDisputedDocumentGetsNoNumberUntilItIsDecided(t *testing.T) {
+	o := newOffice(t)
+	box, laptop := o.add("Hộp"), o.add("Xách tay")
+	box.appoint(outgoing, box)
+	box.confirm(outgoing, 0)
+	id := box.node.Create(outgoing, map[string]any{
+		"Loai": "TB", "KyHieu": "TB-UBND", "TrichYeu": "Thử", "NguoiKy": "Páo", "TrangThai": "signed",
+	})
+	box.meet(laptop)
+	box.node.Edit(outgoing, id, map[string]any{"TrangThai": "draft"})
+	box.Advance(time.Minute)
+	issue := map[string]any{"TrangThai": "numbering", "XinSoLuc": box.Now().UnixMilli()}
+	laptop.node.Edit(outgoing, id, issue)
+	box.meet(laptop)
+	equal(t, "its number while it is disputed", box.number(id), nil)
+	laptop.node.Edit(outgoing, id, issue)
+	box.meet(laptop)
+	equal(t, "its number afterwards", box.number(id), "01/TB-UBND")
+}

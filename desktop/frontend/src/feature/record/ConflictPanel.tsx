@@ -21,7 +21,8 @@ export function ConflictPanel(props: Props) {
   const { schema, collection, record, readOnly } = props
   const { t } = useWords()
   const { data, error, isPending } = useFindings(record)
-  if (isPending) return null
+  // A disputed step is settled as a whole, so its fields aren't offered while its finding is being read.
+  if (isPending && record.conflicts.some((name) => name === collection.status)) return null
   // A change after signing has its own note on the page, with the button that settles it.
   const findings = data?.items.filter(({ kind }) => kind !== 'signature') ?? []
   const covered = findings.flatMap(({ records, fields }) => (records[0]?.id === record.id ? fields : []))
