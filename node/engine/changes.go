@@ -48,7 +48,16 @@ func (e *Engine) changesNow(q changes.Query) (page changes.Page, err error) {
 		}
 	}
 	under, of := e.authorities(), e.source()
-	of.Read = func(tx *store.Tx, r *crdt.Record) (views.Record, error) { return e.readUnder(tx, r, under) }
+	of.Derived = e.openDerived
+	of.Read = func(tx *store.Tx, r *crdt.Record) (views.Record, error) {
+		read, err := e.readUnder(tx, r, under)
+		if err != nil || !read.Shown() {
+			return read, err
+		}
+		x := e.reader(tx, r, under)
+		x.readSafely(read.Collection, read.Values)
+		return read, x.err
+	}
 	err = e.cfg.Store.View(func(tx *store.Tx) (err error) {
 		begun()
 		page, err = e.journal().Read(tx, of, q)

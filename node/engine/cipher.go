@@ -32,7 +32,7 @@ type Cipher interface {
 }
 
 // UseCipher sets the cipher, which needs an open engine to find its keys. Without one, nothing is encrypted and
-// encrypted records are locked.
+// encrypted records are locked. Call it again whenever the cipher's keys have changed.
 func (e *Engine) UseCipher(c Cipher) { e.cipher.Store(&c) }
 
 // activeCipher returns the cipher if new values are to be encrypted, or nil.
@@ -95,7 +95,8 @@ func (e *Engine) decrypt(r *crdt.Record, field uint32, value []byte) ([]byte, bo
 func sameValue(a, b []byte) bool {
 	x, _ := envelopeOf(a)
 	y, _ := envelopeOf(b)
-	return len(x.Origin) > 0 && bytes.Equal(x.Origin, y.Origin) || normal.Same(a, b)
+	return len(x.Origin) > 0 && bytes.Equal(x.Origin, y.Origin) ||
+		len(x.Ciphertext) > 0 && bytes.Equal(x.Ciphertext, y.Ciphertext) || normal.Same(a, b)
 }
 
 // encryptedFields returns the fields of a record that have a current encrypted value.
@@ -166,6 +167,10 @@ var errImportEncrypted = node.Errorf(node.Invalid,
 	"Hồ sơ này đã được mã hóa nên không sửa được bằng cách nhập tệp. Hãy sửa ở trang của hồ sơ.",
 	"this record is encrypted, so an import can't change it; edit it on its page")
 
+var errInherited = node.Errorf(node.Conflict,
+	"Hồ sơ này bị hạn chế theo việc gốc. Hãy trả lời câu hỏi trên trang hồ sơ trước, rồi mới bỏ hạn chế.",
+	"this record is restricted because its origin is; answer the question on its page before you lift that")
+
 // secrecy holds the cipher with which one change is encrypted, if any, and a reader of the stored record.
 type secrecy struct {
 	cipher Cipher // nil unless the change is encrypted
@@ -186,6 +191,12 @@ func (w *writer) restrict(c *schema.Collection, t *touched, values map[string]an
 	if t.before.Shown() && s.stored.reveal(c, before) && !onlyAddsFiles(c, before, values) && !onlyNumbers(c, values) {
 		return s, ErrLocked
 	}
+	disputed, _ := s.stored.restrictingFields(c)
+	inherited := len(disputed) == 0 && s.stored.restriction(c).lacksFlag
+	undecided := func(f *schema.Field) bool { _, given := values[f.Name]; return !given }
+	if inherited || t.before.Disputed && slices.ContainsFunc(disputed, undecided) {
+		before[c.Secret.Flag] = true
+	}
 	after := maps.Clone(before)
 	maps.Copy(after, values)
 	if c.IsSecret(after) {
@@ -194,7 +205,11 @@ func (w *writer) restrict(c *schema.Collection, t *touched, values map[string]an
 		}
 		return s, s.stored.err
 	}
-	for _, f := range encryptedFields(c, t.record) {
+	if inherited {
+		return s, errInherited
+	}
+	// A value that isn't shown would keep the record restricted, so it is replaced too.
+	for _, f := range append(encryptedFields(c, t.record), disputed...) {
 		if _, given := values[f.Name]; given {
 			continue
 		}
@@ -241,9 +256,25 @@ func (w *writer) writeEncrypted(s secrecy, t *touched, f *schema.Field, value an
 	if stands && !anew && len(w.visible(t, f)) > 0 {
 		return nil
 	}
-	encrypted, err := encrypt(s.cipher, t.record.Collection, f.ID, nil, plain)
+	encrypted, err := s.encryptOrRepeat(f, plain)
 	if err == nil {
 		w.add(t.record.Assign(f.ID, encrypted, seen))
 	}
 	return err
+}
+
+// encryptOrRepeat encrypts a value. If it is one that stands in the field, it repeats that ciphertext instead, so that
+// two people who make the same choice apart write equal values. That shows which was chosen, but nothing of its text.
+func (s secrecy) encryptOrRepeat(f *schema.Field, plain []byte) ([]byte, error) {
+	var standing [][]byte
+	for _, sibling := range s.stored.cell(f).Siblings {
+		if v, ok := envelopeOf(sibling.Value); ok && bytes.Equal(s.stored.plain(f.ID, sibling.Value), plain) {
+			standing = append(standing, v.Ciphertext)
+		}
+	}
+	if len(standing) == 0 {
+		return encrypt(s.cipher, s.stored.record.Collection, f.ID, nil, plain)
+	}
+	first := slices.MinFunc(standing, bytes.Compare)
+	return wire.Marshal(envelope{Mark: []byte(schema.EncryptedMark), Origin: []byte{}, Ciphertext: first})
 }

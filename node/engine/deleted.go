@@ -90,6 +90,7 @@ func (e *Engine) deleted(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (
 		Deletion: shown.DeletionOf(r),
 	}
 	x.readDeleted(&d.View, c)
+	x.readSafely(c, d.Values)
 	d.Locked = x.reveal(c, d.Values)
 	setDates(&d.View, r)
 	d.CreatedMS = 0

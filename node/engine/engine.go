@@ -123,6 +123,7 @@ type Engine struct {
 	search  *search.Index
 	figures *figures.Figures
 	rebuild rebuild
+	gaps    gapCache
 }
 
 // Open starts an engine on a store, and begins to compute the KPIs in the background.

@@ -296,6 +296,7 @@ func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (H
 	if !read.Shown() {
 		x.readDeleted(&View{Values: read.Values}, c)
 	}
+	x.readSafely(c, read.Values)
 	seen, err := e.version(r)
 	return Held{
 		ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Version: seen, Values: read.Values, Deleted: !read.Shown(),

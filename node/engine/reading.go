@@ -22,7 +22,9 @@ func (e *Engine) read(tx *store.Tx, r *crdt.Record) (reading, error) {
 		return reading{}, nil
 	}
 	x := e.reader(tx, r, e.authorities())
-	return x.reading(c), x.err
+	v := x.reading(c)
+	x.readSafely(c, v.Values)
+	return v, x.err
 }
 
 // readNow interprets a record's values under the checkpoints in effect, with all the details that views need.
@@ -38,6 +40,7 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 	x := e.reader(tx, r, under)
 	v := x.reading(c)
 	v.ID, v.Hides = r.Ref.ID(), len(decisions.Hidden(r, under)) > 0
+	v.Disputed = x.isDisputed(c)
 	if v.Existence == crdt.Deleted {
 		v.DeletedMS = shown.DeletionOf(r).AtMS
 	}

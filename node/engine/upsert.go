@@ -183,7 +183,7 @@ func (w *writer) applyRow(
 		return Outcome{Record: o.Record, Err: errImportEncrypted}, nil
 	}
 	if !creating && row.Allow != nil {
-		if err := row.Allow(t.before.Values, merged); err != nil {
+		if err := w.allow(c, row, t, change.Values); err != nil {
 			return Outcome{Record: o.Record, Err: err}, nil // without concerns, whose values may be secret
 		}
 	}

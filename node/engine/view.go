@@ -130,6 +130,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	}
 	if v.Edited {
 		x.readDeleted(v, c)
+		x.readSafely(c, v.Values)
 	}
 	return v, x.err
 }

@@ -218,7 +218,9 @@ func (s *saving) refuseAccused(context.Context) error {
 	if same(about, s.Me.ID) {
 		return refuse(s.c.Secret.About, "việc về chính bạn phải do người khác ghi", "a complaint about you has to be entered by somebody else")
 	}
-	if same(about, fields.Text(s.c.AssignedField).Get(after)) {
+	isHolder := func(name string) bool { return same(name, fields.Text(s.c.AssignedField).Get(after)) }
+	others := fields.List(schema.AlsoAbout).Get(s.before)
+	if isHolder(about) || s.changes(s.c.AssignedField) && slices.ContainsFunc(others, isHolder) {
 		return refuse(s.c.AssignedField, "đây là người bị phản ánh; hãy giao cho người khác", "this is the officer complained of; give it to somebody else")
 	}
 	return nil

@@ -13,6 +13,14 @@ type Secret struct {
 	Always bool `yaml:"always" json:",omitempty"` // every record is secret
 }
 
+// AlsoAbout is no field. Among the values of a record as it is read, it lists all officers who are kept out, if the
+// shown value of Secret.About doesn't name them all. AnyOfficer there keeps everybody out: it stands for a name that
+// this machine can't decrypt.
+const (
+	AlsoAbout  = "_also_about"
+	AnyOfficer = "\x00"
+)
+
 // IsSecret reports whether only a few may see the record.
 func (c *Collection) IsSecret(values map[string]any) bool {
 	s := c.Secret
@@ -98,7 +106,11 @@ func (v *Viewer) Sees(c *Collection, values map[string]any) bool {
 	if v == nil || !c.IsSecret(values) {
 		return v.InFields(c, values)
 	}
-	tags := c.Tags(values)
+	accused, _ := values[AlsoAbout].([]string)
+	if slices.Contains(accused, AnyOfficer) {
+		return false
+	}
+	tags := append(c.Tags(values), tagAbout.of(accused)...)
 	return v.InFields(c, values) && !share(tags, v.Barred()) && (v.Cleared(c.Secret) || share(tags, v.Named()))
 }
 

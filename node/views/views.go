@@ -51,6 +51,7 @@ type Record struct {
 	Values      map[string]any // by field name; missing values are not there
 	Conflicts   []string       // fields in which a person has to settle something
 	Provisional []string       // fields that show a step which isn't confirmed
+	Disputed    bool           // it is restricted only by a concurrent value that isn't shown
 	Flags       []schema.Flag  // warnings from the pack's checks
 	Hides       bool           // it has a write that a checkpoint hides
 
@@ -68,6 +69,8 @@ type Source struct {
 	NowMS  func() int64
 	// Read reads a record by the checkpoints held.
 	Read func(*store.Tx, *crdt.Record) (Record, error)
+	// Derived calls f with the records that may be restricted only because they came from a given one.
+	Derived func(tx *store.Tx, collection string, id crdt.RecordID, f func(*schema.Collection, crdt.RecordID) error) error
 	// Tell wakes those who wait for a change, when the view has new results.
 	Tell func()
 }

@@ -13,11 +13,13 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"reflect"
+	"slices"
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -49,6 +51,10 @@ func (j Journal) Note(tx *store.Tx, number uint64, nowMS int64, changes []views.
 	s := slot{Number: number, IDs: map[string][]crdt.RecordID{}}
 	var all []byte
 	for _, c := range changes {
+		if r := c.After; r.Collection != nil && affectsDerived(c) {
+			key := originsOf(r.Collection)
+			s.IDs[key], all = append(s.IDs[key], r.ID), append(all, r.ID[:]...)
+		}
 		if differs(c) {
 			r := c.After
 			if r.Collection == nil {
@@ -66,12 +72,23 @@ func (j Journal) Note(tx *store.Tx, number uint64, nowMS int64, changes []views.
 }
 
 func told(r *views.Record) bool {
-	return r.Collection != nil && r.Shown() && !r.Collection.IsSecret(r.Values)
+	return r.Collection != nil && r.Shown() && !r.Disputed && !r.Collection.IsSecret(r.Values)
 }
 
 func differs(c views.Change) bool {
 	before, after := told(c.Before), told(c.After)
 	return before != after || after && !reflect.DeepEqual(c.Before.Values, c.After.Values)
+}
+
+// originsOf returns the key in slot.IDs of the records whose change may have restricted or opened what came from them.
+func originsOf(c *schema.Collection) string { return c.ID + "/origins" }
+
+func affectsDerived(c views.Change) bool {
+	relinked := func(f *schema.Field) bool { return f.Link != nil && c.Before.Values[f.Name] != c.After.Values[f.Name] }
+	register := c.After.Collection
+	return register.Secret != nil &&
+		(!told(c.After) || c.Before.Existence != crdt.Unknown && !told(c.Before) ||
+			slices.ContainsFunc(register.Fields, relinked))
 }
 
 func slotName(number uint64) string { return strconv.FormatUint(number%Kept, 36) }

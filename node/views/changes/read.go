@@ -114,6 +114,18 @@ func (r *reading) full() bool { return len(r.page.Changes) >= max(r.Limit, 1) ||
 // journal no longer has one of them.
 func (r *reading) follow(last uint64) (known bool, err error) {
 	done := map[string]bool{}
+	tell := func(c *schema.Collection, id crdt.RecordID) error {
+		place := string(store.Place(c.ID, id))
+		asked := slices.ContainsFunc(r.Collections, func(other *schema.Collection) bool { return other.ID == c.ID })
+		if done[place] || !asked {
+			return nil
+		}
+		done[place] = true
+		return r.tell(c, id, true)
+	}
+	origins := slices.DeleteFunc(slices.Clone(r.of.Pack.Collections), func(c *schema.Collection) bool {
+		return c.Secret == nil || r.of.Derived == nil
+	})
 	for ; r.at.Done < last && !r.full(); r.at.Done++ {
 		s, err := slotOf(r.tx, r.at.Done+1)
 		if err != nil || s == nil {
@@ -121,11 +133,15 @@ func (r *reading) follow(last uint64) (known bool, err error) {
 		}
 		for _, c := range r.Collections {
 			for _, id := range s.IDs[c.ID] {
-				if place := string(store.Place(c.ID, id)); !done[place] {
-					done[place] = true
-					if err := r.tell(c, id, true); err != nil {
-						return false, err
-					}
+				if err := tell(c, id); err != nil {
+					return false, err
+				}
+			}
+		}
+		for _, c := range origins {
+			for _, id := range s.IDs[originsOf(c)] {
+				if err := r.of.Derived(r.tx, c.ID, id, tell); err != nil {
+					return false, err
 				}
 			}
 		}

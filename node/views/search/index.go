@@ -34,6 +34,8 @@ type Config struct {
 	// Ticked returns the sorted ids of a collection's records with a delivery status (Query.Tick). If most records have
 	// that status, it returns the others instead and sets but.
 	Ticked func(tx *store.Tx, collection string, tick node.Tick) (ids []crdt.RecordID, but bool, err error)
+	// Hidden returns the records that a viewer may not see although their tags allow it. It may be nil.
+	Hidden func(*store.Tx, *schema.Collection, *schema.Viewer) ([]crdt.RecordID, error)
 	// Stopped returns the error that stopped the background work that calls Step, or nil.
 	Stopped func() error
 	// ByScope also keeps each scope's records in their usual order, for a node that has many scopes.

@@ -115,6 +115,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
 	add([]any{c.AssignedField, c.Work, c.Secret, schema.FoldVersion}, indexTag)
+	if c.Secret != nil {
+		add(c.Secret, indexDisputed)
+	}
 	flags := []any{c.Checks, views.Fields(c, checked(c)...)}
 	if slices.ContainsFunc(checked(c), c.IsDeadline) {
 		flags = append(flags, views.Dates(c))

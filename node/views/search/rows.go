@@ -98,6 +98,9 @@ func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	for _, tag := range c.Tags(r.Values) {
 		add(indexTag, tagKey(tag))
 	}
+	if r.Disputed {
+		add(indexDisputed)
+	}
 	add(indexScope, []byte(r.Scope), []byte{0})
 	if len(r.Flags) > 0 {
 		add(indexFlag)

@@ -34,12 +34,16 @@ func (s *search) unseen(v *schema.Viewer) ([]crdt.RecordID, error) {
 		return nil, nil
 	}
 	barred, err := s.tagged(v.Barred()...)
-	if err != nil || v.Cleared(s.c.Secret) {
+	if err != nil {
+		return nil, err
+	}
+	linked, err := s.hiddenByLinks(v)
+	if barred = sorted(append(barred, linked...)); err != nil || v.Cleared(s.c.Secret) {
 		return barred, err
 	}
 	secret, err := s.tagged(schema.TagSecret)
 	if err != nil || len(secret) == 0 {
-		return nil, err
+		return barred, err
 	}
 	own, err := s.tagged(v.Named()...)
 	return sorted(slices.Concat(barred, those(secret, own, false))), err

@@ -166,7 +166,9 @@ func (v *Vault) refresh() error {
 			err = errors.Join(err, stored)
 		}
 	}
-	v.private.Store(&private)
+	if before := v.private.Swap(&private); len(*before) != len(private) {
+		v.cfg.Engine.UseCipher(v)
+	}
 	v.active.Store(v.own().Marks.Version > 0)
 	v.marked.Store(&marks{Machines: slices.Clone(v.own().Marks.Machines)})
 	if err != nil {

@@ -8,8 +8,10 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/base/loop"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
 	"github.com/vungxa/vungxa/node/internal/feature/part"
 	"github.com/vungxa/vungxa/node/internal/personal/erasures"
 	"github.com/vungxa/vungxa/node/schema"
@@ -45,13 +47,15 @@ func (v *Vault) Part() part.Part {
 		{Name: "restricted.share", Watch: access, Every: lookEvery, InStep: true, Run: v.Share},
 		{Name: "restricted.sweep", Watch: watched, Every: lookEvery, InStep: true, Run: v.Sweep},
 	}
+	rules := []findings.Rule{v.Findings}
 	if v.isServer() { // Every server reads, and only their leader writes.
+		rules = nil
 		loops = []loop.Loop{
 			{Name: "restricted.follow", Watch: access, Every: serverLooksEvery, Run: v.Follow},
 			{Name: "restricted.share", Watch: access, Every: serverLooksEvery, LeaderOnly: true, Run: v.Share},
 		}
 	}
-	return part.Part{Name: "restricted", Routes: Routes(v), Loops: loops}
+	return part.Part{Name: "restricted", Routes: Routes(v), Loops: loops, Findings: rules}
 }
 
 // registers returns the collections that can have restricted records.
@@ -80,8 +84,23 @@ func (v *Vault) Sweep(ctx context.Context) (err error) {
 	if v.sweep.clean == nil {
 		v.sweep.clean, v.sweep.ordered = map[string]uint64{}, map[string]bool{}
 	}
+	err = v.restrictLinked(ctx)
 	for _, c := range v.registers() {
 		err = errors.Join(err, v.sweepRegister(ctx, c))
+	}
+	return err
+}
+
+// restrictLinked stores the restrictions that records have only by the safe reading, so that they are encrypted next.
+func (v *Vault) restrictLinked(ctx context.Context) error {
+	gaps, err := v.cfg.Engine.RestrictionGaps()
+	if node.CodeOf(err) == node.Unavailable {
+		return nil // A later pass finds them, when the index is built.
+	}
+	for _, gap := range gaps {
+		if gap.Unstored {
+			err = errors.Join(err, v.cfg.Engine.StoreRestriction(ctx, engine.CopyAuthor, gap.Collection, gap.ID))
+		}
 	}
 	return err
 }

@@ -1,0 +1,54 @@
+package api
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/testkit"
+)
+
+func TestNoRouteShowsTheAccusedATaskOfAPetitionRestrictedElsewhere(t *testing.T) {
+	o := staffed(t)
+	clerk, laptop := o.signIn("clerk"), o.laptop()
+	p := clerk.put("petitions", fieldValues{"NoiDung": "BIMAT"})
+	o.carry(o.engine, laptop)
+	testkit.Must(laptop.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: []engine.Change{{
+		Collection: "petitions", Record: new(testkit.Must(crdt.ParseRecordID(p.ID))),
+		Values: fieldValues{"VeCanBo": "deputy"},
+	}}}))
+	task := clerk.put("tasks", fieldValues{"TuPhanAnh": p.ID, "NguoiLam": "deputy"})
+	subtask := clerk.put("tasks", fieldValues{"ViecCha": task.ID, "NoiDung": "BIMAT"})
+	gone := clerk.put("tasks", fieldValues{"TuPhanAnh": p.ID})
+	clerk.ask("POST", gone.path()+"/delete", fieldValues{"version": gone.Version}).is(200)
+	for _, text := range []string{"BIMAT 1", "BIMAT 2"} { // They conflict.
+		clerk.ask("PATCH", task.path(), fieldValues{"version": task.Version, "values": fieldValues{"NoiDung": text}}).is(200)
+	}
+	var attached struct{ Files []struct{ Hash string } }
+	clerk.ask("POST", task.path()+"/files?name=x.txt", strings.NewReader("BIMAT")).read(&attached)
+	o.carry(laptop, o.engine)
+	clerk.edit(subtask, fieldValues{"NguoiLam": "deputy"}).problem(node.Invalid)
+
+	o.pass(30 * 24 * time.Hour)
+	for who, sees := range map[string]bool{"chairman": true, "head": false, "deputy": false} {
+		b := o.signIn(who)
+		answers := map[string]string{
+			"export": b.exported("tasks", "csv", fieldValues{}),
+			"search": string(b.ask("POST", "/api/v0/collections/tasks/search", fieldValues{"text": "bimat"}).raw),
+		}
+		for _, path := range []string{
+			task.path(), task.path() + "/history", task.path() + "/links", task.path() + "/files/" + attached.Files[0].Hash,
+			subtask.path(), gone.path() + "/history", "/api/v0/collections/tasks/deleted", "/api/v0/find?q=bimat",
+			"/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true", "/api/v0/overview/overdue",
+			"/api/v0/figures/tasks.received/rows?period=2026-11",
+		} {
+			answers[path] = string(b.ask("GET", path, nil).raw)
+		}
+		for route, answer := range answers {
+			testkit.Equal(t, who+" reads it in "+route, strings.Contains(answer, "BIMAT"), sees)
+		}
+	}
+}

@@ -1,0 +1,83 @@
+package restricted
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/feature/findings"
+	"github.com/vungxa/vungxa/node/internal/feature/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var (
+	askToKeep = node.Text{
+		VI: "Hồ sơ này, hoặc việc gốc của nó, đã được hạn chế người xem ở một máy trong lúc máy khác vẫn lưu như hồ sơ " +
+			"thường. Nay hồ sơ đang tạm được hạn chế.",
+		EN: "One machine restricted this record, or the one that it came from, while another saved it as an ordinary " +
+			"one. It is restricted for now.",
+	}
+	askToReassign = node.Text{
+		VI: "Việc này đang giao cho chính cán bộ bị phản ánh. Người đó không còn xem được, nên lãnh đạo cần giao lại.",
+		EN: "This is assigned to the officer complained of. She can no longer see it, so a leader has to reassign it.",
+	}
+	alreadyStored = node.Text{
+		VI: "Trước khi biết về hạn chế, các máy đã lưu nội dung và tệp ở dạng đọc được, nên có thể đã có người xem, in " +
+			"hoặc xuất ra, kể cả cán bộ bị phản ánh.",
+		EN: "Before they learned of the restriction, machines had stored its text and files readable. So somebody may " +
+			"have read, printed or exported them, even the officer complained of.",
+	}
+	errNotALeader = node.Errorf(node.Forbidden, "Chỉ lãnh đạo mới quyết định được việc này.",
+		"only a leader can decide this")
+)
+
+// Findings asks about the records that are restricted only by the safe reading, and about those that are assigned to
+// the officer complained of.
+func (v *Vault) Findings(context.Context) (all []findings.Finding, err error) {
+	gaps, err := v.cfg.Engine.RestrictionGaps()
+	inConflict := func(f *schema.Field) bool { return f.Policy == schema.PolicyReview } // The inbox asks about those.
+	for _, gap := range gaps {
+		question, choice := askToKeep, findings.Choice{
+			ID: "restrict", Text: node.Text{VI: "Giữ hạn chế người xem", EN: "Keep it restricted"},
+			Apply: func(ctx context.Context, caller route.Caller) error { return v.closeGap(ctx, caller, gap) },
+		}
+		if gap.HeldByAccused {
+			question, choice.ID, choice.Check = askToReassign, "unassign", v.checkLeader
+			choice.Text = node.Text{
+				VI: "Giữ hạn chế và thu hồi việc để giao cho người khác",
+				EN: "Keep it restricted, and take it back for somebody else",
+			}
+		} else if !gap.Unstored || slices.ContainsFunc(gap.Disputed, inConflict) {
+			continue
+		}
+		all = append(all, findings.Finding{
+			Kind: "restriction", Records: []findings.Record{{Collection: gap.Collection.ID, ID: gap.ID}},
+			Question: node.Text{VI: question.VI + " " + alreadyStored.VI, EN: question.EN + " " + alreadyStored.EN},
+			Choices:  []findings.Choice{choice},
+		})
+	}
+	return all, err
+}
+
+func (v *Vault) checkLeader(_ context.Context, caller route.Caller) error {
+	if !v.cfg.Pack.Oversees(caller.Officer.Roles) {
+		return errNotALeader
+	}
+	return nil
+}
+
+// closeGap saves what restricting the origin would have saved, had that machine known the record. It goes past the
+// caller's guards, since the drafter of an issued document couldn't be changed otherwise.
+func (v *Vault) closeGap(ctx context.Context, caller route.Caller, gap engine.RestrictionGap) error {
+	c := gap.Collection
+	if gap.HeldByAccused { // This comes first: once its restriction is stored, the record may be locked here.
+		change := engine.Change{Collection: c.ID, Record: &gap.ID, Values: map[string]any{c.AssignedField: nil}}
+		save := engine.Save{Officer: caller.Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change}}
+		if _, err := v.cfg.Engine.Save(ctx, save); err != nil {
+			return err
+		}
+	}
+	return v.cfg.Engine.StoreRestriction(ctx, caller.Officer.Name, c, gap.ID)
+}
